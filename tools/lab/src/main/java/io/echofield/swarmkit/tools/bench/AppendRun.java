@@ -26,19 +26,19 @@ import java.util.stream.Stream;
  */
 final class AppendRun {
   /** Rate over all entries, including the log's background work during that time. */
-  static final Metric ACKNOWLEDGED = new Metric("acknowledged", "entries/s", HIGHER);
+  static final Metric ACKNOWLEDGED_RATE = new Metric("acknowledged", "entries/s", HIGHER);
 
   /** Rate over the first {@value #BURST_ENTRIES} entries. */
-  static final Metric BURST = new Metric("burst", "entries/s", HIGHER);
+  static final Metric BURST_RATE = new Metric("burst", "entries/s", HIGHER);
 
   /** Bytes handed to the file system until the log was closed. */
-  static final Metric WRITTEN = new Metric("written", "bytes/entry", LOWER);
+  static final Metric WRITTEN_BYTES = new Metric("written", "bytes/entry", LOWER);
 
   /**
    * Bytes that the device received during the run, including writes of the file system and other
    * processes.
    */
-  static final Metric DEVICE = new Metric("device", "bytes/entry", LOWER);
+  static final Metric DEVICE_BYTES = new Metric("device", "bytes/entry", LOWER);
 
   /** Total size of the log's files after it is closed. */
   static final Metric ON_DISK = new Metric("on disk", "bytes/entry", LOWER);
@@ -53,7 +53,7 @@ final class AppendRun {
 
   private AppendRun() {}
 
-  static List<Measurement> of(Opener opener, Path folder, List<Turn> turns, int writers)
+  static List<Measurement> measure(Opener opener, Path folder, List<Turn> turns, int writers)
       throws Exception {
     List<Measurement> readings = new ArrayList<>();
     OptionalLong written;
@@ -62,18 +62,18 @@ final class AppendRun {
       written = DiskWrites.ofProcess();
       device = DiskWrites.ofDevice(folder);
       long start = System.nanoTime();
-      append(log, turns.subList(0, burst(turns)), writers);
+      append(log, turns.subList(0, burstSize(turns)), writers);
       long burstEnd = System.nanoTime();
-      append(log, turns.subList(burst(turns), turns.size()), writers);
+      append(log, turns.subList(burstSize(turns), turns.size()), writers);
       long end = System.nanoTime();
-      readings.add(new Measurement(ACKNOWLEDGED, perSecond(turns.size(), end - start)));
-      readings.add(new Measurement(BURST, perSecond(burst(turns), burstEnd - start)));
+      readings.add(new Measurement(ACKNOWLEDGED_RATE, perSecond(turns.size(), end - start)));
+      readings.add(new Measurement(BURST_RATE, perSecond(burstSize(turns), burstEnd - start)));
     }
     difference(written, DiskWrites.ofProcess())
-        .ifPresent(bytes -> readings.add(perEntry(WRITTEN, bytes, turns)));
+        .ifPresent(bytes -> readings.add(perEntry(WRITTEN_BYTES, bytes, turns)));
     difference(device, DiskWrites.ofDevice(folder))
-        .ifPresent(bytes -> readings.add(perEntry(DEVICE, bytes, turns)));
-    readings.add(perEntry(ON_DISK, bytes(folder), turns));
+        .ifPresent(bytes -> readings.add(perEntry(DEVICE_BYTES, bytes, turns)));
+    readings.add(perEntry(ON_DISK, folderBytes(folder), turns));
     return readings;
   }
 
@@ -93,7 +93,7 @@ final class AppendRun {
     return new Measurement(metric, (double) bytes / turns.size());
   }
 
-  private static int burst(List<Turn> turns) {
+  private static int burstSize(List<Turn> turns) {
     return Math.min(BURST_ENTRIES, turns.size());
   }
 
@@ -102,7 +102,7 @@ final class AppendRun {
   }
 
   /** Returns the total size of the files in a folder. */
-  private static long bytes(Path folder) throws IOException {
+  private static long folderBytes(Path folder) throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
       return files.map(Path::toFile).filter(File::isFile).mapToLong(File::length).sum();
     }

@@ -19,26 +19,26 @@ final class BaselineProcess implements AutoCloseable {
    * Gives Node.js a young generation as large as our heap, so that it collects garbage only after
    * the measurement.
    */
-  private static final String YOUNG_SPACE = "--max-semi-space-size=256";
+  private static final String YOUNG_SPACE_FLAG = "--max-semi-space-size=256";
 
   private final String name;
   private final Process process;
   private final BufferedReader answers;
-  private final Writer asks;
-  private final AnswerFields ready;
+  private final Writer requests;
+  private final AnswerFields readyAnswer;
 
   private BaselineProcess(String name, Process process) throws IOException {
     this.name = name;
     this.process = process;
     this.answers = process.inputReader(StandardCharsets.UTF_8);
-    this.asks = process.outputWriter(StandardCharsets.UTF_8);
-    this.ready = answer();
+    this.requests = process.outputWriter(StandardCharsets.UTF_8);
+    this.readyAnswer = readAnswer();
   }
 
   /**
    * Starts the program and waits until it is ready. Its stderr goes to ours.
    *
-   * @param folder from {@link BaselinePrograms#ready}
+   * @param folder from {@link BaselinePrograms#prepare}
    * @param files workloads; see {@code workload.mjs}
    * @throws IOException if the program exits before it is ready
    */
@@ -48,7 +48,7 @@ final class BaselineProcess implements AutoCloseable {
         new ArrayList<>(
             List.of(
                 "node",
-                YOUNG_SPACE,
+                YOUNG_SPACE_FLAG,
                 folder.resolve(BaselinePrograms.PROGRAM).toString(),
                 side,
                 task));
@@ -71,17 +71,17 @@ final class BaselineProcess implements AutoCloseable {
 
   /** The versions of the library and of Node.js. */
   String version() {
-    return ready.text("version") + " (Node.js " + ready.text("node") + ")";
+    return readyAnswer.text("version") + " (Node.js " + readyAnswer.text("node") + ")";
   }
 
   /** Runs the baseline's task once and returns its result. */
   AnswerFields run() throws IOException {
-    asks.write("run\n");
-    asks.flush();
-    return answer();
+    requests.write("run\n");
+    requests.flush();
+    return readAnswer();
   }
 
-  private AnswerFields answer() throws IOException {
+  private AnswerFields readAnswer() throws IOException {
     String line = answers.readLine();
     if (line == null) {
       throw new IOException("the " + name + " baseline exited without answering");
@@ -91,7 +91,7 @@ final class BaselineProcess implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    asks.close();
+    requests.close();
     process.onExit().join();
   }
 }

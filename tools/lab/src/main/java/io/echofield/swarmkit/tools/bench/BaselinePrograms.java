@@ -74,21 +74,21 @@ final class BaselinePrograms {
   }
 
   /** Returns a folder with the programs and their libraries, which are fetched on first use. */
-  Path ready() throws MissingException, IOException, InterruptedException {
+  Path prepare() throws MissingException, IOException, InterruptedException {
     if (!Files.exists(source.resolve(PROGRAM))) {
       throw new MissingException(
           "its program is not in " + source + ": start this by bin/echofield");
     }
-    require("node");
-    Path folder = cache.resolve(name());
+    requireCommand("node");
+    Path folder = cache.resolve(cacheFolderName());
     if (!Files.isDirectory(folder)) {
-      require(npm);
+      requireCommand(npm);
       fetchInto(folder);
     }
     return folder;
   }
 
-  private static void require(String command) throws MissingException, InterruptedException {
+  private static void requireCommand(String command) throws MissingException, InterruptedException {
     try {
       Process process =
           new ProcessBuilder(command, "--version")
@@ -109,17 +109,17 @@ final class BaselinePrograms {
   /** Creates the folder atomically, so that two runs can fetch at the same time. */
   private void fetchInto(Path folder) throws MissingException, IOException, InterruptedException {
     Files.createDirectories(cache);
-    Path making = Files.createTempDirectory(cache, "making-");
+    Path staging = Files.createTempDirectory(cache, "making-");
     try {
       for (Path file : files()) {
-        Path to = making.resolve(source.relativize(file).toString());
+        Path to = staging.resolve(source.relativize(file).toString());
         Files.createDirectories(to.getParent());
         Files.copy(file, to);
       }
-      Path log = making.resolve("npm.log");
+      Path log = staging.resolve("npm.log");
       Process process =
           new ProcessBuilder(npm, "ci", "--ignore-scripts")
-              .directory(making.toFile())
+              .directory(staging.toFile())
               .redirectErrorStream(true)
               .redirectOutput(log.toFile())
               .start();
@@ -129,23 +129,23 @@ final class BaselinePrograms {
       }
       if (!ended || process.exitValue() != 0) {
         throw new MissingException(
-            "npm could not fetch its libraries (" + last(log) + "): try again with a network");
+            "npm could not fetch its libraries (" + lastLines(log) + "): try again with a network");
       }
-      Files.move(making, folder, StandardCopyOption.ATOMIC_MOVE);
+      Files.move(staging, folder, StandardCopyOption.ATOMIC_MOVE);
     } catch (FileAlreadyExistsException | DirectoryNotEmptyException e) {
       // A concurrent run created the same folder first.
     } finally {
-      FolderRemoval.remove(making);
+      FolderRemoval.remove(staging);
     }
   }
 
-  private static String last(Path log) throws IOException {
+  private static String lastLines(Path log) throws IOException {
     List<String> lines = Files.readAllLines(log, StandardCharsets.UTF_8);
     return String.join(" ", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
   }
 
   /** Returns the folder's name: a hash over all files with their names. */
-  private String name() throws IOException {
+  private String cacheFolderName() throws IOException {
     MessageDigest digest = SwarmHash.sha256();
     for (Path file : files()) {
       digest.update(source.relativize(file).toString().getBytes(StandardCharsets.UTF_8));

@@ -14,8 +14,8 @@ final class Baselines {
   static final String AUTOMERGE = "automerge";
   static final String LORO = "loro";
 
-  private final Map<String, BaselineProcess> ready = new LinkedHashMap<>();
-  private final Map<String, String> missing = new LinkedHashMap<>();
+  private final Map<String, BaselineProcess> processBySide = new LinkedHashMap<>();
+  private final Map<String, String> missingReasonBySide = new LinkedHashMap<>();
 
   /**
    * Starts the programs one after the other.
@@ -24,54 +24,55 @@ final class Baselines {
    */
   static Baselines start(BaselinePrograms programs, List<String> sides, String task, Path... files)
       throws IOException, InterruptedException {
-    Baselines peers = new Baselines();
+    Baselines baselines = new Baselines();
     boolean started = false;
     try {
-      Path folder = programs.ready();
+      Path folder = programs.prepare();
       for (String side : sides) {
-        peers.ready.put(side, BaselineProcess.start(folder, side, task, files));
+        baselines.processBySide.put(side, BaselineProcess.start(folder, side, task, files));
       }
       started = true;
     } catch (BaselinePrograms.MissingException e) {
       started = true;
-      sides.forEach(side -> peers.missing.put(side, e.getMessage()));
+      sides.forEach(side -> baselines.missingReasonBySide.put(side, e.getMessage()));
     } finally {
       if (!started) {
-        for (BaselineProcess process : peers.ready.values()) {
+        for (BaselineProcess process : baselines.processBySide.values()) {
           process.close();
         }
       }
     }
-    return peers;
+    return baselines;
   }
 
   /** Writes the steps of a workload to a file for the programs. */
-  static Path workload(Path folder, String name, List<TaskLoad.Step> steps) throws IOException {
+  static Path writeWorkload(Path folder, String name, List<TaskLoad.Step> steps)
+      throws IOException {
     return Files.write(folder.resolve(name + ".jsonl"), TaskLoad.json(steps));
   }
 
   /** The available baselines by side. */
-  Map<String, BaselineProcess> ready() {
-    return ready;
+  Map<String, BaselineProcess> available() {
+    return processBySide;
   }
 
   /** Returns the reason why each unavailable baseline cannot run. */
   Map<String, String> missing() {
-    return missing;
+    return missingReasonBySide;
   }
 
   Map<String, String> versions() {
     Map<String, String> versions = new LinkedHashMap<>();
-    ready.forEach((side, process) -> versions.put(side, process.version()));
+    processBySide.forEach((side, process) -> versions.put(side, process.version()));
     return versions;
   }
 
   List<AutoCloseable> helpers() {
-    return new ArrayList<>(ready.values());
+    return new ArrayList<>(processBySide.values());
   }
 
   /** Whether all the named baselines can run. */
   boolean has(String... sides) {
-    return List.of(sides).stream().allMatch(ready::containsKey);
+    return List.of(sides).stream().allMatch(processBySide::containsKey);
   }
 }

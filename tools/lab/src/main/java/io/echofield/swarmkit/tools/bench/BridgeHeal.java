@@ -25,8 +25,8 @@ final class BridgeHeal {
   private static final String CANCELLED = "cancelled";
   private static final String TOPIC = "tasks/";
 
-  private static final long MEET_MILLIS_MAX = 60_000;
-  private static final long EQUAL_MILLIS_MAX = 180_000;
+  private static final long CONNECT_MILLIS_MAX = 60_000;
+  private static final long CONVERGE_MILLIS_MAX = 180_000;
 
   /**
    * Time to wait for a healed bridge, which retries every second and then forwards the few messages
@@ -39,32 +39,32 @@ final class BridgeHeal {
   /** Two brokers and the proxy through which the right one bridges to the left one. */
   private static final class Brokers implements AutoCloseable {
     private final FieldBroker left;
-    private final TcpProxy cable;
+    private final TcpProxy proxy;
     private final FieldBroker right;
 
-    Brokers(FieldBroker left, TcpProxy cable, FieldBroker right) {
+    Brokers(FieldBroker left, TcpProxy proxy, FieldBroker right) {
       this.left = left;
-      this.cable = cable;
+      this.proxy = proxy;
       this.right = right;
     }
 
     static Brokers start(Path folder) throws IOException, InterruptedException {
-      Path ofLeft = Files.createDirectories(folder.resolve("left"));
-      Path ofRight = Files.createDirectories(folder.resolve("right"));
+      Path leftFolder = Files.createDirectories(folder.resolve("left"));
+      Path rightFolder = Files.createDirectories(folder.resolve("right"));
       List<AutoCloseable> started = new ArrayList<>();
-      boolean whole = false;
+      boolean allStarted = false;
       try {
-        FieldBroker left = FieldBroker.mosquitto(ofLeft);
+        FieldBroker left = FieldBroker.mosquitto(leftFolder);
         started.add(0, left);
-        TcpProxy cable = TcpProxy.to(left.port());
-        started.add(0, cable);
-        FieldBroker right = FieldBroker.bridged(ofRight, cable.port());
-        whole = true;
-        return new Brokers(left, cable, right);
+        TcpProxy proxy = TcpProxy.to(left.port());
+        started.add(0, proxy);
+        FieldBroker right = FieldBroker.startBridged(rightFolder, proxy.port());
+        allStarted = true;
+        return new Brokers(left, proxy, right);
       } finally {
-        if (!whole) {
-          for (AutoCloseable one : started) {
-            closeQuietly(one);
+        if (!allStarted) {
+          for (AutoCloseable resource : started) {
+            closeQuietly(resource);
           }
         }
       }
@@ -73,14 +73,14 @@ final class BridgeHeal {
     @Override
     public void close() throws IOException {
       right.close();
-      cable.close();
+      proxy.close();
       left.close();
     }
   }
 
-  private static void closeQuietly(AutoCloseable one) throws IOException {
+  private static void closeQuietly(AutoCloseable resource) throws IOException {
     try {
-      one.close();
+      resource.close();
     } catch (Exception e) {
       throw new IOException("cannot stop a broker or proxy: " + e.getMessage(), e);
     }
@@ -95,71 +95,74 @@ final class BridgeHeal {
       publish(brokers.right.port(), tasks, 1, OPEN);
       Wait.until(
           "both brokers have all tasks",
-          MEET_MILLIS_MAX,
+          CONNECT_MILLIS_MAX,
           () ->
-              kept(brokers.left.port()).size() == tasks
-                  && kept(brokers.right.port()).size() == tasks);
-      brokers.cable.cut();
+              retainedSizes(brokers.left.port()).size() == tasks
+                  && retainedSizes(brokers.right.port()).size() == tasks);
+      brokers.proxy.cut();
       publish(brokers.left.port(), tasks, 0, CANCELLED);
       publish(brokers.right.port(), tasks, 1, CANCELLED);
-      brokers.cable.heal();
+      brokers.proxy.heal();
       Thread.sleep(BRIDGE_MILLIS);
-      return stale(kept(brokers.left.port())) + stale(kept(brokers.right.port()));
+      return countStale(retainedSizes(brokers.left.port()))
+          + countStale(retainedSizes(brokers.right.port()));
     }
   }
 
   private static void publish(int port, int tasks, int first, String status) throws IOException {
     try (PlainMqtt client = PlainMqtt.connect(port, "publisher")) {
       for (int task = first; task < tasks; task += 2) {
-        client.keep(TOPIC + task, status);
+        client.publishRetained(TOPIC + task, status);
       }
-      client.settle();
+      client.flush();
     }
   }
 
   /** Returns the length of each retained message. */
-  private static SortedMap<String, Integer> kept(int port) throws IOException {
-    SortedMap<String, Integer> kept = new TreeMap<>();
+  private static SortedMap<String, Integer> retainedSizes(int port) throws IOException {
+    SortedMap<String, Integer> sizeByTopic = new TreeMap<>();
     try (PlainMqtt client = PlainMqtt.connect(port, "reader")) {
       client.subscribe(TOPIC + "#");
       long quietSince = System.nanoTime();
       while (System.nanoTime() - quietSince < QUIET_MILLIS * 1_000_000) {
         while (client.hasNext()) {
           PlainMqtt.Message message = client.next();
-          kept.put(message.topic(), message.payloadBytes());
+          sizeByTopic.put(message.topic(), message.payloadBytes());
           quietSince = System.nanoTime();
         }
         Thread.onSpinWait();
       }
     }
-    return kept;
+    return sizeByTopic;
   }
 
-  private static long stale(SortedMap<String, Integer> kept) {
-    return kept.values().stream().filter(bytes -> bytes != CANCELLED.length()).count();
+  private static long countStale(SortedMap<String, Integer> sizeByTopic) {
+    return sizeByTopic.values().stream().filter(bytes -> bytes != CANCELLED.length()).count();
   }
 
   /** Counts the stale tasks when an agent runs on each broker. */
   static long staleInLedgers(Path folder, int tasks) throws IOException, InterruptedException {
     FieldSwarm swarm =
-        FieldSwarm.make(Files.createDirectories(folder.resolve("swarm")), List.of("a", "b"));
+        FieldSwarm.create(Files.createDirectories(folder.resolve("swarm")), List.of("a", "b"));
     try (Brokers brokers = Brokers.start(folder);
-        TcpProxy ofA = TcpProxy.to(brokers.left.port());
-        TcpProxy ofB = TcpProxy.to(brokers.right.port());
-        FieldNode a = swarm.start("a", brokers.left, ofA);
-        FieldNode b = swarm.start("b", brokers.right, ofB)) {
+        TcpProxy proxyA = TcpProxy.to(brokers.left.port());
+        TcpProxy proxyB = TcpProxy.to(brokers.right.port());
+        FieldNode a = swarm.start("a", brokers.left, proxyA);
+        FieldNode b = swarm.start("b", brokers.right, proxyB)) {
       Wait.until(
-          "the nodes reach each other", MEET_MILLIS_MAX, () -> a.reaches("b") && b.reaches("a"));
-      List<String> ids = new ArrayList<>(a.addNotifies(FieldSwarm.ABSENT, texts(tasks, 0)));
-      List<String> ofOther = b.addNotifies(FieldSwarm.ABSENT, texts(tasks, 1));
-      Wait.until("both have all tasks", EQUAL_MILLIS_MAX, () -> FieldNode.same(a, b));
-      brokers.cable.cut();
+          "the nodes reach each other", CONNECT_MILLIS_MAX, () -> a.reaches("b") && b.reaches("a"));
+      List<String> ids =
+          new ArrayList<>(a.addNotifyTasks(FieldSwarm.ABSENT_MEMBER, texts(tasks, 0)));
+      List<String> otherIds = b.addNotifyTasks(FieldSwarm.ABSENT_MEMBER, texts(tasks, 1));
+      Wait.until("both have all tasks", CONVERGE_MILLIS_MAX, () -> FieldNode.haveSameEntries(a, b));
+      brokers.proxy.cut();
       cancel(a, ids);
-      cancel(b, ofOther);
-      brokers.cable.heal();
-      Wait.until("the ledgers are equal", EQUAL_MILLIS_MAX, () -> FieldNode.same(a, b));
-      ids.addAll(ofOther);
-      return stale(a, ids) + stale(b, ids);
+      cancel(b, otherIds);
+      brokers.proxy.heal();
+      Wait.until(
+          "the ledgers are equal", CONVERGE_MILLIS_MAX, () -> FieldNode.haveSameEntries(a, b));
+      ids.addAll(otherIds);
+      return countStale(a, ids) + countStale(b, ids);
     }
   }
 
@@ -173,14 +176,14 @@ final class BridgeHeal {
 
   private static void cancel(FieldNode node, List<String> ids) throws IOException {
     for (String id : ids) {
-      node.ask("task.cancel", Map.of("id", id));
+      node.call("task.cancel", Map.of("id", id));
     }
   }
 
-  private static long stale(FieldNode node, List<String> ids) throws IOException {
+  private static long countStale(FieldNode node, List<String> ids) throws IOException {
     long stale = 0;
     for (String id : ids) {
-      AnswerFields shown = node.ask("task.show", Map.of("id", id));
+      AnswerFields shown = node.call("task.show", Map.of("id", id));
       stale += shown.doc("task").text("status").equals(CANCELLED) ? 0 : 1;
     }
     return stale;

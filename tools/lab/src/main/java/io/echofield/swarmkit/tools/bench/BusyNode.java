@@ -41,7 +41,7 @@ final class BusyNode implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Nodes with few and with many waiting tasks: idle processor time, memory and search; and"
         + " on a quarter of one core, the longest step and status while a new node takes the tasks.";
   }
@@ -53,19 +53,19 @@ final class BusyNode implements Benchmark {
 
   @Override
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
-    int most = values.getInt(SIZE);
+    int tasksMax = values.getInt(SIZE);
     SortedMap<Integer, FieldSwarm> swarms = new TreeMap<>();
-    for (int tasks : new TreeSet<>(List.of(FEW_TASKS, most / 100, most / 10, most))) {
-      swarms.put(tasks, make(Files.createDirectory(folder.resolve("with-" + tasks)), tasks));
+    for (int tasks : new TreeSet<>(List.of(FEW_TASKS, tasksMax / 100, tasksMax / 10, tasksMax))) {
+      swarms.put(tasks, createSwarm(Files.createDirectory(folder.resolve("with-" + tasks)), tasks));
     }
     IdleNodes idle = new IdleNodes(HOLDER, swarms, values.getInt(SECONDS));
-    ThrottledJoin join = new ThrottledJoin(HOLDER, JOINER, swarms.get(most));
+    ThrottledJoin join = new ThrottledJoin(HOLDER, JOINER, swarms.get(tasksMax));
     List<Trial> trials = new ArrayList<>();
     List<BenchTarget> targets = new ArrayList<>(idle.targets());
     for (Build build : Build.all()) {
       trials.add(new Trial(IdleNodes.WORKLOAD, build.side(), where -> idle.run(build)));
     }
-    if (!CoreShare.isPossible()) {
+    if (!CoreShare.isSupported()) {
       Map<String, String> missing =
           Map.of(ThrottledJoin.WORKLOAD, "needs root, and control groups of version 1");
       return new Plan(0, trials, targets, Map.of(), missing, List.of());
@@ -77,10 +77,11 @@ final class BusyNode implements Benchmark {
     return new Plan(0, trials, targets, Map.of());
   }
 
-  private static FieldSwarm make(Path folder, int tasks) throws IOException, InterruptedException {
-    FieldSwarm swarm = FieldSwarm.make(folder, List.of(HOLDER, JOINER));
+  private static FieldSwarm createSwarm(Path folder, int tasks)
+      throws IOException, InterruptedException {
+    FieldSwarm swarm = FieldSwarm.create(folder, List.of(HOLDER, JOINER));
     try (FieldNode holder = swarm.start(HOLDER)) {
-      holder.addNotifies(
+      holder.addNotifyTasks(
           Map.of("labels", Map.of("site", "far")),
           IntStream.range(0, tasks).mapToObj(i -> "check pump " + i).toList());
     }

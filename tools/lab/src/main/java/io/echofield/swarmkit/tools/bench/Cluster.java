@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 final class Cluster implements Benchmark {
   private static final Metric TRAFFIC = new Metric("idle traffic of a node", "kB a minute", LOWER);
   private static final Metric CPU = new Metric("idle CPU time of a node", "ms a minute", LOWER);
-  private static final Metric SERVERS =
+  private static final Metric SERVER_CPU =
       new Metric("idle CPU time of all servers", "ms a minute", LOWER);
   private static final Metric ORDER = new Metric("an order for all", "s", LOWER);
   private static final Metric ORDER_CPU =
@@ -75,7 +75,7 @@ final class Cluster implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Agents on three NATS servers with TLS: idle traffic and CPU time, and an order for all,"
         + " also while a server is killed; beside Serf.";
   }
@@ -88,23 +88,27 @@ final class Cluster implements Benchmark {
   @Override
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
     int seconds = values.getInt(SECONDS);
-    boolean serf = SerfAgent.isHere();
+    boolean serf = SerfAgent.isInstalled();
     List<Trial> trials = new ArrayList<>();
     for (int size : values.get(AGENTS) == 0 ? SIZES : List.of(values.getInt(AGENTS))) {
       List<String> names =
           IntStream.range(0, size).mapToObj(i -> Texts.format("n%03d", i)).toList();
       String workload = size + " agents";
       for (Build build : Build.all()) {
-        trials.add(new Trial(workload, build.side(), where -> ours(where, build, names, seconds)));
+        trials.add(
+            new Trial(
+                workload, build.side(), where -> measureEchoField(where, build, names, seconds)));
       }
       if (serf) {
-        trials.add(new Trial(workload, SerfFleet.SIDE, where -> serf(where, names, seconds)));
+        trials.add(
+            new Trial(workload, SerfFleet.SIDE, where -> measureSerf(where, names, seconds)));
       }
     }
     return new Plan(0, trials, List.of(), Map.of(), serf ? Map.of() : SerfFleet.MISSING, List.of());
   }
 
-  private static List<Measurement> ours(Path folder, Build build, List<String> names, int seconds)
+  private static List<Measurement> measureEchoField(
+      Path folder, Build build, List<String> names, int seconds)
       throws IOException, InterruptedException {
     long afterMillis =
         Math.min(3_000L * seconds, 10 * RepairBackoff.longestMillis(names.size()) + TAIL_MILLIS);
@@ -113,24 +117,28 @@ final class Cluster implements Benchmark {
       agents.start(build, names, cluster);
       double unused = agents.orderAll(() -> {}); // A first order loads and compiles the code.
       Thread.sleep(Math.max(afterMillis, 1_000L * Math.min(seconds, SHORT_SECONDS_MAX)));
-      boolean unusedEqual = agents.awaitEqual();
+      boolean unusedEqual = agents.awaitConvergence();
       long bytes = cluster.clientBytes();
       long servers = cluster.cpuNanos();
-      Use idle = Use.of(agents, () -> TimeUnit.SECONDS.sleep(seconds));
+      Usage idle = Usage.of(agents, () -> TimeUnit.SECONDS.sleep(seconds));
       double minutes = seconds / 60.0;
       int size = names.size();
-      List<Measurement> all = new ArrayList<>();
-      all.add(new Measurement(TRAFFIC, (cluster.clientBytes() - bytes) / 1e3 / minutes / size));
-      all.add(new Measurement(CPU, idle.cpuNanos() / 1e6 / minutes / size));
-      all.add(new Measurement(SERVERS, (cluster.cpuNanos() - servers) / 1e6 / minutes));
-      Use order = order(agents, () -> {}, ORDER, all, afterMillis).beyond(idle);
-      all.add(new Measurement(ORDER_CPU, order.cpuNanos() / 1e6 / size));
-      all.add(new Measurement(ORDER_BYTES, order.bytes() / 1e3 / size));
-      Use failover = order(agents, () -> cluster.kill(1), FAILOVER, all, afterMillis).beyond(idle);
-      all.add(new Measurement(FAILOVER_CPU, failover.cpuNanos() / 1e6 / size));
+      List<Measurement> measurements = new ArrayList<>();
+      measurements.add(
+          new Measurement(TRAFFIC, (cluster.clientBytes() - bytes) / 1e3 / minutes / size));
+      measurements.add(new Measurement(CPU, idle.cpuNanos() / 1e6 / minutes / size));
+      measurements.add(new Measurement(SERVER_CPU, (cluster.cpuNanos() - servers) / 1e6 / minutes));
+      Usage order =
+          measureOrder(agents, () -> {}, ORDER, measurements, afterMillis).minusIdle(idle);
+      measurements.add(new Measurement(ORDER_CPU, order.cpuNanos() / 1e6 / size));
+      measurements.add(new Measurement(ORDER_BYTES, order.bytes() / 1e3 / size));
+      Usage failover =
+          measureOrder(agents, () -> cluster.kill(1), FAILOVER, measurements, afterMillis)
+              .minusIdle(idle);
+      measurements.add(new Measurement(FAILOVER_CPU, failover.cpuNanos() / 1e6 / size));
       // Kill the servers first, or each agent would read the last will of every agent that stops.
       cluster.killAll();
-      return all;
+      return measurements;
     }
   }
 
@@ -138,57 +146,57 @@ final class Cluster implements Benchmark {
    * Runs an order, adds its duration to the measurements, and returns its resource usage, including
    * that of late messages.
    */
-  private static Use order(
+  private static Usage measureOrder(
       ClusterAgents agents,
-      Runnable meanwhile,
+      Runnable duringOrder,
       Metric time,
-      List<Measurement> all,
+      List<Measurement> measurements,
       long afterMillis)
       throws IOException, InterruptedException {
     long nanos = System.nanoTime();
     long cpuNanos = agents.cpuNanos();
-    Use use =
-        Use.of(
+    Usage use =
+        Usage.of(
             agents,
             () -> {
-              all.add(new Measurement(time, agents.orderAll(meanwhile)));
+              measurements.add(new Measurement(time, agents.orderAll(duringOrder)));
               Thread.sleep(afterMillis);
             });
     // Comparing the ledgers costs CPU time, which is included only if they still differed.
-    return agents.awaitEqual()
+    return agents.awaitConvergence()
         ? use
-        : new Use(System.nanoTime() - nanos, agents.cpuNanos() - cpuNanos, use.bytes());
+        : new Usage(System.nanoTime() - nanos, agents.cpuNanos() - cpuNanos, use.bytes());
   }
 
   private interface Period {
-    void pass() throws IOException, InterruptedException;
+    void elapse() throws IOException, InterruptedException;
   }
 
   /** The CPU time and received bytes of all agents during one period. */
-  private record Use(long nanos, long cpuNanos, long bytes) {
-    static Use of(ClusterAgents agents, Period period) throws IOException, InterruptedException {
+  private record Usage(long nanos, long cpuNanos, long bytes) {
+    static Usage of(ClusterAgents agents, Period period) throws IOException, InterruptedException {
       long bytes = agents.receivedBytes();
       long nanos = System.nanoTime();
       long cpuNanos = agents.cpuNanos();
-      period.pass();
-      return new Use(
+      period.elapse();
+      return new Usage(
           System.nanoTime() - nanos, agents.cpuNanos() - cpuNanos, agents.receivedBytes() - bytes);
     }
 
     /** Subtracts the usage of idle agents over the same duration. */
-    Use beyond(Use idle) {
+    Usage minusIdle(Usage idle) {
       double times = (double) nanos / idle.nanos;
-      return new Use(
+      return new Usage(
           nanos,
           Math.max(0, cpuNanos - Math.round(times * idle.cpuNanos)),
           Math.max(0, bytes - Math.round(times * idle.bytes)));
     }
   }
 
-  private static List<Measurement> serf(Path folder, List<String> names, int secondsMax)
+  private static List<Measurement> measureSerf(Path folder, List<String> names, int secondsMax)
       throws IOException, InterruptedException {
     int seconds = Math.min(secondsMax, SHORT_SECONDS_MAX);
-    String profile = names.size() > ClusterAgents.USUAL_TIMES_AGENTS_MAX ? "wan" : "lan";
+    String profile = names.size() > ClusterAgents.DEFAULT_TIMEOUTS_AGENTS_MAX ? "wan" : "lan";
     try (SerfFleet fleet = new SerfFleet(folder, profile)) {
       fleet.startAll(names);
       TimeUnit.SECONDS.sleep(seconds / 2);

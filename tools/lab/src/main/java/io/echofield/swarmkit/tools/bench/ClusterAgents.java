@@ -38,14 +38,14 @@ final class ClusterAgents implements AutoCloseable {
    * The pause between polls of the operator is the elapsed time divided by this, because each poll
    * costs CPU time.
    */
-  private static final int LOOKS_A_TIME = 10;
+  private static final int POLL_INTERVAL_DIVISOR = 10;
 
   /**
    * Maximum number of agents per process. A JVM starts one thread at a time, and waits until it has
    * had a CPU. With many more agents in a process, their health checks and connections time out in
    * that queue.
    */
-  private static final int AGENTS_IN_A_PROCESS = 50;
+  private static final int AGENTS_PER_PROCESS = 50;
 
   /**
    * JVM flags of the agents. The load is fixed, because the shared machine's load says nothing
@@ -64,12 +64,12 @@ final class ClusterAgents implements AutoCloseable {
    * Maximum number of agents that run with default timeouts. More agents would mistake waiting for
    * a CPU for a dead server or disk, and Serf's for a dead peer.
    */
-  static final int USUAL_TIMES_AGENTS_MAX = 100;
+  static final int DEFAULT_TIMEOUTS_AGENTS_MAX = 100;
 
   /** JVM flag that enables the optimising compiler. Without it, 150 agents saturate two cores. */
   private static final String OPTIMISING_COMPILER = "-XX:TieredStopAtLevel=4";
 
-  private static final String FEW_CHECKS = "health: {interval: 10m}\n";
+  private static final String LONG_HEALTH_INTERVAL = "health: {interval: 10m}\n";
 
   private static final String LONG_KEEP_ALIVE =
       "-D" + MqttLinkSettings.KEEP_ALIVE_PROPERTY + "=120000";
@@ -90,17 +90,17 @@ final class ClusterAgents implements AutoCloseable {
    */
   void start(Build build, List<String> names, NatsCluster cluster)
       throws IOException, InterruptedException {
-    FieldSwarm swarm = FieldSwarm.make(folder, names);
+    FieldSwarm swarm = FieldSwarm.create(folder, names);
     List<String> flags = new ArrayList<>(JVM_FLAGS);
     String settings = "";
-    if (names.size() > USUAL_TIMES_AGENTS_MAX) {
-      settings = FEW_CHECKS;
+    if (names.size() > DEFAULT_TIMEOUTS_AGENTS_MAX) {
+      settings = LONG_HEALTH_INTERVAL;
       flags.addAll(List.of(LONG_KEEP_ALIVE, OPTIMISING_COMPILER));
     }
     cluster.startAll();
-    for (int first = 0; first < names.size(); first += AGENTS_IN_A_PROCESS) {
+    for (int first = 0; first < names.size(); first += AGENTS_PER_PROCESS) {
       List<String> arguments = new ArrayList<>();
-      for (int i = first; i < Math.min(names.size(), first + AGENTS_IN_A_PROCESS); i++) {
+      for (int i = first; i < Math.min(names.size(), first + AGENTS_PER_PROCESS); i++) {
         arguments.add(configure(names.get(i), swarm.dataDir(names.get(i)), settings).toString());
         arguments.add(cluster.link(i % NatsCluster.SERVERS + 1));
       }
@@ -152,27 +152,28 @@ final class ClusterAgents implements AutoCloseable {
   /**
    * Orders the script on all agents, and returns the seconds until the operator has all results.
    *
-   * @param meanwhile runs as soon as the order is given, or an agent has run it
+   * @param duringOrder runs as soon as the order is given, or an agent has run it
    */
-  double orderAll(Runnable meanwhile) throws IOException, InterruptedException {
+  double orderAll(Runnable duringOrder) throws IOException, InterruptedException {
     Files.writeString(runsFile(), "");
     long start = System.nanoTime();
     CompletableFuture<ApiAnswer> adding = CompletableFuture.supplyAsync(this::addOrder);
-    Wait.until("the order is given", WAIT_MILLIS_MAX, () -> adding.isDone() || runs() > 0);
-    meanwhile.run();
+    Wait.until("the order is given", WAIT_MILLIS_MAX, () -> adding.isDone() || countRuns() > 0);
+    duringOrder.run();
     ApiAnswer added = adding.join();
     if (added.isError()) {
       throw new IOException("the order was refused: " + added.document());
     }
     Map<String, Object> group = Map.of("id", new AnswerFields(added.document()).text("id"));
     // Poll the file first, because constantly polling the operator would slow it down.
-    Wait.until("all agents have run the order", WAIT_MILLIS_MAX, () -> runs() >= agents.size());
-    while (done(group) < agents.size()) {
+    Wait.until(
+        "all agents have run the order", WAIT_MILLIS_MAX, () -> countRuns() >= agents.size());
+    while (countDone(group) < agents.size()) {
       long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
       if (millis > WAIT_MILLIS_MAX) {
         throw new IOException("timed out waiting for the operator to receive all results");
       }
-      Thread.sleep(millis / LOOKS_A_TIME);
+      Thread.sleep(millis / POLL_INTERVAL_DIVISOR);
     }
     return (System.nanoTime() - start) / 1e9;
   }
@@ -194,11 +195,11 @@ final class ClusterAgents implements AutoCloseable {
     return answer;
   }
 
-  private int runs() throws IOException {
+  private int countRuns() throws IOException {
     return Files.readAllLines(runsFile()).size();
   }
 
-  private long done(Map<String, Object> group) {
+  private long countDone(Map<String, Object> group) {
     return new AnswerFields(operator().call("task.show", group).document())
         .as(TaskShow.class).allMachines().stream()
             .filter(machine -> machine.status() == ReportedStatus.DONE)
@@ -211,21 +212,21 @@ final class ClusterAgents implements AutoCloseable {
    * @return whether all agents already had the entries
    * @throws IOException unless each agent ran the last order once
    */
-  boolean awaitEqual() throws IOException, InterruptedException {
+  boolean awaitConvergence() throws IOException, InterruptedException {
     boolean equal = true;
     for (AgentCalls agent : agents) {
-      if (!isEqual(agent)) {
+      if (!hasConverged(agent)) {
         equal = false;
-        Wait.until("the ledgers are equal", WAIT_MILLIS_MAX, () -> isEqual(agent));
+        Wait.until("the ledgers are equal", WAIT_MILLIS_MAX, () -> hasConverged(agent));
       }
     }
-    if (runs() != agents.size()) {
-      throw new IOException(agents.size() + " agents ran the order " + runs() + " times");
+    if (countRuns() != agents.size()) {
+      throw new IOException(agents.size() + " agents ran the order " + countRuns() + " times");
     }
     return equal;
   }
 
-  private boolean isEqual(AgentCalls agent) {
+  private boolean hasConverged(AgentCalls agent) {
     ApiAnswer own = agent.call("ledger.heads", Map.of());
     return !own.isError()
         && own.document().equals(operator().call("ledger.heads", Map.of()).document());

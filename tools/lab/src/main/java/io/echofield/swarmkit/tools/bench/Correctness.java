@@ -30,7 +30,7 @@ final class Correctness implements Benchmark {
   static final String STALE_AFTER_HEAL = "stale after bridge heal";
 
   static final String NEWEST_WINS = "newest write wins";
-  static final String DOTS = "origin and counter";
+  static final String VERSION_VECTORS = "origin and counter";
   static final String RETAINED_MAP = "retained map";
 
   private static final BenchParameter RUNS =
@@ -44,7 +44,7 @@ final class Correctness implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Schedules in which a DONE, or a write of a node that goes on with a backup, is lost; and"
         + " tasks of which one of two bridged brokers shows an old state after a cut.";
   }
@@ -60,29 +60,32 @@ final class Correctness implements Benchmark {
     int tasks = values.getInt(TASKS);
     List<Trial> trials = new ArrayList<>();
     trials.add(
-        lost(
+        lossTrial(
             LOST_DONE,
             Trial.OURS,
             runs,
-            seed -> DoneSchedule.loses(new TaskLedgerReplica(), seed)));
+            seed -> DoneSchedule.losesDone(new TaskLedgerReplica(), seed)));
     trials.add(
-        lost(
-            LOST_DONE, NEWEST_WINS, runs, seed -> DoneSchedule.loses(new NewestWriteWins(), seed)));
+        lossTrial(
+            LOST_DONE,
+            NEWEST_WINS,
+            runs,
+            seed -> DoneSchedule.losesDone(new NewestWriteWins(), seed)));
     trials.add(
-        lost(
+        lossTrial(
             LOST_AFTER_RESTORE,
             Trial.OURS,
             runs,
-            seed -> RestoreSchedule.loses(new HashLedgerReplica(), seed)));
+            seed -> RestoreSchedule.losesWrite(new HashLedgerReplica(), seed)));
     trials.add(
-        lost(
+        lossTrial(
             LOST_AFTER_RESTORE,
-            DOTS,
+            VERSION_VECTORS,
             runs,
-            seed -> RestoreSchedule.loses(new VersionVectorReplica(), seed)));
+            seed -> RestoreSchedule.losesWrite(new VersionVectorReplica(), seed)));
     List<BenchTarget> targets = new ArrayList<>();
-    targets.add(BenchTarget.number(0, new Series(LOST_DONE, Trial.OURS, LOST)));
-    targets.add(BenchTarget.number(0, new Series(LOST_AFTER_RESTORE, Trial.OURS, LOST)));
+    targets.add(BenchTarget.absolute(0, new Series(LOST_DONE, Trial.OURS, LOST)));
+    targets.add(BenchTarget.absolute(0, new Series(LOST_AFTER_RESTORE, Trial.OURS, LOST)));
     Map<String, String> missing = new LinkedHashMap<>();
     if (FieldBroker.hasMosquitto()) {
       trials.add(
@@ -95,7 +98,7 @@ final class Correctness implements Benchmark {
               STALE_AFTER_HEAL,
               RETAINED_MAP,
               where -> List.of(new Measurement(STALE, BridgeHeal.staleInMap(where, tasks)))));
-      targets.add(BenchTarget.number(0, new Series(STALE_AFTER_HEAL, Trial.OURS, STALE)));
+      targets.add(BenchTarget.absolute(0, new Series(STALE_AFTER_HEAL, Trial.OURS, STALE)));
     } else {
       missing.put(STALE_AFTER_HEAL, "there is no mosquitto; on Debian: apt-get install mosquitto");
     }
@@ -106,7 +109,7 @@ final class Correctness implements Benchmark {
    * Returns a trial that counts the schedules that lose data. Every side uses the same seeds in
    * each round.
    */
-  private static Trial lost(String workload, String side, int runs, LongPredicate loses) {
+  private static Trial lossTrial(String workload, String side, int runs, LongPredicate loses) {
     AtomicLong seed = new AtomicLong();
     return new Trial(
         workload,

@@ -21,12 +21,12 @@ import java.util.stream.IntStream;
 
 /** Measures how soon all other agents detect a failed agent, compared with Serf. */
 final class DetectKill implements Benchmark {
-  static final Metric SHOWN = new Metric("shown by all others", "s", LOWER);
+  static final Metric DETECTION_TIME = new Metric("shown by all others", "s", LOWER);
 
   private static final String KILLED = "kill -9";
   private static final String SILENCED = "silent black hole";
   private static final double GOAL_SECONDS = 1;
-  private static final long SHOWN_MILLIS_MAX = 120_000;
+  private static final long DETECTION_MILLIS_MAX = 120_000;
 
   private static final BenchParameter AGENTS =
       new BenchParameter("agents", "agents of each kind that run at once", 16, 3, 100);
@@ -37,7 +37,7 @@ final class DetectKill implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "One of many agents is killed, or its connection swallows everything: seconds until the"
         + " last of the others shows it, beside Serf.";
   }
@@ -50,7 +50,7 @@ final class DetectKill implements Benchmark {
   @Override
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
     List<String> names = IntStream.range(0, values.getInt(AGENTS)).mapToObj(i -> "n" + i).toList();
-    boolean serf = SerfAgent.isHere();
+    boolean serf = SerfAgent.isInstalled();
     Fleets fleets = Fleets.start(folder, names, names, serf);
     List<Trial> trials = new ArrayList<>();
     for (String workload : List.of(KILLED, SILENCED)) {
@@ -62,13 +62,14 @@ final class DetectKill implements Benchmark {
                       new Trial(
                           workload,
                           side,
-                          unused -> lose(fleet, names, workload.equals(SILENCED)))));
+                          unused -> measureDetection(fleet, names, workload.equals(SILENCED)))));
     }
-    Series silenced = new Series(SILENCED, Trial.OURS, SHOWN);
+    Series silenced = new Series(SILENCED, Trial.OURS, DETECTION_TIME);
     List<BenchTarget> targets = new ArrayList<>();
-    targets.add(BenchTarget.number(GOAL_SECONDS, new Series(KILLED, Trial.OURS, SHOWN)));
+    targets.add(BenchTarget.absolute(GOAL_SECONDS, new Series(KILLED, Trial.OURS, DETECTION_TIME)));
     if (serf) {
-      targets.add(BenchTarget.times(1, silenced, new Series(SILENCED, SerfFleet.SIDE, SHOWN)));
+      targets.add(
+          BenchTarget.relative(1, silenced, new Series(SILENCED, SerfFleet.SIDE, DETECTION_TIME)));
     }
     return fleets.plan(trials, targets);
   }
@@ -76,8 +77,8 @@ final class DetectKill implements Benchmark {
   /**
    * Kills or silences the last agent, and restarts it when all others have detected the failure.
    */
-  private static List<Measurement> lose(Fleet fleet, List<String> names, boolean silently)
-      throws IOException, InterruptedException {
+  private static List<Measurement> measureDetection(
+      Fleet fleet, List<String> names, boolean silently) throws IOException, InterruptedException {
     List<String> others = names.subList(0, names.size() - 1);
     String lost = names.get(names.size() - 1);
     long start = System.nanoTime();
@@ -89,8 +90,8 @@ final class DetectKill implements Benchmark {
     for (String other : others) {
       Wait.until(
           other + " shows that " + lost + " is gone",
-          SHOWN_MILLIS_MAX,
-          () -> !fleet.shows(other, List.of(lost)));
+          DETECTION_MILLIS_MAX,
+          () -> !fleet.showsAlive(other, List.of(lost)));
     }
     double seconds = (System.nanoTime() - start) / 1e9;
     if (silently) {
@@ -99,8 +100,10 @@ final class DetectKill implements Benchmark {
     fleet.start(lost);
     for (String name : names) {
       Wait.until(
-          name + " knows all members", Fleet.KNOWN_MILLIS_MAX, () -> fleet.shows(name, names));
+          name + " knows all members",
+          Fleet.DISCOVERY_MILLIS_MAX,
+          () -> fleet.showsAlive(name, names));
     }
-    return List.of(new Measurement(SHOWN, seconds));
+    return List.of(new Measurement(DETECTION_TIME, seconds));
   }
 }

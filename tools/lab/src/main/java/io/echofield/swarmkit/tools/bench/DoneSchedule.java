@@ -14,7 +14,7 @@ final class DoneSchedule {
   static final int NODES = 3;
 
   private static final int STEPS = 60;
-  private static final double ACTS = 0.5;
+  private static final double ACTION_PROBABILITY = 0.5;
 
   /** A state change that a node attempts; it has no effect if it is not allowed. */
   enum Act {
@@ -26,7 +26,7 @@ final class DoneSchedule {
   }
 
   /** A strategy for replicating one task across several nodes. Not thread-safe. */
-  interface Keeper {
+  interface Strategy {
     /**
      * Makes a node attempt a state change. All clocks agree on the time.
      *
@@ -35,56 +35,57 @@ final class DoneSchedule {
     List<Object> act(int node, Act act, int time);
 
     /** Delivers an update to a node. */
-    void receive(int node, Object said);
+    void receive(int node, Object update);
 
     /** Whether a node ever finished the task. */
-    boolean ended();
+    boolean wasFinished();
 
     boolean showsDone(int node);
   }
 
-  private record OnTheWay(int to, Object said) {}
+  private record InFlightUpdate(int to, Object update) {}
 
   private DoneSchedule() {}
 
   /** Whether the task was done and some node does not show it in the end. */
-  static boolean loses(Keeper keeper, long seed) {
+  static boolean losesDone(Strategy strategy, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    List<OnTheWay> onTheWay = new ArrayList<>();
+    List<InFlightUpdate> inFlight = new ArrayList<>();
     for (int time = 0; time < STEPS; time++) {
       // Every strategy gets the same random numbers, regardless of its behaviour.
-      boolean acts = random.nextDouble() < ACTS;
+      boolean acts = random.nextDouble() < ACTION_PROBABILITY;
       int node = random.nextInt(NODES);
       Act act = Act.values()[random.nextInt(Act.values().length)];
-      double which = random.nextDouble();
+      double position = random.nextDouble();
       if (acts) {
-        keeper.act(node, act, time).forEach(said -> tell(onTheWay, node, said));
+        strategy.act(node, act, time).forEach(update -> broadcast(inFlight, node, update));
       } else {
-        deliverOne(keeper, onTheWay, which);
+        deliverOne(strategy, inFlight, position);
       }
     }
-    while (!onTheWay.isEmpty()) {
-      deliverOne(keeper, onTheWay, random.nextDouble());
+    while (!inFlight.isEmpty()) {
+      deliverOne(strategy, inFlight, random.nextDouble());
     }
     boolean shown = true;
     for (int node = 0; node < NODES; node++) {
-      shown &= keeper.showsDone(node);
+      shown &= strategy.showsDone(node);
     }
-    return keeper.ended() && !shown;
+    return strategy.wasFinished() && !shown;
   }
 
-  private static void tell(List<OnTheWay> onTheWay, int from, Object said) {
+  private static void broadcast(List<InFlightUpdate> inFlight, int from, Object update) {
     for (int to = 0; to < NODES; to++) {
       if (to != from) {
-        onTheWay.add(new OnTheWay(to, said));
+        inFlight.add(new InFlightUpdate(to, update));
       }
     }
   }
 
-  private static void deliverOne(Keeper keeper, List<OnTheWay> onTheWay, double which) {
-    if (!onTheWay.isEmpty()) {
-      OnTheWay one = onTheWay.remove((int) (which * onTheWay.size()));
-      keeper.receive(one.to(), one.said());
+  private static void deliverOne(
+      Strategy strategy, List<InFlightUpdate> inFlight, double position) {
+    if (!inFlight.isEmpty()) {
+      InFlightUpdate delivery = inFlight.remove((int) (position * inFlight.size()));
+      strategy.receive(delivery.to(), delivery.update());
     }
   }
 }

@@ -18,13 +18,13 @@ import java.util.Map;
  */
 final class DurableAppend implements Benchmark {
   static final String RAW = "raw append";
-  static final String RAW_AHEAD = "raw append preallocated";
+  static final String RAW_PREALLOCATED = "raw append preallocated";
   static final String SQLITE = "SQLite FULL";
-  static final String ONE = "1 writer";
+  static final String ONE_WRITER = "1 writer";
 
   private static final BenchParameter ENTRIES =
       new BenchParameter("entries", "entries that many writers append", 300_000, 1, 400_000);
-  private static final BenchParameter SINGLE =
+  private static final BenchParameter SINGLE_WRITER_ENTRIES =
       new BenchParameter("single", "entries that one writer appends", 20_000, 1, 400_000);
 
   /**
@@ -44,32 +44,38 @@ final class DurableAppend implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Acknowledged entries a second with one writer and with many (group commit): our store,"
         + " write and fdatasync alone, and SQLite with synchronous=FULL.";
   }
 
   @Override
   public List<BenchParameter> parameters() {
-    return List.of(ENTRIES, SINGLE, WRITERS);
+    return List.of(ENTRIES, SINGLE_WRITER_ENTRIES, WRITERS);
   }
 
   @Override
   public Plan prepare(Values values, Path folder) throws Exception {
     SqliteLog.unpackInto(folder);
     int many = values.getInt(WRITERS);
-    List<Turn> turns = SampleEntries.turns(Math.max(values.getInt(ENTRIES), values.getInt(SINGLE)));
-    List<Turn> ofOne = turns.subList(0, values.getInt(SINGLE));
+    List<Turn> turns =
+        SampleEntries.turns(Math.max(values.getInt(ENTRIES), values.getInt(SINGLE_WRITER_ENTRIES)));
+    List<Turn> ofOne = turns.subList(0, values.getInt(SINGLE_WRITER_ENTRIES));
     List<Turn> ofMany = turns.subList(0, values.getInt(ENTRIES));
     int bytes = SampleEntries.meanBytes(turns);
     long allBytes = (long) bytes * ofOne.size();
     String group = many + " writers";
     List<Trial> trials =
         List.of(
-            trial(ONE, Trial.OURS, StoreLog::open, ofOne, 1),
-            trial(ONE, RAW, where -> RawLog.growing(where, bytes), ofOne, 1),
-            trial(ONE, RAW_AHEAD, where -> RawLog.preallocated(where, bytes, allBytes), ofOne, 1),
-            trial(ONE, SQLITE, SqliteLog::open, ofOne, 1),
+            trial(ONE_WRITER, Trial.OURS, StoreLog::open, ofOne, 1),
+            trial(ONE_WRITER, RAW, where -> RawLog.growing(where, bytes), ofOne, 1),
+            trial(
+                ONE_WRITER,
+                RAW_PREALLOCATED,
+                where -> RawLog.preallocated(where, bytes, allBytes),
+                ofOne,
+                1),
+            trial(ONE_WRITER, SQLITE, SqliteLog::open, ofOne, 1),
             trial(group, Trial.OURS, StoreLog::open, ofMany, many),
             trial(group, SQLITE, SqliteLog::open, ofMany, many));
     return new Plan(WARM_UPS, trials, targets(group), Map.of("SQLite", SqliteLog.version()));
@@ -77,21 +83,21 @@ final class DurableAppend implements Benchmark {
 
   private static Trial trial(
       String workload, String side, AppendRun.Opener opener, List<Turn> turns, int writers) {
-    return new Trial(workload, side, folder -> AppendRun.of(opener, folder, turns, writers));
+    return new Trial(workload, side, folder -> AppendRun.measure(opener, folder, turns, writers));
   }
 
   private static List<BenchTarget> targets(String group) {
-    Series one = rate(ONE, Trial.OURS);
+    Series one = rate(ONE_WRITER, Trial.OURS);
     Series many = rate(group, Trial.OURS);
-    Series[] raw = {rate(ONE, RAW), rate(ONE, RAW_AHEAD)};
+    Series[] raw = {rate(ONE_WRITER, RAW), rate(ONE_WRITER, RAW_PREALLOCATED)};
     return List.of(
-        BenchTarget.times(0.7, one, raw),
-        BenchTarget.times(10, many, raw),
-        BenchTarget.times(1, one, rate(ONE, SQLITE)),
-        BenchTarget.times(1, many, rate(group, SQLITE)));
+        BenchTarget.relative(0.7, one, raw),
+        BenchTarget.relative(10, many, raw),
+        BenchTarget.relative(1, one, rate(ONE_WRITER, SQLITE)),
+        BenchTarget.relative(1, many, rate(group, SQLITE)));
   }
 
   private static Series rate(String workload, String side) {
-    return new Series(workload, side, AppendRun.ACKNOWLEDGED);
+    return new Series(workload, side, AppendRun.ACKNOWLEDGED_RATE);
   }
 }

@@ -17,12 +17,12 @@ import java.util.stream.Collectors;
 /** EchoField agents on one broker, each connected through its own TCP proxy. */
 final class EchoFleet implements Fleet {
   /** The states that a running node reports; any other means that it is gone, or never existed. */
-  private static final Set<String> ALIVE = Set.of("ok", "degraded", "critical");
+  private static final Set<String> ALIVE_STATES = Set.of("ok", "degraded", "critical");
 
   private final FieldSwarm swarm;
   private final FieldBroker broker;
-  private final Map<String, TcpProxy> cables = new TreeMap<>();
-  private final Map<String, FieldNode> nodes = new TreeMap<>();
+  private final Map<String, TcpProxy> proxyByName = new TreeMap<>();
+  private final Map<String, FieldNode> nodeByName = new TreeMap<>();
 
   private EchoFleet(FieldSwarm swarm, FieldBroker broker) {
     this.swarm = swarm;
@@ -34,42 +34,43 @@ final class EchoFleet implements Fleet {
    *
    * @param names of all agents that will ever run
    */
-  static EchoFleet make(Path folder, List<String> names) throws IOException, InterruptedException {
-    FieldSwarm swarm = FieldSwarm.make(folder, names);
-    return new EchoFleet(swarm, swarm.broker());
+  static EchoFleet create(Path folder, List<String> names)
+      throws IOException, InterruptedException {
+    FieldSwarm swarm = FieldSwarm.create(folder, names);
+    return new EchoFleet(swarm, swarm.startBroker());
   }
 
   @Override
   public void start(String name) throws IOException, InterruptedException {
-    TcpProxy cable = cables.get(name);
-    if (cable == null) {
-      cable = TcpProxy.to(broker.port());
-      cables.put(name, cable);
+    TcpProxy proxy = proxyByName.get(name);
+    if (proxy == null) {
+      proxy = TcpProxy.to(broker.port());
+      proxyByName.put(name, proxy);
     }
-    cable.heal();
-    nodes.put(name, swarm.start(name, broker, cable));
+    proxy.heal();
+    nodeByName.put(name, swarm.start(name, broker, proxy));
   }
 
   @Override
   public void kill(String name) {
-    nodes.remove(name).kill();
+    nodeByName.remove(name).kill();
   }
 
   @Override
   public void silence(String name) {
-    cables.get(name).swallow();
+    proxyByName.get(name).swallow();
   }
 
   @Override
-  public void forget(String name) throws IOException {
-    nodes.remove(name).close();
-    swarm.forget(name);
+  public void reset(String name) throws IOException {
+    nodeByName.remove(name).close();
+    swarm.wipeData(name);
   }
 
   @Override
-  public boolean shows(String name, Collection<String> members) throws IOException {
-    return nodes.get(name).ask("node.list", Map.of()).docs("nodes").stream()
-        .filter(node -> node.flag("self") || ALIVE.contains(node.text("state")))
+  public boolean showsAlive(String name, Collection<String> members) throws IOException {
+    return nodeByName.get(name).call("node.list", Map.of()).docs("nodes").stream()
+        .filter(node -> node.flag("self") || ALIVE_STATES.contains(node.text("state")))
         .map((AnswerFields node) -> node.text("node"))
         .collect(Collectors.toSet())
         .containsAll(members);
@@ -77,8 +78,8 @@ final class EchoFleet implements Fleet {
 
   @Override
   public void close() {
-    nodes.values().forEach(FieldNode::close);
-    cables.values().forEach(TcpProxy::close);
+    nodeByName.values().forEach(FieldNode::close);
+    proxyByName.values().forEach(TcpProxy::close);
     broker.close();
   }
 }

@@ -53,7 +53,7 @@ final class EncryptionCost implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Bytes and CPU time of a frame, and frames and bytes of three simulated nodes that run 100 tasks,"
         + " with encryption and without.";
   }
@@ -68,8 +68,8 @@ final class EncryptionCost implements Benchmark {
     List<Trial> trials = new ArrayList<>();
     for (int entries : List.of(1, TASKS)) {
       String workload = entries == 1 ? "a frame with one task" : "a frame with 100 tasks";
-      trials.add(new Trial(workload, Trial.OURS, unused -> frame(entries, true)));
-      trials.add(new Trial(workload, PLAIN, unused -> frame(entries, false)));
+      trials.add(new Trial(workload, Trial.OURS, unused -> measureFrame(entries, true)));
+      trials.add(new Trial(workload, PLAIN, unused -> measureFrame(entries, false)));
     }
     LINKS.forEach(
         (workload, limits) -> {
@@ -79,22 +79,22 @@ final class EncryptionCost implements Benchmark {
               new Trial(
                   workload,
                   Trial.OURS,
-                  unused -> tasks(swarm(seed.incrementAndGet(), limits, true))));
+                  unused -> measureTasks(startSwarm(seed.incrementAndGet(), limits, true))));
           trials.add(
               new Trial(
                   workload,
                   PLAIN,
-                  unused -> tasks(swarm(plainSeed.incrementAndGet(), limits, false))));
+                  unused -> measureTasks(startSwarm(plainSeed.incrementAndGet(), limits, false))));
         });
     return new Plan(1, trials, List.of(), Map.of());
   }
 
-  private static VirtualSwarm swarm(long seed, LinkLimits limits, boolean encrypted) {
+  private static VirtualSwarm startSwarm(long seed, LinkLimits limits, boolean encrypted) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
     if (encrypted) {
       swarm.encrypt();
     }
-    swarm.tamper(new SyncPair.Compressing());
+    swarm.tamper(new SyncPair.CompressionTamper());
     VirtualCell cell = swarm.cell("link", limits);
     for (int i = 0; i < NODES; i++) {
       swarm.node(cell);
@@ -104,8 +104,8 @@ final class EncryptionCost implements Benchmark {
     return swarm;
   }
 
-  private static List<Measurement> frame(int entries, boolean encrypted) {
-    VirtualSwarm swarm = swarm(1, VirtualSwarm.LAN, encrypted);
+  private static List<Measurement> measureFrame(int entries, boolean encrypted) {
+    VirtualSwarm swarm = startSwarm(1, VirtualSwarm.LAN, encrypted);
     long before = swarm.node(0).core().ledger().arrivals();
     for (int i = 0; i < entries; i++) {
       swarm.node(0).add(swarm.node(1), "noop");
@@ -129,7 +129,7 @@ final class EncryptionCost implements Benchmark {
         new Measurement(SIZE, codec.encode(message, Optional.empty()).size()));
   }
 
-  private static List<Measurement> tasks(VirtualSwarm swarm) {
+  private static List<Measurement> measureTasks(VirtualSwarm swarm) {
     VirtualCell cell = swarm.cell(0);
     long frames = cell.framesTotal();
     long bytes = cell.bytes;

@@ -49,15 +49,16 @@ import java.util.stream.Stream;
 final class FileTransfer implements Benchmark {
   private static final Metric DESCRIPTORS = new Metric("further descriptors", "open", LOWER);
   private static final Metric SPEED = new Metric("speed", "MB/s", Metric.Better.HIGHER);
-  private static final Metric SENDER = new Metric("CPU time of the sender", "ms/MB", LOWER);
-  private static final Metric RECEIVER = new Metric("CPU time of the receiver", "ms/MB", LOWER);
-  private static final Metric BROKER = new Metric("CPU time of the broker", "ms/MB", LOWER);
+  private static final Metric SENDER_CPU = new Metric("CPU time of the sender", "ms/MB", LOWER);
+  private static final Metric RECEIVER_CPU = new Metric("CPU time of the receiver", "ms/MB", LOWER);
+  private static final Metric BROKER_CPU = new Metric("CPU time of the broker", "ms/MB", LOWER);
   private static final Metric SECONDS = new Metric("until it is done", "s", LOWER);
   private static final Metric BYTES = new Metric("bytes on the line", "x the file", LOWER);
-  private static final Metric BREAKS = new Metric("cuts and kills", "times", Metric.Better.HIGHER);
+  private static final Metric INTERRUPTIONS =
+      new Metric("cuts and kills", "times", Metric.Better.HIGHER);
   private static final Metric IDLE = new Metric("a task on the idle line", "s", LOWER);
   private static final Metric DELAY = new Metric("a task on the full line", "s", LOWER);
-  private static final Metric WORST = new Metric("the slowest such task", "s", LOWER);
+  private static final Metric WORST_DELAY = new Metric("the slowest such task", "s", LOWER);
 
   private static final BenchParameter MEGABYTES =
       new BenchParameter("megabytes", "size of the file", 200, 1, 4_000);
@@ -69,19 +70,19 @@ final class FileTransfer implements Benchmark {
   private static final BenchParameter LINES =
       new BenchParameter("lines", "1: only the good line; 2: also the cut and slow ones", 2, 1, 2);
 
-  private static final int MANY_BYTES = 2_000_000;
-  private static final long MANY_LINE_BYTES = 50_000;
+  private static final int MANY_FILES_TOTAL_BYTES = 2_000_000;
+  private static final long MANY_FILES_BYTES_PER_SECOND = 50_000;
   private static final String VAN = "van";
   private static final double CPU_GOAL = 0.5;
-  private static final String GOOD = "good line";
+  private static final String FAST_LINK = "good line";
   private static final Path RSYNC = Path.of("/usr/bin/rsync");
-  private static final long CUT_LINE_BYTES = 3_000_000;
-  private static final long SLOW_LINE_BYTES = 100_000;
+  private static final long CUT_LINK_BYTES_PER_SECOND = 3_000_000;
+  private static final long SLOW_LINK_BYTES_PER_SECOND = 100_000;
   private static final long CUT_EVERY_MILLIS = 20_000;
   private static final long WAIT_MILLIS_MAX = 1_800_000;
   private static final int CALL_BYTES = 512 * 1_024;
   private static final int TASKS = 10;
-  private static final int LOOKS_PER_CALL = 100;
+  private static final int POLLS_PER_CALL = 100;
 
   @Override
   public String name() {
@@ -89,7 +90,7 @@ final class FileTransfer implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "A file from the tutorial's base to a van: its CPU time, and its speed beside rsync; its bytes on a line that is cut"
         + " every 20 s while both ends are killed; a task's delay while it fills 100 kB/s."
         + " Also 2 MB in 1, 100 and 1,000 files at 50 kB/s.";
@@ -108,35 +109,42 @@ final class FileTransfer implements Benchmark {
     int only = values.getInt(FILES);
     boolean all = values.getInt(LINES) > 1;
     if (only == 0) {
-      Path file = random(folder.resolve("maps.tar"), 1_000_000L * values.getInt(MEGABYTES));
+      Path file =
+          writeRandomFile(folder.resolve("maps.tar"), 1_000_000L * values.getInt(MEGABYTES));
       long rate = values.get(MEGABITS) * 1_000_000 / 8;
       for (Build build : Build.all()) {
         TutorialSwarm swarm = swarm(folder.resolve("swarm-" + trials.size()), build);
-        trials.add(new Trial(GOOD, build.side(), unused -> good(swarm, file, rate)));
+        trials.add(
+            new Trial(FAST_LINK, build.side(), unused -> measureFastLink(swarm, file, rate)));
         if (build.side().equals(Build.EARLIER)) {
-          Stream.of(SENDER, RECEIVER).map(FileTransfer::target).forEach(targets::add);
+          Stream.of(SENDER_CPU, RECEIVER_CPU).map(FileTransfer::target).forEach(targets::add);
         }
       }
       if (rsync) {
-        trials.add(new Trial(GOOD, "rsync", where -> rsync(where, List.of(file), rate)));
+        trials.add(
+            new Trial(FAST_LINK, "rsync", where -> measureRsync(where, List.of(file), rate)));
       }
       if (all) {
-        Path endless = random(folder.resolve("slow.tar"), 10_000_000);
-        trials.add(new Trial("cut line", Trial.OURS, where -> cut(where, file)));
-        trials.add(new Trial("100 kB/s", Trial.OURS, where -> slow(where, endless)));
+        Path endless = writeRandomFile(folder.resolve("slow.tar"), 10_000_000);
+        trials.add(new Trial("cut line", Trial.OURS, where -> measureInterruptedLink(where, file)));
+        trials.add(new Trial("100 kB/s", Trial.OURS, where -> measureSlowLink(where, endless)));
       }
     }
-    List<Integer> usual = all ? List.of(1, 100, 1_000) : List.of();
-    for (int count : only == 0 ? usual : List.of(only)) {
+    List<Integer> defaultCounts = all ? List.of(1, 100, 1_000) : List.of();
+    for (int count : only == 0 ? defaultCounts : List.of(only)) {
       Path tiles = Files.createDirectory(folder.resolve("tiles-" + count));
       List<Path> files = new ArrayList<>();
       for (int i = 0; i < count; i++) {
-        files.add(random(tiles.resolve(i + ".png"), MANY_BYTES / count));
+        files.add(writeRandomFile(tiles.resolve(i + ".png"), MANY_FILES_TOTAL_BYTES / count));
       }
       String workload = "2 MB, files: " + count;
-      trials.add(new Trial(workload, Trial.OURS, where -> many(where, files)));
+      trials.add(new Trial(workload, Trial.OURS, where -> measureManyFiles(where, files)));
       if (rsync) {
-        trials.add(new Trial(workload, "rsync", where -> rsync(where, files, MANY_LINE_BYTES)));
+        trials.add(
+            new Trial(
+                workload,
+                "rsync",
+                where -> measureRsync(where, files, MANY_FILES_BYTES_PER_SECOND)));
       }
     }
     Map<String, String> missing =
@@ -145,16 +153,18 @@ final class FileTransfer implements Benchmark {
   }
 
   private static BenchTarget target(Metric cpu) {
-    return BenchTarget.times(
-        CPU_GOAL, new Series(GOOD, Trial.OURS, cpu), new Series(GOOD, Build.EARLIER, cpu));
+    return BenchTarget.relative(
+        CPU_GOAL,
+        new Series(FAST_LINK, Trial.OURS, cpu),
+        new Series(FAST_LINK, Build.EARLIER, cpu));
   }
 
   private static TutorialSwarm swarm(Path folder, Build build)
       throws IOException, InterruptedException {
-    return TutorialSwarm.make(folder, build, List.of(VAN));
+    return TutorialSwarm.create(folder, build, List.of(VAN));
   }
 
-  private static Path random(Path file, long size) throws IOException {
+  private static Path writeRandomFile(Path file, long size) throws IOException {
     SplittableRandom random = new SplittableRandom(file.getFileName().toString().hashCode());
     byte[] bytes = new byte[(int) Math.min(size, 1_000_000)];
     try (OutputStream out = Files.newOutputStream(file)) {
@@ -170,19 +180,21 @@ final class FileTransfer implements Benchmark {
    * Measures a transfer over a fast connection. Each round starts the agents again, so the CPU time
    * includes compiling the transfer's code.
    */
-  private static List<Measurement> good(TutorialSwarm swarm, Path file, long rate)
+  private static List<Measurement> measureFastLink(TutorialSwarm swarm, Path file, long rate)
       throws IOException, InterruptedException {
-    Files.deleteIfExists(swarm.files(VAN).resolve(file.getFileName()));
+    Files.deleteIfExists(swarm.filesFolder(VAN).resolve(file.getFileName()));
     try (Pair pair = new Pair(swarm, rate)) {
       // Once a task is done, both agents have finished starting.
       double unused = pair.taskSeconds();
       Map<Metric, Long> before = pair.cpuNanos();
       long start = System.nanoTime();
-      swarm.type(pair.base, "file", "put", "" + file, "--on", VAN, "--to", "" + pair.maps);
+      swarm.runCommand(
+          pair.base, "file", "put", "" + file, "--on", VAN, "--to", "" + pair.targetFolder);
       pair.awaitPut(file);
       Map<Metric, Long> after = pair.cpuNanos();
-      List<Measurement> all = new ArrayList<>(speed(List.of(file), pair.maps, start, pair.cable));
-      for (Metric cpu : List.of(SENDER, RECEIVER, BROKER)) {
+      List<Measurement> all =
+          new ArrayList<>(speed(List.of(file), pair.targetFolder, start, pair.proxy));
+      for (Metric cpu : List.of(SENDER_CPU, RECEIVER_CPU, BROKER_CPU)) {
         // Nanoseconds per byte equal milliseconds per megabyte.
         all.add(
             new Measurement(cpu, (double) (after.get(cpu) - before.get(cpu)) / Files.size(file)));
@@ -191,30 +203,31 @@ final class FileTransfer implements Benchmark {
     }
   }
 
-  private static List<Measurement> speed(List<Path> files, Path to, long startNanos, TcpProxy cable)
+  private static List<Measurement> speed(List<Path> files, Path to, long startNanos, TcpProxy proxy)
       throws IOException {
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     return List.of(
         new Measurement(SPEED, size(files) / 1e6 / seconds),
         new Measurement(SECONDS, seconds),
-        bytes(files, to, cable));
+        trafficRatio(files, to, proxy));
   }
 
   private static long size(List<Path> files) {
     return files.stream().mapToLong(file -> file.toFile().length()).sum();
   }
 
-  private static Measurement bytes(List<Path> files, Path to, TcpProxy cable) throws IOException {
+  private static Measurement trafficRatio(List<Path> files, Path to, TcpProxy proxy)
+      throws IOException {
     for (Path file : files) {
       if (Files.mismatch(file, to.resolve(file.getFileName())) >= 0) {
         throw new IOException("the copy differs from the original file");
       }
     }
-    return new Measurement(BYTES, (double) (cable.bytesBack() + cable.bytesThere()) / size(files));
+    return new Measurement(BYTES, (double) (proxy.bytesBack() + proxy.bytesThere()) / size(files));
   }
 
   /** Measures the same transfer with rsync, whose daemon neither encrypts nor signs. */
-  private static List<Measurement> rsync(Path folder, List<Path> files, long rate)
+  private static List<Measurement> measureRsync(Path folder, List<Path> files, long rate)
       throws IOException, InterruptedException {
     Path file = files.get(0);
     Path to = Files.createDirectory(folder.resolve("maps"));
@@ -228,31 +241,31 @@ final class FileTransfer implements Benchmark {
       port = free.getLocalPort();
     }
     Process daemon =
-        program(
+        startRsync(
             "--daemon",
             "--no-detach",
             "--address=127.0.0.1",
             "--port=" + port,
             "--config=" + config);
-    try (TcpProxy cable = TcpProxy.to(port)) {
-      cable.limit(rate);
-      String module = "rsync://127.0.0.1:" + cable.port() + "/maps/";
+    try (TcpProxy proxy = TcpProxy.to(port)) {
+      proxy.limit(rate);
+      String module = "rsync://127.0.0.1:" + proxy.port() + "/maps/";
       String names = files.size() == 1 ? file.getFileName().toString() : "*";
       long start = System.nanoTime();
-      for (int tries = 0; program("--fsync", module + names, to + "/").waitFor() != 0; tries++) {
+      for (int tries = 0; startRsync("--fsync", module + names, to + "/").waitFor() != 0; tries++) {
         if (tries > TASKS) {
           throw new IOException("rsync failed to copy the file");
         }
         TimeUnit.SECONDS.sleep(1); // The daemon may still be starting.
         start = System.nanoTime();
       }
-      return speed(files, to, start, cable);
+      return speed(files, to, start, proxy);
     } finally {
       daemon.destroyForcibly();
     }
   }
 
-  private static Process program(String... arguments) throws IOException {
+  private static Process startRsync(String... arguments) throws IOException {
     return new ProcessBuilder(
             Stream.concat(Stream.of(RSYNC.toString()), Stream.of(arguments)).toList())
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -264,9 +277,9 @@ final class FileTransfer implements Benchmark {
    * Measures a transfer that is repeatedly disconnected. Between disconnects, the receiver and the
    * sender are killed in turn.
    */
-  private static List<Measurement> cut(Path folder, Path file)
+  private static List<Measurement> measureInterruptedLink(Path folder, Path file)
       throws IOException, InterruptedException {
-    try (Pair pair = new Pair(swarm(folder, Build.own()), CUT_LINE_BYTES)) {
+    try (Pair pair = new Pair(swarm(folder, Build.current()), CUT_LINK_BYTES_PER_SECOND)) {
       String task = pair.put(file);
       long start = System.nanoTime();
       int breaks = 0;
@@ -277,35 +290,35 @@ final class FileTransfer implements Benchmark {
         } else if (millis < (breaks + 1) * CUT_EVERY_MILLIS / 2) {
           TimeUnit.MILLISECONDS.sleep(200);
         } else if (++breaks % 2 == 0) {
-          pair.cable.cut();
+          pair.proxy.cut();
           TimeUnit.SECONDS.sleep(1);
-          pair.cable.heal();
+          pair.proxy.heal();
         } else {
           pair.kill(breaks % 4 == 1);
         }
       }
       return List.of(
           new Measurement(SECONDS, (System.nanoTime() - start) / 1e9),
-          new Measurement(BREAKS, breaks),
-          bytes(List.of(file), pair.maps, pair.cable));
+          new Measurement(INTERRUPTIONS, breaks),
+          trafficRatio(List.of(file), pair.targetFolder, pair.proxy));
     }
   }
 
-  private static List<Measurement> slow(Path folder, Path file)
+  private static List<Measurement> measureSlowLink(Path folder, Path file)
       throws IOException, InterruptedException {
-    try (Pair pair = new Pair(swarm(folder, Build.own()), SLOW_LINE_BYTES)) {
+    try (Pair pair = new Pair(swarm(folder, Build.current()), SLOW_LINK_BYTES_PER_SECOND)) {
       double[] idle = pair.taskSeconds(0);
       String unused = pair.put(file);
       TimeUnit.SECONDS.sleep(3);
-      long before = pair.cable.bytesBack();
+      long before = pair.proxy.bytesBack();
       long start = System.nanoTime();
       double[] full = pair.taskSeconds(1_000);
       double seconds = (System.nanoTime() - start) / 1e9;
       return List.of(
           new Measurement(IDLE, idle[TASKS / 2]),
           new Measurement(DELAY, full[TASKS / 2]),
-          new Measurement(WORST, full[TASKS - 1]),
-          new Measurement(SPEED, (pair.cable.bytesBack() - before) / 1e6 / seconds));
+          new Measurement(WORST_DELAY, full[TASKS - 1]),
+          new Measurement(SPEED, (pair.proxy.bytesBack() - before) / 1e6 / seconds));
     }
   }
 
@@ -313,21 +326,21 @@ final class FileTransfer implements Benchmark {
    * Measures a transfer of many files. They are queued while the receiver is stopped, so the
    * connection also carries their tasks.
    */
-  private static List<Measurement> many(Path folder, List<Path> files)
+  private static List<Measurement> measureManyFiles(Path folder, List<Path> files)
       throws IOException, InterruptedException {
-    try (Pair pair = new Pair(swarm(folder, Build.own()), MANY_LINE_BYTES)) {
+    try (Pair pair = new Pair(swarm(folder, Build.current()), MANY_FILES_BYTES_PER_SECOND)) {
       int idle = pair.van.descriptors();
       pair.van.close();
       List<String> tasks = new ArrayList<>();
       for (Path file : files) {
         tasks.add(pair.put(file));
       }
-      pair.van = pair.swarm.startVan(VAN, pair.cable.port());
+      pair.van = pair.swarm.startVan(VAN, pair.proxy.port());
       long start = System.nanoTime();
-      int most = idle;
+      int descriptorsMax = idle;
       List<Double> delays = new ArrayList<>();
       while (!tasks.isEmpty()) {
-        most = Math.max(most, pair.van.descriptors());
+        descriptorsMax = Math.max(descriptorsMax, pair.van.descriptors());
         if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX)) {
           throw new IOException("timed out waiting for the files");
         } else if (pair.isDone(tasks.get(0))) {
@@ -338,11 +351,11 @@ final class FileTransfer implements Benchmark {
           TimeUnit.MILLISECONDS.sleep(100);
         }
       }
-      List<Measurement> all = new ArrayList<>(speed(files, pair.maps, start, pair.cable));
+      List<Measurement> all = new ArrayList<>(speed(files, pair.targetFolder, start, pair.proxy));
       Collections.sort(delays);
       all.add(new Measurement(DELAY, delays.get(delays.size() / 2)));
-      all.add(new Measurement(WORST, delays.get(delays.size() - 1)));
-      all.add(new Measurement(DESCRIPTORS, most - idle));
+      all.add(new Measurement(WORST_DELAY, delays.get(delays.size() - 1)));
+      all.add(new Measurement(DESCRIPTORS, descriptorsMax - idle));
       return all;
     }
   }
@@ -350,21 +363,21 @@ final class FileTransfer implements Benchmark {
   /** The base with its broker, and a second node that connects through a rate-limited proxy. */
   private static final class Pair implements AutoCloseable {
     private final TutorialSwarm swarm;
-    private final Path maps;
-    private final TcpProxy cable;
+    private final Path targetFolder;
+    private final TcpProxy proxy;
     private FieldNode base;
     private FieldNode van;
 
     Pair(TutorialSwarm swarm, long bytesPerSecond) throws IOException, InterruptedException {
       this.swarm = swarm;
-      maps = swarm.files(VAN);
-      cable = TcpProxy.to(swarm.port());
-      cable.limit(bytesPerSecond);
+      targetFolder = swarm.filesFolder(VAN);
+      proxy = TcpProxy.to(swarm.port());
+      proxy.limit(bytesPerSecond);
       boolean ready = false;
       try {
         base = swarm.startBase();
         Wait.until("the broker listens", WAIT_MILLIS_MAX, base::linksUp);
-        van = swarm.startVan(VAN, cable.port());
+        van = swarm.startVan(VAN, proxy.port());
         TutorialSwarm.awaitContact(base, van);
         ready = true;
       } finally {
@@ -386,7 +399,7 @@ final class FileTransfer implements Benchmark {
         for (long offset = 0; offset < size; offset += CALL_BYTES) {
           String bytes = Base64.getEncoder().encodeToString(in.readNBytes(CALL_BYTES));
           id =
-              base.ask(
+              base.call(
                       "file.upload",
                       Map.of("id", upload, "size", size, "offset", offset, "bytes", bytes))
                   .text("file");
@@ -399,8 +412,8 @@ final class FileTransfer implements Benchmark {
               Transfer.SIZE,
               "" + size,
               Transfer.PATH,
-              maps + "/" + file.getFileName());
-      return base.ask(
+              targetFolder + "/" + file.getFileName());
+      return base.call(
               "task.add",
               Map.of(
                   "action",
@@ -419,34 +432,39 @@ final class FileTransfer implements Benchmark {
      * its CPU time.
      */
     void awaitPut(Path file) throws IOException, InterruptedException {
-      String task = base.ask("file.list", Map.of()).docs("transfers").get(0).text("id");
-      Path copy = maps.resolve(file.getFileName());
-      AtomicInteger looks = new AtomicInteger();
+      String task = base.call("file.list", Map.of()).docs("transfers").get(0).text("id");
+      Path copy = targetFolder.resolve(file.getFileName());
+      AtomicInteger polls = new AtomicInteger();
       Wait.until(
           "the file is there",
           WAIT_MILLIS_MAX,
           () ->
-              (Files.exists(copy) || looks.incrementAndGet() % LOOKS_PER_CALL == 0)
+              (Files.exists(copy) || polls.incrementAndGet() % POLLS_PER_CALL == 0)
                   && isDone(task));
     }
 
     Map<Metric, Long> cpuNanos() throws IOException {
       return Map.of(
-          SENDER, base.cpuNanos(), RECEIVER, van.cpuNanos(), BROKER, base.brokerCpuNanos());
+          SENDER_CPU,
+          base.cpuNanos(),
+          RECEIVER_CPU,
+          van.cpuNanos(),
+          BROKER_CPU,
+          base.brokerCpuNanos());
     }
 
     boolean isDone(String id) throws IOException {
-      TaskRow task = base.ask("task.show", Map.of("id", id)).as(TaskShow.class).row();
+      TaskRow task = base.call("task.show", Map.of("id", id)).as(TaskShow.class).row();
       if (task.status() == ReportedStatus.FAILED) {
         throw new IOException(task.why());
       }
       return task.status() == ReportedStatus.DONE;
     }
 
-    void kill(boolean reader) throws IOException, InterruptedException {
-      if (reader) {
+    void kill(boolean receiver) throws IOException, InterruptedException {
+      if (receiver) {
         van.kill();
-        van = swarm.startVan(VAN, cable.port());
+        van = swarm.startVan(VAN, proxy.port());
       } else {
         base.kill();
         base = swarm.startBase();
@@ -465,14 +483,14 @@ final class FileTransfer implements Benchmark {
     }
 
     double taskSeconds() throws IOException, InterruptedException {
-      String id = base.addNotifies(VAN, List.of("check the pump")).get(0);
+      String id = base.addNotifyTasks(VAN, List.of("check the pump")).get(0);
       return Wait.until("the task is done", WAIT_MILLIS_MAX, () -> isDone(id));
     }
 
     @Override
     public void close() {
       Stream.of(van, base).filter(Objects::nonNull).forEach(FieldNode::close);
-      cable.close();
+      proxy.close();
     }
   }
 }

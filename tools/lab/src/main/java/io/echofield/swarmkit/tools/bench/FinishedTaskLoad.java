@@ -53,16 +53,16 @@ final class FinishedTaskLoad {
    */
   private static final long TASK_MILLIS = 6_000;
 
-  private static final int TASKS_A_COMMIT = 250;
-  private static final int TASKS_A_FAILURE = 100;
-  private static final int TASKS_AN_INCIDENT = 1_000;
+  private static final int TASKS_PER_COMMIT = 250;
+  private static final int TASKS_PER_FAILURE = 100;
+  private static final int TASKS_PER_INCIDENT = 1_000;
   private static final int SIGNATURE_BYTES = 64;
 
   private final SplittableRandom random = new SplittableRandom(1);
   private final EntryCodec codec;
   private final SwarmHash hash;
-  private final Signer genuine;
-  private final Signer writer;
+  private final Signer realSigner;
+  private final Signer fakeSigner;
   private final long firstMillis;
   private final List<Write> writes = new ArrayList<>();
   private final SortedMap<TaskKey, String> notes = new TreeMap<>();
@@ -71,7 +71,7 @@ final class FinishedTaskLoad {
   private long arrivals;
   private int tasks;
   private Bytes chain = SwarmHash.CHAIN_START;
-  private int genuineFrom = Integer.MAX_VALUE;
+  private int firstSignedTask = Integer.MAX_VALUE;
 
   /**
    * Creates a load whose last task will have the current time.
@@ -80,10 +80,11 @@ final class FinishedTaskLoad {
    */
   FinishedTaskLoad(Identity member, int tasksMax) {
     this.hash = member.hash();
-    this.genuine = member.signer();
+    this.realSigner = member.signer();
     this.codec = new EntryWire(hash);
-    this.writer = new RandomSigner(member.signer().author(), member.signer().publicKey(), random);
-    this.log = LogState.empty(new LogId(writer.author(), 1));
+    this.fakeSigner =
+        new RandomSigner(member.signer().author(), member.signer().publicKey(), random);
+    this.log = LogState.empty(new LogId(fakeSigner.author(), 1));
     this.firstMillis = System.currentTimeMillis() - tasksMax * TASK_MILLIS;
   }
 
@@ -91,11 +92,11 @@ final class FinishedTaskLoad {
       implements Signer {
     @Override
     public Bytes sign(Bytes message) {
-      return bytes(random, SIGNATURE_BYTES);
+      return randomBytes(random, SIGNATURE_BYTES);
     }
   }
 
-  private static Bytes bytes(SplittableRandom random, int count) {
+  private static Bytes randomBytes(SplittableRandom random, int count) {
     byte[] bytes = new byte[count];
     random.nextBytes(bytes);
     return Bytes.copyOf(bytes);
@@ -103,11 +104,11 @@ final class FinishedTaskLoad {
 
   /** Signs the tasks from this number on with the member's key, which is slow. */
   void signFrom(int task) {
-    genuineFrom = task;
+    firstSignedTask = task;
   }
 
   /** Queues a note by the member, which the next {@link #growTo} writes first. */
-  void note(TaskKey task, String text) {
+  void queueNote(TaskKey task, String text) {
     notes.put(task, text);
   }
 
@@ -122,11 +123,11 @@ final class FinishedTaskLoad {
       notes.forEach((task, text) -> addNote(task, text, store.reader().live(task)));
       notes.clear();
       while (tasks < total) {
-        for (int i = 0; i < TASKS_A_COMMIT && tasks < total; i++) {
+        for (int i = 0; i < TASKS_PER_COMMIT && tasks < total; i++) {
           addTask();
         }
         if (tasks == total) {
-          Bytes signature = genuine.sign(hash.headSignInput(log.log(), log.maxSeq(), chain));
+          Bytes signature = realSigner.sign(hash.headSignInput(log.log(), log.maxSeq(), chain));
           log = log.withProof(new HeadSig(log.log(), log.maxSeq(), chain, signature, Bytes.EMPTY));
         }
         writes.add(new Write.Log(log));
@@ -138,10 +139,10 @@ final class FinishedTaskLoad {
     }
   }
 
-  private void addNote(TaskKey task, String text, List<StoredEntry> before) {
+  private void addNote(TaskKey task, String text, List<StoredEntry> existing) {
     Entry note = append(task.bytes(), HybridTime.ofWall(firstMillis), new Body.Note(text)).entry();
     List<EntryId> ids = new ArrayList<>(List.of(note.id()));
-    before.forEach(stored -> ids.add(stored.entry().id()));
+    existing.forEach(stored -> ids.add(stored.entry().id()));
     live = new LiveDigest(live.count() + 1, live.sum().plus(note.id()));
     writes.add(new Write.Live(task, ids));
   }
@@ -152,7 +153,7 @@ final class FinishedTaskLoad {
     StoredEntry create = append(Bytes.EMPTY, time, create(time));
     TaskKey key = TaskId.of(create.entry().id()).key();
     Body end =
-        tasks % TASKS_A_FAILURE == 1 ? TaskSteps.failed(0, 1, "exit 1") : TaskSteps.done(0, 1);
+        tasks % TASKS_PER_FAILURE == 1 ? TaskSteps.failed(0, 1, "exit 1") : TaskSteps.done(0, 1);
     List<StoredEntry> all = new ArrayList<>(List.of(create));
     for (Body step :
         List.of(new Body.Life(0, 1, Phase.RUNNING, ""), end, new Body.Result(0, 1, "ok"))) {
@@ -165,20 +166,20 @@ final class FinishedTaskLoad {
   }
 
   private Body create(HybridTime time) {
-    boolean incident = tasks % TASKS_AN_INCIDENT == 0;
+    boolean incident = tasks % TASKS_PER_INCIDENT == 0;
     Map<String, String> parameters =
         incident
             ? Map.of(
                 "incident", String.valueOf(tasks),
                 "kind", "critical",
-                "machines", writer.author().toString(),
+                "machines", fakeSigner.author().toString(),
                 "since", String.valueOf(time.wallMillis() / 1_000),
                 "over", "yes")
             : Map.of("text", "check the pump number " + tasks);
     return new Body.Create(
-        bytes(random, Body.Create.SALT_BYTES),
+        randomBytes(random, Body.Create.SALT_BYTES),
         new ActionName(incident ? "swarm-alarm" : "notify"),
-        Optional.of(writer.author()),
+        Optional.of(fakeSigner.author()),
         0,
         Spec.of(parameters),
         false,
@@ -190,16 +191,16 @@ final class FinishedTaskLoad {
    * Whether the current task needs a valid signature. Incident records do, because they may be
    * retained longer than the tasks around them.
    */
-  private boolean isChecked() {
-    return tasks >= genuineFrom
-        || (genuineFrom < Integer.MAX_VALUE && tasks % TASKS_AN_INCIDENT == 0);
+  private boolean needsValidSignature() {
+    return tasks >= firstSignedTask
+        || (firstSignedTask < Integer.MAX_VALUE && tasks % TASKS_PER_INCIDENT == 0);
   }
 
   private StoredEntry append(Bytes task, HybridTime time, Body body) {
     Entry entry =
         codec.compose(
             new Draft(log.log(), log.maxSeq() + 1, 0, task, time, body),
-            isChecked() ? genuine : writer);
+            needsValidSignature() ? realSigner : fakeSigner);
     chain = hash.chain(chain, entry.id());
     StoredEntry stored = new StoredEntry(entry, ++arrivals, body.requiresSignature());
     log = log.plus(entry);

@@ -26,7 +26,7 @@ final class FirstAnswer implements Benchmark {
   /** Time to the first answer, from the start of the process. */
   static final Metric START = new Metric("start to answer", "s", LOWER);
 
-  private static final double NANOS = 1e9;
+  private static final double NANOS_PER_SECOND = 1e9;
 
   private static final List<String> CALLS = List.of("status", "task.list");
 
@@ -36,7 +36,7 @@ final class FirstAnswer implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "An agent with many tasks starts, after a stop and after kill -9: seconds to its first"
         + " answer to status, and to a task list.";
   }
@@ -48,14 +48,14 @@ final class FirstAnswer implements Benchmark {
 
   @Override
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
-    ManyTasks tasks = ManyTasks.make(folder, values.getInt(ManyTasks.SIZE));
+    ManyTasks tasks = ManyTasks.create(folder, values.getInt(ManyTasks.SIZE));
     List<Trial> trials = new ArrayList<>();
     List<BenchTarget> targets = new ArrayList<>();
     for (String call : CALLS) {
       for (boolean kill : List.of(false, true)) {
         String workload = call + (kill ? " after kill -9" : " after a stop");
         trials.add(new Trial(workload, Trial.OURS, unused -> start(tasks, call, kill)));
-        targets.add(BenchTarget.number(1, new Series(workload, Trial.OURS, ANSWER)));
+        targets.add(BenchTarget.absolute(1, new Series(workload, Trial.OURS, ANSWER)));
       }
     }
     return new Plan(0, trials, targets, Map.of());
@@ -68,12 +68,12 @@ final class FirstAnswer implements Benchmark {
     }
     long start = System.nanoTime();
     try (FieldNode node = tasks.start()) {
-      long taken = System.nanoTime();
-      node.ask(call, Map.of());
+      long listening = System.nanoTime();
+      node.call(call, Map.of());
       long answered = System.nanoTime();
       return List.of(
-          new Measurement(ANSWER, (answered - taken) / NANOS),
-          new Measurement(START, (answered - start) / NANOS));
+          new Measurement(ANSWER, (answered - listening) / NANOS_PER_SECOND),
+          new Measurement(START, (answered - start) / NANOS_PER_SECOND));
     }
   }
 }

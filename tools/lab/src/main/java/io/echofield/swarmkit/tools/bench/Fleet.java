@@ -8,7 +8,7 @@ import java.util.List;
 /** Agents on this machine that inform each other about their members. Not thread-safe. */
 interface Fleet extends AutoCloseable {
   /** Timeout for an agent to discover all members. */
-  long KNOWN_MILLIS_MAX = 120_000;
+  long DISCOVERY_MILLIS_MAX = 120_000;
 
   /** Starts a stopped agent. */
   void start(String name) throws IOException, InterruptedException;
@@ -20,10 +20,10 @@ interface Fleet extends AutoCloseable {
   void silence(String name) throws IOException, InterruptedException;
 
   /** Stops an agent and deletes its knowledge of others. */
-  void forget(String name) throws IOException;
+  void reset(String name) throws IOException;
 
   /** Whether an agent shows all these members as alive. */
-  boolean shows(String name, Collection<String> members) throws IOException;
+  boolean showsAlive(String name, Collection<String> members) throws IOException;
 
   /** Starts agents one after the other; returns when each shows all of them. */
   default void startAll(List<String> names) throws IOException, InterruptedException {
@@ -36,7 +36,7 @@ interface Fleet extends AutoCloseable {
   /** Waits until each of these agents shows all of them as alive. */
   default void awaitAll(List<String> names) throws IOException, InterruptedException {
     for (String name : names) {
-      Wait.until(name + " knows all members", KNOWN_MILLIS_MAX, () -> shows(name, names));
+      Wait.until(name + " knows all members", DISCOVERY_MILLIS_MAX, () -> showsAlive(name, names));
     }
   }
 

@@ -40,7 +40,7 @@ final class Fleets {
     Fleets fleets = new Fleets(new LinkedHashMap<>());
     boolean started = false;
     try {
-      fleets.bySide.put(Trial.OURS, EchoFleet.make(folder, all));
+      fleets.bySide.put(Trial.OURS, EchoFleet.create(folder, all));
       if (serf) {
         fleets.bySide.put(SerfFleet.SIDE, new SerfFleet(folder));
       }

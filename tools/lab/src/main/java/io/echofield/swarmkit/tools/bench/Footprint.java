@@ -38,8 +38,8 @@ import java.util.concurrent.TimeUnit;
 final class Footprint implements Benchmark {
   private static final Metric RAM = new Metric("RAM", "MB", LOWER);
   private static final Metric CPU = new Metric("CPU time", "s a minute", LOWER);
-  private static final Metric COMPILING = new Metric("of that compiling", "s a minute", LOWER);
-  private static final Metric WRITTEN = new Metric("written to disk", "MB a day", LOWER);
+  private static final Metric COMPILER_CPU = new Metric("of that compiling", "s a minute", LOWER);
+  private static final Metric DISK_BYTES = new Metric("written to disk", "MB a day", LOWER);
   private static final Metric FLUSHES = new Metric("flushes", "a day", LOWER);
 
   private static final String NODE = "idle node";
@@ -84,7 +84,7 @@ final class Footprint implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "RAM, CPU time and disk writes of an idle node, and of its base with the embedded broker,"
         + " set up as in the tutorial, beside Monit, Serf and mosquitto.";
   }
@@ -96,18 +96,18 @@ final class Footprint implements Benchmark {
 
   @Override
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
-    try (Scene scene = new Scene(folder)) {
+    try (Testbed testbed = new Testbed(folder)) {
       for (Build build : Build.all()) {
-        scene.addSwarm(build);
+        testbed.addSwarm(build);
       }
-      scene.addBaselines();
+      testbed.addBaselines();
       TimeUnit.SECONDS.sleep(values.getInt(WARM_UP));
-      return scene.plan(values.getInt(SECONDS));
+      return testbed.plan(values.getInt(SECONDS));
     }
   }
 
   /** All running processes and devices. Closing stops them, unless a plan has taken them over. */
-  private static final class Scene implements AutoCloseable {
+  private static final class Testbed implements AutoCloseable {
     private final Path folder;
     private final List<Side> sides = new ArrayList<>();
     private final Map<String, String> missing = new TreeMap<>();
@@ -116,9 +116,9 @@ final class Footprint implements Benchmark {
      * Cleanup actions, newest first, so that nodes stop before their base, and agents before their
      * disks.
      */
-    private final Deque<Runnable> endings = new ArrayDeque<>();
+    private final Deque<Runnable> cleanups = new ArrayDeque<>();
 
-    Scene(Path folder) {
+    Testbed(Path folder) {
       this.folder = folder;
     }
 
@@ -127,28 +127,32 @@ final class Footprint implements Benchmark {
       build.awaitClassArchive(own);
       // Move the folders before the first start, or a node would mistake the moved files for a
       // restored backup.
-      List<Meter> vanDisk = disk(own.resolve(VANS.get(0)));
-      List<Meter> baseDisk = disk(own.resolve(TutorialSwarm.BASE));
+      List<Meter> vanDisk = diskMeters(own.resolve(VANS.get(0)));
+      List<Meter> baseDisk = diskMeters(own.resolve(TutorialSwarm.BASE));
       // An earlier build may not support the "nearby" consent.
       List<String> consent = build.side().equals(Trial.OURS) ? List.of("nearby") : List.of();
-      TutorialSwarm swarm = TutorialSwarm.make(own, build, VANS, consent);
-      List<Meter> brokerDisk = disk(swarm.dataDir(TutorialSwarm.BASE).resolve("broker"));
-      FieldNode base = running(swarm.startBase());
-      FieldNode van = running(swarm.startVan(VANS.get(0), swarm.port()));
-      FieldNode other = running(swarm.startVan(VANS.get(1), swarm.port()));
+      TutorialSwarm swarm = TutorialSwarm.create(own, build, VANS, consent);
+      List<Meter> brokerDisk = diskMeters(swarm.dataDir(TutorialSwarm.BASE).resolve("broker"));
+      FieldNode base = register(swarm.startBase());
+      FieldNode van = register(swarm.startVan(VANS.get(0), swarm.port()));
+      FieldNode other = register(swarm.startVan(VANS.get(1), swarm.port()));
       TutorialSwarm.awaitContact(base, van);
       TutorialSwarm.awaitContact(base, other);
 
-      List<Meter> ofVan = new ArrayList<>(costs(van::residentBytes, van::cpuNanos));
+      List<Meter> vanMeters = new ArrayList<>(resourceMeters(van::residentBytes, van::cpuNanos));
       if (build.side().equals(Trial.OURS)) {
-        ofVan.add(time(COMPILING, van::compilerNanos));
+        vanMeters.add(timeMeter(COMPILER_CPU, van::compilerNanos));
       }
-      add(NODE, build, ofVan, vanDisk);
+      add(NODE, build, vanMeters, vanDisk);
       Counter both = () -> base.cpuNanos() + base.brokerCpuNanos();
-      add(WITH_BROKER, build, costs(base::residentBytes, both), List.of());
+      add(WITH_BROKER, build, resourceMeters(base::residentBytes, both), List.of());
       Counter agent = () -> base.residentBytes() - base.brokerResidentBytes();
-      add(AGENT, build, costs(agent, base::cpuNanos), baseDisk);
-      add(BROKER, build, costs(base::brokerResidentBytes, base::brokerCpuNanos), brokerDisk);
+      add(AGENT, build, resourceMeters(agent, base::cpuNanos), baseDisk);
+      add(
+          BROKER,
+          build,
+          resourceMeters(base::brokerResidentBytes, base::brokerCpuNanos),
+          brokerDisk);
     }
 
     private void add(String workload, Build build, List<Meter> costs, List<Meter> disk) {
@@ -158,14 +162,14 @@ final class Footprint implements Benchmark {
     }
 
     /** Moves a folder to a device of its own and returns its meters; none if that is impossible. */
-    private List<Meter> disk(Path place) throws InterruptedException {
+    private List<Meter> diskMeters(Path measuredFolder) throws InterruptedException {
       try {
-        CountedDisk disk = CountedDisk.of(place, folder);
-        endings.push(disk::close);
+        CountedDisk disk = CountedDisk.of(measuredFolder, folder);
+        cleanups.push(disk::close);
         CountedDisk.Writes unused = disk.writes();
         return List.of(
-            new Daily(WRITTEN, () -> disk.writes().bytes(), 1e6),
-            new Daily(FLUSHES, () -> disk.writes().flushes(), 1));
+            new DailyRate(DISK_BYTES, () -> disk.writes().bytes(), 1e6),
+            new DailyRate(FLUSHES, () -> disk.writes().flushes(), 1));
       } catch (IOException e) {
         missing.put(DISK_WRITES, "needs root, loop devices and mkfs.ext4: " + e.getMessage());
         return List.of();
@@ -173,69 +177,73 @@ final class Footprint implements Benchmark {
     }
 
     void addBaselines() throws IOException, InterruptedException {
-      if (MonitAgent.isHere()) {
-        MonitAgent monit = running(MonitAgent.start(folder, HEALTH_SECONDS));
-        sides.add(new Side(NODE, MonitAgent.PROGRAM, costs(monit::residentBytes, monit::cpuNanos)));
+      if (MonitAgent.isInstalled()) {
+        MonitAgent monit = register(MonitAgent.start(folder, HEALTH_SECONDS));
+        sides.add(
+            new Side(
+                NODE, MonitAgent.PROGRAM, resourceMeters(monit::residentBytes, monit::cpuNanos)));
       } else {
         missing.putAll(MonitAgent.MISSING);
       }
-      if (SerfAgent.isHere()) {
+      if (SerfAgent.isInstalled()) {
         SerfFleet fleet = new SerfFleet(folder);
-        endings.push(fleet::close);
+        cleanups.push(fleet::close);
         fleet.startAll(List.of(TutorialSwarm.BASE, VANS.get(0), VANS.get(1)));
         SerfAgent van = fleet.agents().get(1);
-        sides.add(new Side(NODE, SerfFleet.SIDE, costs(van::residentBytes, van::cpuNanos)));
+        sides.add(
+            new Side(NODE, SerfFleet.SIDE, resourceMeters(van::residentBytes, van::cpuNanos)));
       } else {
         missing.putAll(SerfFleet.MISSING);
       }
       if (FieldBroker.hasMosquitto()) {
         // This broker has no clients, so its CPU time would be meaningless.
-        FieldBroker broker = running(FieldBroker.mosquitto(folder));
-        sides.add(new Side(WITH_BROKER, "mosquitto", List.of(ram(broker::residentBytes))));
+        FieldBroker broker = register(FieldBroker.mosquitto(folder));
+        sides.add(new Side(WITH_BROKER, "mosquitto", List.of(ramMeter(broker::residentBytes))));
       } else {
         missing.put("mosquitto", "cannot be started; install it: apt-get install mosquitto");
       }
     }
 
-    private <T extends MeasuredProgram> T running(T program) {
-      endings.push(program::close);
+    private <T extends MeasuredProgram> T register(T program) {
+      cleanups.push(program::close);
       return program;
     }
 
     Plan plan(int seconds) {
       List<BenchTarget> targets = new ArrayList<>();
-      targets.add(BenchTarget.number(NODE_GOAL_MEGABYTES, new Series(NODE, Trial.OURS, RAM)));
+      targets.add(BenchTarget.absolute(NODE_GOAL_MEGABYTES, new Series(NODE, Trial.OURS, RAM)));
       targets.add(
-          BenchTarget.number(WITH_BROKER_GOAL_MEGABYTES, new Series(WITH_BROKER, Trial.OURS, RAM)));
+          BenchTarget.absolute(
+              WITH_BROKER_GOAL_MEGABYTES, new Series(WITH_BROKER, Trial.OURS, RAM)));
       if (!missing.containsKey(SerfFleet.SIDE)) {
         Series serf = new Series(NODE, SerfFleet.SIDE, CPU);
-        targets.add(BenchTarget.times(1, new Series(NODE, Trial.OURS, CPU), serf));
+        targets.add(BenchTarget.relative(1, new Series(NODE, Trial.OURS, CPU), serf));
       }
       List<AutoCloseable> helpers = new ArrayList<>();
-      endings.forEach(ending -> helpers.add(ending::run));
-      endings.clear();
+      cleanups.forEach(cleanup -> helpers.add(cleanup::run));
+      cleanups.clear();
       return new Plan(0, trials(sides, seconds), targets, Map.of(), missing, helpers);
     }
 
     @Override
     public void close() {
-      endings.forEach(Runnable::run);
+      cleanups.forEach(Runnable::run);
     }
   }
 
-  private static List<Meter> costs(Counter residentBytes, Counter cpuNanos) {
-    return List.of(ram(residentBytes), time(CPU, cpuNanos));
+  private static List<Meter> resourceMeters(Counter residentBytes, Counter cpuNanos) {
+    return List.of(ramMeter(residentBytes), timeMeter(CPU, cpuNanos));
   }
 
-  private static Meter ram(Counter bytes) {
+  private static Meter ramMeter(Counter bytes) {
     Reading atTheEnd = () -> new Measurement(RAM, bytes.read() / IdleNodes.MEGABYTE);
     return () -> atTheEnd;
   }
 
-  private static Meter time(Metric metric, Counter nanos) {
+  private static Meter timeMeter(Metric metric, Counter nanos) {
     return () -> {
       Start start = Start.of(nanos);
-      return () -> new Measurement(metric, start.growthIn(TimeUnit.MINUTES) / 1e9);
+      return () -> new Measurement(metric, start.growthPer(TimeUnit.MINUTES) / 1e9);
     };
   }
 
@@ -246,7 +254,7 @@ final class Footprint implements Benchmark {
     }
 
     /** Returns how much the counter has grown since then, scaled to one unit of time. */
-    double growthIn(TimeUnit unit) throws IOException {
+    double growthPer(TimeUnit unit) throws IOException {
       return (double) (counter.read() - value) * unit.toNanos(1) / (System.nanoTime() - nanos);
     }
   }
@@ -255,13 +263,13 @@ final class Footprint implements Benchmark {
    * A daily rate over all rounds together. The median of the rounds would miss writes that occur in
    * only one of them.
    */
-  private static final class Daily implements Meter {
+  private static final class DailyRate implements Meter {
     private final Metric metric;
     private final Counter counter;
     private final double unit;
     private Optional<Start> first = Optional.empty();
 
-    Daily(Metric metric, Counter counter, double unit) {
+    DailyRate(Metric metric, Counter counter, double unit) {
       this.metric = metric;
       this.counter = counter;
       this.unit = unit;
@@ -271,7 +279,7 @@ final class Footprint implements Benchmark {
     public Reading begin() throws IOException {
       Start start = first.isPresent() ? first.get() : Start.of(counter);
       first = Optional.of(start);
-      return () -> Measurement.ofAllRounds(metric, start.growthIn(TimeUnit.DAYS) / unit);
+      return () -> Measurement.ofAllRounds(metric, start.growthPer(TimeUnit.DAYS) / unit);
     }
   }
 
@@ -296,17 +304,17 @@ final class Footprint implements Benchmark {
 
   private static List<List<Measurement>> measure(List<Side> sides, int seconds)
       throws IOException, InterruptedException {
-    List<List<Reading>> begun = new ArrayList<>();
+    List<List<Reading>> readingsBySide = new ArrayList<>();
     for (Side side : sides) {
       List<Reading> readings = new ArrayList<>();
       for (Meter meter : side.meters()) {
         readings.add(meter.begin());
       }
-      begun.add(readings);
+      readingsBySide.add(readings);
     }
     TimeUnit.SECONDS.sleep(seconds);
     List<List<Measurement>> all = new ArrayList<>();
-    for (List<Reading> readings : begun) {
+    for (List<Reading> readings : readingsBySide) {
       List<Measurement> ofSide = new ArrayList<>();
       for (Reading reading : readings) {
         ofSide.add(reading.end());

@@ -60,7 +60,7 @@ final class ForgettingLedger implements Benchmark {
   private static final int KEEP_DIVISOR = 20;
   private static final double FACTOR_MAX = 1.5;
   private static final long WAIT_MILLIS_MAX = 3_600_000;
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long POLL_MILLIS = 1_000;
   private static final long IDLE_NANOS_MAX = 100_000_000;
   private static final String BASE = "base";
   private static final String JOINER = "joiner";
@@ -73,7 +73,7 @@ final class ForgettingLedger implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "A base that keeps a twentieth of many finished tasks, after an eighth to all of them: its"
         + " start, heap and disk, and CPU time and bytes of a new member.";
   }
@@ -85,32 +85,32 @@ final class ForgettingLedger implements Benchmark {
 
   @Override
   public Plan prepare(Values values, Path folder) {
-    int all = values.getInt(TASKS);
-    AtomicReference<Years> years = new AtomicReference<>();
+    int totalTasks = values.getInt(TASKS);
+    AtomicReference<AgingSwarm> agingSwarm = new AtomicReference<>();
     List<Trial> trials = new ArrayList<>();
     for (int part : DIVISORS) {
       trials.add(
           new Trial(
-              workload(all / part),
+              workload(totalTasks / part),
               Trial.OURS,
               where -> {
                 if (part == DIVISORS.get(0)) {
-                  years.set(new Years(folder.resolve("swarm"), all));
+                  agingSwarm.set(new AgingSwarm(folder.resolve("swarm"), totalTasks));
                 }
-                years.get().growTo(all / part);
-                return years.get().measure(where);
+                agingSwarm.get().growTo(totalTasks / part);
+                return agingSwarm.get().measure(where);
               }));
     }
     List<BenchTarget> targets =
         Stream.of(START, HEAP, DISK, JOIN, RECEIVED)
             .map(
                 metric ->
-                    BenchTarget.times(
+                    BenchTarget.relative(
                         FACTOR_MAX,
-                        new Series(workload(all), Trial.OURS, metric),
-                        new Series(workload(all / DIVISORS.get(0)), Trial.OURS, metric)))
+                        new Series(workload(totalTasks), Trial.OURS, metric),
+                        new Series(workload(totalTasks / DIVISORS.get(0)), Trial.OURS, metric)))
             .toList();
-    return new Plan(0, trials, targets, Map.of("broker", FieldBroker.kindHere()));
+    return new Plan(0, trials, targets, Map.of("broker", FieldBroker.availableKind()));
   }
 
   private static String workload(int tasks) {
@@ -121,42 +121,43 @@ final class ForgettingLedger implements Benchmark {
    * A swarm whose base is given tasks while it is stopped, and removes old ones by normal retention
    * while it runs.
    */
-  private static final class Years {
+  private static final class AgingSwarm {
     private final FieldSwarm swarm;
     private final FinishedTaskLoad load;
-    private final int keep;
+    private final int retainedTasks;
     private int tasks;
 
-    Years(Path folder, int all) throws Exception {
+    AgingSwarm(Path folder, int totalTasks) throws Exception {
       FolderRemoval.remove(folder);
-      this.swarm = FieldSwarm.make(Files.createDirectory(folder), List.of(BASE, JOINER), true);
-      this.load = new FinishedTaskLoad(swarm.identity(FieldSwarm.ABSENT), all);
-      this.keep = all / KEEP_DIVISOR;
-      try (FieldBroker broker = swarm.broker();
+      this.swarm = FieldSwarm.create(Files.createDirectory(folder), List.of(BASE, JOINER), true);
+      this.load = new FinishedTaskLoad(swarm.identity(FieldSwarm.ABSENT_MEMBER), totalTasks);
+      this.retainedTasks = totalTasks / KEEP_DIVISOR;
+      try (FieldBroker broker = swarm.startBroker();
           FieldNode base = swarm.start(BASE, broker.linkFlags(broker.port()));
           FieldNode joiner = swarm.start(JOINER, broker.linkFlags(broker.port()))) {
-        base.ask("swarm.keep", Map.of("tasks", keep));
+        base.call("swarm.keep", Map.of("tasks", retainedTasks));
         Wait.until(
             joiner.name() + " has answered",
             WAIT_MILLIS_MAX,
-            () -> base.ask("swarm.keep", Map.of()).docs("waiting_for").size() == 1);
+            () -> base.call("swarm.keep", Map.of()).docs("waiting_for").size() == 1);
         Map<String, Object> question = Map.of("action", KeepPoll.TYPE.action().text());
-        String id = base.ask("task.list", question).docs("tasks").get(0).text("id");
-        load.note(new TaskId(Bytes.ofHex(id)).key(), KeepPoll.ANSWER);
+        String id = base.call("task.list", question).docs("tasks").get(0).text("id");
+        load.queueNote(new TaskId(Bytes.ofHex(id)).key(), KeepPoll.ANSWER);
       }
     }
 
     void growTo(int total) throws Exception {
       // The new member verifies the signatures of the retained tasks.
-      load.signFrom(total - keep - keep / 4);
+      load.signFrom(total - retainedTasks - retainedTasks / 4);
       while (tasks < total) {
-        tasks = Math.min(total, tasks + 5 * keep / 2);
+        tasks = Math.min(total, tasks + 5 * retainedTasks / 2);
         load.growTo(tasks, new NodeFolders(swarm.dataDir(BASE)).store(), new LinkName("none"));
-        try (FieldNode base = swarm.hurried().start(BASE)) {
+        try (FieldNode base = swarm.withFastJvm().start(BASE)) {
           await(
               "the base has removed its old tasks",
               () ->
-                  base.ask("swarm.keep", Map.of()).number("tasks") < keep + keep / 4
+                  base.call("swarm.keep", Map.of()).number("tasks")
+                          < retainedTasks + retainedTasks / 4
                       && isSettled(base));
         }
       }
@@ -168,45 +169,45 @@ final class ForgettingLedger implements Benchmark {
      */
     private static boolean isSettled(FieldNode node) throws IOException, InterruptedException {
       long before = node.cpuNanos();
-      TimeUnit.MILLISECONDS.sleep(2 * LOOK_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(2 * POLL_MILLIS);
       return node.cpuNanos() - before < IDLE_NANOS_MAX;
     }
 
     /** Waits for a condition. Polls rarely, because each poll costs the agents CPU time. */
-    private static void await(String what, Callable<Boolean> holds) throws Exception {
-      for (long waited = 0; !holds.call(); waited += LOOK_MILLIS) {
+    private static void await(String description, Callable<Boolean> condition) throws Exception {
+      for (long waited = 0; !condition.call(); waited += POLL_MILLIS) {
         if (waited > WAIT_MILLIS_MAX) {
-          throw new IOException("timed out waiting until " + what);
+          throw new IOException("timed out waiting until " + description);
         }
-        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       }
     }
 
     List<Measurement> measure(Path folder) throws Exception {
       List<Measurement> results = new ArrayList<>();
-      swarm.forget(JOINER);
+      swarm.wipeData(JOINER);
       try (FieldBroker broker = FieldBroker.mosquitto(folder);
-          TcpProxy cable = TcpProxy.to(broker.port());
+          TcpProxy proxy = TcpProxy.to(broker.port());
           FieldNode base = swarm.start(BASE, broker.linkFlags(broker.port()))) {
-        base.ask("status", Map.of());
+        base.call("status", Map.of());
         results.add(new Measurement(START, base.cpuNanos() / GIGA));
         FieldNode.Tasks unused = base.tasks();
         base.heapBytes().ifPresent(heap -> results.add(new Measurement(HEAP, heap / MEGA)));
-        try (FieldNode joiner = swarm.start(JOINER, broker, cable)) {
+        try (FieldNode joiner = swarm.start(JOINER, broker, proxy)) {
           await(
               "both nodes have converged",
-              () -> FieldNode.same(joiner, base) && joiner.tasks().equals(base.tasks()));
+              () -> FieldNode.haveSameEntries(joiner, base) && joiner.tasks().equals(base.tasks()));
           results.add(new Measurement(JOIN, joiner.cpuNanos() / GIGA));
-          results.add(new Measurement(RECEIVED, cable.bytesBack() / MEGA));
+          results.add(new Measurement(RECEIVED, proxy.bytesBack() / MEGA));
         }
       }
-      long archive = bytes(ArchiveFolder.pathIn(swarm.dataDir(BASE)));
-      results.add(new Measurement(DISK, (bytes(swarm.dataDir(BASE)) - archive) / MEGA));
+      long archive = folderBytes(ArchiveFolder.pathIn(swarm.dataDir(BASE)));
+      results.add(new Measurement(DISK, (folderBytes(swarm.dataDir(BASE)) - archive) / MEGA));
       results.add(new Measurement(ARCHIVE, archive / MEGA));
       return results;
     }
 
-    private static long bytes(Path folder) throws IOException {
+    private static long folderBytes(Path folder) throws IOException {
       try (Stream<Path> files = Files.walk(folder)) {
         return files.mapToLong(file -> file.toFile().length()).sum();
       }

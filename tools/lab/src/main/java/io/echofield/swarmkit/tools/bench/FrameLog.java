@@ -22,9 +22,9 @@ import java.util.function.Predicate;
  */
 final class FrameLog implements SwarmWatcher {
   /** System property that enables printing of the recorded frames. */
-  private static final String SHOWN = "echofield.bench.frames";
+  private static final String PRINT_PROPERTY = "echofield.bench.frames";
 
-  private final List<Said> said = new ArrayList<>();
+  private final List<SentFrame> sentFrames = new ArrayList<>();
 
   /** The content of a frame; BEACON has three forms. */
   enum Kind {
@@ -45,13 +45,13 @@ final class FrameLog implements SwarmWatcher {
   }
 
   /** Frames for reconciliation: everything except beacons and payload. */
-  static final Set<Kind> COMPARING = EnumSet.of(Kind.HEAD, Kind.HEADS, Kind.RANGES, Kind.WANT);
+  static final Set<Kind> RECONCILIATION = EnumSet.of(Kind.HEAD, Kind.HEADS, Kind.RANGES, Kind.WANT);
 
   /** Frames with entries and their signatures. */
   static final Set<Kind> PAYLOAD = EnumSet.of(Kind.ENTRIES, Kind.FRAG, Kind.HEADSIG, Kind.TAIL);
 
   /** A recorded frame. */
-  record Said(long atMillis, VirtualNode sender, Kind kind, Message message, int bytes) {
+  record SentFrame(long atMillis, VirtualNode sender, Kind kind, Message message, int bytes) {
     @Override
     public String toString() {
       return Texts.format("%,9d ms %-8s %-7s %6d B", atMillis, sender, kind, bytes);
@@ -69,44 +69,44 @@ final class FrameLog implements SwarmWatcher {
                 reason -> {
                   throw new IllegalStateException("a node sent an invalid frame: " + reason);
                 });
-    Kind kind = channel == Channel.TAIL ? Kind.TAIL : message.accept(new KindOf(cell));
-    said.add(new Said(swarm.nowMillis(), node, kind, message, frame.size()));
+    Kind kind = channel == Channel.TAIL ? Kind.TAIL : message.accept(new KindVisitor(cell));
+    sentFrames.add(new SentFrame(swarm.nowMillis(), node, kind, message, frame.size()));
   }
 
   void clear() {
-    said.clear();
+    sentFrames.clear();
   }
 
   /**
    * Prints every frame on stderr if the system property {@code echofield.bench.frames} is set, for
    * debugging.
    */
-  void show() {
-    if (Boolean.getBoolean(SHOWN)) {
-      said.forEach(System.err::println);
+  void printIfEnabled() {
+    if (Boolean.getBoolean(PRINT_PROPERTY)) {
+      sentFrames.forEach(System.err::println);
     }
   }
 
-  List<Said> all() {
-    return said;
+  List<SentFrame> all() {
+    return sentFrames;
   }
 
-  List<Said> of(Set<Kind> kinds) {
-    return where(frame -> kinds.contains(frame.kind()));
+  List<SentFrame> ofKinds(Set<Kind> kinds) {
+    return filter(frame -> kinds.contains(frame.kind()));
   }
 
-  List<Said> where(Predicate<Said> predicate) {
-    return said.stream().filter(predicate).toList();
+  List<SentFrame> filter(Predicate<SentFrame> predicate) {
+    return sentFrames.stream().filter(predicate).toList();
   }
 
-  static long bytes(List<Said> frames) {
-    return frames.stream().mapToLong(Said::bytes).sum();
+  static long bytes(List<SentFrame> frames) {
+    return frames.stream().mapToLong(SentFrame::bytes).sum();
   }
 
-  private static final class KindOf implements Message.Visitor<Kind> {
+  private static final class KindVisitor implements Message.Visitor<Kind> {
     private final VirtualCell cell;
 
-    KindOf(VirtualCell cell) {
+    KindVisitor(VirtualCell cell) {
       this.cell = cell;
     }
 

@@ -21,9 +21,9 @@ import java.util.TreeSet;
  * restored node reuses its sequence numbers, as if nothing had warned it; logs with different heads
  * are exchanged. Not thread-safe.
  */
-final class HashLedgerReplica implements RestoreSchedule.Keeper {
+final class HashLedgerReplica implements RestoreSchedule.Strategy {
   private static final int EPOCH = 1;
-  private static final List<Signer> SIGNERS = TaskLoad.unsigned(RestoreSchedule.NODES);
+  private static final List<Signer> SIGNERS = TaskLoad.fakeSigners(RestoreSchedule.NODES);
   private static final Bytes TASK = Bytes.ofHex("77".repeat(TaskId.BYTES));
 
   private final List<MergeRun> nodes = new ArrayList<>();
@@ -37,27 +37,28 @@ final class HashLedgerReplica implements RestoreSchedule.Keeper {
   }
 
   private static MergeRun empty() {
-    return new MergeRun(SampleEntries.HASH, SampleEntries.CODEC, MergeRun.TRUSTING, SIGNERS);
+    return new MergeRun(
+        SampleEntries.HASH, SampleEntries.CODEC, MergeRun.TRUSTING_VERIFIER, SIGNERS);
   }
 
   @Override
-  public void write(int node, int text) {
+  public void write(int node, int value) {
     Author author = SIGNERS.get(node).author();
     LogId log = new LogId(author, EPOCH);
     long seq = nodes.get(node).ledger().log(log).maxSeq() + 1;
-    Body note = new Body.Note(Integer.toString(text));
-    Draft draft = new Draft(log, seq, 0, TASK, new HybridTime(text), note);
-    nodes.get(node).take(SampleEntries.CODEC.compose(draft, SIGNERS.get(node)).canonical());
+    Body note = new Body.Note(Integer.toString(value));
+    Draft draft = new Draft(log, seq, 0, TASK, new HybridTime(value), note);
+    nodes.get(node).merge(SampleEntries.CODEC.compose(draft, SIGNERS.get(node)).canonical());
   }
 
   @Override
-  public void tell(int from, int to) {
+  public void sync(int from, int to) {
     for (LogState state : nodes.get(from).ledger().logs().values()) {
       LogState theirs = nodes.get(to).ledger().log(state.log());
       if (!theirs.sum().equals(state.sum()) || theirs.count() != state.count()) {
         entries(from).stream()
             .filter(entry -> entry.log().equals(state.log()))
-            .forEach(entry -> nodes.get(to).take(entry.canonical()));
+            .forEach(entry -> nodes.get(to).merge(entry.canonical()));
       }
     }
   }
@@ -76,12 +77,12 @@ final class HashLedgerReplica implements RestoreSchedule.Keeper {
   @Override
   public void restore(int node) {
     MergeRun restored = empty();
-    backups.get(node).forEach(entry -> restored.take(entry.canonical()));
+    backups.get(node).forEach(entry -> restored.merge(entry.canonical()));
     nodes.set(node, restored);
   }
 
   @Override
-  public SortedSet<Integer> texts(int node) {
+  public SortedSet<Integer> values(int node) {
     SortedSet<Integer> texts = new TreeSet<>();
     entries(node).forEach(entry -> texts.add(Integer.parseInt(((Body.Note) entry.body()).text())));
     return texts;

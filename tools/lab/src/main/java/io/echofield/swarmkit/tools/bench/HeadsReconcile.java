@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.bench;
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
 import io.echofield.swarmkit.core.ledger.Entry;
-import io.echofield.swarmkit.tools.bench.FrameLog.Said;
+import io.echofield.swarmkit.tools.bench.FrameLog.SentFrame;
 import io.echofield.swarmkit.tools.measure.BenchParameter;
 import io.echofield.swarmkit.tools.measure.BenchTarget;
 import io.echofield.swarmkit.tools.measure.Benchmark;
@@ -24,13 +24,13 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class HeadsReconcile implements Benchmark {
   /** Workload after a partition: each node knows what has changed since they last converged. */
-  static final String CUT = "cut apart";
+  static final String PARTITIONED = "cut apart";
 
   /**
    * Workload after one node was restored from an older store: only fingerprints reveal its missing
    * entries.
    */
-  static final String SET_BACK = "set back";
+  static final String RESTORED = "set back";
 
   static final Metric BYTES = new Metric("digest", "bytes", LOWER);
   static final Metric MESSAGES = new Metric("messages", "frames", LOWER);
@@ -40,7 +40,7 @@ final class HeadsReconcile implements Benchmark {
 
   private static final int VECTOR_BYTES = 16;
   private static final int DIGEST_BYTES = 56;
-  private static final int EACH_BEFORE = 2;
+  private static final int INITIAL_ENTRIES_PER_LOG = 2;
 
   private static final BenchParameter LOGS =
       new BenchParameter("logs", "logs that both sides hold", 1_000, 20, 100_000);
@@ -56,7 +56,7 @@ final class HeadsReconcile implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Bytes and messages until two nodes know which of many logs have grown, and by what,"
         + " beside a plain vector of all logs.";
   }
@@ -70,24 +70,26 @@ final class HeadsReconcile implements Benchmark {
   public Plan prepare(Values values, Path folder) {
     int logs = values.getInt(LOGS);
     int authors = values.getInt(AUTHORS);
-    int each = Math.max(1, values.getInt(ENTRIES) / authors);
+    int entriesPerLog = Math.max(1, values.getInt(ENTRIES) / authors);
     AtomicLong seed = new AtomicLong();
-    List<BenchTarget> targets = List.of(target(CUT), target(SET_BACK));
+    List<BenchTarget> targets = List.of(target(PARTITIONED), target(RESTORED));
     List<Trial> trials =
         List.of(
             new Trial(
-                CUT, Trial.OURS, unused -> run(seed.incrementAndGet(), logs, authors, each, false)),
-            vectors(CUT, logs),
-            new Trial(
-                SET_BACK,
+                PARTITIONED,
                 Trial.OURS,
-                unused -> run(seed.incrementAndGet(), logs, authors, each, true)),
-            vectors(SET_BACK, logs));
+                unused -> run(seed.incrementAndGet(), logs, authors, entriesPerLog, false)),
+            vectors(PARTITIONED, logs),
+            new Trial(
+                RESTORED,
+                Trial.OURS,
+                unused -> run(seed.incrementAndGet(), logs, authors, entriesPerLog, true)),
+            vectors(RESTORED, logs));
     return new Plan(0, trials, targets, Map.of());
   }
 
   private static BenchTarget target(String workload) {
-    return BenchTarget.times(
+    return BenchTarget.relative(
         0.1, new Series(workload, Trial.OURS, BYTES), new Series(workload, VECTORS, BYTES));
   }
 
@@ -96,24 +98,25 @@ final class HeadsReconcile implements Benchmark {
         workload, VECTORS, unused -> List.of(new Measurement(BYTES, (double) VECTOR_BYTES * logs)));
   }
 
-  static List<Measurement> run(long seed, int logs, int authors, int each, boolean setBack) {
+  static List<Measurement> run(
+      long seed, int logs, int authors, int entriesPerLog, boolean restored) {
     SyncPair pair = new SyncPair(seed, SyncPair.LAN);
     LogLoad load = new LogLoad(pair.codec(), logs, seed);
-    List<Entry> common = load.inEach(logs, EACH_BEFORE);
+    List<Entry> common = load.inEachLog(logs, INITIAL_ENTRIES_PER_LOG);
     pair.startWith(common);
-    List<Entry> news = load.inEach(authors, each);
-    if (setBack) {
-      pair.setBackBehind(news);
+    List<Entry> newEntries = load.inEachLog(authors, entriesPerLog);
+    if (restored) {
+      pair.restoreWithout(newEntries);
     } else {
-      pair.cutAndWrite(news);
+      pair.cutAndWrite(newEntries);
       pair.log.clear();
-      pair.whole.heal(pair.cell);
+      pair.completeNode.heal(pair.cell);
     }
-    pair.until(() -> pair.swarm.converged());
-    pair.show();
-    List<Said> talk = pair.log.of(FrameLog.COMPARING);
+    pair.runUntil(() -> pair.swarm.converged());
+    pair.printIfEnabled();
+    List<SentFrame> frames = pair.log.ofKinds(FrameLog.RECONCILIATION);
     return List.of(
-        new Measurement(BYTES, (double) DIGEST_BYTES + FrameLog.bytes(talk)),
-        new Measurement(MESSAGES, 1.0 + talk.size()));
+        new Measurement(BYTES, (double) DIGEST_BYTES + FrameLog.bytes(frames)),
+        new Measurement(MESSAGES, 1.0 + frames.size()));
   }
 }

@@ -38,9 +38,9 @@ final class HealRounds implements Benchmark {
   static final String ONE_BRIDGE = "one bridge";
 
   /** Two bridged brokers: every node can reach every other. */
-  static final String FULL = "full";
+  static final String FULLY_CONNECTED = "full";
 
-  static final String LOSSY = ", 20 % loss";
+  static final String LOSSY_SUFFIX = ", 20 % loss";
 
   static final Metric ROUNDS = new Metric("rounds", "beacon intervals", LOWER);
   static final Metric TIME = new Metric("time", "s", LOWER);
@@ -52,18 +52,18 @@ final class HealRounds implements Benchmark {
   private static final long ROUND_MILLIS = 15_000;
   private static final long SETTLE_MILLIS = ROUND_MILLIS;
   private static final long HEAL_MILLIS_MAX = 100 * ROUND_MILLIS;
-  private static final long LOOK_MILLIS = 50;
+  private static final long POLL_MILLIS = 50;
   private static final long DAY_MILLIS = 86_400_000;
-  private static final double MILLIS = 1_000;
+  private static final double MILLIS_PER_SECOND = 1_000;
 
   /** Link quality with 20 % end-to-end loss; a frame crosses two virtual links. */
-  private static final LinkQuality LOSES = new LinkQuality(1 - Math.sqrt(0.8), 0, 1, 5);
+  private static final LinkQuality LOSSY_QUALITY = new LinkQuality(1 - Math.sqrt(0.8), 0, 1, 5);
 
   private static final BenchParameter NODES =
       new BenchParameter("nodes", "nodes of the swarm", 1_000, 8, 10_000);
   private static final BenchParameter CELL =
       new BenchParameter("cell", "nodes of a cell where there is one bridge", 50, 3, 1_000);
-  private static final BenchParameter WRITTEN =
+  private static final BenchParameter ENTRIES_PER_HALF =
       new BenchParameter(
           "written", "entries that each half gets while they are apart", 10, 1, 10_000);
 
@@ -73,77 +73,81 @@ final class HealRounds implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Beacon intervals from the heal of a partition until all of 1,000 simulated nodes hold"
         + " the same, beside the ideal of nodes that each speak to one other in a round.";
   }
 
   @Override
   public List<BenchParameter> parameters() {
-    return List.of(NODES, CELL, WRITTEN);
+    return List.of(NODES, CELL, ENTRIES_PER_HALF);
   }
 
   @Override
   public Plan prepare(Values values, Path folder) {
     int nodes = values.getInt(NODES);
     int cell = values.getInt(CELL);
-    int written = values.getInt(WRITTEN);
+    int entriesPerHalf = values.getInt(ENTRIES_PER_HALF);
     AtomicLong seed = new AtomicLong();
     List<BenchTarget> targets =
         List.of(
             target(ONE_BRIDGE, 1.5 * IDEAL_ONE_BRIDGE_ROUNDS),
-            target(ONE_BRIDGE + LOSSY, 2 * IDEAL_ONE_BRIDGE_ROUNDS),
-            target(FULL, 1.5 * IDEAL_FULL_ROUNDS),
-            target(FULL + LOSSY, 2 * IDEAL_FULL_ROUNDS));
+            target(ONE_BRIDGE + LOSSY_SUFFIX, 2 * IDEAL_ONE_BRIDGE_ROUNDS),
+            target(FULLY_CONNECTED, 1.5 * IDEAL_FULL_ROUNDS),
+            target(FULLY_CONNECTED + LOSSY_SUFFIX, 2 * IDEAL_FULL_ROUNDS));
     List<Trial> trials = new ArrayList<>();
     for (boolean lossy : List.of(false, true)) {
-      String loss = lossy ? LOSSY : "";
+      String loss = lossy ? LOSSY_SUFFIX : "";
       trials.add(
           new Trial(
               ONE_BRIDGE + loss,
               Trial.OURS,
-              unused -> run(seed.incrementAndGet(), nodes, cell, written, lossy)));
+              unused -> run(seed.incrementAndGet(), nodes, cell, entriesPerHalf, lossy)));
       trials.add(
           new Trial(
-              FULL + loss,
+              FULLY_CONNECTED + loss,
               Trial.OURS,
-              unused -> run(seed.incrementAndGet(), nodes, nodes, written, lossy)));
+              unused -> run(seed.incrementAndGet(), nodes, nodes, entriesPerHalf, lossy)));
     }
     return new Plan(0, trials, targets, Map.of());
   }
 
   private static BenchTarget target(String workload, double rounds) {
-    return BenchTarget.number(rounds, new Series(workload, Trial.OURS, ROUNDS));
+    return BenchTarget.absolute(rounds, new Series(workload, Trial.OURS, ROUNDS));
   }
 
   /**
    * Partitions and heals one swarm. It consists of two bridged cells if a cell holds at least half
    * the nodes, otherwise of two trees of cells.
    */
-  static List<Measurement> run(long seed, int nodes, int cellNodes, int written, boolean lossy) {
+  static List<Measurement> run(
+      long seed, int nodes, int cellNodes, int entriesPerHalf, boolean lossy) {
     VirtualSwarm swarm =
         new VirtualSwarm(
             new VirtualSettings(seed, true, ToyKeys.RING, ROUND_MILLIS, DAY_MILLIS, true));
-    Halves halves = cellNodes * 2 >= nodes ? bridged(swarm, nodes) : trees(swarm, nodes, cellNodes);
+    Halves halves =
+        cellNodes * 2 >= nodes
+            ? createBridgedCells(swarm, nodes)
+            : createTrees(swarm, nodes, cellNodes);
     halves.cut().run();
     swarm.startAll();
     swarm.run(SETTLE_MILLIS);
-    LogLoad load = new LogLoad(swarm.parts().codec(), 2 * written, seed);
-    List<Entry> entries = load.inEach(2 * written, 1);
-    swarm.node(0).importEntries(entries.subList(0, written));
-    swarm.node(nodes - 1).importEntries(entries.subList(written, 2 * written));
+    LogLoad load = new LogLoad(swarm.parts().codec(), 2 * entriesPerHalf, seed);
+    List<Entry> entries = load.inEachLog(2 * entriesPerHalf, 1);
+    swarm.node(0).importEntries(entries.subList(0, entriesPerHalf));
+    swarm.node(nodes - 1).importEntries(entries.subList(entriesPerHalf, 2 * entriesPerHalf));
     swarm.run(SETTLE_MILLIS);
     if (lossy) {
-      swarm.cells().forEach(cell -> cell.quality = LOSES);
+      swarm.cells().forEach(cell -> cell.quality = LOSSY_QUALITY);
     }
-    if (equal(swarm)) {
+    if (hasConverged(swarm)) {
       throw new IllegalStateException("the swarm was not partitioned");
     }
     long before = swarm.cells().stream().mapToLong(cell -> cell.bytes).sum();
     halves.heal().run();
     long start = swarm.nowMillis();
-    while (!equal(swarm)) {
-      swarm.run(LOOK_MILLIS);
+    while (!hasConverged(swarm)) {
+      swarm.run(POLL_MILLIS);
       if (swarm.nowMillis() - start > HEAL_MILLIS_MAX) {
         throw new IllegalStateException(
             "the nodes did not converge within " + HEAL_MILLIS_MAX + " ms");
@@ -153,11 +157,11 @@ final class HealRounds implements Benchmark {
     double bytes = swarm.cells().stream().mapToLong(cell -> cell.bytes).sum() - before;
     return List.of(
         new Measurement(ROUNDS, millis / ROUND_MILLIS),
-        new Measurement(TIME, millis / MILLIS),
+        new Measurement(TIME, millis / MILLIS_PER_SECOND),
         new Measurement(BYTES, bytes / nodes));
   }
 
-  private static boolean equal(VirtualSwarm swarm) {
+  private static boolean hasConverged(VirtualSwarm swarm) {
     LiveDigest first = swarm.node(0).core().ledger().live();
     return swarm.nodes().stream().allMatch(node -> node.core().ledger().live().equals(first))
         && swarm.converged();
@@ -166,7 +170,7 @@ final class HealRounds implements Benchmark {
   /** Actions that cut and heal the connection of the two halves. */
   private record Halves(Runnable cut, Runnable heal) {}
 
-  private static Halves bridged(VirtualSwarm swarm, int nodes) {
+  private static Halves createBridgedCells(VirtualSwarm swarm, int nodes) {
     VirtualCell one = swarm.cell("one", SyncPair.LAN);
     VirtualCell other = swarm.cell("other", SyncPair.LAN);
     VirtualBridge bridge = swarm.bridge(one, other);
@@ -179,7 +183,7 @@ final class HealRounds implements Benchmark {
   /**
    * Makes each half a binary tree of cells; the first node of a cell is also in its parent cell.
    */
-  private static Halves trees(VirtualSwarm swarm, int nodes, int cellNodes) {
+  private static Halves createTrees(VirtualSwarm swarm, int nodes, int cellNodes) {
     int cells = (nodes / 2 + cellNodes - 1) / cellNodes;
     List<VirtualCell> all = new ArrayList<>();
     for (int i = 0; i < 2 * cells; i++) {
@@ -189,9 +193,9 @@ final class HealRounds implements Benchmark {
     VirtualNode bridge = swarm.node(all.get(0), otherRoot);
     for (int i = 1; i < nodes; i++) {
       int half = 2 * i < nodes ? 0 : 1;
-      int place = i - half * (nodes / 2);
-      int cell = place / cellNodes;
-      boolean gateway = cell > 0 && place % cellNodes == 0;
+      int index = i - half * (nodes / 2);
+      int cell = index / cellNodes;
+      boolean gateway = cell > 0 && index % cellNodes == 0;
       VirtualCell own = all.get(half * cells + Math.min(cell, cells - 1));
       if (gateway) {
         swarm.node(own, all.get(half * cells + (cell - 1) / 2));

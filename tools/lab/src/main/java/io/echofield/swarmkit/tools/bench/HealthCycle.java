@@ -29,7 +29,7 @@ final class HealthCycle implements Benchmark {
 
   private static final String WORKLOAD = "disk, load and memory, once a second";
   private static final double GOAL_MILLIS = 5;
-  private static final double MILLI = 1e6;
+  private static final double NANOS_PER_MILLI = 1e6;
 
   private static final BenchParameter CYCLES =
       new BenchParameter("cycles", "health cycles that are measured", 30, 5, 3_600);
@@ -43,7 +43,7 @@ final class HealthCycle implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Processor time that an idle agent takes for each look at its machine, beside Monit.";
   }
 
@@ -56,13 +56,13 @@ final class HealthCycle implements Benchmark {
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
     int cycles = values.getInt(CYCLES);
     FieldNode node =
-        FieldSwarm.make(folder, List.of("a")).start("a", List.of("--health-interval", "1s"));
+        FieldSwarm.create(folder, List.of("a")).start("a", List.of("--health-interval", "1s"));
     List<Trial> trials = new ArrayList<>();
     List<AutoCloseable> helpers = new ArrayList<>(List.of(node));
     trials.add(new Trial(WORKLOAD, Trial.OURS, unused -> measure(node, cycles)));
     Series ours = new Series(WORKLOAD, Trial.OURS, CPU);
-    List<BenchTarget> targets = new ArrayList<>(List.of(BenchTarget.number(GOAL_MILLIS, ours)));
-    boolean withMonit = MonitAgent.isHere();
+    List<BenchTarget> targets = new ArrayList<>(List.of(BenchTarget.absolute(GOAL_MILLIS, ours)));
+    boolean withMonit = MonitAgent.isInstalled();
     if (withMonit) {
       MonitAgent monit = MonitAgent.start(folder, 1);
       helpers.add(monit);
@@ -77,6 +77,6 @@ final class HealthCycle implements Benchmark {
       throws IOException, InterruptedException {
     long before = program.cpuNanos();
     TimeUnit.SECONDS.sleep(cycles);
-    return List.of(new Measurement(CPU, (program.cpuNanos() - before) / MILLI / cycles));
+    return List.of(new Measurement(CPU, (program.cpuNanos() - before) / NANOS_PER_MILLI / cycles));
   }
 }

@@ -27,7 +27,7 @@ final class HeapLedger implements LedgerReader {
 
   private final Map<EntryId, StoredEntry> byId = new HashMap<>();
   private final List<StoredEntry> byArrival = new ArrayList<>();
-  private final Map<TaskKey, List<StoredEntry>> live = new HashMap<>();
+  private final Map<TaskKey, List<StoredEntry>> liveByTask = new HashMap<>();
 
   void append(StoredEntry stored) {
     byId.put(stored.entry().id(), stored);
@@ -40,7 +40,7 @@ final class HeapLedger implements LedgerReader {
     for (EntryId id : ids) {
       entries.add(byId.get(id));
     }
-    live.put(key, entries);
+    liveByTask.put(key, entries);
   }
 
   int size() {
@@ -68,7 +68,7 @@ final class HeapLedger implements LedgerReader {
 
   @Override
   public List<StoredEntry> live(TaskKey key) {
-    return live.getOrDefault(key, List.of());
+    return liveByTask.getOrDefault(key, List.of());
   }
 
   @Override
@@ -83,7 +83,7 @@ final class HeapLedger implements LedgerReader {
 
   @Override
   public List<TaskKey> tasks(Optional<TaskKey> after, int max) {
-    return live.keySet().stream()
+    return liveByTask.keySet().stream()
         .filter(key -> after.isEmpty() || key.compareTo(after.get()) > 0)
         .filter(key -> !key.equals(TaskKey.ROSTER))
         .sorted()
@@ -107,10 +107,10 @@ final class HeapLedger implements LedgerReader {
   }
 
   private static List<StoredEntry> find(
-      List<StoredEntry> among,
+      List<StoredEntry> candidates,
       Predicate<StoredEntry> wanted,
       Comparator<StoredEntry> order,
       int max) {
-    return among.stream().filter(wanted).sorted(order).limit(max).toList();
+    return candidates.stream().filter(wanted).sorted(order).limit(max).toList();
   }
 }

@@ -36,7 +36,7 @@ final class IdleNodes {
    * Calls of each kind per measured second. By default this equals one call a second for four
    * minutes.
    */
-  private static final int CALLS_A_SECOND = 4;
+  private static final int CALLS_PER_SECOND = 4;
 
   private static final int SEARCHES = 5;
 
@@ -71,7 +71,7 @@ final class IdleNodes {
   }
 
   private static BenchTarget target(double goal, Metric metric) {
-    return BenchTarget.number(goal, new Series(WORKLOAD, Trial.OURS, metric));
+    return BenchTarget.absolute(goal, new Series(WORKLOAD, Trial.OURS, metric));
   }
 
   List<Measurement> run(Build build) throws IOException, InterruptedException {
@@ -79,8 +79,8 @@ final class IdleNodes {
     List<FieldBroker> brokers = new ArrayList<>();
     try {
       for (int tasks : swarms.keySet()) {
-        FieldSwarm swarm = swarms.get(tasks).by(build);
-        FieldBroker broker = swarm.broker();
+        FieldSwarm swarm = swarms.get(tasks).withBuild(build);
+        FieldBroker broker = swarm.startBroker();
         brokers.add(broker);
         nodes.put(tasks, swarm.start(member, broker.linkFlags(broker.port())));
       }
@@ -100,42 +100,42 @@ final class IdleNodes {
       before.put(tasks, nodes.get(tasks).cpuNanos());
     }
     TimeUnit.SECONDS.sleep(seconds);
-    List<Measurement> found = new ArrayList<>();
+    List<Measurement> measurements = new ArrayList<>();
     for (int tasks : nodes.keySet()) {
       long nanos = nodes.get(tasks).cpuNanos() - before.get(tasks);
-      found.add(new Measurement(cpu(tasks), nanos / 1e9 * 60 / seconds));
+      measurements.add(new Measurement(cpu(tasks), nanos / 1e9 * 60 / seconds));
     }
     FieldNode smallest = nodes.get(nodes.firstKey());
-    use(smallest);
+    exercise(smallest);
     for (int tasks : nodes.tailMap(nodes.firstKey() + 1).keySet()) {
-      found.add(new Measurement(search(tasks), searchMillis(nodes.get(tasks))));
+      measurements.add(new Measurement(search(tasks), searchMillis(nodes.get(tasks))));
     }
-    found.add(new Measurement(USED_MEMORY, smallest.residentBytes() / MEGABYTE));
-    return found;
+    measurements.add(new Measurement(USED_MEMORY, smallest.residentBytes() / MEGABYTE));
+    return measurements;
   }
 
   /**
    * Exercises a node with tasks that finish immediately, so that no additional tasks wait in the
    * next round.
    */
-  private void use(FieldNode node) throws IOException, InterruptedException {
-    for (int i = 0; i < CALLS_A_SECOND * seconds; i++) {
-      node.ask("task.add", Map.of("action", "notify", "params", Map.of("text", "in use")));
-      node.ask("status", Map.of());
-      TimeUnit.MILLISECONDS.sleep(Wait.LOOK_MILLIS);
+  private void exercise(FieldNode node) throws IOException, InterruptedException {
+    for (int i = 0; i < CALLS_PER_SECOND * seconds; i++) {
+      node.call("task.add", Map.of("action", "notify", "params", Map.of("text", "in use")));
+      node.call("status", Map.of());
+      TimeUnit.MILLISECONDS.sleep(Wait.POLL_MILLIS);
     }
   }
 
   /** Returns the mean time of searches through all tasks, the first one included. */
   private static double searchMillis(FieldNode node) throws IOException {
-    node.ask("task.list", Map.of("limit", 1));
+    node.call("task.list", Map.of("limit", 1));
     long start = System.nanoTime();
     for (int i = 0; i < SEARCHES; i++) {
       Map<String, Object> page = new HashMap<>(Map.of("search", "generator" + i));
-      String next = node.ask("task.list", page).text("next");
+      String next = node.call("task.list", page).text("next");
       while (!next.isEmpty()) {
         page.put("after", next);
-        next = node.ask("task.list", page).text("next");
+        next = node.call("task.list", page).text("next");
       }
     }
     return (System.nanoTime() - start) / 1e6 / SEARCHES;

@@ -5,7 +5,7 @@ import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.lab.swarm.SwarmParts;
 import io.echofield.swarmkit.tools.bench.FrameLog.Kind;
-import io.echofield.swarmkit.tools.bench.FrameLog.Said;
+import io.echofield.swarmkit.tools.bench.FrameLog.SentFrame;
 import io.echofield.swarmkit.tools.measure.BenchParameter;
 import io.echofield.swarmkit.tools.measure.BenchTarget;
 import io.echofield.swarmkit.tools.measure.Benchmark;
@@ -37,7 +37,7 @@ final class InSync implements Benchmark {
   private static final int RADIO_FRAME_BYTES = 200;
   private static final int RADIO_BYTES_PER_SECOND = 60;
   private static final int AUTHORS = 8;
-  private static final long CALM_MILLIS = 60_000;
+  private static final long SETTLE_MILLIS = 60_000;
   private static final long HOUR_MILLIS = 3_600_000;
 
   private static final BenchParameter ENTRIES =
@@ -49,7 +49,7 @@ final class InSync implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Bytes of a digest and frames that follow it where two nodes hold the same; on a LAN it"
         + " comes with health, name and signature.";
   }
@@ -65,9 +65,9 @@ final class InSync implements Benchmark {
     AtomicLong seed = new AtomicLong();
     List<BenchTarget> targets =
         List.of(
-            BenchTarget.number(57, new Series(RADIO, Trial.OURS, BYTES)),
-            BenchTarget.number(1, new Series(RADIO, Trial.OURS, FRAMES)),
-            BenchTarget.number(1, new Series(LAN, Trial.OURS, FRAMES)));
+            BenchTarget.absolute(57, new Series(RADIO, Trial.OURS, BYTES)),
+            BenchTarget.absolute(1, new Series(RADIO, Trial.OURS, FRAMES)),
+            BenchTarget.absolute(1, new Series(LAN, Trial.OURS, FRAMES)));
     List<Trial> trials =
         List.of(
             new Trial(
@@ -91,27 +91,27 @@ final class InSync implements Benchmark {
   private static List<Measurement> negentropy(long seed, int entries) {
     ReconcileRanges.Difference load =
         ReconcileRanges.Difference.of(new SwarmParts().codec(), seed, entries, 0, false);
-    Negentropy.Cost cost = load.byNegentropy();
+    Negentropy.Cost cost = load.negentropyCost();
     return List.of(new Measurement(BYTES, cost.bytes()), new Measurement(FRAMES, cost.messages()));
   }
 
   static List<Measurement> run(long seed, LinkLimits limits, int entries, long millis) {
     SyncPair pair = new SyncPair(seed, limits);
     LogLoad load = new LogLoad(pair.codec(), AUTHORS, seed);
-    pair.startWith(load.anywhere(entries));
+    pair.startWith(load.inRandomLogs(entries));
     // Make one change: on a radio link, digests are frequent only after a change; later, status
     // messages carry them too.
-    pair.whole.importEntries(load.anywhere(1));
-    pair.until(() -> pair.swarm.converged());
-    pair.swarm.run(CALM_MILLIS);
+    pair.completeNode.importEntries(load.inRandomLogs(1));
+    pair.runUntil(() -> pair.swarm.converged());
+    pair.swarm.run(SETTLE_MILLIS);
     pair.log.clear();
     pair.swarm.run(millis);
-    pair.show();
+    pair.printIfEnabled();
     Kind digest = limits.radio() ? Kind.DIGEST : Kind.BEACON;
-    List<Said> digests = pair.log.of(EnumSet.of(digest));
-    List<Said> all = pair.log.where(said -> said.kind() != Kind.STATUS);
+    List<SentFrame> digests = pair.log.ofKinds(EnumSet.of(digest));
+    List<SentFrame> all = pair.log.filter(frame -> frame.kind() != Kind.STATUS);
     return List.of(
-        new Measurement(BYTES, digests.stream().mapToInt(Said::bytes).max().orElseThrow()),
+        new Measurement(BYTES, digests.stream().mapToInt(SentFrame::bytes).max().orElseThrow()),
         new Measurement(FRAMES, (double) all.size() / digests.size()));
   }
 }

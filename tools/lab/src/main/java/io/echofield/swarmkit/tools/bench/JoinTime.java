@@ -22,12 +22,12 @@ import java.util.stream.IntStream;
 /** Measures how soon a new agent knows all members, compared with Serf. */
 final class JoinTime implements Benchmark {
   /** Time from the start of the agent's process until it knows all members. */
-  static final Metric KNOWN = new Metric("all members known", "s", LOWER);
+  static final Metric DISCOVERY_TIME = new Metric("all members known", "s", LOWER);
 
   /** Time from the start of the agent's process until it answers calls. */
-  static final Metric STARTED = new Metric("agent answers", "s", LOWER);
+  static final Metric START_TIME = new Metric("agent answers", "s", LOWER);
 
-  private static final String JOINED = "join";
+  private static final String WORKLOAD = "join";
   private static final double GOAL_SECONDS = 1.5;
 
   private static final BenchParameter AGENTS =
@@ -45,7 +45,7 @@ final class JoinTime implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "A new agent joins many others: seconds from the start of its process until it shows all"
         + " of them, beside Serf.";
   }
@@ -61,7 +61,7 @@ final class JoinTime implements Benchmark {
     List<String> newcomers = IntStream.range(0, NEWCOMERS).mapToObj(i -> "new" + i).toList();
     List<String> all = new ArrayList<>(names);
     all.addAll(newcomers);
-    Fleets fleets = Fleets.start(folder, names, all, SerfAgent.isHere());
+    Fleets fleets = Fleets.start(folder, names, all, SerfAgent.isInstalled());
     List<Trial> trials = new ArrayList<>();
     fleets
         .bySide()
@@ -70,7 +70,7 @@ final class JoinTime implements Benchmark {
               List<String> turns = new ArrayList<>(newcomers);
               trials.add(
                   new Trial(
-                      JOINED,
+                      WORKLOAD,
                       side,
                       unused -> {
                         String next = turns.remove(0);
@@ -78,8 +78,8 @@ final class JoinTime implements Benchmark {
                         return join(fleet, next, names);
                       }));
             });
-    Series ours = new Series(JOINED, Trial.OURS, KNOWN);
-    return fleets.plan(trials, List.of(BenchTarget.number(GOAL_SECONDS, ours)));
+    Series ours = new Series(WORKLOAD, Trial.OURS, DISCOVERY_TIME);
+    return fleets.plan(trials, List.of(BenchTarget.absolute(GOAL_SECONDS, ours)));
   }
 
   private static List<Measurement> join(Fleet fleet, String name, List<String> members)
@@ -88,9 +88,11 @@ final class JoinTime implements Benchmark {
     fleet.start(name);
     double started = (System.nanoTime() - start) / 1e9;
     Wait.until(
-        name + " knows all members", Fleet.KNOWN_MILLIS_MAX, () -> fleet.shows(name, members));
+        name + " knows all members",
+        Fleet.DISCOVERY_MILLIS_MAX,
+        () -> fleet.showsAlive(name, members));
     double known = (System.nanoTime() - start) / 1e9;
-    fleet.forget(name);
-    return List.of(new Measurement(KNOWN, known), new Measurement(STARTED, started));
+    fleet.reset(name);
+    return List.of(new Measurement(DISCOVERY_TIME, known), new Measurement(START_TIME, started));
   }
 }

@@ -31,7 +31,7 @@ import java.util.Map;
  * baseline is the usual method: a map of retained messages.
  */
 final class Joiner implements Benchmark {
-  static final String JOINED = "join";
+  static final String WORKLOAD = "join";
   static final String MAP = "retained map";
   static final String SIGNED_MAP = "retained map, signed";
 
@@ -65,8 +65,8 @@ final class Joiner implements Benchmark {
 
   private static final String HOLDER = "holder";
   private static final String JOINER = "joiner";
-  private static final long MEET_MILLIS_MAX = 300_000;
-  private static final long EQUAL_MILLIS_MAX = 1_800_000;
+  private static final long CONNECT_MILLIS_MAX = 300_000;
+  private static final long CONVERGE_MILLIS_MAX = 1_800_000;
 
   /**
    * Time to wait for the holder's retained hints, which it publishes within 2 s after a link comes
@@ -83,7 +83,7 @@ final class Joiner implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "A new node gets all live tasks of another over a broker that keeps no copy of them:"
         + " bytes, seconds, the broker's memory; beside one retained JSON message for each task.";
   }
@@ -100,52 +100,61 @@ final class Joiner implements Benchmark {
   @Override
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
     int tasks = values.getInt(SIZE);
-    FieldSwarm swarm = FieldSwarm.make(folder, List.of(HOLDER, JOINER));
-    List<RetainedMap.Task> made = new ArrayList<>();
+    FieldSwarm swarm = FieldSwarm.create(folder, List.of(HOLDER, JOINER));
+    List<RetainedMap.Task> created = new ArrayList<>();
     try (FieldNode holder = swarm.start(HOLDER)) {
       List<String> texts = RetainedMap.texts(tasks);
-      List<String> ids = holder.addNotifies(FieldSwarm.ABSENT, texts);
+      List<String> ids = holder.addNotifyTasks(FieldSwarm.ABSENT_MEMBER, texts);
       for (int i = 0; i < tasks; i++) {
-        made.add(new RetainedMap.Task(ids.get(i), texts.get(i)));
+        created.add(new RetainedMap.Task(ids.get(i), texts.get(i)));
       }
     }
-    Series ours = new Series(JOINED, Trial.OURS, RECEIVED);
+    Series ours = new Series(WORKLOAD, Trial.OURS, RECEIVED);
     List<BenchTarget> targets =
         List.of(
-            BenchTarget.number(20, new Series(JOINED, Trial.OURS, TIME)),
-            BenchTarget.times(0.35, ours, new Series(JOINED, SIGNED_MAP, RECEIVED)),
-            BenchTarget.times(0.35, ours, new Series(JOINED, MAP, RECEIVED)),
-            BenchTarget.number(1, new Series(JOINED, Trial.OURS, GROWTH)));
+            BenchTarget.absolute(20, new Series(WORKLOAD, Trial.OURS, TIME)),
+            BenchTarget.relative(0.35, ours, new Series(WORKLOAD, SIGNED_MAP, RECEIVED)),
+            BenchTarget.relative(0.35, ours, new Series(WORKLOAD, MAP, RECEIVED)),
+            BenchTarget.absolute(1, new Series(WORKLOAD, Trial.OURS, GROWTH)));
     List<Trial> trials = new ArrayList<>();
     for (Build build : Build.all()) {
-      trials.add(new Trial(JOINED, build.side(), where -> join(swarm.by(build), where, tasks)));
+      trials.add(
+          new Trial(WORKLOAD, build.side(), where -> join(swarm.withBuild(build), where, tasks)));
     }
-    trials.add(new Trial(JOINED, SIGNED_MAP, where -> map(where, made, true)));
-    trials.add(new Trial(JOINED, MAP, where -> map(where, made, false)));
-    return new Plan(0, trials, targets, Map.of("broker", FieldBroker.kindHere()));
+    trials.add(new Trial(WORKLOAD, SIGNED_MAP, where -> measureRetainedMap(where, created, true)));
+    trials.add(new Trial(WORKLOAD, MAP, where -> measureRetainedMap(where, created, false)));
+    return new Plan(0, trials, targets, Map.of("broker", FieldBroker.availableKind()));
   }
 
   private static List<Measurement> join(FieldSwarm swarm, Path folder, int tasks)
       throws IOException, InterruptedException {
-    swarm.forget(JOINER);
+    swarm.wipeData(JOINER);
     try (FieldBroker broker = FieldBroker.mosquitto(folder);
-        TcpProxy far = TcpProxy.to(broker.port());
-        TcpProxy near = TcpProxy.to(broker.port())) {
-      long empty = broker.residentBytes();
-      try (FieldNode holder = swarm.start(HOLDER, broker, far)) {
-        Wait.until("the holder's link is up", MEET_MILLIS_MAX, holder::linksUp);
+        TcpProxy holderProxy = TcpProxy.to(broker.port());
+        TcpProxy joinerProxy = TcpProxy.to(broker.port())) {
+      long emptyBrokerBytes = broker.residentBytes();
+      try (FieldNode holder = swarm.start(HOLDER, broker, holderProxy)) {
+        Wait.until("the holder's link is up", CONNECT_MILLIS_MAX, holder::linksUp);
         // This call waits until the task states are computed.
         FieldNode.Tasks unused = holder.tasks();
         Thread.sleep(SETTLE_MILLIS);
         long retained = retainedBytes(broker);
         long start = System.nanoTime();
-        try (FieldNode joiner = swarm.start(JOINER, broker, near)) {
+        try (FieldNode joiner = swarm.start(JOINER, broker, joinerProxy)) {
           Wait.until(
-              "the histories are equal", EQUAL_MILLIS_MAX, () -> FieldNode.same(joiner, holder));
+              "the histories are equal",
+              CONVERGE_MILLIS_MAX,
+              () -> FieldNode.haveSameEntries(joiner, holder));
           double seconds = (System.nanoTime() - start) / 1e9;
           List<Measurement> readings =
-              readings(seconds, near.bytesBack(), near.bytesThere(), retained, broker, empty);
-          long held = FieldNode.equalTasks(holder, joiner).count();
+              readings(
+                  seconds,
+                  joinerProxy.bytesBack(),
+                  joinerProxy.bytesThere(),
+                  retained,
+                  broker,
+                  emptyBrokerBytes);
+          long held = FieldNode.requireEqualTasks(holder, joiner).count();
           if (held != tasks) {
             throw new IOException(Texts.format("expected %d tasks, but found %d", tasks, held));
           }
@@ -156,32 +165,44 @@ final class Joiner implements Benchmark {
     }
   }
 
-  private static List<Measurement> map(Path folder, List<RetainedMap.Task> tasks, boolean signed)
+  private static List<Measurement> measureRetainedMap(
+      Path folder, List<RetainedMap.Task> tasks, boolean signed)
       throws IOException, InterruptedException {
     try (FieldBroker broker = FieldBroker.mosquitto(folder);
-        TcpProxy near = TcpProxy.to(broker.port())) {
-      long empty = broker.residentBytes();
+        TcpProxy joinerProxy = TcpProxy.to(broker.port())) {
+      long emptyBrokerBytes = broker.residentBytes();
       long retained = RetainedMap.publish(broker.port(), tasks, signed);
       long start = System.nanoTime();
-      int held = RetainedMap.receive(near.port(), tasks.size());
+      int held = RetainedMap.receive(joinerProxy.port(), tasks.size());
       double seconds = (System.nanoTime() - start) / 1e9;
       List<Measurement> readings =
-          readings(seconds, near.bytesBack(), near.bytesThere(), retained, broker, empty);
+          readings(
+              seconds,
+              joinerProxy.bytesBack(),
+              joinerProxy.bytesThere(),
+              retained,
+              broker,
+              emptyBrokerBytes);
       readings.add(new Measurement(TASKS, held));
       return readings;
     }
   }
 
   private static List<Measurement> readings(
-      double seconds, long received, long sent, long retained, FieldBroker broker, long empty)
+      double seconds,
+      long received,
+      long sent,
+      long retained,
+      FieldBroker broker,
+      long emptyBrokerBytes)
       throws IOException {
     List<Measurement> readings = new ArrayList<>();
     readings.add(new Measurement(TIME, seconds));
     readings.add(new Measurement(RECEIVED, received / MEGABYTE));
     readings.add(new Measurement(SENT, sent / MEGABYTE));
     readings.add(new Measurement(RETAINED, retained / MEGABYTE));
-    readings.add(new Measurement(GROWTH, (broker.residentBytes() - empty) / MEGABYTE));
-    readings.add(new Measurement(PEAK, (broker.residentBytesMost() - empty) / MEGABYTE));
+    readings.add(new Measurement(GROWTH, (broker.residentBytes() - emptyBrokerBytes) / MEGABYTE));
+    readings.add(new Measurement(PEAK, (broker.peakResidentBytes() - emptyBrokerBytes) / MEGABYTE));
     return readings;
   }
 
@@ -197,7 +218,7 @@ final class Joiner implements Benchmark {
           bytes += message.retained() ? message.payloadBytes() : 0;
           quietSince = System.nanoTime();
         } else {
-          Thread.sleep(Wait.LOOK_MILLIS);
+          Thread.sleep(Wait.POLL_MILLIS);
         }
       }
     }

@@ -59,7 +59,7 @@ final class LargeLedger implements Benchmark {
   private static final int CALLS = 50;
   private static final int TASKS_BEFORE_KILL = 1_000;
   private static final long WAIT_MILLIS_MAX = 6 * 3_600_000;
-  private static final String FILLED = "filled";
+  private static final String TEMPLATE_NODE = "filled";
   private static final double MEGA = 1e6;
   private static final double GIGA = 1e9;
 
@@ -69,7 +69,7 @@ final class LargeLedger implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "An agent with 0.5 to 100 % of many finished tasks: CPU time from its start to the first"
         + " status, for a status and for one new task; heap and disk.";
   }
@@ -82,10 +82,10 @@ final class LargeLedger implements Benchmark {
   @Override
   public Plan prepare(Values values, Path folder) throws Exception {
     List<Integer> sizes = DIVISORS.stream().map(part -> values.getInt(TASKS) / part).toList();
-    List<String> names = new ArrayList<>(sizes.stream().map(LargeLedger::node).toList());
-    names.add(FILLED);
-    FieldSwarm swarm = FieldSwarm.make(folder, names);
-    FieldBroker broker = swarm.broker();
+    List<String> names = new ArrayList<>(sizes.stream().map(LargeLedger::nodeName).toList());
+    names.add(TEMPLATE_NODE);
+    FieldSwarm swarm = FieldSwarm.create(folder, names);
+    FieldBroker broker = swarm.startBroker();
     try {
       List<String> flags = new ArrayList<>(broker.linkFlags(broker.port()));
       fill(swarm, flags, sizes);
@@ -94,14 +94,14 @@ final class LargeLedger implements Benchmark {
       flags.addAll(List.of("--config", alerts.toString()));
       List<Trial> trials = new ArrayList<>();
       for (int tasks : sizes) {
-        Agents agents = new Agents(swarm, node(tasks), flags);
+        AgentStarter starter = new AgentStarter(swarm, nodeName(tasks), flags);
         trials.add(
-            new Trial(workload(tasks), Trial.OURS, unused -> run(agents, values.get(SECONDS))));
+            new Trial(workload(tasks), Trial.OURS, unused -> run(starter, values.get(SECONDS))));
       }
       List<BenchTarget> targets = new ArrayList<>();
       for (Metric metric : List.of(START, AFTER_KILL, WITHOUT_INDEX, STATUS, TASK, IDLE)) {
         targets.add(
-            BenchTarget.times(
+            BenchTarget.relative(
                 FACTOR_MAX,
                 new Series(workload(values.getInt(TASKS)), Trial.OURS, metric),
                 new Series(workload(sizes.get(0)), Trial.OURS, metric)));
@@ -113,7 +113,7 @@ final class LargeLedger implements Benchmark {
     }
   }
 
-  private static String node(int tasks) {
+  private static String nodeName(int tasks) {
     return "with-" + tasks;
   }
 
@@ -125,15 +125,15 @@ final class LargeLedger implements Benchmark {
   private static void fill(FieldSwarm swarm, List<String> flags, List<Integer> sizes)
       throws Exception {
     LinkName link;
-    try (FieldNode node = swarm.start(FILLED, flags)) {
-      link = new LinkName(node.ask("link.list", Map.of()).docs("links").get(0).text("name"));
+    try (FieldNode node = swarm.start(TEMPLATE_NODE, flags)) {
+      link = new LinkName(node.call("link.list", Map.of()).docs("links").get(0).text("name"));
     }
-    Path store = new NodeFolders(swarm.dataDir(FILLED)).store();
+    Path store = new NodeFolders(swarm.dataDir(TEMPLATE_NODE)).store();
     FinishedTaskLoad load =
-        new FinishedTaskLoad(swarm.identity(FieldSwarm.ABSENT), sizes.get(sizes.size() - 1));
+        new FinishedTaskLoad(swarm.identity(FieldSwarm.ABSENT_MEMBER), sizes.get(sizes.size() - 1));
     for (int tasks : sizes) {
       load.growTo(tasks, store, link);
-      Path copy = new NodeFolders(swarm.dataDir(node(tasks))).store();
+      Path copy = new NodeFolders(swarm.dataDir(nodeName(tasks))).store();
       for (Path file : walk(store)) {
         Files.copy(file, copy.resolve(store.relativize(file)));
       }
@@ -148,12 +148,12 @@ final class LargeLedger implements Benchmark {
   }
 
   /** Starts the agent of one node. */
-  private static final class Agents {
+  private static final class AgentStarter {
     private final FieldSwarm swarm;
     private final String name;
     private final List<String> flags;
 
-    Agents(FieldSwarm swarm, String name, List<String> flags) {
+    AgentStarter(FieldSwarm swarm, String name, List<String> flags) {
       this.swarm = swarm;
       this.name = name;
       this.flags = flags;
@@ -164,7 +164,7 @@ final class LargeLedger implements Benchmark {
         throws IOException, InterruptedException {
       FieldNode node = swarm.start(name, flags);
       try {
-        node.ask("status", Map.of());
+        node.call("status", Map.of());
         results.add(new Measurement(metric, node.cpuNanos() / GIGA));
         return node;
       } catch (IOException e) {
@@ -174,30 +174,32 @@ final class LargeLedger implements Benchmark {
     }
   }
 
-  private static List<Measurement> run(Agents agents, long idleSeconds)
+  private static List<Measurement> run(AgentStarter starter, long idleSeconds)
       throws IOException, InterruptedException {
     List<Measurement> results = new ArrayList<>();
-    Path data = agents.swarm.dataDir(agents.name);
+    Path data = starter.swarm.dataDir(starter.name);
     Path index = new NodeFolders(data).taskStateCache();
     Files.deleteIfExists(index);
     FolderRemoval.remove(TaskIndexFile.taskFolderOf(index));
-    try (FieldNode node = agents.start(WITHOUT_INDEX, results)) {
+    try (FieldNode node = starter.start(WITHOUT_INDEX, results)) {
       awaitIndex(node);
       results.add(new Measurement(INDEXING, node.cpuNanos() / GIGA));
     }
     long bytes = walk(data).stream().mapToLong(file -> file.toFile().length()).sum();
     results.add(new Measurement(DISK, bytes / MEGA));
-    try (FieldNode node = agents.start(START, results)) {
-      results.add(new Measurement(STATUS, millisEach(node, () -> node.ask("status", Map.of()))));
-      results.add(new Measurement(TASK, millisEach(node, () -> runTask(node))));
+    try (FieldNode node = starter.start(START, results)) {
+      results.add(
+          new Measurement(STATUS, meanCpuMillis(node, () -> node.call("status", Map.of()))));
+      results.add(new Measurement(TASK, meanCpuMillis(node, () -> runTask(node))));
       long before = node.cpuNanos();
       TimeUnit.SECONDS.sleep(idleSeconds);
       results.add(new Measurement(IDLE, (node.cpuNanos() - before) / MEGA / idleSeconds));
       node.heapBytes().ifPresent(heap -> results.add(new Measurement(HEAP, heap / MEGA)));
-      node.addNotifies(FieldSwarm.ABSENT, Collections.nCopies(TASKS_BEFORE_KILL, "unsaved"));
+      node.addNotifyTasks(
+          FieldSwarm.ABSENT_MEMBER, Collections.nCopies(TASKS_BEFORE_KILL, "unsaved"));
       node.kill();
     }
-    agents.start(AFTER_KILL, results).close();
+    starter.start(AFTER_KILL, results).close();
     return results;
   }
 
@@ -207,23 +209,23 @@ final class LargeLedger implements Benchmark {
    */
   private static void awaitIndex(FieldNode node) throws IOException, InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX);
-    while (!node.ask("overview", Map.of()).has("tasks") && System.nanoTime() < end) {
+    while (!node.call("overview", Map.of()).has("tasks") && System.nanoTime() < end) {
       TimeUnit.SECONDS.sleep(2);
     }
     FieldNode.Tasks unused = node.tasks();
   }
 
   private interface Call {
-    void make() throws IOException, InterruptedException;
+    void run() throws IOException, InterruptedException;
   }
 
   /** Returns the mean CPU time of a call, measured after an equal number of warm-up calls. */
-  private static double millisEach(FieldNode node, Call call)
+  private static double meanCpuMillis(FieldNode node, Call call)
       throws IOException, InterruptedException {
     long before = 0;
     for (int i = -CALLS; i < CALLS; i++) {
       before = i == 0 ? node.cpuNanos() : before;
-      call.make();
+      call.run();
     }
     return (node.cpuNanos() - before) / MEGA / CALLS;
   }
@@ -231,11 +233,11 @@ final class LargeLedger implements Benchmark {
   /** Adds a task, waits until it is done, and has the ledger hash computed. */
   private static void runTask(FieldNode node) throws IOException, InterruptedException {
     Map<String, Object> task = Map.of("action", "notify", "params", Map.of("text", "new"));
-    Map<String, Object> id = Map.of("id", node.ask("task.add", task).text("id"));
+    Map<String, Object> id = Map.of("id", node.call("task.add", task).text("id"));
     Wait.until(
         "a task is done",
         WAIT_MILLIS_MAX,
-        () -> node.ask("task.show", id).as(TaskShow.class).row().status() == ReportedStatus.DONE);
-    node.ask("status", Map.of());
+        () -> node.call("task.show", id).as(TaskShow.class).row().status() == ReportedStatus.DONE);
+    node.call("status", Map.of());
   }
 }

@@ -29,9 +29,9 @@ final class LedgerChild {
   static final String DISK_BYTES_BEFORE = "disk-bytes-before";
 
   /** Entries per commit while filling: as on a busy link. */
-  private static final int GROUP = 100;
+  private static final int ENTRIES_PER_COMMIT = 100;
 
-  private static final double NANOS = 1e9;
+  private static final double NANOS_PER_SECOND = 1e9;
 
   private LedgerChild() {}
 
@@ -40,18 +40,18 @@ final class LedgerChild {
     try (MapDbStore store = StoreLog.store(Path.of(arguments[1]))) {
       long start = System.nanoTime();
       Restored restored = store.open();
-      double openSeconds = (System.nanoTime() - start) / NANOS;
+      double openSeconds = (System.nanoTime() - start) / NANOS_PER_SECOND;
       switch (arguments[0]) {
         case FILL -> fill(store, Integer.parseInt(arguments[2]));
         case COMPACT -> compact(store);
         default -> {
-          tell(SECONDS, openSeconds);
-          tell(ENTRIES, restored.arrivals());
+          report(SECONDS, openSeconds);
+          report(ENTRIES, restored.arrivals());
         }
       }
-      tell(HEAP_BYTES, heapBytes());
+      report(HEAP_BYTES, heapBytes());
       System.out.println(MeasuredJvm.DONE);
-      awaitEnd();
+      awaitEndOfInput();
     }
   }
 
@@ -60,24 +60,24 @@ final class LedgerChild {
     CoreLikeWrites source = SampleEntries.source();
     long nanos = 0;
     for (int made = 0; made < entries; ) {
-      List<Turn> group = new ArrayList<>(GROUP);
-      for (; group.size() < GROUP && made < entries; made++) {
+      List<Turn> group = new ArrayList<>(ENTRIES_PER_COMMIT);
+      for (; group.size() < ENTRIES_PER_COMMIT && made < entries; made++) {
         group.add(source.next());
       }
       long start = System.nanoTime();
       store.commit(StoreLog.writes(group));
       nanos += System.nanoTime() - start;
     }
-    tell(SECONDS, nanos / NANOS);
-    tell(DISK_BYTES, store.sizeBytes());
+    report(SECONDS, nanos / NANOS_PER_SECOND);
+    report(DISK_BYTES, store.sizeBytes());
   }
 
   private static void compact(MapDbStore store) throws StoreException {
     long start = System.nanoTime();
     NodeStore.Compacted compacted = store.compact();
-    tell(SECONDS, (System.nanoTime() - start) / NANOS);
-    tell(DISK_BYTES_BEFORE, compacted.bytesBefore());
-    tell(DISK_BYTES, compacted.bytesAfter());
+    report(SECONDS, (System.nanoTime() - start) / NANOS_PER_SECOND);
+    report(DISK_BYTES_BEFORE, compacted.bytesBefore());
+    report(DISK_BYTES, compacted.bytesAfter());
   }
 
   /** Returns the used heap after garbage collection, with the store open. */
@@ -87,11 +87,11 @@ final class LedgerChild {
     return runtime.totalMemory() - runtime.freeMemory();
   }
 
-  private static void tell(String name, Number value) {
+  private static void report(String name, Number value) {
     System.out.println(name + " " + value);
   }
 
-  private static void awaitEnd() throws IOException {
+  private static void awaitEndOfInput() throws IOException {
     while (System.in.read() >= 0) {
       // Only the end of the input matters.
     }

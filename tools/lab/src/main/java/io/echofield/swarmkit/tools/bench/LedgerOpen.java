@@ -23,11 +23,11 @@ import java.util.Map;
  * clean stop, and compacting it, each in a separate process with an agent's flags.
  */
 final class LedgerOpen implements Benchmark {
-  static final String FILLED = "fill";
-  static final String KILLED = "open after kill -9";
-  static final String STOPPED = "open after a stop";
-  static final String COMPACTED = "compact";
-  static final String OPENED_COMPACT = "open when compact";
+  static final String FILL = "fill";
+  static final String OPEN_AFTER_KILL = "open after kill -9";
+  static final String OPEN_AFTER_STOP = "open after a stop";
+  static final String COMPACT = "compact";
+  static final String OPEN_AFTER_COMPACT = "open when compact";
 
   /** Duration of the measured step: filling, opening or compacting. */
   static final Metric TIME = new Metric("time", "s", LOWER);
@@ -49,7 +49,7 @@ final class LedgerOpen implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "A big ledger in processes with an agent's flags (-Xmx128m): seconds to fill it, to open"
         + " it after kill -9 and after a stop, and to compact it; heap and size on disk.";
   }
@@ -69,16 +69,16 @@ final class LedgerOpen implements Benchmark {
     Path store = folder.resolve("store");
     List<BenchTarget> targets =
         List.of(
-            BenchTarget.number(2, new Series(STOPPED, Trial.OURS, TIME)),
-            BenchTarget.number(10, new Series(KILLED, Trial.OURS, TIME)),
-            BenchTarget.number(128, new Series(KILLED, Trial.OURS, HEAP)));
+            BenchTarget.absolute(2, new Series(OPEN_AFTER_STOP, Trial.OURS, TIME)),
+            BenchTarget.absolute(10, new Series(OPEN_AFTER_KILL, Trial.OURS, TIME)),
+            BenchTarget.absolute(128, new Series(OPEN_AFTER_KILL, Trial.OURS, HEAP)));
     List<Trial> trials =
         List.of(
-            new Trial(FILLED, Trial.OURS, unused -> fill(store, entries)),
-            new Trial(KILLED, Trial.OURS, unused -> open(store, entries)),
-            new Trial(STOPPED, Trial.OURS, unused -> open(store, entries)),
-            new Trial(COMPACTED, Trial.OURS, unused -> compact(store)),
-            new Trial(OPENED_COMPACT, Trial.OURS, unused -> open(store, entries)));
+            new Trial(FILL, Trial.OURS, unused -> fill(store, entries)),
+            new Trial(OPEN_AFTER_KILL, Trial.OURS, unused -> open(store, entries)),
+            new Trial(OPEN_AFTER_STOP, Trial.OURS, unused -> open(store, entries)),
+            new Trial(COMPACT, Trial.OURS, unused -> compact(store)),
+            new Trial(OPEN_AFTER_COMPACT, Trial.OURS, unused -> open(store, entries)));
     return new Plan(0, trials, targets, Map.of());
   }
 

@@ -31,7 +31,7 @@ final class LogLoad {
   private final List<ToyKeys> authors = new ArrayList<>();
   // Mutable state.
   private final long[] seqs;
-  private long written;
+  private long entryCount;
 
   LogLoad(EntryCodec codec, int logs, long seed) {
     this.codec = codec;
@@ -43,9 +43,9 @@ final class LogLoad {
   }
 
   /** Returns this many entries in each of the first logs. */
-  List<Entry> inEach(int logs, int each) {
+  List<Entry> inEachLog(int logs, int entriesPerLog) {
     List<Entry> entries = new ArrayList<>();
-    for (int i = 0; i < each; i++) {
+    for (int i = 0; i < entriesPerLog; i++) {
       for (int log = 0; log < logs; log++) {
         entries.add(write(log));
       }
@@ -54,7 +54,7 @@ final class LogLoad {
   }
 
   /** Returns this many entries, each in a random log. */
-  List<Entry> anywhere(int count) {
+  List<Entry> inRandomLogs(int count) {
     List<Entry> entries = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       entries.add(write(random.nextInt(seqs.length)));
@@ -63,7 +63,7 @@ final class LogLoad {
   }
 
   /** Removes and returns this many random entries of a list. */
-  List<Entry> take(List<Entry> entries, int count) {
+  List<Entry> removeRandom(List<Entry> entries, int count) {
     List<Entry> taken = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       Entry last = entries.remove(entries.size() - 1);
@@ -87,7 +87,7 @@ final class LogLoad {
             false,
             List.of(),
             Bytes.EMPTY);
-    HybridTime time = HybridTime.ofWall(EARLIEST_MILLIS + STEP_MILLIS * written++);
+    HybridTime time = HybridTime.ofWall(EARLIEST_MILLIS + STEP_MILLIS * entryCount++);
     LogId id = new LogId(keys.author(), EPOCH);
     return codec.compose(new Draft(id, ++seqs[log], 0, Bytes.EMPTY, time, create), keys);
   }

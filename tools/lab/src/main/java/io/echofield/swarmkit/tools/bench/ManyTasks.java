@@ -15,7 +15,7 @@ final class ManyTasks {
       new BenchParameter("tasks", "tasks that the node holds", 50_000, 100, 1_000_000);
 
   private static final String HOLDER = "holder";
-  private static final int TASKS_A_CANCEL = 100;
+  private static final int TASKS_PER_CANCEL = 100;
 
   private final FieldSwarm swarm;
 
@@ -28,13 +28,13 @@ final class ManyTasks {
    *
    * @param folder exists and is empty
    */
-  static ManyTasks make(Path folder, int tasks) throws IOException, InterruptedException {
-    ManyTasks made = new ManyTasks(FieldSwarm.make(folder, List.of(HOLDER)));
+  static ManyTasks create(Path folder, int tasks) throws IOException, InterruptedException {
+    ManyTasks made = new ManyTasks(FieldSwarm.create(folder, List.of(HOLDER)));
     try (FieldNode holder = made.start()) {
       List<String> texts = IntStream.range(0, tasks).mapToObj(i -> "task " + i).toList();
-      List<String> ids = holder.addNotifies(FieldSwarm.ABSENT, texts);
-      for (int i = 0; i < tasks; i += TASKS_A_CANCEL) {
-        holder.ask("task.cancel", Map.of("id", ids.get(i)));
+      List<String> ids = holder.addNotifyTasks(FieldSwarm.ABSENT_MEMBER, texts);
+      for (int i = 0; i < tasks; i += TASKS_PER_CANCEL) {
+        holder.call("task.cancel", Map.of("id", ids.get(i)));
       }
     }
     return made;

@@ -41,13 +41,13 @@ final class MeasuredJvm implements AutoCloseable {
    */
   static MeasuredJvm run(Class<?> main, String... arguments)
       throws IOException, InterruptedException {
-    return runBy(List.of(), main, arguments);
+    return runWrapped(List.of(), main, arguments);
   }
 
   /** Like {@link #run}, but through a wrapper command that runs the JVM in its own environment. */
-  static MeasuredJvm runBy(List<String> starter, Class<?> main, String... arguments)
+  static MeasuredJvm runWrapped(List<String> wrapper, Class<?> main, String... arguments)
       throws IOException, InterruptedException {
-    return start(starter, List.of(), ownClassPath(), main, List.of(arguments));
+    return start(wrapper, List.of(), ownClassPath(), main, List.of(arguments));
   }
 
   /**
@@ -69,13 +69,13 @@ final class MeasuredJvm implements AutoCloseable {
   }
 
   private static MeasuredJvm start(
-      List<String> starter,
+      List<String> wrapper,
       List<String> moreFlags,
       String classPath,
       Class<?> main,
       List<String> arguments)
       throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(starter);
+    List<String> command = new ArrayList<>(wrapper);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(flags());
     command.addAll(moreFlags);
@@ -114,8 +114,8 @@ final class MeasuredJvm implements AutoCloseable {
       throws IOException {
     String line = lines.readLine();
     while (line != null && !line.equals(DONE)) {
-      int blank = line.indexOf(' ');
-      numbers.put(line.substring(0, blank), Double.parseDouble(line.substring(blank + 1)));
+      int space = line.indexOf(' ');
+      numbers.put(line.substring(0, space), Double.parseDouble(line.substring(space + 1)));
       line = lines.readLine();
     }
     return line != null;

@@ -46,7 +46,7 @@ final class MergeRate implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Writes of several nodes merged in memory, one by one, each hashed with SHA-256:"
         + " our ledger, Yjs (one by one) and Automerge (all at once). Nothing is signed on either"
         + " side; ours with signatures is apart.";
@@ -60,36 +60,49 @@ final class MergeRate implements Benchmark {
   @Override
   public Plan prepare(Values values, Path folder) throws Exception {
     TaskLoad load = new TaskLoad(SEED, values.getInt(TASKS), values.getInt(WRITERS), true);
-    Path workload = Baselines.workload(folder, "merge", load.steps());
-    Baselines peers =
+    Path workload = Baselines.writeWorkload(folder, "merge", load.steps());
+    Baselines baselines =
         Baselines.start(
             BaselinePrograms.ofDistribution(System.getenv()),
             List.of(Baselines.YJS, Baselines.AUTOMERGE),
             MERGE,
             workload);
-    List<Signer> unsigned = TaskLoad.unsigned(load.writers());
+    List<Signer> unsigned = TaskLoad.fakeSigners(load.writers());
     List<Signer> keys = TaskLoad.keys(load.writers());
-    List<Bytes> plain = bytes(load, unsigned);
-    List<Bytes> signed = bytes(load, keys);
+    List<Bytes> plain = encodeEntries(load, unsigned);
+    List<Bytes> signed = encodeEntries(load, keys);
     List<Trial> trials = new ArrayList<>();
-    trials.add(new Trial(MERGE, Trial.OURS, unused -> ours(plain, MergeRun.TRUSTING, unsigned)));
-    peers
-        .ready()
-        .forEach((side, peer) -> trials.add(new Trial(MERGE, side, unused -> theirs(peer))));
     trials.add(
         new Trial(
-            WITH_SIGNATURES, Trial.OURS, unused -> ours(signed, new Ed25519Verifier(), keys)));
+            MERGE,
+            Trial.OURS,
+            unused -> measureEchoField(plain, MergeRun.TRUSTING_VERIFIER, unsigned)));
+    baselines
+        .available()
+        .forEach(
+            (side, baseline) ->
+                trials.add(new Trial(MERGE, side, unused -> measureBaseline(baseline))));
+    trials.add(
+        new Trial(
+            WITH_SIGNATURES,
+            Trial.OURS,
+            unused -> measureEchoField(signed, new Ed25519Verifier(), keys)));
     return new Plan(
-        WARM_UPS, trials, targets(peers), peers.versions(), peers.missing(), peers.helpers());
+        WARM_UPS,
+        trials,
+        targets(baselines),
+        baselines.versions(),
+        baselines.missing(),
+        baselines.helpers());
   }
 
-  private static List<BenchTarget> targets(Baselines peers) {
+  private static List<BenchTarget> targets(Baselines baselines) {
     List<BenchTarget> targets = new ArrayList<>();
-    if (peers.has(Baselines.YJS)) {
-      targets.add(BenchTarget.times(3, rate(Trial.OURS), rate(Baselines.YJS)));
+    if (baselines.has(Baselines.YJS)) {
+      targets.add(BenchTarget.relative(3, rate(Trial.OURS), rate(Baselines.YJS)));
     }
-    if (peers.has(Baselines.AUTOMERGE)) {
-      targets.add(BenchTarget.times(20, rate(Trial.OURS), rate(Baselines.AUTOMERGE)));
+    if (baselines.has(Baselines.AUTOMERGE)) {
+      targets.add(BenchTarget.relative(20, rate(Trial.OURS), rate(Baselines.AUTOMERGE)));
     }
     return targets;
   }
@@ -98,17 +111,17 @@ final class MergeRate implements Benchmark {
     return new Series(MERGE, side, RATE);
   }
 
-  private static List<Bytes> bytes(TaskLoad load, List<Signer> signers) {
+  private static List<Bytes> encodeEntries(TaskLoad load, List<Signer> signers) {
     return new TaskLoad.Writers(SampleEntries.CODEC, signers)
         .write(load.steps()).stream().map(Entry::canonical).toList();
   }
 
-  private static List<Measurement> ours(
+  private static List<Measurement> measureEchoField(
       List<Bytes> entries, Verifier verifier, List<Signer> members) {
     MergeRun run = new MergeRun(SampleEntries.HASH, SampleEntries.CODEC, verifier, members);
     long start = System.nanoTime();
     for (Bytes canonical : entries) {
-      if (!run.take(canonical)) {
+      if (!run.merge(canonical)) {
         throw new IllegalStateException("duplicate entry in the workload");
       }
     }
@@ -121,8 +134,8 @@ final class MergeRate implements Benchmark {
         new Measurement(BYTES, (double) bytes / entries.size()));
   }
 
-  private static List<Measurement> theirs(BaselineProcess peer) throws Exception {
-    AnswerFields answer = peer.run();
+  private static List<Measurement> measureBaseline(BaselineProcess baseline) throws Exception {
+    AnswerFields answer = baseline.run();
     double entries = answer.doubleValue("entries");
     return List.of(
         new Measurement(RATE, entries / answer.doubleValue("seconds")),

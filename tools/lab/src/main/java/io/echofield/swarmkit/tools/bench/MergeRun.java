@@ -28,7 +28,7 @@ final class MergeRun {
   static final int COMMIT_ENTRIES = 250;
 
   /** Accepts every signature, for the comparison with baselines that do not sign. */
-  static final Verifier TRUSTING =
+  static final Verifier TRUSTING_VERIFIER =
       new Verifier() {
         @Override
         public boolean verify(Bytes publicKey, Bytes message, Bytes signature) {
@@ -59,12 +59,12 @@ final class MergeRun {
   }
 
   /** Parses, hashes and merges an entry; returns false if it was known. */
-  boolean take(Bytes canonical) {
+  boolean merge(Bytes canonical) {
     Entry entry =
         codec
             .decode(canonical)
             .fold(
-                good -> good,
+                decoded -> decoded,
                 reason -> {
                   throw new IllegalArgumentException("invalid entry in the workload: " + reason);
                 });

@@ -37,7 +37,7 @@ final class Negentropy {
     Negentropy server = new Negentropy(others, false);
     long bytes = 0;
     int messages = 0;
-    byte[] query = client.begin();
+    byte[] query = client.initialMessage();
     do {
       byte[] answer = server.answer(query);
       bytes += query.length + answer.length;
@@ -47,9 +47,9 @@ final class Negentropy {
     return new Cost(bytes, messages, client.have, client.need);
   }
 
-  private byte[] begin() {
+  private byte[] initialMessage() {
     NegentropyWriter out = new NegentropyWriter();
-    describe(0, items.size(), NegentropySet.Bound.END, out);
+    writeRange(0, items.size(), NegentropySet.Bound.END, out);
     return out.bytes();
   }
 
@@ -76,7 +76,7 @@ final class Negentropy {
           skipped = false;
         }
         if (in.mode() == NegentropyWriter.Mode.FINGERPRINT) {
-          describe(from, until, to, out);
+          writeRange(from, until, to, out);
         } else {
           out.ids(to, items.ids(from, until));
         }
@@ -100,7 +100,7 @@ final class Negentropy {
   }
 
   /** Sends a short range as a list, a longer one as the fingerprints of its parts. */
-  private void describe(int from, int until, NegentropySet.Bound end, NegentropyWriter out) {
+  private void writeRange(int from, int until, NegentropySet.Bound end, NegentropyWriter out) {
     int count = until - from;
     if (count < LIST_ITEMS_BELOW) {
       out.ids(end, items.ids(from, until));

@@ -10,7 +10,7 @@ import java.util.List;
  */
 final class NegentropyReader {
   private final byte[] message;
-  private int at = 1;
+  private int position = 1;
   private long timestamp;
   private NegentropyWriter.Mode mode = NegentropyWriter.Mode.SKIP;
 
@@ -27,7 +27,7 @@ final class NegentropyReader {
   }
 
   boolean hasMore() {
-    return at < message.length;
+    return position < message.length;
   }
 
   /** Returns the bound of the next range; {@link #mode} then returns its mode. */
@@ -58,15 +58,15 @@ final class NegentropyReader {
   }
 
   private Bytes bytes(int count) {
-    at += count;
-    return Bytes.copyOf(message, at - count, at);
+    position += count;
+    return Bytes.copyOf(message, position - count, position);
   }
 
   private long varint() {
     long value = 0;
     byte digit;
     do {
-      digit = message[at++];
+      digit = message[position++];
       value = value << 7 | (digit & 0x7f);
     } while (digit < 0);
     return value;

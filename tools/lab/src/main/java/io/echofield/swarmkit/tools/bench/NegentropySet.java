@@ -11,7 +11,7 @@ final class NegentropySet {
   static final int FINGERPRINT_BYTES = 16;
   static final int ID_BYTES = 32;
   private static final int WORDS = ID_BYTES / Long.BYTES;
-  private static final long FOR_EVER = -1;
+  private static final long INFINITY = -1;
 
   private final List<Item> items;
 
@@ -29,10 +29,10 @@ final class NegentropySet {
   /** A lower bound of items; {@code timestamp} is unsigned. */
   record Bound(long timestamp, Bytes prefix) {
     static final Bound START = new Bound(0, Bytes.EMPTY);
-    static final Bound END = new Bound(FOR_EVER, Bytes.EMPTY);
+    static final Bound END = new Bound(INFINITY, Bytes.EMPTY);
 
     boolean isEnd() {
-      return timestamp == FOR_EVER;
+      return timestamp == INFINITY;
     }
 
     private boolean isAbove(Item item) {
@@ -69,9 +69,9 @@ final class NegentropySet {
   }
 
   /** Returns the shortest bound between an item and the one before it. */
-  Bound boundBefore(int place) {
-    Item lower = items.get(place - 1);
-    Item upper = items.get(place);
+  Bound boundBefore(int index) {
+    Item lower = items.get(index - 1);
+    Item upper = items.get(index);
     if (lower.timestamp() != upper.timestamp()) {
       return new Bound(upper.timestamp(), Bytes.EMPTY);
     }

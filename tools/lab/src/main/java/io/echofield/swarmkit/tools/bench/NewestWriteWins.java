@@ -11,9 +11,9 @@ import java.util.Optional;
  * newest write wins. Clocks are perfect, and every write is newer than all that its node has seen.
  * Not thread-safe.
  */
-final class NewestWriteWins implements DoneSchedule.Keeper {
+final class NewestWriteWins implements DoneSchedule.Strategy {
   private final List<Node> nodes = new ArrayList<>();
-  private boolean ended;
+  private boolean finished;
 
   /** A timestamp, ordered by time, then counter, then node. */
   private record Stamp(int time, int counter, int node) implements Comparable<Stamp> {
@@ -41,7 +41,7 @@ final class NewestWriteWins implements DoneSchedule.Keeper {
   @Override
   public List<Object> act(int number, Act act, int time) {
     Node node = nodes.get(number);
-    Optional<TaskStatus> next = next(number, node, act);
+    Optional<TaskStatus> next = nextStatus(number, node, act);
     if (next.isEmpty()) {
       return List.of();
     }
@@ -52,42 +52,42 @@ final class NewestWriteWins implements DoneSchedule.Keeper {
             : new Stamp(time, 0, number);
     node.value = new Value(next.get(), number, stamp);
     node.running = next.get() == TaskStatus.RUNNING;
-    ended |= next.get() == TaskStatus.DONE;
+    finished |= next.get() == TaskStatus.DONE;
     return List.of(node.value);
   }
 
-  private static Optional<TaskStatus> next(int number, Node node, Act act) {
+  private static Optional<TaskStatus> nextStatus(int number, Node node, Act act) {
     TaskStatus status = node.value.status();
     boolean mine = node.value.holder() == number;
     return switch (act) {
       case CLAIM ->
-          when(status == TaskStatus.OPEN || status == TaskStatus.FAILED, TaskStatus.CLAIMED);
+          statusIf(status == TaskStatus.OPEN || status == TaskStatus.FAILED, TaskStatus.CLAIMED);
       case TAKE_OVER ->
-          when(
+          statusIf(
               !mine && (status == TaskStatus.CLAIMED || status == TaskStatus.RUNNING),
               TaskStatus.CLAIMED);
-      case START -> when(mine && status == TaskStatus.CLAIMED, TaskStatus.RUNNING);
-      case FAIL -> when(node.running, TaskStatus.FAILED);
-      case END -> when(node.running, TaskStatus.DONE);
+      case START -> statusIf(mine && status == TaskStatus.CLAIMED, TaskStatus.RUNNING);
+      case FAIL -> statusIf(node.running, TaskStatus.FAILED);
+      case END -> statusIf(node.running, TaskStatus.DONE);
     };
   }
 
-  private static Optional<TaskStatus> when(boolean legal, TaskStatus next) {
+  private static Optional<TaskStatus> statusIf(boolean legal, TaskStatus next) {
     return legal ? Optional.of(next) : Optional.empty();
   }
 
   @Override
-  public void receive(int number, Object said) {
+  public void receive(int number, Object update) {
     Node node = nodes.get(number);
-    Value value = (Value) said;
+    Value value = (Value) update;
     if (value.stamp().compareTo(node.value.stamp()) > 0) {
       node.value = value;
     }
   }
 
   @Override
-  public boolean ended() {
-    return ended;
+  public boolean wasFinished() {
+    return finished;
   }
 
   @Override

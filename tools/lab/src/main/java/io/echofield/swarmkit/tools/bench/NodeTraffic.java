@@ -32,7 +32,7 @@ final class NodeTraffic implements Benchmark {
   static final Metric AUTHOR = new Metric("a new task, its author", "kB", LOWER);
   static final Metric LONE_TASK = new Metric("a lone task", "kB", LOWER);
   static final Metric BURST = new Metric("a task in a burst", "kB", LOWER);
-  static final Metric EVERYWHERE = new Metric("tasks everywhere", "s", LOWER);
+  static final Metric PROPAGATION_TIME = new Metric("tasks everywhere", "s", LOWER);
   static final Metric ARRIVAL = new Metric("a task for it arrives", "s", LOWER);
 
   /** A client that keeps a connection open and receives nothing. */
@@ -56,9 +56,9 @@ final class NodeTraffic implements Benchmark {
   private static final List<Integer> SIZES = List.of(3, 10, 30);
   private static final double KILOBYTE = 1e3;
   private static final double MEGABYTE = 1e6;
-  private static final int DAYS = 30;
-  private static final int MINUTES_A_DAY = 24 * 60;
-  private static final int RECONNECTS_A_DAY = 5;
+  private static final int DAYS_PER_MONTH = 30;
+  private static final int MINUTES_PER_DAY = 24 * 60;
+  private static final int RECONNECTS_PER_DAY = 5;
 
   @Override
   public String name() {
@@ -66,7 +66,7 @@ final class NodeTraffic implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Bytes on the wire of each agent on one broker, sent and received: idle, for new tasks"
         + " and for a reconnect, beside a client that only stays connected.";
   }
@@ -86,7 +86,7 @@ final class NodeTraffic implements Benchmark {
         trials.addAll(new Site(values, size, build).trials());
       }
     }
-    return new Plan(0, trials, List.of(), Map.of("broker", FieldBroker.kindHere()));
+    return new Plan(0, trials, List.of(), Map.of("broker", FieldBroker.availableKind()));
   }
 
   /** The clients of one broker. All are measured at the same time, by the first trial. */
@@ -94,15 +94,15 @@ final class NodeTraffic implements Benchmark {
     private final Values values;
     private final int agents;
     private final Build build;
-    private final boolean own;
+    private final boolean isCurrentBuild;
     private final boolean withMetered;
-    private MeasuredJvm measured;
+    private MeasuredJvm measuredJvm;
 
     Site(Values values, int agents, Build build) {
       this.build = build;
-      this.own = build.side().equals(Trial.OURS);
+      this.isCurrentBuild = build.side().equals(Trial.OURS);
       // An earlier build may not support metered links.
-      this.withMetered = own && values.get(METERED) > 0;
+      this.withMetered = isCurrentBuild && values.get(METERED) > 0;
       this.values = values;
       this.agents = agents;
     }
@@ -111,19 +111,19 @@ final class NodeTraffic implements Benchmark {
       String ordinary = agents + " agents";
       String metered = ordinary + ", metered link";
       List<Trial> trials = new ArrayList<>();
-      trials.add(new Trial(ordinary, build.side(), unused -> ordinary()));
+      trials.add(new Trial(ordinary, build.side(), unused -> measureDefaultNodes()));
       if (withMetered) {
-        trials.add(new Trial(metered, Trial.OURS, unused -> metered()));
+        trials.add(new Trial(metered, Trial.OURS, unused -> meteredNodeResults()));
       }
-      if (own) {
-        trials.add(new Trial(metered, BASELINE, unused -> quiet()));
+      if (isCurrentBuild) {
+        trials.add(new Trial(metered, BASELINE, unused -> plainClientResults()));
       }
       return trials;
     }
 
-    private List<Measurement> ordinary() throws IOException, InterruptedException {
+    private List<Measurement> measureDefaultNodes() throws IOException, InterruptedException {
       try (MeasuredJvm child =
-          MeasuredJvm.runBy(
+          MeasuredJvm.runWrapped(
               NetworkNamespace.COMMAND,
               TrafficChild.class,
               Integer.toString(agents),
@@ -131,54 +131,55 @@ final class NodeTraffic implements Benchmark {
               Long.toString(values.get(TASKS)),
               Boolean.toString(withMetered),
               build.launcher().toString())) {
-        measured = child;
+        measuredJvm = child;
       }
-      List<Measurement> all = common(TrafficChild.NODE);
+      List<Measurement> all = commonResults(TrafficChild.NODE);
       all.add(kilobytes(BUSIEST, TrafficChild.NODE + TrafficChild.BUSIEST_BYTES));
-      all.addAll(tasks(TrafficChild.NODE));
+      all.addAll(taskResults(TrafficChild.NODE));
       all.add(kilobytes(AUTHOR, TrafficChild.NODE + TrafficChild.AUTHOR_BYTES));
       return all;
     }
 
-    private List<Measurement> metered() throws IOException {
-      List<Measurement> all = common(TrafficChild.METERED);
-      all.addAll(tasks(TrafficChild.METERED));
+    private List<Measurement> meteredNodeResults() throws IOException {
+      List<Measurement> all = commonResults(TrafficChild.METERED);
+      all.addAll(taskResults(TrafficChild.METERED));
       all.add(
           new Measurement(
-              ARRIVAL, measured.number(TrafficChild.METERED + TrafficChild.ARRIVAL_SECONDS)));
+              ARRIVAL, measuredJvm.number(TrafficChild.METERED + TrafficChild.ARRIVAL_SECONDS)));
       return all;
     }
 
-    private List<Measurement> quiet() throws IOException {
+    private List<Measurement> plainClientResults() throws IOException {
       // The plain client sends only once a minute, so a shorter run cannot measure its idle
       // traffic.
       return values.get(SECONDS) < QUIET_SECONDS_MIN
-          ? List.of(kilobytes(RECONNECT, TrafficChild.QUIET + TrafficChild.RECONNECT_BYTES))
-          : common(TrafficChild.QUIET);
+          ? List.of(kilobytes(RECONNECT, TrafficChild.QUIET_CLIENT + TrafficChild.RECONNECT_BYTES))
+          : commonResults(TrafficChild.QUIET_CLIENT);
     }
 
-    private List<Measurement> common(String client) throws IOException {
-      double idle = measured.number(client + TrafficChild.IDLE_BYTES);
-      double reconnect = measured.number(client + TrafficChild.RECONNECT_BYTES);
-      double month = DAYS * (MINUTES_A_DAY * idle + RECONNECTS_A_DAY * reconnect);
+    private List<Measurement> commonResults(String client) throws IOException {
+      double idle = measuredJvm.number(client + TrafficChild.IDLE_BYTES);
+      double reconnect = measuredJvm.number(client + TrafficChild.RECONNECT_BYTES);
+      double month = DAYS_PER_MONTH * (MINUTES_PER_DAY * idle + RECONNECTS_PER_DAY * reconnect);
       List<Measurement> all = new ArrayList<>();
       all.add(new Measurement(IDLE, idle / KILOBYTE));
-      all.add(new Measurement(PACKETS, measured.number(client + TrafficChild.IDLE_PACKETS)));
+      all.add(new Measurement(PACKETS, measuredJvm.number(client + TrafficChild.IDLE_PACKETS)));
       all.add(new Measurement(RECONNECT, reconnect / KILOBYTE));
       all.add(new Measurement(MONTH, month / MEGABYTE));
       return all;
     }
 
-    private List<Measurement> tasks(String client) throws IOException {
+    private List<Measurement> taskResults(String client) throws IOException {
       return List.of(
           kilobytes(TASK, client + TrafficChild.TASK_BYTES),
           kilobytes(LONE_TASK, client + TrafficChild.LONE_TASK_BYTES),
           kilobytes(BURST, client + TrafficChild.BURST_BYTES),
-          new Measurement(EVERYWHERE, measured.number(client + TrafficChild.EVERYWHERE_SECONDS)));
+          new Measurement(
+              PROPAGATION_TIME, measuredJvm.number(client + TrafficChild.PROPAGATION_SECONDS)));
     }
 
     private Measurement kilobytes(Metric metric, String number) throws IOException {
-      return new Measurement(metric, measured.number(number) / KILOBYTE);
+      return new Measurement(metric, measuredJvm.number(number) / KILOBYTE);
     }
   }
 }

@@ -39,9 +39,9 @@ final class OutboxReplay implements Benchmark {
    * Time to converge, measured from the first byte of the new connection because the reconnect
    * backoff is random.
    */
-  static final Metric REPLAYED = new Metric("connected to equal", "s", LOWER);
+  static final Metric REPLAY_TIME = new Metric("connected to equal", "s", LOWER);
 
-  static final Metric HEALED = new Metric("heal to equal", "s", LOWER);
+  static final Metric HEAL_TIME = new Metric("heal to equal", "s", LOWER);
 
   /** Size of one entry, as reported by the outbox. */
   static final Metric ENTRY = new Metric("one entry", "bytes", LOWER);
@@ -49,8 +49,8 @@ final class OutboxReplay implements Benchmark {
   private static final String REPLAY = "replay";
   private static final String BRIDGE = "mosquitto bridge";
   private static final String TOPIC = "tasks/";
-  private static final long MEET_MILLIS_MAX = 300_000;
-  private static final long EQUAL_MILLIS_MAX = 600_000;
+  private static final long CONNECT_MILLIS_MAX = 300_000;
+  private static final long CONVERGE_MILLIS_MAX = 600_000;
 
   /** Size of the bridge's messages: that of the entries, see {@link #ENTRY}. */
   private static final int MESSAGE_BYTES = 156;
@@ -64,7 +64,7 @@ final class OutboxReplay implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Entries wait for a link that is cut; the link returns: seconds until the other agent has"
         + " them all, beside as many messages in the queue of a mosquitto bridge.";
   }
@@ -81,7 +81,7 @@ final class OutboxReplay implements Benchmark {
     for (Build build : Build.all()) {
       trials.add(new Trial(REPLAY, build.side(), where -> replay(build, where, entries)));
     }
-    Map<String, String> broker = Map.of("broker", FieldBroker.kindHere());
+    Map<String, String> broker = Map.of("broker", FieldBroker.availableKind());
     if (!FieldBroker.hasMosquitto()) {
       Map<String, String> missing =
           Map.of(BRIDGE, "cannot be started; install it: apt-get install mosquitto");
@@ -89,33 +89,40 @@ final class OutboxReplay implements Benchmark {
     }
     trials.add(new Trial(REPLAY, BRIDGE, where -> bridge(where, entries)));
     BenchTarget target =
-        BenchTarget.times(
-            4, new Series(REPLAY, Trial.OURS, REPLAYED), new Series(REPLAY, BRIDGE, REPLAYED));
+        BenchTarget.relative(
+            4,
+            new Series(REPLAY, Trial.OURS, REPLAY_TIME),
+            new Series(REPLAY, BRIDGE, REPLAY_TIME));
     return new Plan(0, trials, List.of(target), broker);
   }
 
   private static List<Measurement> replay(Build build, Path folder, int entries)
       throws IOException, InterruptedException {
-    FieldSwarm swarm = FieldSwarm.make(folder, List.of("a", "b")).by(build);
-    try (FieldBroker broker = swarm.broker();
-        TcpProxy cable = TcpProxy.to(broker.port());
-        TcpProxy whole = TcpProxy.to(broker.port());
-        FieldNode a = swarm.start("a", broker, cable);
-        FieldNode b = swarm.start("b", broker, whole)) {
+    FieldSwarm swarm = FieldSwarm.create(folder, List.of("a", "b")).withBuild(build);
+    try (FieldBroker broker = swarm.startBroker();
+        TcpProxy proxy = TcpProxy.to(broker.port());
+        TcpProxy stableProxy = TcpProxy.to(broker.port());
+        FieldNode a = swarm.start("a", broker, proxy);
+        FieldNode b = swarm.start("b", broker, stableProxy)) {
       Wait.until(
-          "the nodes reach each other", MEET_MILLIS_MAX, () -> a.reaches("b") && b.reaches("a"));
-      Wait.until("the new swarm is in sync", MEET_MILLIS_MAX, () -> FieldNode.same(a, b));
-      cable.cut();
-      Wait.until("the cut is noticed", MEET_MILLIS_MAX, () -> !a.linksUp());
-      a.addNotifies(
-          FieldSwarm.ABSENT, IntStream.range(0, entries).mapToObj(i -> "check pump " + i).toList());
-      AnswerFields pending = a.ask("outbox.show", Map.of());
-      double connected = heal(cable);
+          "the nodes reach each other", CONNECT_MILLIS_MAX, () -> a.reaches("b") && b.reaches("a"));
+      Wait.until(
+          "the new swarm is in sync", CONNECT_MILLIS_MAX, () -> FieldNode.haveSameEntries(a, b));
+      proxy.cut();
+      Wait.until("the cut is noticed", CONNECT_MILLIS_MAX, () -> !a.linksUp());
+      a.addNotifyTasks(
+          FieldSwarm.ABSENT_MEMBER,
+          IntStream.range(0, entries).mapToObj(i -> "check pump " + i).toList());
+      AnswerFields pending = a.call("outbox.show", Map.of());
+      double connected = heal(proxy);
       double replayed =
-          Wait.until("the peer has all entries", EQUAL_MILLIS_MAX, () -> FieldNode.same(a, b));
+          Wait.until(
+              "the peer has all entries",
+              CONVERGE_MILLIS_MAX,
+              () -> FieldNode.haveSameEntries(a, b));
       return List.of(
-          new Measurement(REPLAYED, replayed),
-          new Measurement(HEALED, connected + replayed),
+          new Measurement(REPLAY_TIME, replayed),
+          new Measurement(HEAL_TIME, connected + replayed),
           new Measurement(ENTRY, (double) pending.number("bytes") / pending.number("pending")));
     }
   }
@@ -123,22 +130,23 @@ final class OutboxReplay implements Benchmark {
   private static List<Measurement> bridge(Path folder, int messages)
       throws IOException, InterruptedException {
     try (FieldBroker far = FieldBroker.mosquitto(Files.createDirectories(folder.resolve("far")));
-        TcpProxy cable = TcpProxy.to(far.port());
+        TcpProxy proxy = TcpProxy.to(far.port());
         FieldBroker near =
-            FieldBroker.bridged(Files.createDirectories(folder.resolve("near")), cable.port());
+            FieldBroker.startBridged(
+                Files.createDirectories(folder.resolve("near")), proxy.port());
         PlainMqtt reader = PlainMqtt.connect(far.port(), "reader");
         PlainMqtt writer = PlainMqtt.connect(near.port(), "writer")) {
       reader.subscribe(TOPIC + "#");
       Wait.until(
           "the bridge carries messages",
-          MEET_MILLIS_MAX,
+          CONNECT_MILLIS_MAX,
           () -> {
-            writer.queue(TOPIC + "first/", 1, 1);
+            writer.publishAcknowledged(TOPIC + "first/", 1, 1);
             return reader.hasNext();
           });
-      cable.cut();
-      writer.queue(TOPIC, messages, MESSAGE_BYTES);
-      double connected = heal(cable);
+      proxy.cut();
+      writer.publishAcknowledged(TOPIC, messages, MESSAGE_BYTES);
+      double connected = heal(proxy);
       long start = System.nanoTime();
       Set<String> received = new TreeSet<>();
       while (received.size() < messages) {
@@ -149,19 +157,19 @@ final class OutboxReplay implements Benchmark {
       }
       double replayed = (System.nanoTime() - start) / 1e9;
       return List.of(
-          new Measurement(REPLAYED, replayed),
-          new Measurement(HEALED, connected + replayed),
+          new Measurement(REPLAY_TIME, replayed),
+          new Measurement(HEAL_TIME, connected + replayed),
           new Measurement(ENTRY, MESSAGE_BYTES));
     }
   }
 
   /** Lets the proxy forward again, and returns the seconds until traffic resumes. */
-  private static double heal(TcpProxy cable) throws IOException, InterruptedException {
-    long before = cable.bytesThere();
+  private static double heal(TcpProxy proxy) throws IOException, InterruptedException {
+    long before = proxy.bytesThere();
     long start = System.nanoTime();
-    cable.heal();
-    while (cable.bytesThere() == before) {
-      if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(MEET_MILLIS_MAX)) {
+    proxy.heal();
+    while (proxy.bytesThere() == before) {
+      if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(CONNECT_MILLIS_MAX)) {
         throw new IOException("timed out waiting for a client to reconnect");
       }
       // Poll faster than Wait does, because the queue may drain within one of its intervals.

@@ -30,13 +30,13 @@ import java.util.stream.IntStream;
  * no status or result.
  */
 final class PartitionHeal implements Benchmark {
-  static final String HEALED = "heal";
+  static final String WORKLOAD = "heal";
 
   /** Time to converge from the end of the partition, including the links' reconnect backoff. */
-  static final Metric EQUAL = new Metric("heal to equal", "s", LOWER);
+  static final Metric HEAL_TIME = new Metric("heal to equal", "s", LOWER);
 
   /** Time to converge from the moment when both links are up again. */
-  static final Metric SYNCED = new Metric("links up to equal", "s", LOWER);
+  static final Metric SYNC_TIME = new Metric("links up to equal", "s", LOWER);
 
   /** Bytes that both nodes received while converging, per task created during the partition. */
   static final Metric RECEIVED = new Metric("received", "bytes/task", LOWER);
@@ -50,8 +50,8 @@ final class PartitionHeal implements Benchmark {
   private static final BenchParameter SIZE =
       new BenchParameter("tasks", "tasks made on each side of the cut", 10_000, 1, 100_000);
 
-  private static final long MEET_MILLIS_MAX = 300_000;
-  private static final long EQUAL_MILLIS_MAX = 1_200_000;
+  private static final long CONNECT_MILLIS_MAX = 300_000;
+  private static final long CONVERGE_MILLIS_MAX = 1_200_000;
 
   @Override
   public String name() {
@@ -59,7 +59,7 @@ final class PartitionHeal implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Two agents and a broker: both cables are cut, tasks are made on each side, the cables"
         + " heal. Seconds and bytes until both ledgers and histories are equal.";
   }
@@ -76,39 +76,43 @@ final class PartitionHeal implements Benchmark {
   @Override
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
     int tasks = values.getInt(SIZE);
-    String broker = FieldBroker.kindHere();
-    Trial trial = new Trial(HEALED, Trial.OURS, where -> heal(where, tasks));
+    String broker = FieldBroker.availableKind();
+    Trial trial = new Trial(WORKLOAD, Trial.OURS, where -> heal(where, tasks));
     return new Plan(0, List.of(trial), List.of(), Map.of("broker", broker));
   }
 
   private static List<Measurement> heal(Path folder, int tasks)
       throws IOException, InterruptedException {
-    FieldSwarm swarm = FieldSwarm.make(folder, List.of("a", "b"));
-    try (FieldBroker broker = swarm.broker();
+    FieldSwarm swarm = FieldSwarm.create(folder, List.of("a", "b"));
+    try (FieldBroker broker = swarm.startBroker();
         TcpProxy left = TcpProxy.to(broker.port());
         TcpProxy right = TcpProxy.to(broker.port());
         FieldNode a = swarm.start("a", broker, left);
         FieldNode b = swarm.start("b", broker, right)) {
       Wait.until(
-          "the nodes reach each other", MEET_MILLIS_MAX, () -> a.reaches("b") && b.reaches("a"));
-      Wait.until("the new swarm is in sync", MEET_MILLIS_MAX, () -> FieldNode.same(a, b));
+          "the nodes reach each other", CONNECT_MILLIS_MAX, () -> a.reaches("b") && b.reaches("a"));
+      Wait.until(
+          "the new swarm is in sync", CONNECT_MILLIS_MAX, () -> FieldNode.haveSameEntries(a, b));
       left.cut();
       right.cut();
-      Wait.until("the cut is noticed", MEET_MILLIS_MAX, () -> !a.linksUp() && !b.linksUp());
+      Wait.until("the cut is noticed", CONNECT_MILLIS_MAX, () -> !a.linksUp() && !b.linksUp());
       long before = a.history().entries();
-      work(a, tasks);
-      work(b, tasks);
+      addTasks(a, tasks);
+      addTasks(b, tasks);
       long received = left.bytesBack() + right.bytesBack();
       long sent = left.bytesThere() + right.bytesThere();
       left.heal();
       right.heal();
       double up =
-          Wait.until("the links are up", EQUAL_MILLIS_MAX, () -> a.linksUp() && b.linksUp());
+          Wait.until("the links are up", CONVERGE_MILLIS_MAX, () -> a.linksUp() && b.linksUp());
       double synced =
-          Wait.until("the histories are equal", EQUAL_MILLIS_MAX, () -> FieldNode.same(a, b));
+          Wait.until(
+              "the histories are equal",
+              CONVERGE_MILLIS_MAX,
+              () -> FieldNode.haveSameEntries(a, b));
       received = left.bytesBack() + right.bytesBack() - received;
       sent = left.bytesThere() + right.bytesThere() - sent;
-      FieldNode.Tasks reached = FieldNode.equalTasks(a, b);
+      FieldNode.Tasks reached = FieldNode.requireEqualTasks(a, b);
       long entries = a.history().entries();
       if (reached.count() != 2L * tasks || entries != before + 2L * tasks) {
         throw new IOException(
@@ -117,8 +121,8 @@ final class PartitionHeal implements Benchmark {
                 2 * tasks, reached.count(), entries - before));
       }
       return List.of(
-          new Measurement(EQUAL, up + synced),
-          new Measurement(SYNCED, synced),
+          new Measurement(HEAL_TIME, up + synced),
+          new Measurement(SYNC_TIME, synced),
           new Measurement(RECEIVED, (double) received / (2 * tasks)),
           new Measurement(SENT, (double) sent / (2 * tasks)),
           new Measurement(TASKS, reached.count()),
@@ -126,9 +130,9 @@ final class PartitionHeal implements Benchmark {
     }
   }
 
-  private static void work(FieldNode node, int tasks) throws IOException, InterruptedException {
+  private static void addTasks(FieldNode node, int tasks) throws IOException, InterruptedException {
     List<String> texts =
         IntStream.range(0, tasks).mapToObj(i -> "check pump " + i + " of " + node.name()).toList();
-    node.addNotifies(FieldSwarm.ABSENT, texts);
+    node.addNotifyTasks(FieldSwarm.ABSENT_MEMBER, texts);
   }
 }

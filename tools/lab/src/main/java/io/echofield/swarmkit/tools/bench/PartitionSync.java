@@ -5,7 +5,7 @@ import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.tools.bench.FrameLog.Kind;
-import io.echofield.swarmkit.tools.bench.FrameLog.Said;
+import io.echofield.swarmkit.tools.bench.FrameLog.SentFrame;
 import io.echofield.swarmkit.tools.measure.BenchParameter;
 import io.echofield.swarmkit.tools.measure.BenchTarget;
 import io.echofield.swarmkit.tools.measure.Benchmark;
@@ -44,7 +44,7 @@ final class PartitionSync implements Benchmark {
   static final Metric ENTRIES_BYTES = new Metric("entries", "bytes", LOWER);
   static final Metric TIME = new Metric("time", "s", LOWER);
 
-  private static final List<String> PEERS =
+  private static final List<String> BASELINES =
       List.of(Baselines.YJS, Baselines.LORO, Baselines.AUTOMERGE);
 
   /** Name of the task that the baseline programs run. */
@@ -63,7 +63,7 @@ final class PartitionSync implements Benchmark {
   private static final Set<Kind> BEACONS = EnumSet.of(Kind.BEACON, Kind.DIGEST, Kind.STATUS);
 
   private static final int WRITERS = 8;
-  private static final double MILLIS = 1_000;
+  private static final double MILLIS_PER_SECOND = 1_000;
 
   private static final BenchParameter TASKS =
       new BenchParameter("tasks", "tasks that both sides hold", 10_000, 10_000, 1_000_000);
@@ -74,7 +74,7 @@ final class PartitionSync implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Bytes of both sides from link up to equal fingerprints after status writes on one side"
         + " of a cut; of peers the bytes of their messages, without any frame or MAC.";
   }
@@ -87,15 +87,15 @@ final class PartitionSync implements Benchmark {
   @Override
   public Plan prepare(Values values, Path folder) throws Exception {
     int tasks = values.getInt(TASKS);
-    Baselines peers = peers(tasks, folder);
+    Baselines baselines = startBaselines(tasks, folder);
     AtomicLong seed = new AtomicLong();
     List<BenchTarget> targets = new ArrayList<>();
     List<Trial> trials = new ArrayList<>();
     for (Size size : SIZES) {
       Series ours = new Series(size.workload(), Trial.OURS, BYTES);
-      if (peers.has(Baselines.YJS, Baselines.LORO)) {
+      if (baselines.has(Baselines.YJS, Baselines.LORO)) {
         targets.add(
-            BenchTarget.times(
+            BenchTarget.relative(
                 size.goal(),
                 ours,
                 new Series(size.workload(), Baselines.YJS, BYTES),
@@ -106,29 +106,38 @@ final class PartitionSync implements Benchmark {
               size.workload(),
               Trial.OURS,
               unused -> run(seed.incrementAndGet(), tasks, size.changes())));
-      peers
-          .ready()
+      baselines
+          .available()
           .forEach(
-              (side, peer) ->
-                  trials.add(new Trial(size.workload(), side, unused -> theirs(peer, size))));
+              (side, baseline) ->
+                  trials.add(
+                      new Trial(size.workload(), side, unused -> measureBaseline(baseline, size))));
     }
-    return new Plan(0, trials, targets, peers.versions(), peers.missing(), peers.helpers());
+    return new Plan(
+        0, trials, targets, baselines.versions(), baselines.missing(), baselines.helpers());
   }
 
-  private static Baselines peers(int tasks, Path folder) throws IOException, InterruptedException {
+  private static Baselines startBaselines(int tasks, Path folder)
+      throws IOException, InterruptedException {
     TaskLoad load = new TaskLoad(1, tasks, WRITERS, false);
-    List<Path> files = new ArrayList<>(List.of(Baselines.workload(folder, "tasks", load.steps())));
+    List<Path> files =
+        new ArrayList<>(List.of(Baselines.writeWorkload(folder, "tasks", load.steps())));
     for (Size size : SIZES) {
-      files.add(Baselines.workload(folder, size.workload(), load.started(0, size.changes())));
+      files.add(
+          Baselines.writeWorkload(folder, size.workload(), load.startSteps(0, size.changes())));
     }
     return Baselines.start(
-        BaselinePrograms.ofDistribution(System.getenv()), PEERS, TASK, files.toArray(Path[]::new));
+        BaselinePrograms.ofDistribution(System.getenv()),
+        BASELINES,
+        TASK,
+        files.toArray(Path[]::new));
   }
 
   /** Returns a baseline's result for one size. Its program always runs all sizes. */
-  private static List<Measurement> theirs(BaselineProcess peer, Size size) throws IOException {
+  private static List<Measurement> measureBaseline(BaselineProcess baseline, Size size)
+      throws IOException {
     AnswerFields answer =
-        peer.run().docs("rounds").stream()
+        baseline.run().docs("rounds").stream()
             .filter(round -> round.number("changes") == size.changes())
             .findFirst()
             .orElseThrow();
@@ -137,24 +146,24 @@ final class PartitionSync implements Benchmark {
 
   static List<Measurement> run(long seed, int tasks, int changes) {
     SyncPair pair = new SyncPair(seed, SyncPair.LAN);
-    List<Signer> members = pair.otherMembers(WRITERS);
+    List<Signer> members = pair.addOfflineMembers(WRITERS);
     TaskLoad load = new TaskLoad(seed, tasks, WRITERS, false);
     TaskLoad.Writers writers = new TaskLoad.Writers(pair.codec(), members);
     pair.startWith(writers.write(load.steps()));
-    List<Entry> news = writers.write(load.started(0, changes));
-    pair.cutAndWrite(news, members.get(0));
+    List<Entry> newEntries = writers.write(load.startSteps(0, changes));
+    pair.cutAndWrite(newEntries, members.get(0));
     pair.log.clear();
-    pair.whole.heal(pair.cell);
-    long millis = pair.until(() -> pair.swarm.converged());
-    pair.show();
-    List<Said> all = pair.log.all();
-    List<Said> entries = pair.log.of(FrameLog.PAYLOAD);
+    pair.completeNode.heal(pair.cell);
+    long millis = pair.runUntil(() -> pair.swarm.converged());
+    pair.printIfEnabled();
+    List<SentFrame> all = pair.log.all();
+    List<SentFrame> entries = pair.log.ofKinds(FrameLog.PAYLOAD);
     return List.of(
         new Measurement(BYTES, FrameLog.bytes(all)),
         new Measurement(
             WITHOUT_BEACONS,
-            FrameLog.bytes(pair.log.where(said -> !BEACONS.contains(said.kind())))),
+            FrameLog.bytes(pair.log.filter(frame -> !BEACONS.contains(frame.kind())))),
         new Measurement(ENTRIES_BYTES, FrameLog.bytes(entries)),
-        new Measurement(TIME, millis / MILLIS));
+        new Measurement(TIME, millis / MILLIS_PER_SECOND));
   }
 }

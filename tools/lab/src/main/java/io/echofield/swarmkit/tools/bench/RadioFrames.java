@@ -30,8 +30,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * reconcile.
  */
 final class RadioFrames implements Benchmark {
-  static final Metric BESIDE = new Metric("beside payload", "frames", LOWER);
-  static final Metric COMPARING = new Metric("digests and questions", "frames", LOWER);
+  static final Metric OVERHEAD = new Metric("beside payload", "frames", LOWER);
+  static final Metric RECONCILIATION = new Metric("digests and questions", "frames", LOWER);
   static final Metric PAYLOAD = new Metric("payload", "frames", LOWER);
   static final Metric TIME = new Metric("time", "s", LOWER);
 
@@ -49,9 +49,9 @@ final class RadioFrames implements Benchmark {
   private static final int WRITERS = 8;
 
   /** Status writes of one log in a frame of 200 bytes. */
-  private static final int ENTRIES_A_FRAME = 5;
+  private static final int ENTRIES_PER_FRAME = 5;
 
-  private static final double MILLIS = 1_000;
+  private static final double MILLIS_PER_SECOND = 1_000;
 
   private static final BenchParameter TASKS =
       new BenchParameter("tasks", "tasks that both sides hold", 10_000, 100, 1_000_000);
@@ -66,7 +66,7 @@ final class RadioFrames implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Frames of 200 bytes beside the payload until LIVE is equal, with 10 % of them lost,"
         + " after a node has lost the newest 10 or 100 status writes.";
   }
@@ -83,8 +83,8 @@ final class RadioFrames implements Benchmark {
     AtomicLong seed = new AtomicLong();
     List<BenchTarget> targets =
         List.of(
-            BenchTarget.number(8, new Series(workload(10), Trial.OURS, BESIDE)),
-            BenchTarget.number(25, new Series(workload(100), Trial.OURS, BESIDE)));
+            BenchTarget.absolute(8, new Series(workload(10), Trial.OURS, OVERHEAD)),
+            BenchTarget.absolute(25, new Series(workload(100), Trial.OURS, OVERHEAD)));
     List<Trial> trials = new ArrayList<>();
     for (int lost : List.of(10, 100)) {
       trials.add(
@@ -104,30 +104,30 @@ final class RadioFrames implements Benchmark {
   static List<Measurement> run(long seed, int tasks, int lost, int repeats) {
     SyncPair pair = new SyncPair(seed, LinkLimits.radio(FRAME_BYTES, BYTES_PER_SECOND));
     TaskLoad load = new TaskLoad(seed, tasks, WRITERS, false);
-    TaskLoad.Writers writers = new TaskLoad.Writers(pair.codec(), TaskLoad.unsigned(WRITERS));
+    TaskLoad.Writers writers = new TaskLoad.Writers(pair.codec(), TaskLoad.fakeSigners(WRITERS));
     pair.startWith(writers.write(load.steps()));
-    List<Entry> news = writers.write(load.started(0, lost));
-    double payload = Math.ceil((double) lost / ENTRIES_A_FRAME);
+    List<Entry> newEntries = writers.write(load.startSteps(0, lost));
+    double payload = Math.ceil((double) lost / ENTRIES_PER_FRAME);
     double frames = 0;
     double entries = 0;
     double millis = 0;
     for (int i = 0; i < repeats; i++) {
       pair.cell.quality = LinkQuality.GOOD;
       if (i == 0) {
-        pair.setBackBehind(news);
+        pair.restoreWithout(newEntries);
       } else {
-        pair.setBackAgain();
+        pair.restoreAgain();
       }
       pair.cell.quality = LOSSY;
-      millis += pair.until(pair::sameLive);
-      pair.show();
-      frames += pair.log.where(said -> said.kind() != Kind.STATUS).size();
-      entries += pair.log.of(FrameLog.PAYLOAD).size();
+      millis += pair.runUntil(pair::haveSameLiveSet);
+      pair.printIfEnabled();
+      frames += pair.log.filter(frame -> frame.kind() != Kind.STATUS).size();
+      entries += pair.log.ofKinds(FrameLog.PAYLOAD).size();
     }
     return List.of(
-        new Measurement(BESIDE, frames / repeats - payload),
-        new Measurement(COMPARING, (frames - entries) / repeats),
+        new Measurement(OVERHEAD, frames / repeats - payload),
+        new Measurement(RECONCILIATION, (frames - entries) / repeats),
         new Measurement(PAYLOAD, payload),
-        new Measurement(TIME, millis / repeats / MILLIS));
+        new Measurement(TIME, millis / repeats / MILLIS_PER_SECOND));
   }
 }

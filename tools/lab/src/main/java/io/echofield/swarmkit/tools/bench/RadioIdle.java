@@ -33,7 +33,7 @@ final class RadioIdle implements Benchmark {
   private static final int RADIO_FRAME_BYTES = 200;
   private static final int RADIO_BYTES_PER_SECOND = 60;
   private static final long HOUR_MILLIS = 3_600_000;
-  private static final int HOURS_A_DAY = 24;
+  private static final int HOURS_PER_DAY = 24;
 
   private static final BenchParameter NODES =
       new BenchParameter("nodes", "nodes on one radio", 10, 2, 100);
@@ -46,7 +46,7 @@ final class RadioIdle implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Bytes a day and node of a radio cell in sync, with a status every 15 minutes and digests"
         + " by Trickle.";
   }
@@ -62,7 +62,7 @@ final class RadioIdle implements Benchmark {
     int hours = values.getInt(HOURS);
     AtomicLong seed = new AtomicLong();
     List<BenchTarget> targets =
-        List.of(BenchTarget.number(10_000, new Series(WORKLOAD, Trial.OURS, BYTES)));
+        List.of(BenchTarget.absolute(10_000, new Series(WORKLOAD, Trial.OURS, BYTES)));
     return new Plan(
         0,
         List.of(
@@ -81,17 +81,17 @@ final class RadioIdle implements Benchmark {
     FrameLog log = new FrameLog();
     swarm.watch(log);
     swarm.startAll();
-    swarm.run(HOURS_A_DAY * HOUR_MILLIS);
+    swarm.run(HOURS_PER_DAY * HOUR_MILLIS);
     if (!swarm.converged()) {
       throw new IllegalStateException("an idle radio cell did not converge");
     }
     log.clear();
     swarm.run(hours * HOUR_MILLIS);
-    double days = (double) hours / HOURS_A_DAY;
-    double each = nodes * days;
+    double days = (double) hours / HOURS_PER_DAY;
+    double nodeDays = nodes * days;
     return List.of(
-        new Measurement(BYTES, FrameLog.bytes(log.all()) / each),
-        new Measurement(STATUS, FrameLog.bytes(log.of(EnumSet.of(Kind.STATUS))) / each),
-        new Measurement(DIGESTS, FrameLog.bytes(log.of(EnumSet.of(Kind.DIGEST))) / each));
+        new Measurement(BYTES, FrameLog.bytes(log.all()) / nodeDays),
+        new Measurement(STATUS, FrameLog.bytes(log.ofKinds(EnumSet.of(Kind.STATUS))) / nodeDays),
+        new Measurement(DIGESTS, FrameLog.bytes(log.ofKinds(EnumSet.of(Kind.DIGEST))) / nodeDays));
   }
 }

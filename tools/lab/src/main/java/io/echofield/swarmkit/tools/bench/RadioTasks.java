@@ -27,19 +27,19 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class RadioTasks implements Benchmark {
   static final String WORKLOAD = "20 % lost";
-  static final Metric DONE = new Metric("all done", "s", LOWER);
-  static final Metric EQUAL = new Metric("equal", "s", LOWER);
+  static final Metric COMPLETION_TIME = new Metric("all done", "s", LOWER);
+  static final Metric CONVERGENCE_TIME = new Metric("equal", "s", LOWER);
   static final Metric CHANNEL = new Metric("channel used", "%", LOWER);
 
   /** Capacity of the radio channel: 1,200 bit/s. */
   static final int CHANNEL_BYTES_PER_SECOND = 150;
 
-  private static final int PARTS_OF_CHANNEL = 3;
+  private static final int CHANNEL_SHARE_DIVISOR = 3;
   private static final int FRAME_BYTES = 200;
   private static final long DELAY_MILLIS = 1_000;
   private static final long HOUR_MILLIS = 3_600_000;
   private static final long DAY_MILLIS = 24 * HOUR_MILLIS;
-  private static final double MILLIS = 1_000;
+  private static final double MILLIS_PER_SECOND = 1_000;
   private static final double PER_CENT = 100;
 
   /** Link quality with 20 % end-to-end loss; a frame crosses two virtual links. */
@@ -57,7 +57,7 @@ final class RadioTasks implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Seconds until tasks for other nodes are done and known to all, at 1,200 bit/s, 1 s delay"
         + " and 20 % loss, with a third of the channel.";
   }
@@ -76,14 +76,17 @@ final class RadioTasks implements Benchmark {
         0,
         List.of(
             new Trial(WORKLOAD, Trial.OURS, unused -> run(seed.incrementAndGet(), nodes, tasks))),
-        List.of(BenchTarget.number(HOUR_MILLIS / MILLIS, new Series(WORKLOAD, Trial.OURS, EQUAL))),
+        List.of(
+            BenchTarget.absolute(
+                HOUR_MILLIS / MILLIS_PER_SECOND,
+                new Series(WORKLOAD, Trial.OURS, CONVERGENCE_TIME))),
         Map.of());
   }
 
   static List<Measurement> run(long seed, int nodes, int tasks) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
-    swarm.tamper(new SyncPair.Compressing());
-    int share = CHANNEL_BYTES_PER_SECOND / PARTS_OF_CHANNEL / nodes;
+    swarm.tamper(new SyncPair.CompressionTamper());
+    int share = CHANNEL_BYTES_PER_SECOND / CHANNEL_SHARE_DIVISOR / nodes;
     VirtualCell cell = swarm.cell("radio", LinkLimits.radio(FRAME_BYTES, share));
     cell.bytesPerSecond = CHANNEL_BYTES_PER_SECOND;
     for (int i = 0; i < nodes; i++) {
@@ -96,19 +99,19 @@ final class RadioTasks implements Benchmark {
     for (int i = 0; i < tasks; i++) {
       swarm.node(0).add(swarm.node(1 + i % (nodes - 1)), "noop");
     }
-    long done = swarm.runUntil(() -> executed(swarm) == tasks, DAY_MILLIS);
+    long done = swarm.runUntil(() -> countExecuted(swarm) == tasks, DAY_MILLIS);
     long equal = done + swarm.runUntil(swarm::converged, DAY_MILLIS);
     if (equal < done || done < 0) {
       throw new IllegalStateException("the tasks did not reach all nodes by radio within a day");
     }
-    double carried = (cell.bytes - bytesBefore) * MILLIS / equal;
+    double carried = (cell.bytes - bytesBefore) * MILLIS_PER_SECOND / equal;
     return List.of(
-        new Measurement(DONE, done / MILLIS),
-        new Measurement(EQUAL, equal / MILLIS),
+        new Measurement(COMPLETION_TIME, done / MILLIS_PER_SECOND),
+        new Measurement(CONVERGENCE_TIME, equal / MILLIS_PER_SECOND),
         new Measurement(CHANNEL, PER_CENT * carried / CHANNEL_BYTES_PER_SECOND));
   }
 
-  private static int executed(VirtualSwarm swarm) {
+  private static int countExecuted(VirtualSwarm swarm) {
     return swarm.nodes().stream().mapToInt((VirtualNode node) -> node.executed.size()).sum();
   }
 }

@@ -39,18 +39,18 @@ final class ReconcileRanges implements Benchmark {
   static final Metric MESSAGES = new Metric("messages", "frames", LOWER);
 
   /** Bytes exchanged if fingerprints had 16 bytes and IDs 32, as in Negentropy. */
-  static final Metric EQUAL_SIZES = new Metric("digest at its sizes", "bytes", LOWER);
+  static final Metric NORMALISED_BYTES = new Metric("digest at its sizes", "bytes", LOWER);
 
   private static final String NEGENTROPY = "negentropy";
 
   private static final int AUTHORS = 8;
   private static final int DIGEST_BYTES = 56;
-  private static final int FINGERPRINT_MORE_BYTES = 8;
-  private static final Set<Kind> TALK = EnumSet.of(Kind.RANGES, Kind.WANT);
+  private static final int FINGERPRINT_EXTRA_BYTES = 8;
+  private static final Set<Kind> RECONCILIATION_KINDS = EnumSet.of(Kind.RANGES, Kind.WANT);
 
   private static final BenchParameter ENTRIES =
       new BenchParameter("entries", "LIVE entries that one side holds", 100_000, 100, 1_000_000);
-  private static final BenchParameter DIFFERENT =
+  private static final BenchParameter MISSING_ENTRIES =
       new BenchParameter("different", "LIVE entries that the other side lacks", 100, 1, 10_000);
 
   @Override
@@ -59,54 +59,60 @@ final class ReconcileRanges implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Bytes and messages until two live-only nodes know which LIVE entries one of them lacks,"
         + " scattered or the newest, beside negentropy's.";
   }
 
   @Override
   public List<BenchParameter> parameters() {
-    return List.of(ENTRIES, DIFFERENT);
+    return List.of(ENTRIES, MISSING_ENTRIES);
   }
 
   @Override
   public Plan prepare(Values values, Path folder) {
     int entries = values.getInt(ENTRIES);
-    int different = values.getInt(DIFFERENT);
+    int different = values.getInt(MISSING_ENTRIES);
     AtomicLong seed = new AtomicLong();
     List<BenchTarget> targets =
         List.of(
-            BenchTarget.times(0.3, ours(SCATTERED, BYTES), peer(SCATTERED, BYTES)),
-            BenchTarget.times(0.5, ours(RECENT, BYTES), peer(RECENT, BYTES)),
-            BenchTarget.number(8, ours(SCATTERED, MESSAGES)),
-            BenchTarget.number(8, ours(RECENT, MESSAGES)),
-            BenchTarget.times(1, ours(SCATTERED, EQUAL_SIZES), peer(SCATTERED, EQUAL_SIZES)),
-            BenchTarget.times(1, ours(RECENT, EQUAL_SIZES), peer(RECENT, EQUAL_SIZES)));
+            BenchTarget.relative(
+                0.3, ownSeries(SCATTERED, BYTES), baselineSeries(SCATTERED, BYTES)),
+            BenchTarget.relative(0.5, ownSeries(RECENT, BYTES), baselineSeries(RECENT, BYTES)),
+            BenchTarget.absolute(8, ownSeries(SCATTERED, MESSAGES)),
+            BenchTarget.absolute(8, ownSeries(RECENT, MESSAGES)),
+            BenchTarget.relative(
+                1,
+                ownSeries(SCATTERED, NORMALISED_BYTES),
+                baselineSeries(SCATTERED, NORMALISED_BYTES)),
+            BenchTarget.relative(
+                1, ownSeries(RECENT, NORMALISED_BYTES), baselineSeries(RECENT, NORMALISED_BYTES)));
     List<Trial> trials =
         List.of(
             new Trial(
                 SCATTERED,
                 Trial.OURS,
                 unused -> run(seed.incrementAndGet(), entries, different, true)),
-            theirs(SCATTERED, entries, different, true),
+            baselineTrial(SCATTERED, entries, different, true),
             new Trial(
                 RECENT,
                 Trial.OURS,
                 unused -> run(seed.incrementAndGet(), entries, different, false)),
-            theirs(RECENT, entries, different, false));
+            baselineTrial(RECENT, entries, different, false));
     return new Plan(0, trials, targets, Map.of(NEGENTROPY, "protocol version 1, made anew"));
   }
 
-  private static Series ours(String workload, Metric metric) {
+  private static Series ownSeries(String workload, Metric metric) {
     return new Series(workload, Trial.OURS, metric);
   }
 
-  private static Series peer(String workload, Metric metric) {
+  private static Series baselineSeries(String workload, Metric metric) {
     return new Series(workload, NEGENTROPY, metric);
   }
 
   /** Returns the Negentropy trial, which uses a new seed of its own in each round. */
-  private static Trial theirs(String workload, int entries, int different, boolean scattered) {
+  private static Trial baselineTrial(
+      String workload, int entries, int different, boolean scattered) {
     AtomicLong seed = new AtomicLong();
     return new Trial(
         workload,
@@ -115,40 +121,40 @@ final class ReconcileRanges implements Benchmark {
           EntryCodec codec = new SwarmParts().codec();
           Difference load =
               Difference.of(codec, seed.incrementAndGet(), entries, different, scattered);
-          Negentropy.Cost cost = load.byNegentropy();
+          Negentropy.Cost cost = load.negentropyCost();
           return List.of(
               new Measurement(BYTES, cost.bytes()),
               new Measurement(MESSAGES, cost.messages()),
-              new Measurement(EQUAL_SIZES, cost.bytes()));
+              new Measurement(NORMALISED_BYTES, cost.bytes()));
         });
   }
 
   /** The entries that both nodes have, and those that one of them lacks. */
-  record Difference(List<Entry> common, List<Entry> news) {
+  record Difference(List<Entry> common, List<Entry> missing) {
     static Difference of(
         EntryCodec codec, long seed, int entries, int different, boolean scattered) {
       LogLoad source = new LogLoad(codec, AUTHORS, seed);
-      List<Entry> common = new ArrayList<>(source.anywhere(entries));
+      List<Entry> common = new ArrayList<>(source.inRandomLogs(entries));
       if (scattered) {
-        return new Difference(common, source.take(common, different));
+        return new Difference(common, source.removeRandom(common, different));
       }
       List<Entry> tail = common.subList(entries - different, entries);
-      List<Entry> news = List.copyOf(tail);
+      List<Entry> missing = List.copyOf(tail);
       tail.clear();
-      return new Difference(common, news);
+      return new Difference(common, missing);
     }
 
     /** Reconciles with Negentropy, initiated by the side that lacks entries. */
-    Negentropy.Cost byNegentropy() {
+    Negentropy.Cost negentropyCost() {
       List<NegentropySet.Item> items = new ArrayList<>(items(common));
       NegentropySet fewer = new NegentropySet(items);
-      items.addAll(items(news));
+      items.addAll(items(missing));
       Negentropy.Cost cost = Negentropy.reconcile(fewer, new NegentropySet(items));
-      if (cost.need().size() != news.size() || !cost.have().isEmpty()) {
+      if (cost.need().size() != missing.size() || !cost.have().isEmpty()) {
         throw new IllegalStateException(
             Texts.format(
                 "%d entries are missing, but Negentropy found %d",
-                news.size(), cost.need().size()));
+                missing.size(), cost.need().size()));
       }
       return cost;
     }
@@ -162,38 +168,38 @@ final class ReconcileRanges implements Benchmark {
 
   static List<Measurement> run(long seed, int entries, int different, boolean scattered) {
     SyncPair pair = new SyncPair(seed, SyncPair.LAN);
-    pair.whole.liveOnly = true;
-    pair.lacking.liveOnly = true;
+    pair.completeNode.liveOnly = true;
+    pair.laggingNode.liveOnly = true;
     Difference load = Difference.of(pair.codec(), seed, entries, different, scattered);
     pair.startWith(load.common());
-    pair.setBackBehind(load.news());
-    pair.until(pair::sameLive);
-    pair.show();
-    List<FrameLog.Said> talk = pair.log.of(TALK);
-    long more = talk.stream().mapToLong(said -> more(said.message())).sum();
-    double bytes = DIGEST_BYTES + FrameLog.bytes(talk);
+    pair.restoreWithout(load.missing());
+    pair.runUntil(pair::haveSameLiveSet);
+    pair.printIfEnabled();
+    List<FrameLog.SentFrame> frames = pair.log.ofKinds(RECONCILIATION_KINDS);
+    long extra = frames.stream().mapToLong(frame -> extraBytes(frame.message())).sum();
+    double bytes = DIGEST_BYTES + FrameLog.bytes(frames);
     return List.of(
         new Measurement(BYTES, bytes),
-        new Measurement(MESSAGES, 1.0 + talk.size()),
-        new Measurement(EQUAL_SIZES, bytes + 2 * FINGERPRINT_MORE_BYTES + more));
+        new Measurement(MESSAGES, 1.0 + frames.size()),
+        new Measurement(NORMALISED_BYTES, bytes + 2 * FINGERPRINT_EXTRA_BYTES + extra));
   }
 
   /** Returns how much longer the message would be with fingerprints of 16 bytes and IDs of 32. */
-  private static long more(Message message) {
-    long more = 0;
+  private static long extraBytes(Message message) {
+    long extra = 0;
     if (message instanceof Message.Want want) {
       for (Message.Want.Item item : want.items()) {
-        more += EntryId.BYTES - item.id().size();
+        extra += EntryId.BYTES - item.id().size();
       }
     } else if (message instanceof Message.Ranges ranges) {
       for (Message.Ranges.Range range : ranges.ranges()) {
         if (range.content() instanceof Message.Ranges.Content.Fingerprint) {
-          more += FINGERPRINT_MORE_BYTES;
+          extra += FINGERPRINT_EXTRA_BYTES;
         } else if (range.content() instanceof Message.Ranges.Content.Items items) {
-          more += items.ids().stream().mapToLong(id -> EntryId.BYTES - id.size()).sum();
+          extra += items.ids().stream().mapToLong(id -> EntryId.BYTES - id.size()).sum();
         }
       }
     }
-    return more;
+    return extra;
   }
 }

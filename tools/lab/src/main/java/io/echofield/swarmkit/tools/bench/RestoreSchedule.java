@@ -18,19 +18,19 @@ final class RestoreSchedule {
    * Total weight of all kinds of step. Writes, exchanges and backups have the weights below; the
    * rest are restores.
    */
-  private static final int OF = 20;
+  private static final int TOTAL_WEIGHT = 20;
 
-  private static final int WRITES = 10;
-  private static final int EXCHANGES = 8;
-  private static final int BACKUPS = 1;
+  private static final int WRITE_WEIGHT = 10;
+  private static final int EXCHANGE_WEIGHT = 8;
+  private static final int BACKUP_WEIGHT = 1;
 
   /** A strategy for replicating the writes of several nodes. Not thread-safe. */
-  interface Keeper {
+  interface Strategy {
     /** Makes a node write a unique value. */
-    void write(int node, int text);
+    void write(int node, int value);
 
     /** Sends the writes that the receiver lacks, as far as the strategy can detect them. */
-    void tell(int from, int to);
+    void sync(int from, int to);
 
     void backup(int node);
 
@@ -38,48 +38,48 @@ final class RestoreSchedule {
     void restore(int node);
 
     /** Returns the values that a node holds. */
-    SortedSet<Integer> texts(int node);
+    SortedSet<Integer> values(int node);
   }
 
   private RestoreSchedule() {}
 
   /** Whether a write that some node held is missing on any node after the final exchange. */
-  static boolean loses(Keeper keeper, long seed) {
+  static boolean losesWrite(Strategy strategy, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     for (int step = 0; step < STEPS; step++) {
       int node = random.nextInt(NODES);
       int other = (node + 1 + random.nextInt(NODES - 1)) % NODES;
-      int what = random.nextInt(OF);
-      if (what < WRITES) {
-        keeper.write(node, step);
-      } else if (what < WRITES + EXCHANGES) {
-        keeper.tell(node, other);
-        keeper.tell(other, node);
-      } else if (what < WRITES + EXCHANGES + BACKUPS) {
-        keeper.backup(node);
+      int choice = random.nextInt(TOTAL_WEIGHT);
+      if (choice < WRITE_WEIGHT) {
+        strategy.write(node, step);
+      } else if (choice < WRITE_WEIGHT + EXCHANGE_WEIGHT) {
+        strategy.sync(node, other);
+        strategy.sync(other, node);
+      } else if (choice < WRITE_WEIGHT + EXCHANGE_WEIGHT + BACKUP_WEIGHT) {
+        strategy.backup(node);
       } else {
-        keeper.restore(node);
+        strategy.restore(node);
       }
     }
     SortedSet<Integer> held = new TreeSet<>();
     for (int node = 0; node < NODES; node++) {
-      held.addAll(keeper.texts(node));
+      held.addAll(strategy.values(node));
     }
-    exchangeAll(keeper);
+    exchangeAll(strategy);
     boolean everywhere = true;
     for (int node = 0; node < NODES; node++) {
-      everywhere &= keeper.texts(node).equals(held);
+      everywhere &= strategy.values(node).equals(held);
     }
     return !everywhere;
   }
 
   /** Synchronises all pairs of nodes often enough for every write to reach every node. */
-  private static void exchangeAll(Keeper keeper) {
+  private static void exchangeAll(Strategy strategy) {
     for (int round = 0; round < NODES; round++) {
       for (int from = 0; from < NODES; from++) {
         for (int to = 0; to < NODES; to++) {
           if (from != to) {
-            keeper.tell(from, to);
+            strategy.sync(from, to);
           }
         }
       }

@@ -53,10 +53,10 @@ final class RetainedMap {
                 ? ",\"signature\":\"" + Base64.getEncoder().encodeToString(signature) + "\""
                 : "";
         String json = json(task, proof);
-        client.keep(TOPIC + task.id(), json);
+        client.publishRetained(TOPIC + task.id(), json);
         bytes += json.getBytes(StandardCharsets.UTF_8).length;
       }
-      client.settle();
+      client.flush();
     }
     return bytes;
   }

@@ -26,18 +26,18 @@ final class SerfFleet implements Fleet {
    */
   private static final int JOINS_TOGETHER_MAX = 4;
 
-  private static final double CALM_CPU_SHARE_MAX = 0.5;
+  private static final double IDLE_CPU_SHARE_MAX = 0.5;
 
   /**
    * Period over which CPU use is sampled. Gossip is sent every 200 or 500 ms, and takes a few
    * rounds to reach most agents.
    */
-  private static final long CALM_MILLIS = 1_000;
+  private static final long CPU_SAMPLE_MILLIS = 1_000;
 
   private final Path folder;
   private final String profile;
   // Reuse ports: a returning member with another port would be refused as a duplicate name.
-  private final Map<String, Integer> ports = new LinkedHashMap<>();
+  private final Map<String, Integer> portByName = new LinkedHashMap<>();
   private final Map<String, SerfAgent> agents = new TreeMap<>();
 
   /** Creates a fleet with Serf's default timing. */
@@ -53,11 +53,11 @@ final class SerfFleet implements Fleet {
 
   @Override
   public void start(String name) throws IOException, InterruptedException {
-    if (!ports.containsKey(name)) {
-      ports.put(name, FreePort.find());
+    if (!portByName.containsKey(name)) {
+      portByName.put(name, FreePort.find());
     }
-    int first = ports.values().iterator().next();
-    agents.put(name, SerfAgent.start(folder, name, ports.get(name), first, profile));
+    int first = portByName.values().iterator().next();
+    agents.put(name, SerfAgent.start(folder, name, portByName.get(name), first, profile));
   }
 
   /** Waits for each agent before the next, which might otherwise be given one of its ports. */
@@ -65,20 +65,21 @@ final class SerfFleet implements Fleet {
   public void startAll(List<String> names) throws IOException, InterruptedException {
     for (String name : names) {
       start(name);
-      Wait.until(name + " has joined", KNOWN_MILLIS_MAX, () -> shows(name, names.subList(0, 1)));
+      Wait.until(
+          name + " has joined", DISCOVERY_MILLIS_MAX, () -> showsAlive(name, names.subList(0, 1)));
       if (agents.size() % JOINS_TOGETHER_MAX == 0) {
-        awaitCalm();
+        awaitSpareCpu();
       }
     }
     awaitAll(names);
   }
 
-  private void awaitCalm() throws IOException, InterruptedException {
-    double calmCores = CALM_CPU_SHARE_MAX * Runtime.getRuntime().availableProcessors();
-    for (long waited = 0; waited < KNOWN_MILLIS_MAX; waited += CALM_MILLIS) {
+  private void awaitSpareCpu() throws IOException, InterruptedException {
+    double calmCores = IDLE_CPU_SHARE_MAX * Runtime.getRuntime().availableProcessors();
+    for (long waited = 0; waited < DISCOVERY_MILLIS_MAX; waited += CPU_SAMPLE_MILLIS) {
       long before = cpuNanos();
-      Thread.sleep(CALM_MILLIS);
-      if ((cpuNanos() - before) / 1e6 < calmCores * CALM_MILLIS) {
+      Thread.sleep(CPU_SAMPLE_MILLIS);
+      if ((cpuNanos() - before) / 1e6 < calmCores * CPU_SAMPLE_MILLIS) {
         return;
       }
     }
@@ -105,13 +106,13 @@ final class SerfFleet implements Fleet {
   }
 
   @Override
-  public void forget(String name) {
+  public void reset(String name) {
     agents.remove(name).close();
   }
 
   @Override
-  public boolean shows(String name, Collection<String> members) throws IOException {
-    return agents.get(name).alive().containsAll(members);
+  public boolean showsAlive(String name, Collection<String> members) throws IOException {
+    return agents.get(name).aliveMembers().containsAll(members);
   }
 
   @Override

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 final class SignatureKeys implements Benchmark {
   private static final Metric CHECK = new Metric("CPU time of a check", "µs", LOWER);
   private static final List<Integer> SIZES = List.of(100, 300, 1_000);
-  private static final double GOAL_TIMES = 1.2;
+  private static final double GOAL_FACTOR = 1.2;
 
   private static final BenchParameter CHECKS =
       new BenchParameter("checks", "checks to warm up, and as many measured", 3_000, 1, 1_000_000);
@@ -40,7 +40,7 @@ final class SignatureKeys implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "CPU time to check a signature when 100, 300 or 1,000 members sign in turn.";
   }
 
@@ -61,7 +61,7 @@ final class SignatureKeys implements Benchmark {
     List<BenchTarget> targets =
         SIZES.stream()
             .skip(1)
-            .map(keys -> BenchTarget.times(GOAL_TIMES, series(keys), series(SIZES.get(0))))
+            .map(keys -> BenchTarget.relative(GOAL_FACTOR, series(keys), series(SIZES.get(0))))
             .toList();
     return new Plan(0, trials, targets, Map.of());
   }

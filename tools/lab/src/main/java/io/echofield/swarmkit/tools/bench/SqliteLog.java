@@ -40,13 +40,14 @@ final class SqliteLog implements DurableLog {
           "CREATE TABLE live (task BLOB PRIMARY KEY, entries BLOB NOT NULL) WITHOUT ROWID");
 
   private final Connection connection;
-  private final PreparedStatement append;
-  private final PreparedStatement live;
+  private final PreparedStatement insertEntry;
+  private final PreparedStatement replaceLive;
 
   private SqliteLog(Connection connection) throws SQLException {
     this.connection = connection;
-    this.append = connection.prepareStatement("INSERT INTO entry VALUES (?, ?, ?, ?, ?, ?, ?)");
-    this.live = connection.prepareStatement("INSERT OR REPLACE INTO live VALUES (?, ?)");
+    this.insertEntry =
+        connection.prepareStatement("INSERT INTO entry VALUES (?, ?, ?, ?, ?, ?, ?)");
+    this.replaceLive = connection.prepareStatement("INSERT OR REPLACE INTO live VALUES (?, ?)");
   }
 
   /** Loads the driver. */
@@ -70,9 +71,9 @@ final class SqliteLog implements DurableLog {
   static SqliteLog open(Path folder) throws SQLException {
     Connection connection = connect(folder.resolve("sqlite").toString());
     try (Statement statement = connection.createStatement()) {
-      set(statement, "journal_mode = WAL", "wal");
+      requirePragma(statement, "journal_mode = WAL", "wal");
       statement.execute("PRAGMA synchronous = FULL");
-      set(statement, "synchronous", "2");
+      requirePragma(statement, "synchronous", "2");
       for (String table : TABLES) {
         statement.execute(table);
       }
@@ -94,7 +95,8 @@ final class SqliteLog implements DurableLog {
   /**
    * Runs a PRAGMA and checks its result, because a different mode would invalidate the comparison.
    */
-  private static void set(Statement statement, String pragma, String expected) throws SQLException {
+  private static void requirePragma(Statement statement, String pragma, String expected)
+      throws SQLException {
     try (ResultSet answer = statement.executeQuery("PRAGMA " + pragma)) {
       String value = answer.next() ? answer.getString(1) : "";
       if (!value.equals(expected)) {
@@ -108,8 +110,8 @@ final class SqliteLog implements DurableLog {
     for (Turn turn : group) {
       insert(turn.stored());
       for (Write write : turn.writes()) {
-        if (write instanceof Write.Live decided) {
-          replace(decided);
+        if (write instanceof Write.Live liveWrite) {
+          replace(liveWrite);
         }
       }
     }
@@ -118,22 +120,22 @@ final class SqliteLog implements DurableLog {
 
   private void insert(StoredEntry stored) throws SQLException {
     Entry entry = stored.entry();
-    append.setLong(1, stored.arrival());
-    append.setBytes(2, prefix(entry.id()));
-    append.setBytes(3, entry.log().author().bytes().concat(epoch(entry)).toArray());
-    append.setLong(4, entry.seq());
-    append.setBytes(5, entry.key().orElseThrow().bytes().toArray());
-    append.setBoolean(6, stored.signatureValid());
-    append.setBytes(7, entry.canonical().toArray());
-    append.executeUpdate();
+    insertEntry.setLong(1, stored.arrival());
+    insertEntry.setBytes(2, prefix(entry.id()));
+    insertEntry.setBytes(3, entry.log().author().bytes().concat(epoch(entry)).toArray());
+    insertEntry.setLong(4, entry.seq());
+    insertEntry.setBytes(5, entry.key().orElseThrow().bytes().toArray());
+    insertEntry.setBoolean(6, stored.signatureValid());
+    insertEntry.setBytes(7, entry.canonical().toArray());
+    insertEntry.executeUpdate();
   }
 
-  private void replace(Write.Live decided) throws SQLException {
-    ByteBuffer entries = ByteBuffer.allocate(decided.entries().size() * EntryId.PREFIX_BYTES);
-    decided.entries().forEach(id -> entries.put(prefix(id)));
-    live.setBytes(1, decided.task().bytes().toArray());
-    live.setBytes(2, entries.array());
-    live.executeUpdate();
+  private void replace(Write.Live liveWrite) throws SQLException {
+    ByteBuffer entries = ByteBuffer.allocate(liveWrite.entries().size() * EntryId.PREFIX_BYTES);
+    liveWrite.entries().forEach(id -> entries.put(prefix(id)));
+    replaceLive.setBytes(1, liveWrite.task().bytes().toArray());
+    replaceLive.setBytes(2, entries.array());
+    replaceLive.executeUpdate();
   }
 
   private static byte[] prefix(EntryId id) {
@@ -146,8 +148,8 @@ final class SqliteLog implements DurableLog {
 
   @Override
   public void close() throws SQLException {
-    append.close();
-    live.close();
+    insertEntry.close();
+    replaceLive.close();
     connection.close();
   }
 }

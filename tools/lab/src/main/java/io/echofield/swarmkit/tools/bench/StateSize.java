@@ -51,7 +51,7 @@ final class StateSize implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Tasks and all that became of them as one file: our bundle with and without its"
         + " signatures, Automerge's save, Yjs's state as an update.";
   }
@@ -64,51 +64,52 @@ final class StateSize implements Benchmark {
   @Override
   public Plan prepare(Values values, Path folder) throws Exception {
     TaskLoad load = new TaskLoad(SEED, values.getInt(TASKS), values.getInt(WRITERS), true);
-    Baselines peers =
+    Baselines baselines =
         Baselines.start(
             BaselinePrograms.ofDistribution(System.getenv()),
             List.of(Baselines.AUTOMERGE, Baselines.YJS),
             TASK,
-            Baselines.workload(folder, TASK, load.steps()));
+            Baselines.writeWorkload(folder, TASK, load.steps()));
     List<Trial> trials = new ArrayList<>();
-    trials.add(ours(STATE, load, TaskLoad.keys(load.writers())));
-    peers
-        .ready()
+    trials.add(bundleTrial(STATE, load, TaskLoad.keys(load.writers())));
+    baselines
+        .available()
         .forEach(
-            (side, peer) ->
+            (side, baseline) ->
                 trials.add(
                     new Trial(
                         STATE,
                         side,
                         unused ->
-                            List.of(new Measurement(SIZE, peer.run().doubleValue("bytes"))))));
-    trials.add(ours(UNSIGNED, load, TaskLoad.unsigned(load.writers())));
+                            List.of(new Measurement(SIZE, baseline.run().doubleValue("bytes"))))));
+    trials.add(bundleTrial(UNSIGNED, load, TaskLoad.fakeSigners(load.writers())));
     List<BenchTarget> targets = new ArrayList<>();
-    if (peers.has(Baselines.AUTOMERGE)) {
+    if (baselines.has(Baselines.AUTOMERGE)) {
       Series automerge = new Series(STATE, Baselines.AUTOMERGE, SIZE);
-      targets.add(BenchTarget.times(1.2, new Series(STATE, Trial.OURS, SIZE), automerge));
-      targets.add(BenchTarget.times(1.2, new Series(UNSIGNED, Trial.OURS, SIZE), automerge));
+      targets.add(BenchTarget.relative(1.2, new Series(STATE, Trial.OURS, SIZE), automerge));
+      targets.add(BenchTarget.relative(1.2, new Series(UNSIGNED, Trial.OURS, SIZE), automerge));
     }
-    return new Plan(0, trials, targets, peers.versions(), peers.missing(), peers.helpers());
+    return new Plan(
+        0, trials, targets, baselines.versions(), baselines.missing(), baselines.helpers());
   }
 
-  private static Trial ours(String workload, TaskLoad load, List<Signer> signers) {
+  private static Trial bundleTrial(String workload, TaskLoad load, List<Signer> signers) {
     List<Entry> entries = new TaskLoad.Writers(SampleEntries.CODEC, signers).write(load.steps());
     return new Trial(
         workload,
         Trial.OURS,
         unused -> {
           byte[] bundle = bundle(entries, signers.get(0));
-          requireWhole(bundle, entries);
+          requireIntact(bundle, entries);
           return List.of(new Measurement(SIZE, bundle.length));
         });
   }
 
-  static byte[] bundle(List<Entry> entries, Signer maker) throws IOException {
+  static byte[] bundle(List<Entry> entries, Signer signer) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    BundleManifest manifest = new BundleManifest(maker.author(), HybridTime.ZERO, entries.size());
+    BundleManifest manifest = new BundleManifest(signer.author(), HybridTime.ZERO, entries.size());
     BundleWriter writer =
-        new BundleWriter(out, SampleEntries.HASH, SampleEntries.SWARM, maker, manifest);
+        new BundleWriter(out, SampleEntries.HASH, SampleEntries.SWARM, signer, manifest);
     for (Entry entry : entries) {
       writer.entry(entry);
     }
@@ -121,21 +122,21 @@ final class StateSize implements Benchmark {
    *
    * @throws IllegalStateException if the bundle is incomplete or has other entries
    */
-  static void requireWhole(byte[] bundle, List<Entry> entries) throws IOException {
+  static void requireIntact(byte[] bundle, List<Entry> entries) throws IOException {
     List<Entry> read = new ArrayList<>();
     BundleReader.End end =
         new BundleReader(new ByteArrayInputStream(bundle), SampleEntries.SWARM, SampleEntries.CODEC)
-            .read(new Taking(read));
+            .read(new EntryCollector(read));
     if (!(end instanceof BundleReader.Whole) || !read.equals(entries)) {
       throw new IllegalStateException("the bundle differs from the entries written to it: " + end);
     }
   }
 
-  private static final class Taking implements BundleReader.Visitor {
-    private final List<Entry> into;
+  private static final class EntryCollector implements BundleReader.Visitor {
+    private final List<Entry> collected;
 
-    Taking(List<Entry> into) {
-      this.into = into;
+    EntryCollector(List<Entry> collected) {
+      this.collected = collected;
     }
 
     @Override
@@ -150,7 +151,7 @@ final class StateSize implements Benchmark {
 
     @Override
     public void entries(List<Entry> entries) {
-      into.addAll(entries);
+      collected.addAll(entries);
     }
   }
 }

@@ -46,14 +46,14 @@ final class Suppression implements Benchmark {
   static final Metric REPLIES = new Metric("replies", "frames/want", LOWER);
 
   /** All other frames in the cell, from the member's start until it has everything. */
-  static final Metric OTHERS = new Metric("other frames", "frames/want", LOWER);
+  static final Metric OTHER_FRAMES = new Metric("other frames", "frames/want", LOWER);
 
   private static final String UNIFORM = "uniform timers (model)";
   private static final Set<Kind> WANTS = EnumSet.of(Kind.WANT);
   private static final Set<Kind> ENTRIES = EnumSet.of(Kind.ENTRIES);
 
   /** The delivery latency is the longest backoff divided by this. */
-  private static final long HEARD_PARTS = 30;
+  private static final long LATENCY_DIVISOR = 30;
 
   /** Limits of a transport without retained messages. */
   private static final LinkLimits LIMITS = SyncPair.LAN;
@@ -75,7 +75,7 @@ final class Suppression implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "Frames with entries for each WANT of one member of a cell of 1,000 that all hold what it"
         + " lacks, beside uniform timers.";
   }
@@ -91,7 +91,7 @@ final class Suppression implements Benchmark {
     int repeats = values.getInt(REPEATS);
     AtomicLong seed = new AtomicLong();
     List<BenchTarget> targets =
-        List.of(BenchTarget.number(2, new Series(WORKLOAD, Trial.OURS, REPLIES)));
+        List.of(BenchTarget.absolute(2, new Series(WORKLOAD, Trial.OURS, REPLIES)));
     return new Plan(
         0,
         List.of(
@@ -100,7 +100,9 @@ final class Suppression implements Benchmark {
                 WORKLOAD,
                 UNIFORM,
                 unused ->
-                    List.of(new Measurement(REPLIES, uniform(seed.get(), nodes - 1, repeats))))),
+                    List.of(
+                        new Measurement(
+                            REPLIES, meanUniformReplies(seed.get(), nodes - 1, repeats))))),
         targets,
         Map.of());
   }
@@ -115,13 +117,13 @@ final class Suppression implements Benchmark {
     for (int i = 0; i < nodes; i++) {
       swarm.node(cell);
     }
-    Written written = new Written(swarm, repeats);
-    swarm.watch(written);
+    CommitRecorder recorder = new CommitRecorder(swarm, repeats);
+    swarm.watch(recorder);
     swarm.startAll();
     swarm.run(SETTLE_MILLIS);
-    List<List<List<Write>>> before = written.soFar();
+    List<List<List<Write>>> backup = recorder.snapshot();
     VirtualNode writer = swarm.node(nodes - 1);
-    writer.importEntries(new LogLoad(swarm.parts().codec(), 1, seed).anywhere(1));
+    writer.importEntries(new LogLoad(swarm.parts().codec(), 1, seed).inRandomLogs(1));
     swarm.run(SETTLE_MILLIS);
     FrameLog log = new FrameLog();
     swarm.watch(log);
@@ -129,46 +131,46 @@ final class Suppression implements Benchmark {
     double replies = 0;
     double others = 0;
     for (int i = 0; i < repeats; i++) {
-      VirtualNode asker = swarm.node(i);
-      setBack(asker, before.get(i));
+      VirtualNode requester = swarm.node(i);
+      restore(requester, backup.get(i));
       log.clear();
-      asker.start();
-      if (swarm.runUntil(() -> LedgerComparison.equal(asker, writer), SETTLE_MILLIS) < 0) {
+      requester.start();
+      if (swarm.runUntil(() -> LedgerComparison.equal(requester, writer), SETTLE_MILLIS) < 0) {
         throw new IllegalStateException("no peer answered a request in a cell of size " + nodes);
       }
       swarm.run(SETTLE_MILLIS);
-      log.show();
-      int answers = log.of(ENTRIES).size();
-      int asked = log.of(WANTS).size();
+      log.printIfEnabled();
+      int answers = log.ofKinds(ENTRIES).size();
+      int asked = log.ofKinds(WANTS).size();
       wants += Math.max(1, asked);
       replies += answers;
       others += log.all().size() - answers;
     }
     return List.of(
-        new Measurement(REPLIES, replies / wants), new Measurement(OTHERS, others / wants));
+        new Measurement(REPLIES, replies / wants), new Measurement(OTHER_FRAMES, others / wants));
   }
 
-  private static long heardMillis(int members) {
-    return RepairBackoff.longestMillis(members) / HEARD_PARTS;
+  private static long latencyMillis(int members) {
+    return RepairBackoff.longestMillis(members) / LATENCY_DIVISOR;
   }
 
   private static LinkQuality quality(int members) {
-    long millis = heardMillis(members);
+    long millis = latencyMillis(members);
     return new LinkQuality(0, 0, millis / 2, millis - millis / 2);
   }
 
-  private static void setBack(VirtualNode asker, List<List<Write>> before) {
-    List<List<Write>> older = new ArrayList<>(before);
+  private static void restore(VirtualNode requester, List<List<Write>> backup) {
+    List<List<Write>> older = new ArrayList<>(backup);
     // Continue the session number, or the others would ignore its messages as old.
-    older.add(List.of(new Write.Counter(Write.Counter.Name.SESSION, asker.core().session())));
-    asker.crash();
-    asker.restoreStore(older);
+    older.add(List.of(new Write.Counter(Write.Counter.Name.SESSION, requester.core().session())));
+    requester.crash();
+    requester.restoreStore(older);
   }
 
   /**
    * Returns the mean number of answers if each node waits a random time up to the longest back-off.
    */
-  static double uniform(long seed, int members, int repeats) {
+  static double meanUniformReplies(long seed, int members, int repeats) {
     SplittableRandom random = new SplittableRandom(seed);
     long answers = 0;
     for (int i = 0; i < repeats; i++) {
@@ -177,24 +179,24 @@ final class Suppression implements Benchmark {
               .doubles(members, 0, (double) RepairBackoff.longestMillis(members))
               .sorted()
               .toArray();
-      int said = 0;
-      while (said < members && times[said] <= times[0] + heardMillis(members)) {
-        said++;
+      int responders = 0;
+      while (responders < members && times[responders] <= times[0] + latencyMillis(members)) {
+        responders++;
       }
-      answers += said;
+      answers += responders;
     }
     return (double) answers / repeats;
   }
 
   /** Records what the first nodes made durable. */
-  private static final class Written implements SwarmWatcher {
+  private static final class CommitRecorder implements SwarmWatcher {
     private final List<List<List<Write>>> commits = new ArrayList<>();
 
-    Written(VirtualSwarm swarm, int count) {
+    CommitRecorder(VirtualSwarm swarm, int count) {
       swarm.nodes().subList(0, count).forEach(node -> commits.add(new ArrayList<>()));
     }
 
-    List<List<List<Write>>> soFar() {
+    List<List<List<Write>>> snapshot() {
       return commits.stream().map(List::copyOf).toList();
     }
 

@@ -34,7 +34,7 @@ final class SyncPair {
   /** Limits of a LAN transport without retained messages. */
   static final LinkLimits LAN = new LinkLimits(LinkLimits.LAN_FRAME_BYTES, false, 262_144);
 
-  private static final int IMPORTED_AT_ONCE = 4_096;
+  private static final int IMPORT_BATCH_SIZE = 4_096;
   private static final long MINUTE_MILLIS = 60_000;
   private static final long HOUR_MILLIS = 60 * MINUTE_MILLIS;
   private static final long DAY_MILLIS = 24 * HOUR_MILLIS;
@@ -43,10 +43,10 @@ final class SyncPair {
   final VirtualCell cell;
 
   /** The node that has all entries. */
-  final VirtualNode whole;
+  final VirtualNode completeNode;
 
   /** The node that lacks entries after a restore. */
-  final VirtualNode lacking;
+  final VirtualNode laggingNode;
 
   final FrameLog log = new FrameLog();
 
@@ -54,15 +54,15 @@ final class SyncPair {
 
   SyncPair(long seed, LinkLimits limits) {
     swarm = VirtualSwarm.closed(seed);
-    swarm.tamper(new Compressing());
+    swarm.tamper(new CompressionTamper());
     cell = swarm.cell("link", limits);
-    whole = swarm.node("whole", cell);
-    lacking = swarm.node("lacking", cell);
+    completeNode = swarm.node("whole", cell);
+    laggingNode = swarm.node("lacking", cell);
     swarm.watch(log);
   }
 
   /** Makes simulated nodes compress entries, as real agents do. */
-  static final class Compressing implements Tamper {
+  static final class CompressionTamper implements Tamper {
     @Override
     public NodeParts parts(VirtualNode node, NodeParts parts) {
       return new NodePartsBuilder(parts)
@@ -78,23 +78,23 @@ final class SyncPair {
   /** Starts both nodes with these entries; each knows that the other stores them. */
   void startWith(List<Entry> common) {
     cell.vanish();
-    whole.start();
-    lacking.start();
-    importAll(whole, common);
-    importAll(lacking, common);
+    completeNode.start();
+    laggingNode.start();
+    importAll(completeNode, common);
+    importAll(laggingNode, common);
     cell.appear();
     settle();
   }
 
   private static void importAll(VirtualNode node, List<Entry> entries) {
-    for (int from = 0; from < entries.size(); from += IMPORTED_AT_ONCE) {
-      int to = Math.min(entries.size(), from + IMPORTED_AT_ONCE);
+    for (int from = 0; from < entries.size(); from += IMPORT_BATCH_SIZE) {
+      int to = Math.min(entries.size(), from + IMPORT_BATCH_SIZE);
       node.importEntries(entries.subList(from, to));
     }
   }
 
   /** Adds members that never run but have written entries. Call before the start. */
-  List<Signer> otherMembers(int count) {
+  List<Signer> addOfflineMembers(int count) {
     return IntStream.range(0, count)
         .mapToObj(number -> swarm.node("member-" + number).keys())
         .toList();
@@ -104,30 +104,30 @@ final class SyncPair {
    * Delivers these entries to both nodes, and then restores the lagging node to a backup without
    * them.
    */
-  void setBackBehind(List<Entry> news) {
-    backup = lacking.backup();
-    importAll(whole, news);
-    setBackAgain();
+  void restoreWithout(List<Entry> newEntries) {
+    backup = laggingNode.backup();
+    importAll(completeNode, newEntries);
+    restoreAgain();
   }
 
   /** Restores the lagging node to the same backup again. */
-  void setBackAgain() {
+  void restoreAgain() {
     settle();
     // Continue the session number, or the other node would ignore its messages as old.
-    Write session = new Write.Counter(Write.Counter.Name.SESSION, lacking.core().session());
+    Write session = new Write.Counter(Write.Counter.Name.SESSION, laggingNode.core().session());
     List<List<Write>> older = new ArrayList<>(backup);
     older.add(List.of(session));
-    lacking.crash();
-    lacking.restore(older);
+    laggingNode.crash();
+    laggingNode.restore(older);
     log.clear();
-    lacking.start();
+    laggingNode.start();
   }
 
   /** Gives these entries to the complete node while its link is cut. */
-  void cutAndWrite(List<Entry> news) {
-    whole.cut(cell);
+  void cutAndWrite(List<Entry> newEntries) {
+    completeNode.cut(cell);
     swarm.run(MINUTE_MILLIS);
-    importAll(whole, news);
+    importAll(completeNode, newEntries);
     swarm.run(MINUTE_MILLIS);
   }
 
@@ -135,41 +135,41 @@ final class SyncPair {
    * Like {@link #cutAndWrite(List)}, for entries of one log, and adds their author's head
    * signature.
    */
-  void cutAndWrite(List<Entry> news, Signer author) {
-    cutAndWrite(news);
-    LogState state = whole.core().ledger().log(news.get(0).log());
+  void cutAndWrite(List<Entry> newEntries, Signer author) {
+    cutAndWrite(newEntries);
+    LogState state = completeNode.core().ledger().log(newEntries.get(0).log());
     SwarmParts parts = swarm.parts();
     Proofs proofs =
         new Proofs(
             parts.hash(),
-            whole.core().ledger(),
+            completeNode.core().ledger(),
             parts.roster(author),
             parts.keys().verifier(),
             author);
     Bytes chain = proofs.chainAt(state.log(), state.maxSeq()).orElseThrow();
     Bytes signature = author.sign(parts.hash().headSignInput(state.log(), state.maxSeq(), chain));
     HeadSig proof = new HeadSig(state.log(), state.maxSeq(), chain, signature, Bytes.EMPTY);
-    whole.command(new Command.ImportEntries(List.of(), List.of(proof)));
+    completeNode.command(new Command.ImportEntries(List.of(), List.of(proof)));
   }
 
   /** Runs until both nodes are equal and have no pending entries. */
   private void settle() {
-    until(() -> swarm.converged() && owesNothing(whole) && owesNothing(lacking));
+    runUntil(() -> swarm.converged() && hasNoPending(completeNode) && hasNoPending(laggingNode));
     // Run long enough for each node to confirm the other's entries.
     swarm.run(cell.limits().radio() ? 2 * HOUR_MILLIS : MINUTE_MILLIS);
   }
 
-  private boolean owesNothing(VirtualNode node) {
+  private boolean hasNoPending(VirtualNode node) {
     return node.link(cell).pending() == 0;
   }
 
-  /** Prints the recorded frames if debugging is enabled; see {@link FrameLog#show}. */
-  void show() {
-    log.show();
+  /** Prints the recorded frames if debugging is enabled; see {@link FrameLog#printIfEnabled}. */
+  void printIfEnabled() {
+    log.printIfEnabled();
   }
 
-  boolean sameLive() {
-    return whole.core().ledger().live().equals(lacking.core().ledger().live());
+  boolean haveSameLiveSet() {
+    return completeNode.core().ledger().live().equals(laggingNode.core().ledger().live());
   }
 
   /**
@@ -178,8 +178,8 @@ final class SyncPair {
    * @return the elapsed virtual time in milliseconds
    * @throws IllegalStateException if the condition does not hold within a day
    */
-  long until(BooleanSupplier holds) {
-    long took = swarm.runUntil(holds, DAY_MILLIS);
+  long runUntil(BooleanSupplier condition) {
+    long took = swarm.runUntil(condition, DAY_MILLIS);
     if (took < 0) {
       throw new IllegalStateException("two nodes did not converge within a day");
     }

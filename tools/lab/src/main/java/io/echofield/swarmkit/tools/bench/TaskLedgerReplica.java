@@ -25,18 +25,18 @@ import java.util.TreeMap;
  * The EchoField side of the "lost DONE" workload: the real ledger with its permitted steps on every
  * node. Not thread-safe.
  */
-final class TaskLedgerReplica implements DoneSchedule.Keeper {
+final class TaskLedgerReplica implements DoneSchedule.Strategy {
   private static final int EPOCH = 1;
-  private static final List<Signer> SIGNERS = TaskLoad.unsigned(DoneSchedule.NODES);
+  private static final List<Signer> SIGNERS = TaskLoad.fakeSigners(DoneSchedule.NODES);
 
   private final List<Node> nodes = new ArrayList<>();
   private final TaskKey task;
-  private boolean ended;
+  private boolean finished;
 
   private static final class Node {
     private final Author author;
     private final MergeRun ledger =
-        new MergeRun(SampleEntries.HASH, SampleEntries.CODEC, MergeRun.TRUSTING, SIGNERS);
+        new MergeRun(SampleEntries.HASH, SampleEntries.CODEC, MergeRun.TRUSTING_VERIFIER, SIGNERS);
     private long seq;
 
     /** The attempt that the node is running, according to its own durable record. */
@@ -51,7 +51,7 @@ final class TaskLedgerReplica implements DoneSchedule.Keeper {
     SIGNERS.forEach(signer -> nodes.add(new Node(signer.author())));
     Entry create = write(0, Bytes.EMPTY, create(), 0);
     task = create.key().orElseThrow();
-    nodes.forEach(node -> node.ledger.take(create.canonical()));
+    nodes.forEach(node -> node.ledger.merge(create.canonical()));
   }
 
   private static Body create() {
@@ -75,9 +75,9 @@ final class TaskLedgerReplica implements DoneSchedule.Keeper {
     }
     Phase phase = step.get().phase();
     node.running = phase == Phase.RUNNING ? step : Optional.empty();
-    ended |= phase == Phase.DONE;
+    finished |= phase == Phase.DONE;
     Entry entry = write(number, task.bytes(), step.get(), time);
-    node.ledger.take(entry.canonical());
+    node.ledger.merge(entry.canonical());
     return List.of(entry.canonical());
   }
 
@@ -106,13 +106,13 @@ final class TaskLedgerReplica implements DoneSchedule.Keeper {
   }
 
   @Override
-  public void receive(int node, Object said) {
-    nodes.get(node).ledger.take((Bytes) said);
+  public void receive(int node, Object update) {
+    nodes.get(node).ledger.merge((Bytes) update);
   }
 
   @Override
-  public boolean ended() {
-    return ended;
+  public boolean wasFinished() {
+    return finished;
   }
 
   @Override

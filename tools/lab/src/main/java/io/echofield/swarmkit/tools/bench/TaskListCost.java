@@ -37,7 +37,7 @@ final class TaskListCost implements Benchmark {
   /** The longest {@code task add} call while the whole list is read. */
   static final Metric ADD = new Metric("task add meanwhile", "ms", LOWER);
 
-  private static final double MILLI = 1e6;
+  private static final double NANOS_PER_MILLI = 1e6;
 
   /** The page size of the command line. */
   private static final int PAGE_TASKS = 250;
@@ -47,7 +47,7 @@ final class TaskListCost implements Benchmark {
           Map.of(
               "all tasks", Map.of(),
               "cancelled ones", Map.of("status", "cancelled"),
-              "for one node", Map.of("node", FieldSwarm.ABSENT),
+              "for one node", Map.of("node", FieldSwarm.ABSENT_MEMBER),
               "of an unused action", Map.of("action", "reboot")));
 
   @Override
@@ -56,7 +56,7 @@ final class TaskListCost implements Benchmark {
   }
 
   @Override
-  public String measures() {
+  public String description() {
     return "The first page of a long task list, whole and filtered: how long it takes, how much of"
         + " that on the node's thread, and how long task add waits while the list is read.";
   }
@@ -72,13 +72,13 @@ final class TaskListCost implements Benchmark {
    */
   @Override
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
-    FieldNode node = ManyTasks.make(folder, values.getInt(ManyTasks.SIZE)).start();
+    FieldNode node = ManyTasks.create(folder, values.getInt(ManyTasks.SIZE)).start();
     List<Trial> trials = new ArrayList<>();
     List<BenchTarget> targets = new ArrayList<>();
     LISTS.forEach(
         (list, filter) -> {
           trials.add(new Trial(list, Trial.OURS, unused -> list(node, filter)));
-          targets.add(BenchTarget.number(100, new Series(list, Trial.OURS, NODE)));
+          targets.add(BenchTarget.absolute(100, new Series(list, Trial.OURS, NODE)));
         });
     return new Plan(1, trials, targets, Map.of(), Map.of(), List.of(node));
   }
@@ -87,15 +87,15 @@ final class TaskListCost implements Benchmark {
       throws IOException, InterruptedException {
     Map<String, Object> first = new HashMap<>(filter);
     first.put("limit", PAGE_TASKS);
-    long nodeNanos = node.nodeNanos();
+    long nodeNanos = node.nodeThreadCpuNanos();
     long start = System.nanoTime();
-    node.ask("task.list", first);
+    node.call("task.list", first);
     long nanos = System.nanoTime() - start;
-    nodeNanos = node.nodeNanos() - nodeNanos;
+    nodeNanos = node.nodeThreadCpuNanos() - nodeNanos;
     return List.of(
-        new Measurement(TIME, nanos / MILLI),
-        new Measurement(NODE, nodeNanos / MILLI),
-        new Measurement(ADD, longestAdd(node, first) / MILLI));
+        new Measurement(TIME, nanos / NANOS_PER_MILLI),
+        new Measurement(NODE, nodeNanos / NANOS_PER_MILLI),
+        new Measurement(ADD, longestAdd(node, first) / NANOS_PER_MILLI));
   }
 
   /** Reads all pages, and meanwhile adds one task after the other. */
@@ -112,7 +112,7 @@ final class TaskListCost implements Benchmark {
       long longest = 0;
       do {
         long start = System.nanoTime();
-        node.ask("task.add", Map.of("action", "notify", "on", FieldSwarm.ABSENT));
+        node.call("task.add", Map.of("action", "notify", "on", FieldSwarm.ABSENT_MEMBER));
         longest = Math.max(longest, System.nanoTime() - start);
       } while (!read.isDone());
       read.get();
@@ -126,10 +126,10 @@ final class TaskListCost implements Benchmark {
 
   private static void readAll(FieldNode node, Map<String, Object> first) throws IOException {
     Map<String, Object> page = new HashMap<>(first);
-    String next = node.ask("task.list", page).text("next");
+    String next = node.call("task.list", page).text("next");
     while (!next.isEmpty()) {
       page.put("after", next);
-      next = node.ask("task.list", page).text("next");
+      next = node.call("task.list", page).text("next");
     }
   }
 }

@@ -36,10 +36,10 @@ import java.util.stream.IntStream;
 final class TaskLoad {
   private static final int EPOCH = 0x5eed;
   private static final long EARLIEST_SECONDS = 217_000_000;
-  private static final int STEPS_A_SECOND = 20;
+  private static final int STEPS_PER_SECOND = 20;
   private static final int IN_FLIGHT_MAX = 2_000;
   private static final int PRIORITIES = 10;
-  private static final List<String> WORK =
+  private static final List<String> TASK_TEXTS =
       List.of("check pump", "clean spool", "read meter", "rotate log");
 
   private final List<Task> tasks = new ArrayList<>();
@@ -85,29 +85,29 @@ final class TaskLoad {
   /**
    * Generates a load.
    *
-   * @param ran whether all tasks were run to the end; otherwise they are open
+   * @param finished whether all tasks were run to the end; otherwise they are open
    */
-  TaskLoad(long seed, int tasks, int writers, boolean ran) {
+  TaskLoad(long seed, int tasks, int writers, boolean finished) {
     this.writers = writers;
     SplittableRandom random = new SplittableRandom(seed);
     List<Task> open = new ArrayList<>();
     List<Task> running = new ArrayList<>();
     while (this.tasks.size() < tasks || !open.isEmpty() || !running.isEmpty()) {
       int inFlight = open.size() + running.size();
-      boolean makes = inFlight == 0 || (inFlight < IN_FLIGHT_MAX && random.nextBoolean());
-      if (makes && this.tasks.size() < tasks) {
+      boolean createsTask = inFlight == 0 || (inFlight < IN_FLIGHT_MAX && random.nextBoolean());
+      if (createsTask && this.tasks.size() < tasks) {
         Task task = task(random);
         this.tasks.add(task);
         add(task, Optional.empty());
-        if (ran) {
+        if (finished) {
           open.add(task);
         }
       } else if (random.nextInt(inFlight) < open.size()) {
-        Task task = take(open, random);
+        Task task = removeRandom(open, random);
         add(task, Optional.of(Phase.RUNNING));
         running.add(task);
       } else {
-        add(take(running, random), Optional.of(Phase.DONE));
+        add(removeRandom(running, random), Optional.of(Phase.DONE));
       }
     }
   }
@@ -117,7 +117,7 @@ final class TaskLoad {
   }
 
   private static long secondsOf(int step) {
-    return EARLIEST_SECONDS + step / STEPS_A_SECOND;
+    return EARLIEST_SECONDS + step / STEPS_PER_SECOND;
   }
 
   private Task task(SplittableRandom random) {
@@ -129,10 +129,10 @@ final class TaskLoad {
         random.nextInt(writers),
         Bytes.copyOf(salt),
         random.nextInt(PRIORITIES),
-        WORK.get(random.nextInt(WORK.size())) + " " + random.nextInt(10_000));
+        TASK_TEXTS.get(random.nextInt(TASK_TEXTS.size())) + " " + random.nextInt(10_000));
   }
 
-  private static Task take(List<Task> tasks, SplittableRandom random) {
+  private static Task removeRandom(List<Task> tasks, SplittableRandom random) {
     int chosen = random.nextInt(tasks.size());
     Task last = tasks.remove(tasks.size() - 1);
     return chosen == tasks.size() ? last : tasks.set(chosen, last);
@@ -147,7 +147,7 @@ final class TaskLoad {
   }
 
   /** Returns how many tasks have this writer as their target. */
-  int tasksOf(int writer) {
+  int countTasksFor(int writer) {
     return (int) tasks.stream().filter(task -> task.target() == writer).count();
   }
 
@@ -156,7 +156,7 @@ final class TaskLoad {
    *
    * @throws IllegalArgumentException if the writer has fewer open tasks
    */
-  List<Step> started(int writer, int count) {
+  List<Step> startSteps(int writer, int count) {
     List<Step> started = new ArrayList<>();
     for (Task task : tasks) {
       if (task.target() == writer && started.size() < count) {
@@ -242,7 +242,7 @@ final class TaskLoad {
   }
 
   /** Returns signers whose signatures have the right length but are not valid. */
-  static List<Signer> unsigned(int writers) {
+  static List<Signer> fakeSigners(int writers) {
     return IntStream.range(0, writers)
         .mapToObj(TaskLoad::key)
         .<Signer>map(key -> new BlankSigner(new Author(key.slice(0, Author.BYTES)), key))

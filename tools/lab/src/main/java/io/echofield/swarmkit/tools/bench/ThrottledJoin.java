@@ -28,7 +28,7 @@ final class ThrottledJoin {
   private static final Metric STATUS = new Metric("slowest status", "s", LOWER);
   private static final Metric JOINER_STATUS =
       new Metric("slowest status of the new node", "s", LOWER);
-  private static final Metric TAKEN = new Metric("taken", "entries/s", HIGHER);
+  private static final Metric SYNC_RATE = new Metric("taken", "entries/s", HIGHER);
 
   /** CPU time of the longest step on the driver thread. Only steps of at least 20 ms are logged. */
   private static final Metric STEP = new Metric("longest step", "ms", LOWER);
@@ -39,8 +39,8 @@ final class ThrottledJoin {
   private static final Metric JOINER_STEP = new Metric("longest step of the new node", "ms", LOWER);
 
   private static final Pattern LONG_STEP = Pattern.compile("step=long .*cpu_ms=(\\d+)");
-  private static final int UNLOGGED_MILLIS = 20;
-  private static final int PERCENT = 25;
+  private static final int LOG_THRESHOLD_MILLIS = 20;
+  private static final int CPU_PERCENT = 25;
   private static final long PAUSE_MILLIS = 500;
   private static final long SETTLE_MILLIS_MAX = 600_000;
 
@@ -62,28 +62,28 @@ final class ThrottledJoin {
 
   static List<BenchTarget> targets() {
     return List.of(
-        BenchTarget.number(2, new Series(WORKLOAD, Trial.OURS, STATUS)),
-        BenchTarget.number(50, new Series(WORKLOAD, Trial.OURS, STEP)),
-        BenchTarget.number(50, new Series(WORKLOAD, Trial.OURS, JOINER_STEP)));
+        BenchTarget.absolute(2, new Series(WORKLOAD, Trial.OURS, STATUS)),
+        BenchTarget.absolute(50, new Series(WORKLOAD, Trial.OURS, STEP)),
+        BenchTarget.absolute(50, new Series(WORKLOAD, Trial.OURS, JOINER_STEP)));
   }
 
   List<Measurement> run(Build build) throws IOException, InterruptedException {
-    FieldSwarm swarm = members.by(build);
-    swarm.forget(joinerName);
-    try (FieldBroker broker = swarm.broker();
+    FieldSwarm swarm = members.withBuild(build);
+    swarm.wipeData(joinerName);
+    try (FieldBroker broker = swarm.startBroker();
         FieldNode holder = swarm.start(holderName, flags(broker))) {
       settle(holder);
       int before = holder.log().size();
-      CoreShare share = CoreShare.of(holder, PERCENT);
+      CoreShare share = CoreShare.of(holder, CPU_PERCENT);
       try (share;
           FieldNode joiner = swarm.start(joinerName, flags(broker))) {
-        List<Measurement> found = watch(holder, joiner);
+        List<Measurement> measurements = watch(holder, joiner);
         if (build.side().equals(Trial.OURS)) {
           List<String> lines = holder.log();
-          found.add(new Measurement(STEP, longestStep(lines.subList(before, lines.size()))));
-          found.add(new Measurement(JOINER_STEP, longestStep(joiner.log())));
+          measurements.add(new Measurement(STEP, longestStep(lines.subList(before, lines.size()))));
+          measurements.add(new Measurement(JOINER_STEP, longestStep(joiner.log())));
         }
-        return found;
+        return measurements;
       }
     }
   }
@@ -95,31 +95,33 @@ final class ThrottledJoin {
   }
 
   private static void settle(FieldNode holder) throws IOException, InterruptedException {
-    holder.ask("status", Map.of());
+    holder.call("status", Map.of());
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SETTLE_MILLIS_MAX);
     long nanos;
     do {
-      nanos = holder.nodeNanos();
+      nanos = holder.nodeThreadCpuNanos();
       TimeUnit.SECONDS.sleep(2);
-    } while (holder.nodeNanos() - nanos > 2e9 * SETTLED_SHARE && System.nanoTime() - end < 0);
+    } while (holder.nodeThreadCpuNanos() - nanos > 2e9 * SETTLED_SHARE
+        && System.nanoTime() - end < 0);
   }
 
   private static List<Measurement> watch(FieldNode holder, FieldNode joiner)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
-    double ofHolder = 0;
-    double ofJoiner = 0;
+    double holderSeconds = 0;
+    double joinerSeconds = 0;
     do {
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-      ofHolder = Math.max(ofHolder, holder.statusSeconds());
-      ofJoiner = Math.max(ofJoiner, joiner.statusSeconds());
-    } while (!FieldNode.same(holder, joiner) && System.nanoTime() - start < JOIN_NANOS_MAX);
+      holderSeconds = Math.max(holderSeconds, holder.statusSeconds());
+      joinerSeconds = Math.max(joinerSeconds, joiner.statusSeconds());
+    } while (!FieldNode.haveSameEntries(holder, joiner)
+        && System.nanoTime() - start < JOIN_NANOS_MAX);
     double rate = joiner.history().entries() / ((System.nanoTime() - start) / 1e9);
     return new ArrayList<>(
         List.of(
-            new Measurement(STATUS, ofHolder),
-            new Measurement(JOINER_STATUS, ofJoiner),
-            new Measurement(TAKEN, rate)));
+            new Measurement(STATUS, holderSeconds),
+            new Measurement(JOINER_STATUS, joinerSeconds),
+            new Measurement(SYNC_RATE, rate)));
   }
 
   private static int longestStep(List<String> log) {
@@ -128,6 +130,6 @@ final class ThrottledJoin {
         .filter(Matcher::find)
         .mapToInt(step -> Integer.parseInt(step.group(1)))
         .max()
-        .orElse(UNLOGGED_MILLIS);
+        .orElse(LOG_THRESHOLD_MILLIS);
   }
 }

@@ -32,7 +32,7 @@ final class TrafficChild {
   // Client names, which are also the prefixes of the reported values.
   static final String NODE = "node";
   static final String METERED = "van";
-  static final String QUIET = "quiet";
+  static final String QUIET_CLIENT = "quiet";
 
   // Suffixes of the reported values.
   static final String IDLE_BYTES = ".idle-bytes";
@@ -43,16 +43,16 @@ final class TrafficChild {
   static final String AUTHOR_BYTES = ".author-bytes";
   static final String LONE_TASK_BYTES = ".lone-task-bytes";
   static final String BURST_BYTES = ".burst-bytes";
-  static final String EVERYWHERE_SECONDS = ".everywhere-seconds";
+  static final String PROPAGATION_SECONDS = ".everywhere-seconds";
   static final String ARRIVAL_SECONDS = ".arrival-seconds";
 
-  private static final long MEET_MILLIS_MAX = 300_000;
+  private static final long CONNECT_MILLIS_MAX = 300_000;
 
   /** Time for newly connected nodes to exchange their state. */
   private static final int SETTLE_SECONDS_MAX = 60;
 
   /** Time for a change to be confirmed, and for a reconnected client to catch up. */
-  private static final int AFTER_SECONDS_MAX = 20;
+  private static final int CATCH_UP_SECONDS_MAX = 20;
 
   /** Time for a change to appear in the health documents. */
   private static final int DOCUMENTS_SECONDS_MAX = 60;
@@ -63,12 +63,12 @@ final class TrafficChild {
    */
   private static final int SINGLE_TASKS = 30;
 
-  private static final int SINGLE_SECONDS_MAX = 5;
+  private static final int TASK_GAP_SECONDS_MAX = 5;
   private static final int LONE_TASKS = 2;
   private static final int RECONNECTS = 3;
   private static final int ARRIVALS = 3;
-  private static final double NANOS = 1e9;
-  private static final double NANOS_A_MINUTE = 60 * NANOS;
+  private static final double NANOS_PER_SECOND = 1e9;
+  private static final double NANOS_PER_MINUTE = 60 * NANOS_PER_SECOND;
 
   // Set at construction.
   private final Path folder;
@@ -76,11 +76,11 @@ final class TrafficChild {
   private final boolean metered;
 
   /** The nodes with default settings. */
-  private final List<String> ordinary;
+  private final List<String> defaultNodes;
 
   // Mutable state.
   private final Map<String, FieldNode> nodes = new LinkedHashMap<>();
-  private final Map<String, Double> idle = new HashMap<>();
+  private final Map<String, Double> idleBytesByClient = new HashMap<>();
   private WiredBroker broker;
   private long tasks;
 
@@ -88,7 +88,7 @@ final class TrafficChild {
     this.folder = folder;
     this.seconds = seconds;
     this.metered = metered;
-    this.ordinary = IntStream.range(0, agents).mapToObj(i -> NODE + i).toList();
+    this.defaultNodes = IntStream.range(0, agents).mapToObj(i -> NODE + i).toList();
   }
 
   /**
@@ -98,7 +98,7 @@ final class TrafficChild {
   public static void main(String[] arguments) throws InterruptedException {
     int code = 1;
     try {
-      endWithInput();
+      haltAtEndOfInput();
       TrafficChild child =
           new TrafficChild(
               NetworkNamespace.enter(),
@@ -124,7 +124,7 @@ final class TrafficChild {
   /**
    * Halts this process when its standard input closes, which means that the benchmark has ended.
    */
-  private static void endWithInput() {
+  private static void haltAtEndOfInput() {
     Thread watch =
         new Thread(
             () -> {
@@ -143,21 +143,22 @@ final class TrafficChild {
   }
 
   private void start(Build build) throws IOException, InterruptedException {
-    List<String> members = new ArrayList<>(ordinary);
+    List<String> members = new ArrayList<>(defaultNodes);
     members.add(METERED);
-    FieldSwarm swarm = FieldSwarm.make(folder, members).by(build).steady();
-    broker = WiredBroker.start(folder, List.of(METERED, QUIET), ordinary);
-    broker.startQuietClient(QUIET);
-    for (String name : ordinary) {
+    FieldSwarm swarm = FieldSwarm.create(folder, members).withBuild(build).withFixedLoad();
+    broker = WiredBroker.start(folder, List.of(METERED, QUIET_CLIENT), defaultNodes);
+    broker.startQuietClient(QUIET_CLIENT);
+    for (String name : defaultNodes) {
       nodes.put(name, swarm.start(name, List.of("--link", broker.url(name))));
     }
     if (metered) {
       nodes.put(METERED, swarm.start(METERED, List.of("--config", meteredLink().toString())));
     }
-    for (String name : ordinary) {
-      Wait.until(name + " reaches all peers", MEET_MILLIS_MAX, () -> reachesAll(nodes.get(name)));
+    for (String name : defaultNodes) {
+      Wait.until(
+          name + " reaches all peers", CONNECT_MILLIS_MAX, () -> reachesAll(nodes.get(name)));
     }
-    addTasks(1, FieldSwarm.ABSENT);
+    addTasks(1, FieldSwarm.ABSENT_MEMBER);
     awaitTasks(nodes.keySet());
     pause(SETTLE_SECONDS_MAX);
   }
@@ -168,11 +169,11 @@ final class TrafficChild {
         file,
         Texts.format(
             "links:%n  - {name: hub, mqtt: \"%s\", ca_file: \"%s\", metered: true}%n",
-            broker.secureUrl(METERED), broker.authority()));
+            broker.secureUrl(METERED), broker.caFile()));
   }
 
   private boolean reachesAll(FieldNode node) throws IOException {
-    for (String other : ordinary) {
+    for (String other : defaultNodes) {
       if (!other.equals(node.name()) && !node.reaches(other)) {
         return false;
       }
@@ -181,14 +182,14 @@ final class TrafficChild {
   }
 
   private void addTasks(int count, String target) throws IOException, InterruptedException {
-    addTasks(ordinary.get(0), count, target);
+    addTasks(defaultNodes.get(0), count, target);
   }
 
   private void addTasks(String author, int count, String target)
       throws IOException, InterruptedException {
     List<String> texts =
         IntStream.range(0, count).mapToObj(i -> "check pump " + (tasks + i)).toList();
-    nodes.get(author).addNotifies(target, texts);
+    nodes.get(author).addNotifyTasks(target, texts);
     tasks += count;
   }
 
@@ -198,37 +199,38 @@ final class TrafficChild {
     for (String name : names) {
       FieldNode node = nodes.get(name);
       all +=
-          Wait.until(name + " has all tasks", MEET_MILLIS_MAX, () -> node.tasks().count() == tasks);
+          Wait.until(
+              name + " has all tasks", CONNECT_MILLIS_MAX, () -> node.tasks().count() == tasks);
     }
     return all;
   }
 
   /** A snapshot of the traffic counters of all clients. */
-  private record Reading(long nanos, Map<String, ClientLine.Traffic> lines) {
+  private record Reading(long nanos, Map<String, ClientLine.Traffic> trafficByClient) {
     double minutesTo(Reading later) {
-      return (later.nanos - nanos) / NANOS_A_MINUTE;
+      return (later.nanos - nanos) / NANOS_PER_MINUTE;
     }
 
     double bytesTo(Reading later, String client) {
-      return later.lines.get(client).bytes() - lines.get(client).bytes();
+      return later.trafficByClient.get(client).bytes() - trafficByClient.get(client).bytes();
     }
 
     double packetsTo(Reading later, String client) {
-      return later.lines.get(client).packets() - lines.get(client).packets();
+      return later.trafficByClient.get(client).packets() - trafficByClient.get(client).packets();
     }
   }
 
   private Reading read() throws IOException {
-    Map<String, ClientLine.Traffic> lines = new LinkedHashMap<>();
+    Map<String, ClientLine.Traffic> trafficByClient = new LinkedHashMap<>();
     for (String name : clients()) {
-      lines.put(name, broker.line(name).traffic());
+      trafficByClient.put(name, broker.line(name).traffic());
     }
-    return new Reading(System.nanoTime(), lines);
+    return new Reading(System.nanoTime(), trafficByClient);
   }
 
   private List<String> clients() {
     List<String> clients = new ArrayList<>(nodes.keySet());
-    clients.add(QUIET);
+    clients.add(QUIET_CLIENT);
     return clients;
   }
 
@@ -238,67 +240,71 @@ final class TrafficChild {
     Reading end = read();
     double minutes = start.minutesTo(end);
     for (String name : clients()) {
-      idle.put(name, start.bytesTo(end, name) / minutes);
+      idleBytesByClient.put(name, start.bytesTo(end, name) / minutes);
     }
-    tellAll(IDLE_BYTES, idle::get);
-    tellAll(IDLE_PACKETS, name -> start.packetsTo(end, name) / minutes);
-    tell(NODE + BUSIEST_BYTES, ordinary.stream().mapToDouble(idle::get).max().orElseThrow());
-    spread(count);
+    reportAll(IDLE_BYTES, idleBytesByClient::get);
+    reportAll(IDLE_PACKETS, name -> start.packetsTo(end, name) / minutes);
+    report(
+        NODE + BUSIEST_BYTES,
+        defaultNodes.stream().mapToDouble(idleBytesByClient::get).max().orElseThrow());
+    measureBurst(count);
     fillTails(count);
-    ToDoubleFunction<String> single = oneByOne(Math.min(count, SINGLE_TASKS), SINGLE_SECONDS_MAX);
-    tellAll(TASK_BYTES, single);
-    tell(NODE + AUTHOR_BYTES, single.applyAsDouble(ordinary.get(0)));
-    tellAll(LONE_TASK_BYTES, oneByOne(LONE_TASKS, DOCUMENTS_SECONDS_MAX));
+    ToDoubleFunction<String> single =
+        measureSingleTasks(Math.min(count, SINGLE_TASKS), TASK_GAP_SECONDS_MAX);
+    reportAll(TASK_BYTES, single);
+    report(NODE + AUTHOR_BYTES, single.applyAsDouble(defaultNodes.get(0)));
+    reportAll(LONE_TASK_BYTES, measureSingleTasks(LONE_TASKS, DOCUMENTS_SECONDS_MAX));
     if (metered) {
-      tell(METERED + ARRIVAL_SECONDS, arrival());
+      report(METERED + ARRIVAL_SECONDS, measureArrival());
     }
-    String last = ordinary.get(ordinary.size() - 1);
-    tell(NODE + RECONNECT_BYTES, reconnect(List.of(last)).get(last));
+    String last = defaultNodes.get(defaultNodes.size() - 1);
+    report(NODE + RECONNECT_BYTES, measureReconnect(List.of(last)).get(last));
     // Both clients can be measured together, because the metered node receives nothing from the
     // quiet client.
-    Map<String, Double> secure = reconnect(metered ? List.of(METERED, QUIET) : List.of(QUIET));
+    Map<String, Double> secure =
+        measureReconnect(metered ? List.of(METERED, QUIET_CLIENT) : List.of(QUIET_CLIENT));
     for (Map.Entry<String, Double> client : secure.entrySet()) {
-      tell(client.getKey() + RECONNECT_BYTES, client.getValue());
+      report(client.getKey() + RECONNECT_BYTES, client.getValue());
     }
   }
 
-  private void spread(int count) throws IOException, InterruptedException {
+  private void measureBurst(int count) throws IOException, InterruptedException {
     Reading start = read();
-    addTasks(count, FieldSwarm.ABSENT);
-    double everywhere = awaitTasks(ordinary);
-    tell(NODE + EVERYWHERE_SECONDS, everywhere);
+    addTasks(count, FieldSwarm.ABSENT_MEMBER);
+    double everywhere = awaitTasks(defaultNodes);
+    report(NODE + PROPAGATION_SECONDS, everywhere);
     if (metered) {
-      tell(METERED + EVERYWHERE_SECONDS, everywhere + awaitTasks(List.of(METERED)));
+      report(METERED + PROPAGATION_SECONDS, everywhere + awaitTasks(List.of(METERED)));
     }
     pause();
     Reading end = read();
-    tellAll(BURST_BYTES, name -> beyondIdle(start, end, name) / count);
+    reportAll(BURST_BYTES, name -> bytesAboveIdle(start, end, name) / count);
   }
 
   /** Lets the other agents create tasks too, as in a swarm that has run for a while. */
   private void fillTails(int count) throws IOException, InterruptedException {
-    for (String name : ordinary.subList(1, ordinary.size())) {
-      addTasks(name, count, FieldSwarm.ABSENT);
+    for (String name : defaultNodes.subList(1, defaultNodes.size())) {
+      addTasks(name, count, FieldSwarm.ABSENT_MEMBER);
     }
     awaitTasks(nodes.keySet());
     pause(DOCUMENTS_SECONDS_MAX);
   }
 
   /** Returns each client's bytes per task when tasks are added {@code gapSeconds} apart. */
-  private ToDoubleFunction<String> oneByOne(int count, int gapSeconds)
+  private ToDoubleFunction<String> measureSingleTasks(int count, int gapSeconds)
       throws IOException, InterruptedException {
     Reading start = read();
     for (int i = 1; i <= count; i++) {
-      addTasks(1, FieldSwarm.ABSENT);
+      addTasks(1, FieldSwarm.ABSENT_MEMBER);
       pause(i < count ? gapSeconds : DOCUMENTS_SECONDS_MAX);
     }
     awaitTasks(nodes.keySet());
     Reading end = read();
-    return name -> beyondIdle(start, end, name) / count;
+    return name -> bytesAboveIdle(start, end, name) / count;
   }
 
   /** Returns how many seconds a task for the metered node takes to arrive there. */
-  private double arrival() throws IOException, InterruptedException {
+  private double measureArrival() throws IOException, InterruptedException {
     long nanos = 0;
     for (int i = 0; i < ARRIVALS; i++) {
       long start = System.nanoTime();
@@ -307,11 +313,11 @@ final class TrafficChild {
       nanos += System.nanoTime() - start;
       pause();
     }
-    return nanos / NANOS / ARRIVALS;
+    return nanos / NANOS_PER_SECOND / ARRIVALS;
   }
 
   /** Returns how many bytes it costs each of these clients to lose its connection and return. */
-  private Map<String, Double> reconnect(List<String> names)
+  private Map<String, Double> measureReconnect(List<String> names)
       throws IOException, InterruptedException {
     Reading start = read();
     for (int i = 0; i < RECONNECTS; i++) {
@@ -321,7 +327,7 @@ final class TrafficChild {
       pause();
       for (String name : names) {
         if (nodes.containsKey(name)) {
-          Wait.until(name + " is back", MEET_MILLIS_MAX, nodes.get(name)::linksUp);
+          Wait.until(name + " is back", CONNECT_MILLIS_MAX, nodes.get(name)::linksUp);
         }
       }
     }
@@ -329,32 +335,35 @@ final class TrafficChild {
     Reading end = read();
     Map<String, Double> bytes = new LinkedHashMap<>();
     for (String name : names) {
-      bytes.put(name, beyondIdle(start, end, name) / RECONNECTS);
+      bytes.put(name, bytesAboveIdle(start, end, name) / RECONNECTS);
     }
     return bytes;
   }
 
-  private double beyondIdle(Reading start, Reading end, String name) {
-    return Math.max(0, start.bytesTo(end, name) - idle.get(name) * start.minutesTo(end));
+  private double bytesAboveIdle(Reading start, Reading end, String name) {
+    return Math.max(
+        0, start.bytesTo(end, name) - idleBytesByClient.get(name) * start.minutesTo(end));
   }
 
   private void pause() throws InterruptedException {
-    pause(AFTER_SECONDS_MAX);
+    pause(CATCH_UP_SECONDS_MAX);
   }
 
   private void pause(int secondsMax) throws InterruptedException {
     Thread.sleep(1_000L * Math.min(secondsMax, seconds));
   }
 
-  private void tellAll(String what, ToDoubleFunction<String> number) {
-    tell(NODE + what, new Samples(ordinary.stream().map(number::applyAsDouble).toList()).median());
+  private void reportAll(String suffix, ToDoubleFunction<String> number) {
+    report(
+        NODE + suffix,
+        new Samples(defaultNodes.stream().map(number::applyAsDouble).toList()).median());
     if (metered) {
-      tell(METERED + what, number.applyAsDouble(METERED));
+      report(METERED + suffix, number.applyAsDouble(METERED));
     }
-    tell(QUIET + what, number.applyAsDouble(QUIET));
+    report(QUIET_CLIENT + suffix, number.applyAsDouble(QUIET_CLIENT));
   }
 
-  private static void tell(String name, double number) {
+  private static void report(String name, double number) {
     System.out.println(name + " " + number);
   }
 }

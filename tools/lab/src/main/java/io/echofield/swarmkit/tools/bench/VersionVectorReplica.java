@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * counter, and a node's state by the highest counter of each origin, as in version vectors. Not
  * thread-safe.
  */
-final class VersionVectorReplica implements RestoreSchedule.Keeper {
+final class VersionVectorReplica implements RestoreSchedule.Strategy {
   private final List<List<SortedMap<Integer, Integer>>> stores = new ArrayList<>();
   private final List<List<SortedMap<Integer, Integer>>> backups = new ArrayList<>();
 
@@ -32,13 +32,13 @@ final class VersionVectorReplica implements RestoreSchedule.Keeper {
   }
 
   @Override
-  public void write(int node, int text) {
+  public void write(int node, int value) {
     SortedMap<Integer, Integer> own = stores.get(node).get(node);
-    own.put(highest(own) + 1, text);
+    own.put(highest(own) + 1, value);
   }
 
   @Override
-  public void tell(int from, int to) {
+  public void sync(int from, int to) {
     for (int origin = 0; origin < RestoreSchedule.NODES; origin++) {
       SortedMap<Integer, Integer> theirs = stores.get(to).get(origin);
       theirs.putAll(stores.get(from).get(origin).tailMap(highest(theirs) + 1));
@@ -66,7 +66,7 @@ final class VersionVectorReplica implements RestoreSchedule.Keeper {
   }
 
   @Override
-  public SortedSet<Integer> texts(int node) {
+  public SortedSet<Integer> values(int node) {
     SortedSet<Integer> texts = new TreeSet<>();
     stores.get(node).forEach(log -> texts.addAll(log.values()));
     return texts;

@@ -14,37 +14,42 @@ import java.util.concurrent.TimeUnit;
 /** Runs a {@link CrashWriter} in a separate process, to kill it. Not thread-safe. */
 final class Child implements AutoCloseable {
   /** Timeout for the child to exit. Only a hung process reaches it, even on a slow machine. */
-  private static final long END_SECONDS_MAX = 600;
+  private static final long EXIT_SECONDS_MAX = 600;
 
   private final Process process;
   private final BufferedReader lines;
-  private final Path errors;
+  private final Path errorFile;
   private Optional<ProcessHandle> writer = Optional.empty();
   private long acknowledged = -1;
   private long refusals;
-  private volatile boolean killedHere;
+  private volatile boolean killedAtLimit;
 
-  private Child(Process process, Path errors) {
+  private Child(Process process, Path errorFile) {
     this.process = process;
     this.lines = process.inputReader(StandardCharsets.UTF_8);
-    this.errors = errors;
+    this.errorFile = errorFile;
   }
 
   /**
    * Starts a process.
    *
-   * @param before a command that runs the process, such as strace with its options
+   * @param wrapper a command that runs the process, such as strace with its options
    */
   static Child start(
-      List<String> before, QuickJvm jvm, Class<?> main, Path folder, long seed, String... more)
+      List<String> wrapper,
+      QuickJvm jvm,
+      Class<?> main,
+      Path folder,
+      long seed,
+      String... extraArguments)
       throws IOException {
     List<String> arguments = new ArrayList<>(List.of(folder.toString(), Long.toString(seed)));
-    arguments.addAll(List.of(more));
-    List<String> command = new ArrayList<>(before);
+    arguments.addAll(List.of(extraArguments));
+    List<String> command = new ArrayList<>(wrapper);
     command.addAll(jvm.command(main, arguments.toArray(String[]::new)));
-    Path errors = folder.resolveSibling("child.err");
-    Process process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
-    return new Child(process, errors);
+    Path errorFile = folder.resolveSibling("child.err");
+    Process process = new ProcessBuilder(command).redirectError(errorFile.toFile()).start();
+    return new Child(process, errorFile);
   }
 
   /** Waits until the child is about to open the store. Returns false if it exited first. */
@@ -96,26 +101,27 @@ final class Child implements AutoCloseable {
    * acknowledged this many more batches, or if it hangs.
    */
   long awaitEndWithin(long batchesMax) throws IOException, InterruptedException {
-    CompletableFuture<Void> late =
+    CompletableFuture<Void> timeout =
         CompletableFuture.runAsync(
-            this::killHere, CompletableFuture.delayedExecutor(END_SECONDS_MAX, TimeUnit.SECONDS));
+            this::killAtLimit,
+            CompletableFuture.delayedExecutor(EXIT_SECONDS_MAX, TimeUnit.SECONDS));
     try {
       return readToEnd(batchesMax);
     } finally {
-      late.cancel(false);
+      timeout.cancel(false);
     }
   }
 
-  private void killHere() {
-    killedHere = true;
+  private void killAtLimit() {
+    killedAtLimit = true;
     kill();
   }
 
   /**
    * Whether {@link #awaitEndWithin} killed the child because it reached the batch or time limit.
    */
-  boolean killedHere() {
-    return killedHere;
+  boolean wasKilledAtLimit() {
+    return killedAtLimit;
   }
 
   /**
@@ -136,10 +142,10 @@ final class Child implements AutoCloseable {
         refusals++;
       }
       if (line.startsWith("ack ") && ++batches == batchesMax) {
-        killHere();
+        killAtLimit();
       }
     }
-    if (!process.waitFor(END_SECONDS_MAX, TimeUnit.SECONDS)) {
+    if (!process.waitFor(EXIT_SECONDS_MAX, TimeUnit.SECONDS)) {
       throw new IOException("timed out waiting for a killed process to exit");
     }
     return acknowledged;
@@ -151,13 +157,13 @@ final class Child implements AutoCloseable {
   }
 
   /** Returns the exit code. The child must have exited. */
-  int exit() {
+  int exitCode() {
     return process.exitValue();
   }
 
   /** Returns the child's stderr as one line. */
-  String lastWords() throws IOException {
-    return Files.readString(errors).strip().replaceAll("\\s*\\R\\s*", " | ");
+  String errorOutput() throws IOException {
+    return Files.readString(errorFile).strip().replaceAll("\\s*\\R\\s*", " | ");
   }
 
   @Override

@@ -78,9 +78,9 @@ public record CrashReport(long seed, List<Result> results) {
   private static Map<String, Object> document(TrialResults.Failure failure) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("seed", failure.seed());
-    document.put("what", failure.what());
+    document.put("what", failure.description());
     document.put("replay", failure.replay());
-    failure.kept().ifPresent(folder -> document.put("folder", folder.toString()));
+    failure.keptFolder().ifPresent(folder -> document.put("folder", folder.toString()));
     return document;
   }
 
@@ -111,9 +111,9 @@ public record CrashReport(long seed, List<Result> results) {
     }
     for (Result result : results) {
       for (TrialResults.Failure failure : result.findings().failures()) {
-        lines.add(colours.red("failed") + " " + Table.printable(failure.what()));
+        lines.add(colours.red("failed") + " " + Table.printable(failure.description()));
         lines.add("  repeat: " + failure.replay());
-        failure.kept().ifPresent(folder -> lines.add("  folder: " + folder));
+        failure.keptFolder().ifPresent(folder -> lines.add("  folder: " + folder));
       }
     }
     return lines;

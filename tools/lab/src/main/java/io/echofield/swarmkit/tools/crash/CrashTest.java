@@ -58,7 +58,7 @@ public final class CrashTest implements AutoCloseable {
   public CrashTest(Options options, TrialProgress progress) throws IOException {
     this.options = options;
     this.progress = progress;
-    this.scratch = Files.createTempDirectory(place(), "echofield-crash-").toRealPath();
+    this.scratch = Files.createTempDirectory(scratchParent(), "echofield-crash-").toRealPath();
   }
 
   /** All experiments. */
@@ -68,8 +68,8 @@ public final class CrashTest implements AutoCloseable {
         new SyscallExperiment(),
         new PowerExperiment(),
         new IoExperiment(),
-        RotExperiment.flips(),
-        RotExperiment.worse(),
+        RotExperiment.bitFlips(),
+        RotExperiment.severeDamage(),
         new FullExperiment());
   }
 
@@ -90,12 +90,12 @@ public final class CrashTest implements AutoCloseable {
   }
 
   private CrashReport.Result run(Experiment experiment) throws InterruptedException {
-    Optional<String> obstacle = experiment.obstacle();
-    if (obstacle.isPresent()) {
-      progress.say("not run: " + obstacle.get());
-      return CrashReport.Result.notRun(experiment.name(), obstacle.get());
+    Optional<String> skipReason = experiment.skipReason();
+    if (skipReason.isPresent()) {
+      progress.printLine("not run: " + skipReason.get());
+      return CrashReport.Result.notRun(experiment.name(), skipReason.get());
     }
-    int count = options.count().orElse(experiment.smallCount());
+    int count = options.count().orElse(experiment.defaultCount());
     progress.begin(experiment.name(), count);
     long before = System.nanoTime();
     Path folder = scratch.resolve(experiment.name());
@@ -115,7 +115,7 @@ public final class CrashTest implements AutoCloseable {
   }
 
   /** Returns a folder in memory if possible: no experiment here needs a real power failure. */
-  private static Path place() {
+  private static Path scratchParent() {
     boolean inMemory =
         Files.isWritable(MEMORY_DISK)
             && MEMORY_DISK.toFile().getUsableSpace() >= MEMORY_DISK_FREE_BYTES_MIN;
@@ -131,10 +131,10 @@ public final class CrashTest implements AutoCloseable {
     }
     // Rename the scratch folder first, so that running trials lose their folder and their failures
     // are ignored.
-    Path ending = scratch.resolveSibling(scratch.getFileName() + ".ending");
+    Path renamed = scratch.resolveSibling(scratch.getFileName() + ".ending");
     if (Files.isDirectory(scratch)) {
-      Files.move(scratch, ending);
-      FolderRemoval.remove(ending);
+      Files.move(scratch, renamed);
+      FolderRemoval.remove(renamed);
     }
   }
 }

@@ -20,22 +20,22 @@ public final class CrashWriter {
   /** Arguments: folder, seed and optionally the number of batches to write. */
   public static void main(String[] arguments) throws Exception {
     long last = arguments.length > 2 ? Long.parseLong(arguments[2]) : Long.MAX_VALUE;
-    endWithStdin();
+    haltAtEndOfInput();
     SeededBatches load = new SeededBatches(Long.parseLong(arguments[1]));
-    try (MapDbStore store = TestStore.in(Path.of(arguments[0]))) {
-      say("open " + ProcessHandle.current().pid());
+    try (MapDbStore store = TestStore.create(Path.of(arguments[0]))) {
+      printLine("open " + ProcessHandle.current().pid());
       long written = SeededBatches.batchesIn(store.open());
-      say("begin " + written);
+      printLine("begin " + written);
       while (written < last) {
         written++;
         store.commit(load.batch(written));
-        say("ack " + written);
+        printLine("ack " + written);
       }
     }
   }
 
   /** Prints a line with one call, so that a kill cannot leave half a number. */
-  static void say(String line) {
+  static void printLine(String line) {
     PrintStream out = System.out;
     byte[] bytes = (line + "\n").getBytes(StandardCharsets.UTF_8);
     out.write(bytes, 0, bytes.length);
@@ -45,7 +45,7 @@ public final class CrashWriter {
   /**
    * Halts this process when its stdin closes, because the parent that would kill it is then gone.
    */
-  static void endWithStdin() {
+  static void haltAtEndOfInput() {
     Thread thread =
         new Thread(
             () -> {

@@ -15,7 +15,7 @@ public enum Damage {
     @Override
     String apply(Path file, SplittableRandom random) throws IOException {
       byte[] content = Files.readAllBytes(file);
-      int at = place(content, random);
+      int at = randomOffset(content, random);
       flip(file, at, random.nextInt(8));
       return "bit flipped in byte " + at;
     }
@@ -25,7 +25,7 @@ public enum Damage {
     @Override
     String apply(Path file, SplittableRandom random) throws IOException {
       byte[] content = Files.readAllBytes(file);
-      int at = place(content, random);
+      int at = randomOffset(content, random);
       int other = Math.min(content.length - 1, at + random.nextInt(LostFile.SECTOR_BYTES));
       int bit = random.nextInt(8);
       flip(file, at, bit);
@@ -38,7 +38,7 @@ public enum Damage {
     @Override
     String apply(Path file, SplittableRandom random) throws IOException {
       byte[] content = Files.readAllBytes(file);
-      int at = place(content, random) / LostFile.SECTOR_BYTES * LostFile.SECTOR_BYTES;
+      int at = randomOffset(content, random) / LostFile.SECTOR_BYTES * LostFile.SECTOR_BYTES;
       try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
         open.seek(at);
         open.write(new byte[Math.min(LostFile.SECTOR_BYTES, content.length - at)]);
@@ -70,12 +70,12 @@ public enum Damage {
    * A record of the damage applied to one file.
    *
    * @param file the file, relative to the folder
-   * @param what a description of the damage
+   * @param description a description of the damage
    */
-  public record Done(Path file, String what) {
+  public record AppliedDamage(Path file, String description) {
     @Override
     public String toString() {
-      return file + ": " + what;
+      return file + ": " + description;
     }
   }
 
@@ -83,15 +83,15 @@ public enum Damage {
   abstract String apply(Path file, SplittableRandom random) throws IOException;
 
   /** Damages a random file of a closed store. The same seed does the same to the same folder. */
-  public Done in(Path folder, SplittableRandom random) throws IOException {
+  public AppliedDamage applyToRandomFile(Path folder, SplittableRandom random) throws IOException {
     List<Path> files =
         Folders.files(folder).stream().filter(file -> !file.endsWith("lock")).toList();
     Path file = files.get(random.nextInt(files.size()));
-    return new Done(folder.relativize(file), apply(file, random));
+    return new AppliedDamage(folder.relativize(file), apply(file, random));
   }
 
   /** Returns a random position; half of them have content, because runs consist mostly of zeros. */
-  private static int place(byte[] content, SplittableRandom random) {
+  private static int randomOffset(byte[] content, SplittableRandom random) {
     int at = random.nextInt(content.length);
     if (random.nextBoolean()) {
       for (int i = 0; i < content.length && content[at] == 0; i++) {

@@ -11,13 +11,13 @@ final class DescriptorTrial {
   private static final int DESCRIPTORS_MAX = 256;
 
   /** Upper bound on the number of descriptors that are left free for the store. */
-  private static final int LEFT_MAX = 8;
+  private static final int FREE_DESCRIPTORS_MAX = 8;
 
   /**
    * Free descriptors for the first child. One is enough to start writing a sorted run, but not to
    * finish it.
    */
-  private static final int LEFT_FOR_THE_FIRST = 1;
+  private static final int FIRST_CHILD_FREE_DESCRIPTORS = 1;
 
   private static final int CHILDREN = 2;
 
@@ -39,18 +39,20 @@ final class DescriptorTrial {
     for (int i = 0; i < CHILDREN; i++) {
       List<String> limited =
           List.of("bash", "-c", "ulimit -n " + DESCRIPTORS_MAX + "; exec \"$@\"", "bash");
-      String left = Integer.toString(i == 0 ? LEFT_FOR_THE_FIRST : random.nextInt(LEFT_MAX));
+      String left =
+          Integer.toString(
+              i == 0 ? FIRST_CHILD_FREE_DESCRIPTORS : random.nextInt(FREE_DESCRIPTORS_MAX));
       try (Child child =
           Child.start(limited, QuickJvm.plain(), StarvedWriter.class, node, seed, left)) {
         long acknowledged = child.awaitEndWithin(Long.MAX_VALUE);
-        if (child.killedHere() || child.exit() != 0) {
+        if (child.wasKilledAtLimit() || child.exitCode() != 0) {
           throw new InvariantViolation(
-              "the writer failed with %s free descriptors: %s".formatted(left, child.lastWords()),
+              "the writer failed with %s free descriptors: %s".formatted(left, child.errorOutput()),
               node);
         }
         Inspection inspection =
-            Inspection.of(TestStore.in(node), node, load, acknowledged, acknowledged);
-        findings.opened(inspection.withoutLoss(node));
+            Inspection.of(TestStore.create(node), node, load, acknowledged, acknowledged);
+        findings.recordOpen(inspection.requireNoLoss(node));
         findings.count("refused for want of descriptors", child.refusals());
         findings.count("out of descriptors, then not");
       }

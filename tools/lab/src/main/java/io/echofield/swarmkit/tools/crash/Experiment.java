@@ -8,10 +8,10 @@ interface Experiment {
   String name();
 
   /** Returns the default count, which gives a first result in a few seconds. */
-  int smallCount();
+  int defaultCount();
 
   /** Returns why the experiment cannot run on this machine, as a phrase; empty if it can. */
-  default Optional<String> obstacle() {
+  default Optional<String> skipReason() {
     return Optional.empty();
   }
 

@@ -26,18 +26,18 @@ final class FaultyDisk extends ForwardingDisk {
     SHORT_WRITE("Input/output error", false, false);
 
     private final String message;
-    private final boolean lasting;
+    private final boolean permanent;
 
     /** Whether only operations that need space can fail in this way. */
-    private final boolean ofWritesOnly;
+    private final boolean requiresAllocation;
 
-    Fault(String message, boolean lasting, boolean ofWritesOnly) {
+    Fault(String message, boolean permanent, boolean requiresAllocation) {
       this.message = message;
-      this.lasting = lasting;
-      this.ofWritesOnly = ofWritesOnly;
+      this.permanent = permanent;
+      this.requiresAllocation = requiresAllocation;
     }
 
-    String word() {
+    String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
   }
@@ -47,11 +47,11 @@ final class FaultyDisk extends ForwardingDisk {
   private long operations;
 
   /** The operations that need space on the disk. */
-  private final BitSet takingSpace = new BitSet();
+  private final BitSet allocatingOperations = new BitSet();
 
-  private final BitSet writing = new BitSet();
+  private final BitSet writeOperations = new BitSet();
 
-  private String failed = "";
+  private String firstFailure = "";
 
   /**
    * Creates a disk on which operation number {@code failAt} fails, counting from 1; 0 means no
@@ -69,112 +69,112 @@ final class FaultyDisk extends ForwardingDisk {
   }
 
   /** Describes the first failed operation; empty if there was none. */
-  String failed() {
-    return failed;
+  String firstFailure() {
+    return firstFailure;
   }
 
   /** Whether the operation with this number can fail in this way. */
   boolean canFail(Fault other, long operation) {
-    return (!other.ofWritesOnly || takingSpace.get((int) operation))
-        && (other != Fault.SHORT_WRITE || writing.get((int) operation));
+    return (!other.requiresAllocation || allocatingOperations.get((int) operation))
+        && (other != Fault.SHORT_WRITE || writeOperations.get((int) operation));
   }
 
-  private boolean fails(String operation, Path file, boolean takesSpace) {
+  private boolean shouldFail(String operation, Path file, boolean takesSpace) {
     operations++;
-    takingSpace.set((int) operations, takesSpace);
+    allocatingOperations.set((int) operations, takesSpace);
     boolean fails =
         failAt > 0
-            && (fault.lasting ? operations >= failAt : operations == failAt)
-            && (takesSpace || !fault.ofWritesOnly);
-    if (fails && failed.isEmpty()) {
-      failed = Texts.format("operation %d, %s %s", operations, operation, file);
+            && (fault.permanent ? operations >= failAt : operations == failAt)
+            && (takesSpace || !fault.requiresAllocation);
+    if (fails && firstFailure.isEmpty()) {
+      firstFailure = Texts.format("operation %d, %s %s", operations, operation, file);
     }
     return fails;
   }
 
-  private void pass(String operation, Path file, boolean takesSpace) throws IOException {
-    if (fails(operation, file, takesSpace)) {
+  private void failIfDue(String operation, Path file, boolean takesSpace) throws IOException {
+    if (shouldFail(operation, file, takesSpace)) {
       throw new IOException(fault.message);
     }
   }
 
   @Override
   public DiskFile openToRead(Path file) throws IOException {
-    pass("open to read", file, false);
-    return new Faulty(super.openToRead(file), file);
+    failIfDue("open to read", file, false);
+    return new FaultyFile(super.openToRead(file), file);
   }
 
   @Override
   public DiskFile openToWrite(Path file) throws IOException {
-    pass("open to write", file, !super.exists(file));
-    return new Faulty(super.openToWrite(file), file);
+    failIfDue("open to write", file, !super.exists(file));
+    return new FaultyFile(super.openToWrite(file), file);
   }
 
   @Override
   public byte[] read(Path file) throws IOException {
-    pass("read", file, false);
+    failIfDue("read", file, false);
     return super.read(file);
   }
 
   @Override
   public long size(Path file) throws IOException {
-    pass("size of", file, false);
+    failIfDue("size of", file, false);
     return super.size(file);
   }
 
   @Override
   public List<Path> list(Path folder, String suffix) throws IOException {
-    pass("list", folder, false);
+    failIfDue("list", folder, false);
     return super.list(folder, suffix);
   }
 
   @Override
   public void makeFolder(Path folder) throws IOException {
-    pass("make folder", folder, !super.exists(folder));
+    failIfDue("make folder", folder, !super.exists(folder));
     super.makeFolder(folder);
   }
 
   @Override
   public void rename(Path from, Path to) throws IOException {
-    pass("rename", from, true);
+    failIfDue("rename", from, true);
     super.rename(from, to);
   }
 
   @Override
   public void delete(Path file) throws IOException {
-    pass("delete", file, false);
+    failIfDue("delete", file, false);
     super.delete(file);
   }
 
   @Override
   public void forceFolder(Path folder) throws IOException {
-    pass("force folder", folder, false);
+    failIfDue("force folder", folder, false);
     super.forceFolder(folder);
   }
 
-  private final class Faulty extends ForwardingFile {
+  private final class FaultyFile extends ForwardingFile {
     private final Path path;
 
-    Faulty(DiskFile file, Path path) {
+    FaultyFile(DiskFile file, Path path) {
       super(file);
       this.path = path;
     }
 
     @Override
     public long length() throws IOException {
-      pass("length of", path, false);
+      failIfDue("length of", path, false);
       return super.length();
     }
 
     @Override
     public void setLength(long bytes) throws IOException {
-      pass("set length of", path, false);
+      failIfDue("set length of", path, false);
       super.setLength(bytes);
     }
 
     @Override
     public void read(long at, byte[] to, int offset, int bytes) throws IOException {
-      pass("read from", path, false);
+      failIfDue("read from", path, false);
       super.read(at, to, offset, bytes);
     }
 
@@ -182,8 +182,8 @@ final class FaultyDisk extends ForwardingDisk {
     public void write(long at, byte[] from, int offset, int bytes) throws IOException {
       // Overwriting needs no space.
       boolean takesSpace = at + bytes > super.length();
-      writing.set((int) operations + 1);
-      if (fails("write to", path, takesSpace)) {
+      writeOperations.set((int) operations + 1);
+      if (shouldFail("write to", path, takesSpace)) {
         if (fault != Fault.EIO_ONCE && fault != Fault.EIO_FOR_GOOD) {
           super.write(at, from, offset, bytes / 2);
         }
@@ -194,7 +194,7 @@ final class FaultyDisk extends ForwardingDisk {
 
     @Override
     public void force() throws IOException {
-      pass("force", path, false);
+      failIfDue("force", path, false);
       super.force();
     }
   }

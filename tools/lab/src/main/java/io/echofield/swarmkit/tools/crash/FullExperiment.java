@@ -16,12 +16,12 @@ final class FullExperiment implements Experiment {
   }
 
   @Override
-  public int smallCount() {
+  public int defaultCount() {
     return 1;
   }
 
   @Override
-  public Optional<String> obstacle() {
+  public Optional<String> skipReason() {
     return System.getProperty("user.name").equals("root")
         ? Optional.empty()
         : Optional.of("it mounts small disks, which only root may");
@@ -29,7 +29,7 @@ final class FullExperiment implements Experiment {
 
   @Override
   public void run(Trials trials) throws InterruptedException {
-    trials.each(
+    trials.runAll(
         1,
         (seed, count, folder) -> {
           TrialResults findings = trials.findings();
@@ -48,7 +48,7 @@ final class FullExperiment implements Experiment {
       throws InvariantViolation, IOException, InterruptedException {
     SmallDisk disk;
     try {
-      disk = SmallDisk.ofBlocks(folder, ReadOnlyTrial.DISK_BYTES);
+      disk = SmallDisk.onBlockDevice(folder, ReadOnlyTrial.DISK_BYTES);
     } catch (IOException e) {
       findings.count("read-only not run, no block device: " + e.getMessage());
       return;

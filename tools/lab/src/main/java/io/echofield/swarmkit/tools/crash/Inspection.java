@@ -33,12 +33,13 @@ record Inspection(long batches, long openMicros, List<String> notices) {
   /**
    * Opens a store, compares everything in it with the model, and closes it.
    *
-   * @param least batches that were acknowledged
-   * @param most batches that were started
+   * @param batchesMin batches that were acknowledged
+   * @param batchesMax batches that were started
    * @throws InvariantViolation if the store cannot be opened, or something is missing, wrong or
    *     unexpected
    */
-  static Inspection of(MapDbStore store, Path folder, SeededBatches load, long least, long most)
+  static Inspection of(
+      MapDbStore store, Path folder, SeededBatches load, long batchesMin, long batchesMax)
       throws InvariantViolation {
     try (store) {
       long cpuBefore = THREADS.getCurrentThreadCpuTime();
@@ -48,7 +49,8 @@ record Inspection(long batches, long openMicros, List<String> notices) {
       long cpuMillis = TimeUnit.NANOSECONDS.toMillis(THREADS.getCurrentThreadCpuTime() - cpuBefore);
       long batches = SeededBatches.batchesIn(restored);
       Optional<String> difference =
-          number(batches, least, most).or(() -> difference(store, restored, load, batches));
+          checkBatchCount(batches, batchesMin, batchesMax)
+              .or(() -> difference(store, restored, load, batches));
       if (difference.isPresent()) {
         throw new InvariantViolation(difference.get() + noticesOf(store), folder);
       }
@@ -76,7 +78,7 @@ record Inspection(long batches, long openMicros, List<String> notices) {
   }
 
   /** Checks that the notices report nothing worse than an incomplete batch. */
-  Inspection withoutLoss(Path folder) throws InvariantViolation {
+  Inspection requireNoLoss(Path folder) throws InvariantViolation {
     for (String notice : notices) {
       if (!isHarmless(notice)) {
         throw new InvariantViolation("unexpected notice after a crash: " + notice, folder);
@@ -85,29 +87,31 @@ record Inspection(long batches, long openMicros, List<String> notices) {
     return this;
   }
 
-  boolean cutBatch() {
-    return notices.stream().anyMatch(Inspection::isCut);
+  boolean hasTruncatedBatch() {
+    return notices.stream().anyMatch(Inspection::isTruncation);
   }
 
-  private static boolean isCut(String notice) {
+  private static boolean isTruncation(String notice) {
     return notice.startsWith("cut ") && notice.contains("of an incomplete batch");
   }
 
   /** Whether a notice only reports that a full disk delays writing and merging runs. */
   private static boolean isHarmless(String notice) {
     boolean waits = notice.contains("could not be merged") || notice.contains("nothing is lost");
-    return isCut(notice) || (waits && notice.contains("No space left"));
+    return isTruncation(notice) || (waits && notice.contains("No space left"));
   }
 
-  private static Optional<String> number(long batches, long least, long most) {
-    if (batches < least) {
+  private static Optional<String> checkBatchCount(long batches, long batchesMin, long batchesMax) {
+    if (batches < batchesMin) {
       return Optional.of(
-          Texts.format("batch %d was acknowledged, but the store has only %d", least, batches));
+          Texts.format(
+              "batch %d was acknowledged, but the store has only %d", batchesMin, batches));
     }
-    return batches <= most
+    return batches <= batchesMax
         ? Optional.empty()
         : Optional.of(
-            Texts.format("only %d batches were started, but the store has %d", most, batches));
+            Texts.format(
+                "only %d batches were started, but the store has %d", batchesMax, batches));
   }
 
   private static String noticesOf(MapDbStore store) {

@@ -20,7 +20,7 @@ final class InterruptTrial {
    * Number of batches written without interrupts after each open, so that the store can catch up on
    * maintenance.
    */
-  private static final int BATCHES_IN_PEACE = 2;
+  private static final int UNINTERRUPTED_BATCHES = 2;
 
   /**
    * Maximum number of refused batches. The store refuses some, because it cannot write sorted runs
@@ -29,30 +29,30 @@ final class InterruptTrial {
   private static final int REFUSALS_MAX = 40;
 
   private final SeededBatches load;
-  private final Path node;
+  private final Path storeFolder;
   private final TrialResults findings;
   private final SplittableRandom random;
-  private volatile boolean over;
-  private long acknowledged;
-  private long begun;
+  private volatile boolean stopped;
+  private long acknowledgedBatches;
+  private long startedBatches;
   private int refusals;
 
-  InterruptTrial(long seed, Path node, TrialResults findings) {
+  InterruptTrial(long seed, Path storeFolder, TrialResults findings) {
     this.load = new SeededBatches(seed);
-    this.node = node;
+    this.storeFolder = storeFolder;
     this.findings = findings;
     this.random = new SplittableRandom(seed);
   }
 
   void run() throws InvariantViolation, InterruptedException {
-    while (acknowledged < BATCHES) {
+    while (acknowledgedBatches < BATCHES) {
       if (refusals > REFUSALS_MAX) {
-        throw new InvariantViolation("the store makes no progress under interrupts", node);
+        throw new InvariantViolation("the store makes no progress under interrupts", storeFolder);
       }
       write();
     }
     inspect();
-    findings.count("batches acknowledged under interrupts", acknowledged);
+    findings.count("batches acknowledged under interrupts", acknowledgedBatches);
   }
 
   /**
@@ -61,49 +61,55 @@ final class InterruptTrial {
    */
   private void write() throws InvariantViolation, InterruptedException {
     Thread writer = Thread.currentThread();
-    over = false;
-    Thread storm = new Thread(() -> storm(writer), "storm");
-    try (MapDbStore store = TestStore.in(node)) {
+    stopped = false;
+    Thread interrupter = new Thread(() -> interruptRepeatedly(writer), "storm");
+    try (MapDbStore store = TestStore.create(storeFolder)) {
       Restored restored = store.open();
-      if (SeededBatches.batchesIn(restored) < acknowledged
-          || SeededBatches.batchesIn(restored) > begun) {
+      if (SeededBatches.batchesIn(restored) < acknowledgedBatches
+          || SeededBatches.batchesIn(restored) > startedBatches) {
         throw new InvariantViolation(
             Texts.format(
                 "%d batches were acknowledged, but the store has %d",
-                acknowledged, SeededBatches.batchesIn(restored)),
-            node);
+                acknowledgedBatches, SeededBatches.batchesIn(restored)),
+            storeFolder);
       }
-      acknowledged = SeededBatches.batchesIn(restored);
-      long inPeace = acknowledged + BATCHES_IN_PEACE;
-      while (acknowledged < BATCHES) {
-        if (acknowledged == inPeace) {
-          storm.start();
+      acknowledgedBatches = SeededBatches.batchesIn(restored);
+      long lastUninterrupted = acknowledgedBatches + UNINTERRUPTED_BATCHES;
+      while (acknowledgedBatches < BATCHES) {
+        if (acknowledgedBatches == lastUninterrupted) {
+          interrupter.start();
         }
-        begun = acknowledged + 1;
-        store.commit(load.batch(begun));
-        acknowledged = begun;
+        startedBatches = acknowledgedBatches + 1;
+        store.commit(load.batch(startedBatches));
+        acknowledgedBatches = startedBatches;
       }
     } catch (StoreException e) {
       refusals++;
       findings.count("refused under interrupts: " + e.reason());
     } catch (RuntimeException e) {
       throw new InvariantViolation(
-          Texts.format("the store failed under interrupts at batch %d: %s", begun, e), node);
+          Texts.format("the store failed under interrupts at batch %d: %s", startedBatches, e),
+          storeFolder);
     } finally {
-      over = true;
+      stopped = true;
       boolean unused = Thread.interrupted();
-      join(storm);
+      join(interrupter);
     }
   }
 
   private void inspect() throws InvariantViolation {
     Inspection inspection =
-        Inspection.of(TestStore.in(node), node, load, acknowledged, acknowledged);
-    findings.opened(inspection.withoutLoss(node));
+        Inspection.of(
+            TestStore.create(storeFolder),
+            storeFolder,
+            load,
+            acknowledgedBatches,
+            acknowledgedBatches);
+    findings.recordOpen(inspection.requireNoLoss(storeFolder));
   }
 
-  private void storm(Thread writer) {
-    while (!over) {
+  private void interruptRepeatedly(Thread writer) {
+    while (!stopped) {
       writer.interrupt();
       try {
         TimeUnit.MICROSECONDS.sleep(random.nextInt(PAUSE_MICROS_MAX));
@@ -114,11 +120,11 @@ final class InterruptTrial {
   }
 
   /** Joins the interrupting thread, whose last interrupt may arrive during the join. */
-  private static void join(Thread storm) throws InterruptedException {
+  private static void join(Thread interrupter) throws InterruptedException {
     try {
-      storm.join();
+      interrupter.join();
     } catch (InterruptedException e) {
-      storm.join();
+      interrupter.join();
     }
   }
 }

@@ -9,8 +9,8 @@ final class InvariantViolation extends Exception {
   private final transient Path folder;
 
   /** Creates a violation; {@code folder} holds the store that shows it. */
-  InvariantViolation(String what, Path folder) {
-    super(what);
+  InvariantViolation(String message, Path folder) {
+    super(message);
     this.folder = folder;
   }
 

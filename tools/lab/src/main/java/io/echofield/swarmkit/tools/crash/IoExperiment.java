@@ -16,21 +16,21 @@ final class IoExperiment implements Experiment {
   }
 
   @Override
-  public int smallCount() {
+  public int defaultCount() {
     return 1;
   }
 
   @Override
   public void run(Trials trials) throws InterruptedException {
-    trials.each(
+    trials.runAll(
         1,
         (seed, count, folder) -> {
-          everyOperation(seed, folder, trials.findings());
+          failEachOperation(seed, folder, trials.findings());
           trials.tick();
         });
   }
 
-  private static void everyOperation(long seed, Path folder, TrialResults findings)
+  private static void failEachOperation(long seed, Path folder, TrialResults findings)
       throws InvariantViolation, IOException {
     SeededBatches load = new SeededBatches(seed);
     FaultyDisk good = new FaultyDisk(FaultyDisk.Fault.EIO_ONCE, 0);
@@ -47,13 +47,13 @@ final class IoExperiment implements Experiment {
           new IoTrial(disk, load, node, findings).run();
         } catch (InvariantViolation e) {
           throw new InvariantViolation(
-              "%s at %s: %s".formatted(fault.word(), disk.failed(), e.getMessage()), node);
+              "%s at %s: %s".formatted(fault.label(), disk.firstFailure(), e.getMessage()), node);
         }
-        if (disk.failed().isEmpty()) {
+        if (disk.firstFailure().isEmpty()) {
           throw new InvariantViolation(
               Texts.format("operation %d did not recur when the workload was repeated", n), node);
         }
-        findings.count(fault.word());
+        findings.count(fault.label());
         FolderRemoval.remove(node);
       }
     }

@@ -19,7 +19,7 @@ final class IoTrial {
   private static final int BATCHES = 24;
 
   /** The store is closed and opened again after this many batches. */
-  private static final int BATCHES_FIRST = 18;
+  private static final int BATCHES_BEFORE_REOPEN = 18;
 
   /** After this many batches refused for lack of space, the writer closes the store. */
   private static final int REFUSALS_MAX = 2;
@@ -28,7 +28,7 @@ final class IoTrial {
    * The failure reasons that a disk fault may cause. The store must not report it as damaged
    * content.
    */
-  private static final Set<StoreException.Reason> FITTING =
+  private static final Set<StoreException.Reason> ALLOWED_REASONS =
       EnumSet.of(
           StoreException.Reason.IO,
           StoreException.Reason.NO_SPACE,
@@ -36,35 +36,37 @@ final class IoTrial {
 
   private final FaultyDisk disk;
   private final SeededBatches load;
-  private final Path node;
+  private final Path storeFolder;
   private final TrialResults findings;
-  private long acknowledged;
-  private long begun;
+  private long acknowledgedBatches;
+  private long startedBatches;
 
-  IoTrial(FaultyDisk disk, SeededBatches load, Path node, TrialResults findings) {
+  IoTrial(FaultyDisk disk, SeededBatches load, Path storeFolder, TrialResults findings) {
     this.disk = disk;
     this.load = load;
-    this.node = node;
+    this.storeFolder = storeFolder;
     this.findings = findings;
   }
 
   void run() throws InvariantViolation {
-    write(TestStore.on(disk, node), BATCHES_FIRST);
-    write(TestStore.on(disk, node), BATCHES);
-    if (acknowledged < BATCHES && disk.failed().isEmpty()) {
+    write(TestStore.createDeterministic(disk, storeFolder), BATCHES_BEFORE_REOPEN);
+    write(TestStore.createDeterministic(disk, storeFolder), BATCHES);
+    if (acknowledgedBatches < BATCHES && disk.firstFailure().isEmpty()) {
       throw new InvariantViolation(
-          "no fault was injected, but the store stopped at batch " + acknowledged, node);
+          "no fault was injected, but the store stopped at batch " + acknowledgedBatches,
+          storeFolder);
     }
-    MapDbStore store = TestStore.on(Disk.real(), node);
-    Inspection inspection = Inspection.of(store, node, load, acknowledged, begun);
-    findings.opened(inspection.withoutLoss(node));
-    acknowledged = inspection.batches();
-    begun = acknowledged;
+    MapDbStore store = TestStore.createDeterministic(Disk.real(), storeFolder);
+    Inspection inspection =
+        Inspection.of(store, storeFolder, load, acknowledgedBatches, startedBatches);
+    findings.recordOpen(inspection.requireNoLoss(storeFolder));
+    acknowledgedBatches = inspection.batches();
+    startedBatches = acknowledgedBatches;
     // The store must work again: accept more, and still have it after the next open.
-    write(TestStore.on(Disk.real(), node), acknowledged + 2);
-    write(TestStore.on(Disk.real(), node), acknowledged);
-    if (acknowledged != begun) {
-      throw new InvariantViolation("the store still fails on a healthy disk", node);
+    write(TestStore.createDeterministic(Disk.real(), storeFolder), acknowledgedBatches + 2);
+    write(TestStore.createDeterministic(Disk.real(), storeFolder), acknowledgedBatches);
+    if (acknowledgedBatches != startedBatches) {
+      throw new InvariantViolation("the store still fails on a healthy disk", storeFolder);
     }
   }
 
@@ -73,34 +75,35 @@ final class IoTrial {
     try (store) {
       Restored restored = store.open();
       long found = SeededBatches.batchesIn(restored);
-      if (found < acknowledged || found > begun) {
+      if (found < acknowledgedBatches || found > startedBatches) {
         throw new InvariantViolation(
             Texts.format(
-                "%d to %d batches were written, but the store has %d", acknowledged, begun, found),
-            node);
+                "%d to %d batches were written, but the store has %d",
+                acknowledgedBatches, startedBatches, found),
+            storeFolder);
       }
-      acknowledged = found;
-      begun = found;
+      acknowledgedBatches = found;
+      startedBatches = found;
       int refusalsLeft = REFUSALS_MAX;
-      while (acknowledged < last) {
-        begun = acknowledged + 1;
+      while (acknowledgedBatches < last) {
+        startedBatches = acknowledgedBatches + 1;
         try {
-          store.commit(load.batch(begun));
-          acknowledged = begun;
+          store.commit(load.batch(startedBatches));
+          acknowledgedBatches = startedBatches;
         } catch (StoreException e) {
-          refusalsLeft = refused(store, e, refusalsLeft);
+          refusalsLeft = checkRefusal(store, e, refusalsLeft);
         }
       }
     } catch (StoreException e) {
-      if (!FITTING.contains(e.reason())) {
+      if (!ALLOWED_REASONS.contains(e.reason())) {
         throw new InvariantViolation(
-            "a disk error was reported as damaged data: " + e.getMessage(), node);
+            "a disk error was reported as damaged data: " + e.getMessage(), storeFolder);
       }
       findings.count("refused: " + e.reason());
     } catch (UncheckedIOException e) {
       findings.count("look-up failed");
     } catch (RuntimeException | Error e) {
-      throw new InvariantViolation("the store failed: " + e, node);
+      throw new InvariantViolation("the store failed: " + e, storeFolder);
     }
   }
 
@@ -108,13 +111,13 @@ final class IoTrial {
    * Checks a refused batch and returns the remaining retries. A driver retries after NO_SPACE, so
    * the store must hold all earlier batches and nothing of this one.
    */
-  private int refused(MapDbStore store, StoreException refusal, int refusalsLeft)
+  private int checkRefusal(MapDbStore store, StoreException refusal, int refusalsLeft)
       throws StoreException, InvariantViolation {
     if (refusal.reason() != StoreException.Reason.NO_SPACE) {
       throw refusal;
     }
-    begun = acknowledged;
-    StoreModel model = load.model(begun);
+    startedBatches = acknowledgedBatches;
+    StoreModel model = load.model(startedBatches);
     Optional<String> difference =
         StoreComparison.restored(store.restored(), model.restored())
             .or(
@@ -125,7 +128,7 @@ final class IoTrial {
                         model.ledger().all()));
     if (difference.isPresent()) {
       throw new InvariantViolation(
-          "after a batch was refused for lack of space: " + difference.get(), node);
+          "after a batch was refused for lack of space: " + difference.get(), storeFolder);
     }
     if (refusalsLeft == 0) {
       throw refusal;

@@ -5,7 +5,7 @@ final class KillExperiment implements Experiment {
   /** Kills per folder: more would only make each comparison longer. */
   private static final int KILLS_PER_TRIAL = 10;
 
-  private static final int AT_A_TIME = 2;
+  private static final int PARALLEL_TRIALS = 2;
 
   @Override
   public String name() {
@@ -13,16 +13,16 @@ final class KillExperiment implements Experiment {
   }
 
   @Override
-  public int smallCount() {
+  public int defaultCount() {
     return 40;
   }
 
   @Override
   public void run(Trials trials) throws InterruptedException {
-    QuickJvm jvm = QuickJvm.trained(trials.scratch());
-    trials.each(
+    QuickJvm jvm = QuickJvm.withClassArchive(trials.scratch());
+    trials.runAll(
         KILLS_PER_TRIAL,
-        AT_A_TIME,
+        PARALLEL_TRIALS,
         (seed, kills, folder) -> new KillTrial(seed, jvm, folder, trials).run(kills));
   }
 }

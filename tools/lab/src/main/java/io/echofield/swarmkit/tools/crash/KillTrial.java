@@ -17,38 +17,38 @@ import java.util.stream.Stream;
  */
 final class KillTrial {
   /** The phase at whose start the random delay before a kill begins, with the maximum delay. */
-  private enum Moment {
+  private enum KillPhase {
     OPENING(30_000),
     FIRST_BATCH(30_000),
     WRITING(80_000);
 
     private final int waitMicrosMax;
 
-    Moment(int waitMicrosMax) {
+    KillPhase(int waitMicrosMax) {
       this.waitMicrosMax = waitMicrosMax;
     }
 
-    String words() {
+    String label() {
       return "killed after " + name().toLowerCase(Locale.ROOT).replace('_', ' ') + " began";
     }
   }
 
-  private static final List<Moment> MOMENTS =
-      List.of(Moment.OPENING, Moment.FIRST_BATCH, Moment.WRITING, Moment.WRITING);
+  private static final List<KillPhase> KILL_PHASES =
+      List.of(KillPhase.OPENING, KillPhase.FIRST_BATCH, KillPhase.WRITING, KillPhase.WRITING);
 
   private final long seed;
   private final QuickJvm jvm;
-  private final Path node;
+  private final Path storeFolder;
   private final Trials trials;
   private final SeededBatches load;
   private final SplittableRandom random;
-  private long acknowledged;
-  private long begun;
+  private long acknowledgedBatches;
+  private long startedBatches;
 
   KillTrial(long seed, QuickJvm jvm, Path folder, Trials trials) {
     this.jvm = jvm;
     this.seed = seed;
-    this.node = folder.resolve("node");
+    this.storeFolder = folder.resolve("node");
     this.trials = trials;
     this.load = new SeededBatches(seed);
     this.random = new SplittableRandom(seed);
@@ -56,10 +56,10 @@ final class KillTrial {
 
   void run(int kills) throws InvariantViolation, IOException, InterruptedException {
     for (int left = kills; left > 0; left--) {
-      Moment moment = MOMENTS.get(random.nextInt(MOMENTS.size()));
-      int micros = random.nextInt(moment.waitMicrosMax);
-      try (Child child = Child.start(List.of(), jvm, CrashWriter.class, node, seed)) {
-        write(child, moment, micros);
+      KillPhase phase = KILL_PHASES.get(random.nextInt(KILL_PHASES.size()));
+      int micros = random.nextInt(phase.waitMicrosMax);
+      try (Child child = Child.start(List.of(), jvm, CrashWriter.class, storeFolder, seed)) {
+        write(child, phase, micros);
       }
       trials.tick();
       // Sometimes the next process recovers the folder instead, and may be killed meanwhile.
@@ -67,51 +67,52 @@ final class KillTrial {
         inspect();
       }
     }
-    trials.findings().count("batches acknowledged", acknowledged);
+    trials.findings().count("batches acknowledged", acknowledgedBatches);
   }
 
-  private void write(Child child, Moment moment, int micros)
+  private void write(Child child, KillPhase phase, int micros)
       throws InvariantViolation, IOException, InterruptedException {
     boolean alive = child.awaitOpen();
-    if (alive && moment != Moment.OPENING) {
+    if (alive && phase != KillPhase.OPENING) {
       alive = awaitBegin(child);
     }
-    if (alive && moment == Moment.WRITING) {
+    if (alive && phase == KillPhase.WRITING) {
       alive = child.awaitAcknowledgement();
     }
     if (!alive) {
-      throw new InvariantViolation("the process exited unexpectedly: " + child.lastWords(), node);
+      throw new InvariantViolation(
+          "the process exited unexpectedly: " + child.errorOutput(), storeFolder);
     }
     TimeUnit.MICROSECONDS.sleep(micros);
     child.kill();
     long last = child.awaitEnd();
-    if (!child.lastWords().isEmpty()) {
-      throw new InvariantViolation("the process failed: " + child.lastWords(), node);
+    if (!child.errorOutput().isEmpty()) {
+      throw new InvariantViolation("the process failed: " + child.errorOutput(), storeFolder);
     }
-    trials.findings().count(moment.words());
-    acknowledged = Math.max(acknowledged, last);
-    begun = Math.max(begun, acknowledged + 1);
-    look();
+    trials.findings().count(phase.label());
+    acknowledgedBatches = Math.max(acknowledgedBatches, last);
+    startedBatches = Math.max(startedBatches, acknowledgedBatches + 1);
+    recordInterruptedWork();
   }
 
   private boolean awaitBegin(Child child) throws InvariantViolation, IOException {
     Optional<Long> found = child.awaitBegin();
-    if (found.isPresent() && (found.get() < acknowledged || found.get() > begun)) {
+    if (found.isPresent() && (found.get() < acknowledgedBatches || found.get() > startedBatches)) {
       throw new InvariantViolation(
           Texts.format(
               "%d to %d batches were written but the next process found %d",
-              acknowledged, begun, found.get()),
-          node);
+              acknowledgedBatches, startedBatches, found.get()),
+          storeFolder);
     }
     return found.isPresent();
   }
 
   /** Records what the kill interrupted, as far as the folder shows it. */
-  private void look() throws IOException {
-    if (!Files.isDirectory(node.resolve("runs"))) {
+  private void recordInterruptedWork() throws IOException {
+    if (!Files.isDirectory(storeFolder.resolve("runs"))) {
       return;
     }
-    try (Stream<Path> files = Files.list(node.resolve("runs"))) {
+    try (Stream<Path> files = Files.list(storeFolder.resolve("runs"))) {
       List<String> names = files.map(file -> file.getFileName().toString()).toList();
       if (names.stream().anyMatch(name -> name.endsWith(".tmp"))) {
         trials.findings().count("a run was unfinished");
@@ -130,9 +131,11 @@ final class KillTrial {
   }
 
   private void inspect() throws InvariantViolation {
-    Inspection inspection = Inspection.of(TestStore.in(node), node, load, acknowledged, begun);
-    trials.findings().opened(inspection.withoutLoss(node));
-    acknowledged = inspection.batches();
-    begun = acknowledged;
+    Inspection inspection =
+        Inspection.of(
+            TestStore.create(storeFolder), storeFolder, load, acknowledgedBatches, startedBatches);
+    trials.findings().recordOpen(inspection.requireNoLoss(storeFolder));
+    acknowledgedBatches = inspection.batches();
+    startedBatches = acknowledgedBatches;
   }
 }

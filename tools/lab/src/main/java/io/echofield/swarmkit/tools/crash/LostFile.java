@@ -25,7 +25,7 @@ final class LostFile {
   private static final byte[] ZEROS = new byte[0];
 
   /** Current path of the file; changes when it is renamed. */
-  private Path place;
+  private Path path;
 
   /** The durable content; empty while it equals the file's. */
   private Optional<byte[]> durable = Optional.empty();
@@ -34,12 +34,12 @@ final class LostFile {
 
   /** Bytes written at a position; null: the file was truncated or extended to this length. */
   private static final class Change {
-    final long at;
+    final long offset;
     final long end;
     final byte[] bytes;
 
-    Change(long at, long end, byte[] bytes) {
-      this.at = at;
+    Change(long offset, long end, byte[] bytes) {
+      this.offset = offset;
       this.end = end;
       this.bytes = bytes;
     }
@@ -49,33 +49,33 @@ final class LostFile {
     }
   }
 
-  private LostFile(Path place) {
-    this.place = place;
+  private LostFile(Path path) {
+    this.path = path;
   }
 
   /** Returns a new, empty file. */
-  static LostFile created(Path place) {
-    LostFile file = new LostFile(place);
+  static LostFile ofNewFile(Path path) {
+    LostFile file = new LostFile(path);
     file.durable = Optional.of(new byte[0]);
     return file;
   }
 
   /** Returns a file whose whole content is durable. */
-  static LostFile found(Path place) {
-    return new LostFile(place);
+  static LostFile ofExistingFile(Path path) {
+    return new LostFile(path);
   }
 
-  Path place() {
-    return place;
+  Path path() {
+    return path;
   }
 
-  void moved(Path to) {
-    place = to;
+  void setPath(Path to) {
+    path = to;
   }
 
   /** Records a write. Must be called before the bytes are written. */
-  void writing(long at, byte[] from, int offset, int bytes) throws IOException {
-    remember();
+  void beforeWrite(long at, byte[] from, int offset, int bytes) throws IOException {
+    saveDurableContent();
     boolean zero = true;
     for (int i = offset; zero && i < offset + bytes; i++) {
       zero = from[i] == 0;
@@ -85,80 +85,80 @@ final class LostFile {
   }
 
   /** Records a change of length. Must be called before the length changes. */
-  void resizing(long bytes) throws IOException {
-    remember();
+  void beforeResize(long bytes) throws IOException {
+    saveDurableContent();
     pending.add(new Change(bytes, bytes, null));
   }
 
   /** Marks the whole content as durable, including data written through a mapping. */
-  void forced() {
+  void markDurable() {
     durable = Optional.empty();
     pending.clear();
   }
 
-  private void remember() throws IOException {
+  private void saveDurableContent() throws IOException {
     if (durable.isEmpty()) {
-      durable = Optional.of(Files.readAllBytes(place));
+      durable = Optional.of(Files.readAllBytes(path));
     }
   }
 
   /** Writes the content after a power loss. */
-  void afterPowerLoss(Path target, UnsyncedDataLoss luck) throws IOException {
+  void afterPowerLoss(Path target, UnsyncedDataLoss loss) throws IOException {
     if (durable.isEmpty()) {
-      Files.copy(place, target);
+      Files.copy(path, target);
     } else {
-      byte[] now = Files.readAllBytes(place);
-      Files.write(target, afterPowerLoss(durable.get(), now, luck));
+      byte[] current = Files.readAllBytes(path);
+      Files.write(target, afterPowerLoss(durable.get(), current, loss));
     }
   }
 
-  private byte[] afterPowerLoss(byte[] before, byte[] now, UnsyncedDataLoss luck) {
+  private byte[] afterPowerLoss(byte[] before, byte[] current, UnsyncedDataLoss loss) {
     List<Change> changes = new ArrayList<>(pending);
-    changes.add(new Change(now.length, now.length, null));
+    changes.add(new Change(current.length, current.length, null));
     long length = before.length;
-    for (Change change : changes.subList(0, luck.prefix(changes.size()))) {
-      length = change.resizes() ? change.at : Math.max(length, change.end);
+    for (Change change : changes.subList(0, loss.survivingPrefix(changes.size()))) {
+      length = change.resizes() ? change.offset : Math.max(length, change.end);
     }
     byte[] content = new byte[(int) length];
-    SplittableRandom noise = luck.noise();
+    SplittableRandom noise = loss.noise();
     for (int at = 0; at < content.length; at += SECTOR_BYTES) {
       int end = Math.min(content.length, at + SECTOR_BYTES);
-      List<Change> touching = touching(changes, at, end);
-      int versions = touching.size() + (isMapped(at, end, before, touching, now) ? 1 : 0);
-      int chosen = luck.prefix(versions);
-      if (chosen > touching.size()) {
-        copy(now, 0, content, at, end);
+      List<Change> overlapping = overlappingChanges(changes, at, end);
+      int versions = overlapping.size() + (isMapped(at, end, before, overlapping, current) ? 1 : 0);
+      int chosen = loss.survivingPrefix(versions);
+      if (chosen > overlapping.size()) {
+        copy(current, 0, content, at, end);
       } else if (chosen == 0 && at >= before.length && noise != null) {
         byte[] stale = new byte[end - at];
         noise.nextBytes(stale);
         copy(stale, at, content, at, end);
       } else {
-        replay(content, at, end, before, touching.subList(0, chosen));
+        replay(content, at, end, before, overlapping.subList(0, chosen));
       }
     }
     return content;
   }
 
-  private static List<Change> touching(List<Change> changes, int at, int end) {
-    List<Change> touching = new ArrayList<>();
+  private static List<Change> overlappingChanges(List<Change> changes, int at, int end) {
+    List<Change> overlapping = new ArrayList<>();
     for (Change change : changes) {
-      if (change.at < end && (change.resizes() || change.end > at)) {
-        touching.add(change);
+      if (change.offset < end && (change.resizes() || change.end > at)) {
+        overlapping.add(change);
       }
     }
-    return touching;
+    return overlapping;
   }
 
   /** Whether the sector has content that was written through a mapping. */
   private static boolean isMapped(
-      int at, int end, byte[] before, List<Change> touching, byte[] now) {
+      int at, int end, byte[] before, List<Change> overlapping, byte[] current) {
     byte[] tracked = new byte[SECTOR_BYTES];
-    int known = Math.min(end, now.length);
+    int known = Math.min(end, current.length);
     if (known <= at) {
       return false;
     }
-    replay(tracked, at, at, end, before, touching);
-    return Arrays.mismatch(tracked, 0, known - at, now, at, known) >= 0;
+    replay(tracked, at, at, end, before, overlapping);
+    return Arrays.mismatch(tracked, 0, known - at, current, at, known) >= 0;
   }
 
   private static void replay(byte[] content, int at, int end, byte[] before, List<Change> changes) {
@@ -170,12 +170,12 @@ final class LostFile {
       byte[] content, int origin, int at, int end, byte[] before, List<Change> changes) {
     copy(before, -origin, content, at - origin, end - origin);
     for (Change change : changes) {
-      int first = (int) Math.max(at, Math.min(end, change.at));
+      int first = (int) Math.max(at, Math.min(end, change.offset));
       int last = change.resizes() ? end : (int) Math.min(end, change.end);
       if (change.resizes() || change.bytes == ZEROS) {
         Arrays.fill(content, first - origin, Math.max(first, last) - origin, (byte) 0);
       } else {
-        copy(change.bytes, (int) change.at - origin, content, at - origin, end - origin);
+        copy(change.bytes, (int) change.offset - origin, content, at - origin, end - origin);
       }
     }
   }

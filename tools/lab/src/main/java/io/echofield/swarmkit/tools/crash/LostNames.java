@@ -26,13 +26,13 @@ final class LostNames {
     }
   }
 
-  private final SortedMap<String, Target> now = new TreeMap<>();
-  private final SortedMap<String, Target> durable = new TreeMap<>();
+  private final SortedMap<String, Target> currentByName = new TreeMap<>();
+  private final SortedMap<String, Target> durableByName = new TreeMap<>();
   private final List<SortedMap<String, Target>> pending = new ArrayList<>();
 
   /** Returns the target of a name, null if there is none. */
   Target get(String name) {
-    return now.get(name);
+    return currentByName.get(name);
   }
 
   void put(String name, Target target) {
@@ -48,21 +48,21 @@ final class LostNames {
   void rename(String from, String to) {
     SortedMap<String, Target> change = new TreeMap<>();
     change.put(from, null);
-    change.put(to, now.get(from));
+    change.put(to, currentByName.get(from));
     change(change);
   }
 
-  void forced() {
-    durable.clear();
-    durable.putAll(now);
+  void markDurable() {
+    durableByName.clear();
+    durableByName.putAll(currentByName);
     pending.clear();
   }
 
   /** Returns the names after a power loss. */
-  SortedMap<String, Target> afterPowerLoss(UnsyncedDataLoss luck) {
-    SortedMap<String, Target> names = new TreeMap<>(durable);
+  SortedMap<String, Target> afterPowerLoss(UnsyncedDataLoss loss) {
+    SortedMap<String, Target> names = new TreeMap<>(durableByName);
     for (SortedMap<String, Target> change : pending) {
-      if (luck.survives()) {
+      if (loss.survives()) {
         apply(change, names);
       }
     }
@@ -71,7 +71,7 @@ final class LostNames {
 
   private void change(SortedMap<String, Target> change) {
     pending.add(change);
-    apply(change, now);
+    apply(change, currentByName);
   }
 
   private static void apply(SortedMap<String, Target> change, SortedMap<String, Target> names) {

@@ -16,45 +16,45 @@ import java.nio.file.Path;
  * folder makes its names durable, but not the contents. Reads are not tracked. Thread-safe.
  */
 final class PowerDisk extends ForwardingDisk {
-  private final Path top;
-  private final Path graves;
-  private final Moment moment;
+  private final Path root;
+  private final Path trashFolder;
+  private final OperationListener listener;
   private final LostNames names;
-  private int buried;
+  private int trashedCount;
 
   /** Called before each operation that changes something; other operations wait meanwhile. */
-  interface Moment {
-    void before(PowerDisk disk, String operation) throws IOException;
+  interface OperationListener {
+    void beforeOperation(PowerDisk disk, String operation) throws IOException;
   }
 
   /**
    * Starts with the content of a folder, all of it durable.
    *
-   * @param top an existing folder; nothing outside it is touched
-   * @param graves an empty folder for deleted files
+   * @param root an existing folder; nothing outside it is touched
+   * @param trashFolder an empty folder for deleted files
    */
-  PowerDisk(Path top, Path graves, Moment moment) throws IOException {
+  PowerDisk(Path root, Path trashFolder, OperationListener listener) throws IOException {
     super(Disk.real());
-    this.top = top;
-    this.graves = Files.createDirectories(graves);
-    this.moment = moment;
-    this.names = scan(top);
+    this.root = root;
+    this.trashFolder = Files.createDirectories(trashFolder);
+    this.listener = listener;
+    this.names = scan(root);
   }
 
   /** Creates a folder as a power loss now might leave it. */
-  void materialize(Path target, UnsyncedDataLoss luck) throws IOException {
-    materialize(names, target, luck);
+  void materialize(Path target, UnsyncedDataLoss loss) throws IOException {
+    materialize(names, target, loss);
   }
 
-  private static void materialize(LostNames folder, Path target, UnsyncedDataLoss luck)
+  private static void materialize(LostNames folder, Path target, UnsyncedDataLoss loss)
       throws IOException {
     Files.createDirectories(target);
-    for (var name : folder.afterPowerLoss(luck).entrySet()) {
+    for (var name : folder.afterPowerLoss(loss).entrySet()) {
       Path path = target.resolve(name.getKey());
       if (name.getValue().file() == null) {
-        materialize(name.getValue().folder(), path, luck);
+        materialize(name.getValue().folder(), path, loss);
       } else {
-        name.getValue().file().afterPowerLoss(path, luck);
+        name.getValue().file().afterPowerLoss(path, loss);
       }
     }
   }
@@ -66,31 +66,31 @@ final class PowerDisk extends ForwardingDisk {
         LostNames.Target target =
             Files.isDirectory(file)
                 ? LostNames.Target.of(scan(file))
-                : LostNames.Target.of(LostFile.found(file));
+                : LostNames.Target.of(LostFile.ofExistingFile(file));
         found.put(name(file), target);
       }
     }
-    found.forced();
+    found.markDurable();
     return found;
   }
 
   @Override
   public synchronized DiskFile openToWrite(Path file) throws IOException {
-    moment.before(this, "open");
+    listener.beforeOperation(this, "open");
     DiskFile opened = super.openToWrite(file);
     LostNames folder = folder(file.getParent());
     if (folder.get(name(file)) == null) {
-      folder.put(name(file), LostNames.Target.of(LostFile.created(file)));
+      folder.put(name(file), LostNames.Target.of(LostFile.ofNewFile(file)));
     }
-    return new Watched(opened, folder.get(name(file)).file());
+    return new TrackedFile(opened, folder.get(name(file)).file());
   }
 
   @Override
   public synchronized void makeFolder(Path folder) throws IOException {
-    moment.before(this, "make folder");
+    listener.beforeOperation(this, "make folder");
     super.makeFolder(folder);
     LostNames above = names;
-    for (Path part : top.relativize(folder)) {
+    for (Path part : root.relativize(folder)) {
       String name = part.toString();
       if (above.get(name) == null) {
         above.put(name, LostNames.Target.of(new LostNames()));
@@ -101,46 +101,46 @@ final class PowerDisk extends ForwardingDisk {
 
   @Override
   public synchronized void rename(Path from, Path to) throws IOException {
-    moment.before(this, "rename");
+    listener.beforeOperation(this, "rename");
     LostNames folder = folder(from.getParent());
-    bury(folder.get(name(to)));
+    moveToTrash(folder.get(name(to)));
     super.rename(from, to);
-    folder.get(name(from)).file().moved(to);
+    folder.get(name(from)).file().setPath(to);
     folder.rename(name(from), name(to));
   }
 
   @Override
   public synchronized void delete(Path file) throws IOException {
-    moment.before(this, "delete");
+    listener.beforeOperation(this, "delete");
     LostNames folder = folder(file.getParent());
     if (folder.get(name(file)) != null) {
-      bury(folder.get(name(file)));
+      moveToTrash(folder.get(name(file)));
       folder.remove(name(file));
     }
   }
 
   @Override
   public synchronized void forceFolder(Path folder) throws IOException {
-    moment.before(this, "force folder");
+    listener.beforeOperation(this, "force folder");
     super.forceFolder(folder);
-    if (folder.startsWith(top)) {
-      folder(folder).forced();
+    if (folder.startsWith(root)) {
+      folder(folder).markDurable();
     }
   }
 
   /** Keeps a deleted file: a power loss may restore its name. */
-  private void bury(LostNames.Target target) throws IOException {
+  private void moveToTrash(LostNames.Target target) throws IOException {
     if (target != null) {
-      buried++;
-      Path grave = graves.resolve(Integer.toString(buried));
-      Files.move(target.file().place(), grave);
-      target.file().moved(grave);
+      trashedCount++;
+      Path trashFile = trashFolder.resolve(Integer.toString(trashedCount));
+      Files.move(target.file().path(), trashFile);
+      target.file().setPath(trashFile);
     }
   }
 
   private LostNames folder(Path folder) throws IOException {
     LostNames found = names;
-    for (Path part : top.relativize(folder)) {
+    for (Path part : root.relativize(folder)) {
       LostNames.Target below = part.toString().isEmpty() ? null : found.get(part.toString());
       if (!part.toString().isEmpty()) {
         if (below == null) {
@@ -156,10 +156,10 @@ final class PowerDisk extends ForwardingDisk {
     return file.getFileName().toString();
   }
 
-  private final class Watched extends ForwardingFile {
+  private final class TrackedFile extends ForwardingFile {
     private final LostFile file;
 
-    Watched(DiskFile opened, LostFile file) {
+    TrackedFile(DiskFile opened, LostFile file) {
       super(opened);
       this.file = file;
     }
@@ -167,8 +167,8 @@ final class PowerDisk extends ForwardingDisk {
     @Override
     public void setLength(long bytes) throws IOException {
       synchronized (PowerDisk.this) {
-        moment.before(PowerDisk.this, "set length");
-        file.resizing(bytes);
+        listener.beforeOperation(PowerDisk.this, "set length");
+        file.beforeResize(bytes);
         super.setLength(bytes);
       }
     }
@@ -176,8 +176,8 @@ final class PowerDisk extends ForwardingDisk {
     @Override
     public void write(long at, byte[] from, int offset, int bytes) throws IOException {
       synchronized (PowerDisk.this) {
-        moment.before(PowerDisk.this, "write");
-        file.writing(at, from, offset, bytes);
+        listener.beforeOperation(PowerDisk.this, "write");
+        file.beforeWrite(at, from, offset, bytes);
         super.write(at, from, offset, bytes);
       }
     }
@@ -185,9 +185,9 @@ final class PowerDisk extends ForwardingDisk {
     @Override
     public void force() throws IOException {
       synchronized (PowerDisk.this) {
-        moment.before(PowerDisk.this, "force");
+        listener.beforeOperation(PowerDisk.this, "force");
         super.force();
-        file.forced();
+        file.markDurable();
       }
     }
   }

@@ -11,15 +11,15 @@ final class PowerExperiment implements Experiment {
   /** Power losses per folder. */
   private static final int LOSSES_PER_TRIAL = 10;
 
-  private final UnaryOperator<Disk> flaw;
+  private final UnaryOperator<Disk> diskDecorator;
 
   PowerExperiment() {
     this(UnaryOperator.identity());
   }
 
   /** Uses a store that handles its disk wrongly, to test that this is detected. */
-  PowerExperiment(UnaryOperator<Disk> flaw) {
-    this.flaw = flaw;
+  PowerExperiment(UnaryOperator<Disk> diskDecorator) {
+    this.diskDecorator = diskDecorator;
   }
 
   @Override
@@ -28,14 +28,15 @@ final class PowerExperiment implements Experiment {
   }
 
   @Override
-  public int smallCount() {
+  public int defaultCount() {
     return 60;
   }
 
   @Override
   public void run(Trials trials) throws InterruptedException {
-    trials.each(
+    trials.runAll(
         LOSSES_PER_TRIAL,
-        (seed, losses, folder) -> new PowerTrial(seed, losses, folder, flaw, trials).run());
+        (seed, losses, folder) ->
+            new PowerTrial(seed, losses, folder, diskDecorator, trials).run());
   }
 }

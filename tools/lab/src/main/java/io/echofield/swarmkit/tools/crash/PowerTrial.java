@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 /**
  * Simulates repeated power losses on one store. Deterministic for a given seed. Not thread-safe.
  */
-final class PowerTrial implements PowerDisk.Moment {
+final class PowerTrial implements PowerDisk.OperationListener {
   /** Number of different folders tested per power loss. */
   private static final int STATES_PER_LOSS = 3;
 
@@ -35,14 +35,14 @@ final class PowerTrial implements PowerDisk.Moment {
    */
   private static final int FIRST_LOSS_AFTER_MAX = 250;
 
-  private static final Set<String> OFTEN = Set.of("write", "force");
+  private static final Set<String> FREQUENT_OPERATIONS = Set.of("write", "force");
 
-  private static final int BATCHES_PER_LIFE_MAX = 30;
+  private static final int BATCHES_PER_SESSION_MAX = 30;
   private static final String NODE = "node";
 
   // Set at construction.
   private final Path folder;
-  private final UnaryOperator<Disk> flaw;
+  private final UnaryOperator<Disk> diskDecorator;
   private final Trials trials;
   private final SeededBatches load;
   private final SplittableRandom random;
@@ -51,21 +51,21 @@ final class PowerTrial implements PowerDisk.Moment {
   private int operationsToFirstLoss;
   private int lossesLeft;
   private int states;
-  private long acknowledged;
-  private long begun;
+  private long acknowledgedBatches;
+  private long startedBatches;
 
   /** A violation that was found while the store was running. */
-  private Optional<InvariantViolation> broken = Optional.empty();
+  private Optional<InvariantViolation> violation = Optional.empty();
 
   // The folder for the next session, and its expected content.
-  private Optional<Path> next = Optional.empty();
-  private long nextAcknowledged;
-  private long nextBegun;
+  private Optional<Path> nextFolder = Optional.empty();
+  private long nextAcknowledgedBatches;
+  private long nextStartedBatches;
 
-  PowerTrial(long seed, int losses, Path folder, UnaryOperator<Disk> flaw, Trials trials)
+  PowerTrial(long seed, int losses, Path folder, UnaryOperator<Disk> diskDecorator, Trials trials)
       throws IOException {
     this.folder = folder.toRealPath();
-    this.flaw = flaw;
+    this.diskDecorator = diskDecorator;
     this.trials = trials;
     this.load = new SeededBatches(seed);
     this.random = new SplittableRandom(seed);
@@ -74,60 +74,62 @@ final class PowerTrial implements PowerDisk.Moment {
   }
 
   void run() throws InvariantViolation, IOException {
-    Path top = Files.createDirectories(folder.resolve("session-1"));
+    Path root = Files.createDirectories(folder.resolve("session-1"));
     for (int session = 2; lossesLeft > 0; session++) {
-      live(top, new PowerDisk(top, folder.resolve("removed-" + session), this));
-      if (next.isPresent()) {
-        top = Files.move(next.get(), folder.resolve("session-" + session));
-        acknowledged = nextAcknowledged;
-        begun = nextBegun;
-        next = Optional.empty();
+      runSession(root, new PowerDisk(root, folder.resolve("removed-" + session), this));
+      if (nextFolder.isPresent()) {
+        root = Files.move(nextFolder.get(), folder.resolve("session-" + session));
+        acknowledgedBatches = nextAcknowledgedBatches;
+        startedBatches = nextStartedBatches;
+        nextFolder = Optional.empty();
       }
     }
   }
 
   /** Opens, writes for some time and closes; power losses are simulated meanwhile. */
-  private void live(Path top, PowerDisk disk) throws InvariantViolation, IOException {
-    try (MapDbStore store = TestStore.on(flaw.apply(disk), top.resolve(NODE))) {
+  private void runSession(Path root, PowerDisk disk) throws InvariantViolation, IOException {
+    try (MapDbStore store =
+        TestStore.createDeterministic(diskDecorator.apply(disk), root.resolve(NODE))) {
       Restored restored = store.open();
       long found = SeededBatches.batchesIn(restored);
-      if (found < acknowledged || found > begun) {
+      if (found < acknowledgedBatches || found > startedBatches) {
         throw new InvariantViolation(
             Texts.format(
-                "%d to %d batches were written, but the store has %d", acknowledged, begun, found),
-            top);
+                "%d to %d batches were written, but the store has %d",
+                acknowledgedBatches, startedBatches, found),
+            root);
       }
-      acknowledged = found;
-      begun = found;
-      for (int i = random.nextInt(BATCHES_PER_LIFE_MAX); i >= 0 && goesOn(); i--) {
-        begun++;
-        store.commit(load.batch(begun));
-        acknowledged++;
+      acknowledgedBatches = found;
+      startedBatches = found;
+      for (int i = random.nextInt(BATCHES_PER_SESSION_MAX); i >= 0 && shouldContinue(); i--) {
+        startedBatches++;
+        store.commit(load.batch(startedBatches));
+        acknowledgedBatches++;
       }
     } catch (StoreException | RuntimeException e) {
-      throw new InvariantViolation("the store failed on a healthy disk: " + e, top);
+      throw new InvariantViolation("the store failed on a healthy disk: " + e, root);
     }
-    if (broken.isPresent()) {
-      throw broken.get();
+    if (violation.isPresent()) {
+      throw violation.get();
     }
   }
 
-  private boolean goesOn() {
-    return lossesLeft > 0 && broken.isEmpty();
+  private boolean shouldContinue() {
+    return lossesLeft > 0 && violation.isEmpty();
   }
 
   @Override
-  public void before(PowerDisk disk, String operation) throws IOException {
-    int oneIn = OFTEN.contains(operation) ? LOSS_ONE_IN : LOSS_ONE_IN_RARE;
+  public void beforeOperation(PowerDisk disk, String operation) throws IOException {
+    int oneIn = FREQUENT_OPERATIONS.contains(operation) ? LOSS_ONE_IN : LOSS_ONE_IN_RARE;
     operationsToFirstLoss--;
-    if (operationsToFirstLoss < 0 && goesOn() && random.nextInt(oneIn) == 0) {
+    if (operationsToFirstLoss < 0 && shouldContinue() && random.nextInt(oneIn) == 0) {
       lossesLeft--;
       trials.findings().count("before " + operation);
-      for (int i = 0; i < STATES_PER_LOSS && broken.isEmpty(); i++) {
+      for (int i = 0; i < STATES_PER_LOSS && violation.isEmpty(); i++) {
         try {
           inspect(disk, random.nextLong());
         } catch (InvariantViolation e) {
-          broken =
+          violation =
               Optional.of(
                   new InvariantViolation(
                       "power lost before %s: %s".formatted(operation, e.getMessage()), e.folder()));
@@ -137,30 +139,32 @@ final class PowerTrial implements PowerDisk.Moment {
     }
   }
 
-  private void inspect(PowerDisk disk, long luck) throws InvariantViolation, IOException {
+  private void inspect(PowerDisk disk, long lossSeed) throws InvariantViolation, IOException {
     states++;
-    Path left = folder.resolve("left-" + states);
-    disk.materialize(left, new UnsyncedDataLoss(luck));
-    MapDbStore store = TestStore.on(flaw.apply(Disk.real()), left.resolve(NODE));
+    Path crashImage = folder.resolve("left-" + states);
+    disk.materialize(crashImage, new UnsyncedDataLoss(lossSeed));
+    MapDbStore store =
+        TestStore.createDeterministic(diskDecorator.apply(Disk.real()), crashImage.resolve(NODE));
     try {
-      Inspection inspection = Inspection.of(store, left, load, acknowledged, begun);
-      trials.findings().opened(inspection.withoutLoss(left));
+      Inspection inspection =
+          Inspection.of(store, crashImage, load, acknowledgedBatches, startedBatches);
+      trials.findings().recordOpen(inspection.requireNoLoss(crashImage));
       trials.findings().count("folders opened");
     } catch (InvariantViolation e) {
       // Keep the folder as the power loss left it, not as the open changed it.
       Path evidence = folder.resolve("evidence-" + states);
-      disk.materialize(evidence, new UnsyncedDataLoss(luck));
+      disk.materialize(evidence, new UnsyncedDataLoss(lossSeed));
       throw new InvariantViolation(e.getMessage(), evidence);
     }
-    FolderRemoval.remove(left);
+    FolderRemoval.remove(crashImage);
     if (random.nextInt(STATES_PER_LOSS) == 0) {
-      if (next.isPresent()) {
-        FolderRemoval.remove(next.get());
+      if (nextFolder.isPresent()) {
+        FolderRemoval.remove(nextFolder.get());
       }
-      disk.materialize(left, new UnsyncedDataLoss(luck));
-      next = Optional.of(left);
-      nextAcknowledged = acknowledged;
-      nextBegun = begun;
+      disk.materialize(crashImage, new UnsyncedDataLoss(lossSeed));
+      nextFolder = Optional.of(crashImage);
+      nextAcknowledgedBatches = acknowledgedBatches;
+      nextStartedBatches = startedBatches;
     }
   }
 }

@@ -44,7 +44,7 @@ record QuickJvm(List<String> flags) {
    *
    * @param scratch an empty folder; the archive stays there
    */
-  static QuickJvm trained(Path scratch) throws InterruptedException {
+  static QuickJvm withClassArchive(Path scratch) throws InterruptedException {
     Path archive = scratch.resolve("classes.jsa");
     QuickJvm plain = plain();
     List<String> training = new ArrayList<>(List.of("-XX:ArchiveClassesAtExit=" + archive));

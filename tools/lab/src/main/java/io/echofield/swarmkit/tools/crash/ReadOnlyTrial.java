@@ -12,59 +12,62 @@ import java.nio.file.Path;
 final class ReadOnlyTrial {
   static final long DISK_BYTES = 64L << 20;
 
-  private static final int BATCHES_BEFORE = 25;
-  private static final int TRIES_AFTER = 5;
+  private static final int INITIAL_BATCHES = 25;
+  private static final int READ_ONLY_ATTEMPTS = 5;
 
   private final SeededBatches load;
   private final SmallDisk disk;
-  private final Path node;
+  private final Path storeFolder;
   private final TrialResults findings;
 
   ReadOnlyTrial(long seed, SmallDisk disk, TrialResults findings) {
     this.load = new SeededBatches(seed);
     this.disk = disk;
-    this.node = disk.folder().resolve("node");
+    this.storeFolder = disk.folder().resolve("node");
     this.findings = findings;
   }
 
   void run() throws InvariantViolation, IOException, InterruptedException {
     long acknowledged = 0;
-    try (MapDbStore store = TestStore.in(node)) {
+    try (MapDbStore store = TestStore.create(storeFolder)) {
       store.open();
-      while (acknowledged < BATCHES_BEFORE) {
+      while (acknowledged < INITIAL_BATCHES) {
         store.commit(load.batch(acknowledged + 1));
         acknowledged++;
       }
-      disk.abort();
-      for (int i = 0; i < TRIES_AFTER; i++) {
-        refuses(store, acknowledged + 1);
+      disk.forceReadOnly();
+      for (int i = 0; i < READ_ONLY_ATTEMPTS; i++) {
+        requireRefusal(store, acknowledged + 1);
       }
     } catch (StoreException e) {
-      throw new InvariantViolation("the store failed on a healthy disk: " + e.getMessage(), node);
+      throw new InvariantViolation(
+          "the store failed on a healthy disk: " + e.getMessage(), storeFolder);
     }
-    try (MapDbStore store = TestStore.in(node)) {
+    try (MapDbStore store = TestStore.create(storeFolder)) {
       long readable = store.open().arrivals();
       if (readable < acknowledged) {
         throw new InvariantViolation(
-            "only " + readable + " of " + acknowledged + " entries are readable", node);
+            "only " + readable + " of " + acknowledged + " entries are readable", storeFolder);
       }
-      refuses(store, acknowledged + 1);
+      requireRefusal(store, acknowledged + 1);
       findings.count("opened to read");
     } catch (StoreException e) {
-      throw new InvariantViolation("cannot read the store on a read-only disk: " + e, node);
+      throw new InvariantViolation("cannot read the store on a read-only disk: " + e, storeFolder);
     }
     disk.unmount();
     disk.mount();
     Inspection inspection =
-        Inspection.of(TestStore.in(node), node, load, acknowledged, acknowledged + 1);
-    findings.opened(inspection.withoutLoss(node));
+        Inspection.of(
+            TestStore.create(storeFolder), storeFolder, load, acknowledged, acknowledged + 1);
+    findings.recordOpen(inspection.requireNoLoss(storeFolder));
     findings.count("read-only in the middle");
   }
 
-  private void refuses(MapDbStore store, long batch) throws InvariantViolation {
+  private void requireRefusal(MapDbStore store, long batch) throws InvariantViolation {
     try {
       store.commit(load.batch(batch));
-      throw new InvariantViolation("the store on a read-only disk accepted batch " + batch, node);
+      throw new InvariantViolation(
+          "the store on a read-only disk accepted batch " + batch, storeFolder);
     } catch (StoreException e) {
       findings.count("refused: " + e.reason());
     }

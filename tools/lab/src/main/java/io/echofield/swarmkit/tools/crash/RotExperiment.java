@@ -8,22 +8,22 @@ final class RotExperiment implements Experiment {
   private static final int DAMAGES_PER_TRIAL = 25;
 
   private final String name;
-  private final int smallCount;
+  private final int defaultCount;
   private final List<Damage> damages;
 
-  private RotExperiment(String name, int smallCount, List<Damage> damages) {
+  private RotExperiment(String name, int defaultCount, List<Damage> damages) {
     this.name = name;
-    this.smallCount = smallCount;
+    this.defaultCount = defaultCount;
     this.damages = damages;
   }
 
   /** Flips a single bit, which a store can correct. */
-  static RotExperiment flips() {
+  static RotExperiment bitFlips() {
     return new RotExperiment("flip", 100, List.of(Damage.FLIPPED_BIT));
   }
 
   /** Does damage beyond repair: the store must lose as little as possible and report the loss. */
-  static RotExperiment worse() {
+  static RotExperiment severeDamage() {
     return new RotExperiment(
         "rot",
         50,
@@ -36,13 +36,13 @@ final class RotExperiment implements Experiment {
   }
 
   @Override
-  public int smallCount() {
-    return smallCount;
+  public int defaultCount() {
+    return defaultCount;
   }
 
   @Override
   public void run(Trials trials) throws InterruptedException {
-    trials.each(
+    trials.runAll(
         DAMAGES_PER_TRIAL,
         (seed, count, folder) -> new RotTrial(seed, folder, damages, trials).run(count));
   }

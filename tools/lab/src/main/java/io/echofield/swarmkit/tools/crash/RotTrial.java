@@ -41,13 +41,14 @@ final class RotTrial {
   void run(int count) throws InvariantViolation, IOException {
     fill();
     for (int i = 0; i < count; i++) {
-      Path rotten = Folders.copy(pristine, folder.resolve("rotten"));
-      Damage.Done done = damages.get(random.nextInt(damages.size())).in(rotten, random);
-      Path evidence = Folders.copy(rotten, folder.resolve("evidence"));
+      Path damagedFolder = Folders.copy(pristine, folder.resolve("rotten"));
+      Damage.AppliedDamage damage =
+          damages.get(random.nextInt(damages.size())).applyToRandomFile(damagedFolder, random);
+      Path evidence = Folders.copy(damagedFolder, folder.resolve("evidence"));
       try {
-        trials.findings().count(open(rotten, evidence, done));
+        trials.findings().count(open(damagedFolder, evidence, damage));
       } catch (InvariantViolation e) {
-        throw new InvariantViolation(done + ": " + e.getMessage(), evidence);
+        throw new InvariantViolation(damage + ": " + e.getMessage(), evidence);
       }
       trials.tick();
     }
@@ -55,7 +56,7 @@ final class RotTrial {
 
   /** Writes until there are runs of several ages, and some more batches. */
   private void fill() throws InvariantViolation, IOException {
-    try (MapDbStore store = TestStore.on(Disk.real(), pristine)) {
+    try (MapDbStore store = TestStore.createDeterministic(Disk.real(), pristine)) {
       store.open();
       int more = random.nextInt(1, 6);
       while (batches < BATCHES_MAX && more > 0) {
@@ -72,27 +73,27 @@ final class RotTrial {
   }
 
   /** Opens a damaged store and returns the label of the outcome. */
-  private String open(Path rotten, Path evidence, Damage.Done done)
+  private String open(Path damagedFolder, Path evidence, Damage.AppliedDamage damage)
       throws InvariantViolation, IOException {
-    try (MapDbStore store = TestStore.on(Disk.real(), rotten)) {
+    try (MapDbStore store = TestStore.createDeterministic(Disk.real(), damagedFolder)) {
       long before = System.nanoTime();
       Restored restored = store.open();
       long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - before);
-      trials.findings().opened(new Inspection(batches, micros, store.notices()));
+      trials.findings().recordOpen(new Inspection(batches, micros, store.notices()));
       Optional<String> difference = Inspection.difference(store, restored, load, batches);
       if (difference.isEmpty()) {
-        return whole(store.notices());
+        return intactOutcome(store.notices());
       }
       boolean reported = store.notices().stream().anyMatch(notice -> notice.contains("are lost"));
       if (reported) {
-        new SalvageCheck(load.model(batches), rotten, evidence).check(store, restored);
+        new SalvageCheck(load.model(batches), damagedFolder, evidence).check(store, restored);
         return "put aside, the rest salvaged and the loss told";
       }
-      return endOfJournal(store, restored, done, difference.get());
+      return checkTruncatedJournal(store, restored, damage, difference.get());
     } catch (StoreException e) {
-      return refused(rotten, done, e);
+      return checkRefusal(damagedFolder, damage, e);
     } catch (RuntimeException e) {
-      throw new InvariantViolation("the store failed: " + e, rotten);
+      throw new InvariantViolation("the store failed: " + e, damagedFolder);
     }
   }
 
@@ -100,7 +101,7 @@ final class RotTrial {
    * Returns the outcome for a store that lost nothing. These strings are keys in released JSON
    * output.
    */
-  private static String whole(List<String> notices) {
+  private static String intactOutcome(List<String> notices) {
     if (notices.isEmpty()) {
       return "no effect";
     }
@@ -114,16 +115,16 @@ final class RotTrial {
    * looks like one after a crash. Only a peer can detect that its end is missing; a single flipped
    * bit never looks like this.
    */
-  private String endOfJournal(
-      MapDbStore store, Restored restored, Damage.Done done, String difference)
+  private String checkTruncatedJournal(
+      MapDbStore store, Restored restored, Damage.AppliedDamage damage, String difference)
       throws InvariantViolation {
     long found = SeededBatches.batchesIn(restored);
-    boolean mayBe =
-        done.file().startsWith("journal")
+    boolean plausible =
+        damage.file().startsWith("journal")
             && damages.size() > 1
             && found < batches
             && Inspection.difference(store, restored, load, found).isEmpty();
-    if (!mayBe) {
+    if (!plausible) {
       throw new InvariantViolation(
           "data is wrong or missing, but the store did not report it: %s; notices: %s"
               .formatted(difference, store.notices()),
@@ -138,18 +139,24 @@ final class RotTrial {
    * Checks that a refused open changed nothing: once the original file is restored, the store is
    * complete.
    */
-  private String refused(Path rotten, Damage.Done done, StoreException refusal)
+  private String checkRefusal(
+      Path damagedFolder, Damage.AppliedDamage damage, StoreException refusal)
       throws InvariantViolation, IOException {
     if (refusal.reason() != StoreException.Reason.DAMAGED) {
       throw new InvariantViolation(
           "the store refused to open with reason " + refusal.reason() + ": " + refusal.getMessage(),
-          rotten);
+          damagedFolder);
     }
     Files.copy(
-        pristine.resolve(done.file()),
-        rotten.resolve(done.file()),
+        pristine.resolve(damage.file()),
+        damagedFolder.resolve(damage.file()),
         StandardCopyOption.REPLACE_EXISTING);
-    Inspection.of(TestStore.on(Disk.real(), rotten), rotten, load, batches, batches);
+    Inspection.of(
+        TestStore.createDeterministic(Disk.real(), damagedFolder),
+        damagedFolder,
+        load,
+        batches,
+        batches);
     return "refused with the place, and good again with the file restored";
   }
 }

@@ -58,7 +58,7 @@ final class SalvageCheck {
       }
     }
     for (StoredEntry missing : before.values()) {
-      if (isWhole(missing)) {
+      if (isIntact(missing)) {
         throw new InvariantViolation(
             Texts.format(
                 "entry %s, arrival %d, is intact in a sorted run but was lost",
@@ -66,7 +66,8 @@ final class SalvageCheck {
             folder);
       }
     }
-    Optional<String> disagreement = logs(found, restored).or(() -> live(store, restored));
+    Optional<String> disagreement =
+        compareLogs(found, restored).or(() -> compareLiveDigest(store, restored));
     if (disagreement.isPresent()) {
       throw new InvariantViolation(
           "the store is inconsistent after data loss: " + disagreement.get(), folder);
@@ -77,7 +78,7 @@ final class SalvageCheck {
   }
 
   /** Whether the runs have the intact bytes of an entry. */
-  private boolean isWhole(StoredEntry stored) throws IOException {
+  private boolean isIntact(StoredEntry stored) throws IOException {
     String wanted = text(stored.entry().canonical().toArray());
     for (Path file : Folders.files(damaged.resolve("runs"))) {
       if (text(Files.readAllBytes(file)).contains(wanted)) {
@@ -92,7 +93,7 @@ final class SalvageCheck {
   }
 
   /** Compares the states of logs with their entries. */
-  private static Optional<String> logs(List<StoredEntry> found, Restored restored) {
+  private static Optional<String> compareLogs(List<StoredEntry> found, Restored restored) {
     SortedMap<LogId, LogState> counted = new TreeMap<>();
     for (StoredEntry stored : found) {
       LogId log = stored.entry().log();
@@ -109,7 +110,7 @@ final class SalvageCheck {
   }
 
   /** Compares the digest of LIVE with the live lists. */
-  private static Optional<String> live(MapDbStore store, Restored restored) {
+  private static Optional<String> compareLiveDigest(MapDbStore store, Restored restored) {
     List<TaskKey> tasks = new ArrayList<>();
     tasks.add(TaskId.ROSTER.key());
     tasks.addAll(store.reader().tasks(Optional.empty(), Integer.MAX_VALUE));

@@ -21,9 +21,9 @@ final class SeededBatches {
 
   private final RandomWrites source;
   private final SplittableRandom sizes;
-  private final List<List<Write>> drawn = new ArrayList<>();
+  private final List<List<Write>> generatedBatches = new ArrayList<>();
   private StoreModel model = new StoreModel();
-  private long applied;
+  private long appliedBatches;
 
   SeededBatches(long seed) {
     this.source = new RandomWrites(seed, TestStore.CODEC);
@@ -32,24 +32,24 @@ final class SeededBatches {
 
   /** Returns the batch with this number, from 1. */
   List<Write> batch(long number) {
-    while (drawn.size() < number) {
+    while (generatedBatches.size() < number) {
       List<Write> writes =
           new ArrayList<>(source.batch(TURNS_MAX[sizes.nextInt(TURNS_MAX.length)]));
-      writes.add(new Write.Counter(Write.Counter.Name.SESSION, drawn.size() + 1L));
-      drawn.add(writes);
+      writes.add(new Write.Counter(Write.Counter.Name.SESSION, generatedBatches.size() + 1L));
+      generatedBatches.add(writes);
     }
-    return drawn.get((int) number - 1);
+    return generatedBatches.get((int) number - 1);
   }
 
   /** Returns the expected content after this many batches; valid until the next call. */
   StoreModel model(long batches) {
-    if (batches < applied) {
+    if (batches < appliedBatches) {
       model = new StoreModel();
-      applied = 0;
+      appliedBatches = 0;
     }
-    while (applied < batches) {
-      applied++;
-      model.apply(batch(applied));
+    while (appliedBatches < batches) {
+      appliedBatches++;
+      model.apply(batch(appliedBatches));
     }
     return model;
   }

@@ -13,12 +13,13 @@ final class SmallDisk implements AutoCloseable {
   private static final int UNMOUNT_TRIES_MAX = 50;
   private static final long UNMOUNT_PAUSE_MILLIS = 40;
 
-  private final List<String> mount;
+  private final List<String> mountCommand;
   private final Path folder;
   private boolean mounted;
 
-  private SmallDisk(List<String> mount, Path folder) throws IOException, InterruptedException {
-    this.mount = mount;
+  private SmallDisk(List<String> mountCommand, Path folder)
+      throws IOException, InterruptedException {
+    this.mountCommand = mountCommand;
     this.folder = folder;
     mount();
   }
@@ -30,12 +31,12 @@ final class SmallDisk implements AutoCloseable {
   }
 
   /** Mounts an ext4 on a block device, backed by a file beside the folder. */
-  static SmallDisk ofBlocks(Path folder, long bytes) throws IOException, InterruptedException {
+  static SmallDisk onBlockDevice(Path folder, long bytes) throws IOException, InterruptedException {
     Path image = folder.resolveSibling(folder.getFileName() + ".img");
     try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
       file.setLength(bytes);
     }
-    command(List.of("mkfs.ext4", "-q", "-F", image.toString()));
+    runCommand(List.of("mkfs.ext4", "-q", "-F", image.toString()));
     return new SmallDisk(
         List.of("mount", "-t", "ext4", "-o", "loop", image.toString(), folder.toString()), folder);
   }
@@ -45,13 +46,13 @@ final class SmallDisk implements AutoCloseable {
   }
 
   void mount() throws IOException, InterruptedException {
-    command(mount);
+    runCommand(mountCommand);
     mounted = true;
   }
 
   /** Makes a disk read-only, as its kernel does after an error. */
-  void abort() throws IOException, InterruptedException {
-    command(List.of("mount", "-o", "remount,abort", folder.toString()));
+  void forceReadOnly() throws IOException, InterruptedException {
+    runCommand(List.of("mount", "-o", "remount,abort", folder.toString()));
   }
 
   /** Unmounts the disk once no file on it is open, so that the next mount starts afresh. */
@@ -60,7 +61,7 @@ final class SmallDisk implements AutoCloseable {
       // A mapped file stays in use until its mapping is garbage-collected.
       System.gc();
       try {
-        command(List.of("umount", folder.toString()));
+        runCommand(List.of("umount", folder.toString()));
         mounted = false;
       } catch (IOException e) {
         if (i == UNMOUNT_TRIES_MAX) {
@@ -74,9 +75,9 @@ final class SmallDisk implements AutoCloseable {
   /** Unmounts everything below a folder, even if files are open. */
   static void unmountAllBelow(Path folder) throws IOException, InterruptedException {
     for (String line : Files.readAllLines(Path.of("/proc/mounts"), StandardCharsets.UTF_8)) {
-      String place = line.split(" ", -1)[1];
-      if (place.startsWith(folder + "/")) {
-        command(List.of("umount", "-l", place));
+      String mountPoint = line.split(" ", -1)[1];
+      if (mountPoint.startsWith(folder + "/")) {
+        runCommand(List.of("umount", "-l", mountPoint));
       }
     }
   }
@@ -95,7 +96,7 @@ final class SmallDisk implements AutoCloseable {
     }
   }
 
-  private static void command(List<String> words) throws IOException, InterruptedException {
+  private static void runCommand(List<String> words) throws IOException, InterruptedException {
     Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {
@@ -108,7 +109,7 @@ final class SmallDisk implements AutoCloseable {
     if (mounted) {
       try {
         // A lazy unmount succeeds even if files are open.
-        command(List.of("umount", "-l", folder.toString()));
+        runCommand(List.of("umount", "-l", folder.toString()));
         mounted = false;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

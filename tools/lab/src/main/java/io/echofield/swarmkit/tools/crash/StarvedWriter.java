@@ -16,7 +16,7 @@ import java.util.Deque;
 public final class StarvedWriter {
   private static final int WARM_UP_BATCHES = 60;
   private static final int BATCHES_STARVED = 60;
-  private static final int BATCHES_AFTER = 30;
+  private static final int BATCHES_AFTER_RECOVERY = 30;
 
   /** Number of refused batches after which writing stops. */
   private static final int REFUSALS_MAX = 5;
@@ -25,40 +25,40 @@ public final class StarvedWriter {
 
   /** Arguments: folder, seed, number of descriptors left. */
   public static void main(String[] arguments) throws Exception {
-    CrashWriter.endWithStdin();
+    CrashWriter.haltAtEndOfInput();
     Path folder = Path.of(arguments[0]);
     // Load all classes first: loading one needs a descriptor too.
     warmUp(folder.resolveSibling("warm-" + ProcessHandle.current().pid()));
     SeededBatches load = new SeededBatches(Long.parseLong(arguments[1]));
     Deque<FileInputStream> taken = new ArrayDeque<>();
-    try (MapDbStore store = TestStore.in(folder)) {
+    try (MapDbStore store = TestStore.create(folder)) {
       long written = SeededBatches.batchesIn(store.open());
-      CrashWriter.say("begin " + written);
-      take(taken, Integer.parseInt(arguments[2]));
+      CrashWriter.printLine("begin " + written);
+      exhaustDescriptors(taken, Integer.parseInt(arguments[2]));
       write(store, load, written, BATCHES_STARVED, REFUSALS_MAX);
     }
-    try (MapDbStore store = TestStore.in(folder)) {
+    try (MapDbStore store = TestStore.create(folder)) {
       store.open();
-      CrashWriter.say("opened without descriptors");
+      CrashWriter.printLine("opened without descriptors");
     } catch (StoreException e) {
-      CrashWriter.say("refused " + e.reason());
+      CrashWriter.printLine("refused " + e.reason());
     }
     while (!taken.isEmpty()) {
       taken.pop().close();
     }
-    try (MapDbStore store = TestStore.in(folder)) {
-      write(store, load, SeededBatches.batchesIn(store.open()), BATCHES_AFTER, 0);
+    try (MapDbStore store = TestStore.create(folder)) {
+      write(store, load, SeededBatches.batchesIn(store.open()), BATCHES_AFTER_RECOVERY, 0);
     }
     Runtime.getRuntime().halt(0);
   }
 
   private static void warmUp(Path folder) throws Exception {
     SeededBatches load = new SeededBatches(1);
-    try (MapDbStore store = TestStore.in(folder)) {
+    try (MapDbStore store = TestStore.create(folder)) {
       store.open();
       write(store, load, 0, WARM_UP_BATCHES, 0);
     }
-    try (MapDbStore store = TestStore.in(folder.resolve("format"))) {
+    try (MapDbStore store = TestStore.create(folder.resolve("format"))) {
       store.open();
       throw new IllegalStateException("opening a regular file as a store should have failed");
     } catch (StoreException e) {
@@ -74,10 +74,10 @@ public final class StarvedWriter {
     for (long next = written + 1; next <= written + batches; ) {
       try {
         store.commit(load.batch(next));
-        CrashWriter.say("ack " + next);
+        CrashWriter.printLine("ack " + next);
         next++;
       } catch (StoreException e) {
-        CrashWriter.say("refused " + e.reason());
+        CrashWriter.printLine("refused " + e.reason());
         refusals++;
         if (refusals > refusalsMax) {
           throw e;
@@ -89,7 +89,8 @@ public final class StarvedWriter {
     }
   }
 
-  private static void take(Deque<FileInputStream> taken, int left) throws IOException {
+  private static void exhaustDescriptors(Deque<FileInputStream> taken, int left)
+      throws IOException {
     try {
       while (true) {
         taken.push(new FileInputStream("/dev/null"));

@@ -40,22 +40,22 @@ final class SyscallExperiment implements Experiment {
   }
 
   @Override
-  public int smallCount() {
+  public int defaultCount() {
     return 14;
   }
 
   @Override
-  public Optional<String> obstacle() {
-    boolean there =
+  public Optional<String> skipReason() {
+    boolean installed =
         Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":", -1))
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, "strace")));
-    return there ? Optional.empty() : Optional.of("it needs strace; apt-get install strace");
+    return installed ? Optional.empty() : Optional.of("it needs strace; apt-get install strace");
   }
 
   @Override
   public void run(Trials trials) throws InterruptedException {
-    QuickJvm jvm = QuickJvm.trained(trials.scratch());
-    trials.each(CALLS.size(), (seed, kills, folder) -> run(seed, kills, folder, jvm, trials));
+    QuickJvm jvm = QuickJvm.withClassArchive(trials.scratch());
+    trials.runAll(CALLS.size(), (seed, kills, folder) -> run(seed, kills, folder, jvm, trials));
   }
 
   private static void run(long seed, int kills, Path folder, QuickJvm jvm, Trials trials)
@@ -74,12 +74,13 @@ final class SyscallExperiment implements Experiment {
         last = child.awaitEndWithin(BATCHES_MAX);
         trials
             .findings()
-            .count(child.killedHere() ? "killed without its call" : "killed in " + call.name());
+            .count(
+                child.wasKilledAtLimit() ? "killed without its call" : "killed in " + call.name());
       }
       acknowledged = Math.max(acknowledged, last);
       Inspection inspection =
-          Inspection.of(TestStore.in(node), node, load, acknowledged, acknowledged + 1);
-      trials.findings().opened(inspection.withoutLoss(node));
+          Inspection.of(TestStore.create(node), node, load, acknowledged, acknowledged + 1);
+      trials.findings().recordOpen(inspection.requireNoLoss(node));
       acknowledged = inspection.batches();
       trials.tick();
     }

@@ -24,7 +24,7 @@ final class TestStore {
   private TestStore() {}
 
   /** Creates a store as in an agent: a separate thread merges runs. */
-  static MapDbStore in(Path folder) {
+  static MapDbStore create(Path folder) {
     return new MapDbStore(folder, CODEC, SETTINGS);
   }
 
@@ -32,7 +32,7 @@ final class TestStore {
    * Creates a store that does everything in the caller's thread, so that a seed always gives the
    * same operations.
    */
-  static MapDbStore on(Disk disk, Path folder) {
+  static MapDbStore createDeterministic(Disk disk, Path folder) {
     return new MapDbStore(folder, CODEC, SETTINGS, disk, Runnable::run);
   }
 }

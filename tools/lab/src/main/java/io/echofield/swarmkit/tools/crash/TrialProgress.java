@@ -53,7 +53,7 @@ public final class TrialProgress {
   }
 
   /** Prints a permanent line. */
-  synchronized void say(String line) {
+  synchronized void printLine(String line) {
     if (!silent) {
       out.println((terminal ? CLEAR_LINE : "") + experiment + ": " + line);
     }

@@ -23,24 +23,24 @@ final class TrialResults {
    *
    * @param seed of the trial
    * @param replay the command line that repeats it
-   * @param kept the saved copy of the trial's folder, if any
+   * @param keptFolder the saved copy of the trial's folder, if any
    */
-  record Failure(long seed, String what, String replay, Optional<Path> kept) {}
+  record Failure(long seed, String description, String replay, Optional<Path> keptFolder) {}
 
-  synchronized void count(String what) {
-    count(what, 1);
+  synchronized void count(String description) {
+    count(description, 1);
   }
 
-  synchronized void count(String what, long more) {
-    counts.merge(what, more, Long::sum);
+  synchronized void count(String description, long amount) {
+    counts.merge(description, amount, Long::sum);
   }
 
   /** Records the duration and the findings of one store open. */
-  synchronized void opened(Inspection inspection) {
+  synchronized void recordOpen(Inspection inspection) {
     opens++;
     openMicrosSum += inspection.openMicros();
     openMicrosMax = Math.max(openMicrosMax, inspection.openMicros());
-    if (inspection.cutBatch()) {
+    if (inspection.hasTruncatedBatch()) {
       count("unfinished batch cut");
     }
   }
@@ -49,7 +49,7 @@ final class TrialResults {
     failures.add(failure);
   }
 
-  synchronized boolean enough() {
+  synchronized boolean hasReachedFailureLimit() {
     return failures.size() >= FAILURES_MAX;
   }
 

@@ -23,7 +23,7 @@ final class Trials {
   private final int count;
   private final long seed;
   private final Path scratch;
-  private final Optional<Path> keep;
+  private final Optional<Path> keepFolder;
   private final TrialResults findings = new TrialResults();
   private final TrialProgress progress;
 
@@ -32,20 +32,20 @@ final class Trials {
    *
    * @param count how much to run, in the experiment's unit
    * @param scratch the parent of all trial folders
-   * @param keep where to keep folders of failed trials
+   * @param keepFolder where to keep folders of failed trials
    */
   Trials(
       String experiment,
       int count,
       long seed,
       Path scratch,
-      Optional<Path> keep,
+      Optional<Path> keepFolder,
       TrialProgress progress) {
     this.experiment = experiment;
     this.count = count;
     this.seed = seed;
     this.scratch = scratch;
-    this.keep = keep;
+    this.keepFolder = keepFolder;
     this.progress = progress;
   }
 
@@ -75,18 +75,18 @@ final class Trials {
   }
 
   /** Runs trials of this size until the count is reached. */
-  void each(int perTrial, Trial trial) throws InterruptedException {
-    for (Planned planned : plan(perTrial)) {
+  void runAll(int perTrial, Trial trial) throws InterruptedException {
+    for (PlannedTrial planned : plan(perTrial)) {
       run(planned, trial);
     }
   }
 
   /** Runs several trials at a time. */
-  void each(int perTrial, int atATime, Trial trial) throws InterruptedException {
-    ExecutorService executor = Executors.newFixedThreadPool(atATime);
+  void runAll(int perTrial, int parallelism, Trial trial) throws InterruptedException {
+    ExecutorService executor = Executors.newFixedThreadPool(parallelism);
     try {
       List<Future<?>> running = new ArrayList<>();
-      for (Planned planned : plan(perTrial)) {
+      for (PlannedTrial planned : plan(perTrial)) {
         running.add(
             executor.submit(
                 () -> {
@@ -104,18 +104,18 @@ final class Trials {
     }
   }
 
-  private record Planned(long seed, int count) {}
+  private record PlannedTrial(long seed, int count) {}
 
-  private List<Planned> plan(int perTrial) {
-    List<Planned> plan = new ArrayList<>();
-    for (int begun = 0; begun < count; begun += perTrial) {
-      plan.add(new Planned(seed + plan.size(), Math.min(perTrial, count - begun)));
+  private List<PlannedTrial> plan(int perTrial) {
+    List<PlannedTrial> plan = new ArrayList<>();
+    for (int plannedCount = 0; plannedCount < count; plannedCount += perTrial) {
+      plan.add(new PlannedTrial(seed + plan.size(), Math.min(perTrial, count - plannedCount)));
     }
     return plan;
   }
 
-  private void run(Planned planned, Trial trial) throws InterruptedException {
-    if (findings.enough()) {
+  private void run(PlannedTrial planned, Trial trial) throws InterruptedException {
+    if (findings.hasReachedFailureLimit()) {
       return;
     }
     Path folder = scratch.resolve(experiment + "-" + planned.seed());
@@ -131,13 +131,13 @@ final class Trials {
     }
   }
 
-  private void fail(Planned planned, String what, Path folder) {
+  private void fail(PlannedTrial planned, String description, Path folder) {
     if (!Files.isDirectory(scratch())) {
       return; // The test was stopped, which removes the scratch folder.
     }
     Optional<Path> kept = Optional.empty();
-    if (keep.isPresent()) {
-      Path target = keep.get().resolve(experiment + "-" + planned.seed());
+    if (keepFolder.isPresent()) {
+      Path target = keepFolder.get().resolve(experiment + "-" + planned.seed());
       try {
         kept = Optional.of(Folders.copy(folder, target));
       } catch (IOException e) {
@@ -148,8 +148,8 @@ final class Trials {
         Texts.format(
             "echofield crash-test %s --count %d --seed %d",
             experiment, planned.count(), planned.seed());
-    findings.fail(new TrialResults.Failure(planned.seed(), what, replay, kept));
-    progress.say("failed: " + what + "; repeat: " + replay);
+    findings.fail(new TrialResults.Failure(planned.seed(), description, replay, kept));
+    progress.printLine("failed: " + description + "; repeat: " + replay);
   }
 
   private void remove(Path folder) {

@@ -7,32 +7,32 @@ import java.util.SplittableRandom;
  * seed makes the same decisions.
  */
 final class UnsyncedDataLoss {
-  private static final double[] SURVIVES = {0, 0.05, 0.5, 0.5, 0.95, 1};
+  private static final double[] SURVIVAL_PROBABILITIES = {0, 0.05, 0.5, 0.5, 0.95, 1};
 
   /** One state in this many has noise where nothing was ever written. */
   private static final int NOISE_ONE_IN = 8;
 
   private final SplittableRandom random;
-  private final double survives;
+  private final double survivalProbability;
   private final boolean noisy;
 
   UnsyncedDataLoss(long seed) {
     random = new SplittableRandom(seed);
-    survives = SURVIVES[random.nextInt(SURVIVES.length)];
+    survivalProbability = SURVIVAL_PROBABILITIES[random.nextInt(SURVIVAL_PROBABILITIES.length)];
     noisy = random.nextInt(NOISE_ONE_IN) == 0;
   }
 
   /** Whether one change survives. */
   boolean survives() {
-    return random.nextDouble() < survives;
+    return random.nextDouble() < survivalProbability;
   }
 
   /** Returns the length of the surviving prefix of a sequence of changes. */
-  int prefix(int changes) {
+  int survivingPrefix(int changes) {
     if (survives()) {
       return changes;
     }
-    return survives == 0 || changes == 0 ? 0 : random.nextInt(changes + 1);
+    return survivalProbability == 0 || changes == 0 ? 0 : random.nextInt(changes + 1);
   }
 
   /**

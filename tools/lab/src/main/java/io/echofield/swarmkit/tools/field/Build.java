@@ -23,26 +23,26 @@ public record Build(String side, Path launcher) {
 
   public static final String EARLIER = "earlier build";
 
-  private static final int ARCHIVE_LOOKS_MAX = 100;
-  private static final long ARCHIVE_LOOK_SECONDS = 5;
+  private static final int ARCHIVE_POLLS_MAX = 100;
+  private static final long ARCHIVE_POLL_SECONDS = 5;
 
   /** Returns the running distribution. */
-  public static Build own() throws IOException {
-    return new Build(Trial.OURS, FieldSwarm.program());
+  public static Build current() throws IOException {
+    return new Build(Trial.OURS, FieldSwarm.findLauncher());
   }
 
   /** Returns the running distribution, and the earlier one if the environment names one. */
   public static List<Build> all() throws IOException {
     String home = System.getenv().getOrDefault(EARLIER_VARIABLE, "");
     if (home.isEmpty()) {
-      return List.of(own());
+      return List.of(current());
     }
     Path launcher = Path.of(home, "bin/echofield").toAbsolutePath();
     if (!Files.isExecutable(launcher)) {
       throw new IOException(
           EARLIER_VARIABLE + " must name a folder with bin/echofield, such as tools/target/dist");
     }
-    return List.of(own(), new Build(EARLIER, launcher));
+    return List.of(current(), new Build(EARLIER, launcher));
   }
 
   /**
@@ -56,13 +56,13 @@ public record Build(String side, Path launcher) {
     Map<String, String> onlyFlags =
         Map.of(
             "HOME", home.toString(), "ECHOFIELD_JAVA_OPTS", "-XX:+PrintCommandLineFlags --dry-run");
-    for (int look = 0; look < ARCHIVE_LOOKS_MAX; look++) {
+    for (int attempt = 0; attempt < ARCHIVE_POLLS_MAX; attempt++) {
       Process java = FieldProcess.builder(command, home, onlyFlags).start();
       String flags = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (java.waitFor() == 0 && flags.contains("/node.jsa")) {
         return;
       }
-      TimeUnit.SECONDS.sleep(ARCHIVE_LOOK_SECONDS);
+      TimeUnit.SECONDS.sleep(ARCHIVE_POLL_SECONDS);
     }
     throw new IOException(
         "the class archive for nodes was not created; try: ECHOFIELD_CLASS_ARCHIVE=now "

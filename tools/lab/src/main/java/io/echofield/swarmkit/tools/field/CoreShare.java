@@ -16,7 +16,7 @@ public final class CoreShare implements AutoCloseable {
   }
 
   /** Whether the current user can create a CPU cgroup on this machine. */
-  public static boolean isPossible() {
+  public static boolean isSupported() {
     return Files.exists(GROUPS.resolve("cpu.cfs_quota_us")) && Files.isWritable(GROUPS);
   }
 

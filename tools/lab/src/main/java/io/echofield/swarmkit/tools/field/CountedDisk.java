@@ -13,12 +13,12 @@ import java.util.List;
  */
 public final class CountedDisk implements AutoCloseable {
   /** Size of the disk image. It is sparse, so only written blocks use space. */
-  private static final long BYTES = 2L << 30;
+  private static final long IMAGE_BYTES = 2L << 30;
 
   /**
    * Options that disable lazy initialisation, whose background writes would otherwise be counted.
    */
-  private static final String AT_ONCE = "lazy_itable_init=0,lazy_journal_init=0";
+  private static final String EAGER_INIT_OPTIONS = "lazy_itable_init=0,lazy_journal_init=0";
 
   // Source: the kernel's Documentation/block/stat.rst; flushes are counted since Linux 5.5.
   private static final int SECTORS_FIELD = 6;
@@ -45,10 +45,10 @@ public final class CountedDisk implements AutoCloseable {
     Path own = Files.createTempDirectory(scratch, "disk");
     Path image = own.resolve("image");
     try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
-      file.setLength(BYTES);
+      file.setLength(IMAGE_BYTES);
     }
     String content = Files.createDirectories(folder).toString();
-    run("mkfs.ext4", "-q", "-F", "-E", AT_ONCE, "-d", content, image.toString());
+    run("mkfs.ext4", "-q", "-F", "-E", EAGER_INIT_OPTIONS, "-d", content, image.toString());
     run("mount", "-t", "ext4", "-o", "loop,noatime", image.toString(), content);
     CountedDisk disk = new CountedDisk(folder);
     Runtime.getRuntime().addShutdownHook(new Thread(disk::close));

@@ -47,7 +47,7 @@ public final class FieldBroker implements MeasuredProgram {
   }
 
   /** The kind of broker that a swarm gets on this machine. */
-  public static String kindHere() {
+  public static String availableKind() {
     return mosquitto().isPresent() ? MOSQUITTO : EMBEDDED;
   }
 
@@ -66,7 +66,7 @@ public final class FieldBroker implements MeasuredProgram {
    *
    * @param otherPort of the other broker, or of a proxy in front of it
    */
-  public static FieldBroker bridged(Path folder, int otherPort)
+  public static FieldBroker startBridged(Path folder, int otherPort)
       throws IOException, InterruptedException {
     return mosquitto(
         folder,
@@ -80,7 +80,7 @@ public final class FieldBroker implements MeasuredProgram {
             otherPort));
   }
 
-  private static FieldBroker mosquitto(Path folder, String more)
+  private static FieldBroker mosquitto(Path folder, String extraConfig)
       throws IOException, InterruptedException {
     Path program =
         mosquitto()
@@ -94,9 +94,10 @@ public final class FieldBroker implements MeasuredProgram {
     Files.writeString(
         config,
         Texts.format(
-            "listener %d 127.0.0.1\nallow_anonymous true\nmax_queued_messages 0\n%s", port, more));
+            "listener %d 127.0.0.1\nallow_anonymous true\nmax_queued_messages 0\n%s",
+            port, extraConfig));
     List<String> command = List.of(program.toString(), "-c", config.toString());
-    return listening(command, folder, port, MOSQUITTO, Map.of());
+    return startAndAwait(command, folder, port, MOSQUITTO, Map.of());
   }
 
   /** Starts the available broker for the swarm and waits until it listens. */
@@ -108,17 +109,17 @@ public final class FieldBroker implements MeasuredProgram {
     Path data = swarm.dataDir(FieldSwarm.BROKER);
     List<String> command =
         List.of(
-            FieldSwarm.program().toString(),
+            FieldSwarm.findLauncher().toString(),
             "broker",
             "run",
             "--broker",
             "127.0.0.1:" + port,
             "--data-dir",
             data.toString());
-    return listening(command, swarm.folder(), port, EMBEDDED, swarm.environment());
+    return startAndAwait(command, swarm.folder(), port, EMBEDDED, swarm.environment());
   }
 
-  private static FieldBroker listening(
+  private static FieldBroker startAndAwait(
       List<String> command, Path folder, int port, String kind, Map<String, String> environment)
       throws IOException, InterruptedException {
     Path log = folder.resolve("broker-" + port + ".log");
@@ -126,7 +127,7 @@ public final class FieldBroker implements MeasuredProgram {
     FieldBroker broker = new FieldBroker(process, port, kind);
     boolean ready = false;
     try {
-      Wait.until("the broker listens", LISTEN_MILLIS_MAX, broker::listens);
+      Wait.until("the broker listens", LISTEN_MILLIS_MAX, broker::isListening);
       ready = true;
       return broker;
     } finally {
@@ -136,8 +137,8 @@ public final class FieldBroker implements MeasuredProgram {
     }
   }
 
-  private boolean listens() throws IOException {
-    process.check();
+  private boolean isListening() throws IOException {
+    process.checkRunning();
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       return socket.isConnected();
     } catch (IOException e) {
@@ -174,8 +175,8 @@ public final class FieldBroker implements MeasuredProgram {
   }
 
   /** Peak resident memory in bytes. */
-  public long residentBytesMost() throws IOException {
-    return process.residentBytesMost();
+  public long peakResidentBytes() throws IOException {
+    return process.peakResidentBytes();
   }
 
   @Override

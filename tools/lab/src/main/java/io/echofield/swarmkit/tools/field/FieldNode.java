@@ -47,10 +47,10 @@ public final class FieldNode implements MeasuredProgram {
    *
    * @throws IOException if the agent has exited, does not answer or returns an error
    */
-  public AnswerFields ask(String command, Map<String, Object> arguments) throws IOException {
+  public AnswerFields call(String command, Map<String, Object> arguments) throws IOException {
     ApiAnswer answer = calls.call(command, arguments);
     if (answer.isError()) {
-      process.check();
+      process.checkRunning();
       throw new IOException(
           name + " " + command + ": " + new AnswerFields(answer.document()).text("error"));
     }
@@ -62,17 +62,17 @@ public final class FieldNode implements MeasuredProgram {
    *
    * @param texts a parameter of each task
    */
-  public List<String> addNotifies(String target, List<String> texts)
+  public List<String> addNotifyTasks(String target, List<String> texts)
       throws IOException, InterruptedException {
-    return addNotifies(Map.of("on", target), texts);
+    return addNotifyTasks(Map.of("on", target), texts);
   }
 
   /**
-   * Like {@link #addNotifies(String, List)}, but with any selection of target nodes.
+   * Like {@link #addNotifyTasks(String, List)}, but with any selection of target nodes.
    *
-   * @param where the arguments of {@code task.add} that say which node runs a task
+   * @param placement the arguments of {@code task.add} that say which node runs a task
    */
-  public List<String> addNotifies(Map<String, Object> where, List<String> texts)
+  public List<String> addNotifyTasks(Map<String, Object> placement, List<String> texts)
       throws IOException, InterruptedException {
     ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS);
     try {
@@ -83,7 +83,7 @@ public final class FieldNode implements MeasuredProgram {
         shares.add(
             () -> {
               for (int i = first; i < ids.length; i += CONNECTIONS) {
-                ids[i] = addNotify(where, texts.get(i));
+                ids[i] = addNotifyTask(placement, texts.get(i));
               }
               return null;
             });
@@ -99,15 +99,15 @@ public final class FieldNode implements MeasuredProgram {
     }
   }
 
-  private String addNotify(Map<String, Object> where, String text) throws IOException {
-    Map<String, Object> arguments = new HashMap<>(where);
+  private String addNotifyTask(Map<String, Object> placement, String text) throws IOException {
+    Map<String, Object> arguments = new HashMap<>(placement);
     arguments.putAll(Map.of("action", "notify", "params", Map.of("text", text)));
-    return ask("task.add", arguments).text("id");
+    return call("task.add", arguments).text("id");
   }
 
   /** Returns the number of stored entries and a hash over them. */
   public History history() throws IOException {
-    AnswerFields answer = ask("ledger.heads", Map.of());
+    AnswerFields answer = call("ledger.heads", Map.of());
     return new History(answer.text("heads"), answer.number("entries"));
   }
 
@@ -116,11 +116,11 @@ public final class FieldNode implements MeasuredProgram {
    *
    * @throws IOException if either agent has exited
    */
-  public static boolean same(FieldNode a, FieldNode b) throws IOException {
+  public static boolean haveSameEntries(FieldNode a, FieldNode b) throws IOException {
     ApiAnswer ofA = a.calls.call("ledger.heads", Map.of());
     ApiAnswer ofB = b.calls.call("ledger.heads", Map.of());
-    a.process.check();
-    b.process.check();
+    a.process.checkRunning();
+    b.process.checkRunning();
     return !ofA.isError() && ofA.document().equals(ofB.document());
   }
 
@@ -133,7 +133,7 @@ public final class FieldNode implements MeasuredProgram {
 
   /** Returns a hash over all tasks, and their number. */
   public Tasks tasks() throws IOException {
-    AnswerFields answer = ask("ledger.hash", Map.of());
+    AnswerFields answer = call("ledger.hash", Map.of());
     return new Tasks(answer.text("ledger"), answer.number("tasks"));
   }
 
@@ -145,7 +145,7 @@ public final class FieldNode implements MeasuredProgram {
    *
    * @throws IOException if their tasks differ
    */
-  public static Tasks equalTasks(FieldNode a, FieldNode b) throws IOException {
+  public static Tasks requireEqualTasks(FieldNode a, FieldNode b) throws IOException {
     Tasks ofA = a.tasks();
     Tasks ofB = b.tasks();
     if (!ofA.equals(ofB)) {
@@ -163,24 +163,24 @@ public final class FieldNode implements MeasuredProgram {
   public double statusSeconds() throws IOException {
     long start = System.nanoTime();
     ApiAnswer unused = calls.call("status", Map.of());
-    process.check();
+    process.checkRunning();
     return (System.nanoTime() - start) / 1e9;
   }
 
   /** Whether all of the agent's links are up. */
   public boolean linksUp() throws IOException {
-    return ask("link.list", Map.of()).docs("links").stream()
+    return call("link.list", Map.of()).docs("links").stream()
         .allMatch(link -> link.text("state").equals("up"));
   }
 
   /** Whether another node is reachable on a link. */
   public boolean reaches(String other) throws IOException {
-    return ask("link.list", Map.of()).docs("links").stream()
+    return call("link.list", Map.of()).docs("links").stream()
         .anyMatch(link -> link.texts("listeners").contains(other));
   }
 
   /** CPU time so far of the driver thread, which handles ledger and messages. */
-  public long nodeNanos() throws IOException {
+  public long nodeThreadCpuNanos() throws IOException {
     return process.threadNanos("node-");
   }
 
@@ -227,13 +227,13 @@ public final class FieldNode implements MeasuredProgram {
     if (!Files.isExecutable(jcmd)) {
       return OptionalLong.empty();
     }
-    Process asking =
+    Process histogram =
         new ProcessBuilder(jcmd.toString(), String.valueOf(pid()), "GC.class_histogram")
             .redirectErrorStream(true)
             .start();
     Matcher total =
         HEAP_TOTAL.matcher(
-            new String(asking.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            new String(histogram.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
     return total.find() ? OptionalLong.of(Long.parseLong(total.group(1))) : OptionalLong.empty();
   }
 

@@ -20,14 +20,14 @@ import java.util.regex.Pattern;
 final class FieldProcess implements AutoCloseable {
   private static final long STOP_MILLIS_MAX = 20_000;
   private static final long START_MILLIS_MAX = 60_000;
-  private static final long LOOK_MILLIS = 10;
+  private static final long POLL_MILLIS = 10;
   private static final int LOG_LINES_SHOWN = 5;
 
   /**
    * Shell script that logs the program's process ID, starts the program, and stops it when stdin
    * closes.
    */
-  private static final String WATCH =
+  private static final String SUPERVISOR_SCRIPT =
       "sh -c 'echo $$; exec \"$@\"' sh \"$@\" & cat >/dev/null; kill $!; wait $!";
 
   private static final Pattern RESIDENT = Pattern.compile("(?m)^Vm(RSS|HWM):\\s+(\\d+) kB$");
@@ -54,13 +54,13 @@ final class FieldProcess implements AutoCloseable {
   static FieldProcess start(
       String name, List<String> command, Path folder, Path log, Map<String, String> environment)
       throws IOException, InterruptedException {
-    List<String> watched = new ArrayList<>(List.of("sh", "-c", WATCH, "sh"));
+    List<String> watched = new ArrayList<>(List.of("sh", "-c", SUPERVISOR_SCRIPT, "sh"));
     watched.addAll(command);
     Process shell = builder(watched, folder, environment).redirectOutput(log.toFile()).start();
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(START_MILLIS_MAX);
     String first = "";
     while (first.isEmpty() && System.nanoTime() < end) {
-      Thread.sleep(LOOK_MILLIS);
+      Thread.sleep(POLL_MILLIS);
       String text = Files.readString(log, StandardCharsets.UTF_8);
       first = text.indexOf('\n') >= 0 ? text.lines().findFirst().orElse("") : "";
     }
@@ -97,7 +97,7 @@ final class FieldProcess implements AutoCloseable {
    *
    * @throws IOException if the program has exited; the message has its last lines of output
    */
-  void check() throws IOException {
+  void checkRunning() throws IOException {
     if (!ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false)) {
       List<String> lines = log();
       throw new IOException(
@@ -149,16 +149,16 @@ final class FieldProcess implements AutoCloseable {
   }
 
   /** Peak resident memory in bytes. */
-  long residentBytesMost() throws IOException {
+  long peakResidentBytes() throws IOException {
     return status(pid, "HWM");
   }
 
-  private long status(long process, String which) throws IOException {
+  private long status(long process, String field) throws IOException {
     Matcher matcher =
         RESIDENT.matcher(
             Files.readString(Path.of("/proc/" + process + "/status"), StandardCharsets.UTF_8));
     while (matcher.find()) {
-      if (matcher.group(1).equals(which)) {
+      if (matcher.group(1).equals(field)) {
         return Long.parseLong(matcher.group(2)) * KIBIBYTE;
       }
     }

@@ -37,7 +37,7 @@ import java.util.TreeMap;
  */
 public final class FieldSwarm {
   /** The member that never runs. */
-  public static final String ABSENT = "absent";
+  public static final String ABSENT_MEMBER = "absent";
 
   static final String BROKER = "broker";
   private static final String SWARM = "swarm";
@@ -73,20 +73,20 @@ public final class FieldSwarm {
    *
    * @param folder exists and is empty
    */
-  public static FieldSwarm make(Path folder, List<String> names) throws IOException {
-    return make(folder, names, false);
+  public static FieldSwarm create(Path folder, List<String> names) throws IOException {
+    return create(folder, names, false);
   }
 
   /**
-   * Like {@link #make(Path, List)}; if {@code withAuthority} is true, the first member keeps the
+   * Like {@link #create(Path, List)}; if {@code withAuthority} is true, the first member keeps the
    * authority key.
    */
-  public static FieldSwarm make(Path folder, List<String> names, boolean withAuthority)
+  public static FieldSwarm create(Path folder, List<String> names, boolean withAuthority)
       throws IOException {
-    FieldSwarm swarm = new FieldSwarm(folder, Build.own());
+    FieldSwarm swarm = new FieldSwarm(folder, Build.current());
     SecureRandom random = new SecureRandom();
     List<String> all = new ArrayList<>(names);
-    all.add(ABSENT);
+    all.add(ABSENT_MEMBER);
     try {
       List<Member> members = new ArrayList<>();
       for (String name : all) {
@@ -98,16 +98,16 @@ public final class FieldSwarm {
                 List.of(),
                 0));
       }
-      SwarmGenesis ceremony =
+      SwarmGenesis genesis =
           new SwarmGenesis(random, swarmId -> new EntryWire(new SwarmHash(swarmId)));
-      NewSwarm made =
-          ceremony.create(SWARM, members, HybridTime.ofWall(System.currentTimeMillis()));
+      NewSwarm newSwarm =
+          genesis.create(SWARM, members, HybridTime.ofWall(System.currentTimeMillis()));
       all.add(BROKER);
       for (String name : all) {
-        made.install(swarm.keys(name));
+        newSwarm.install(swarm.keys(name));
       }
       if (withAuthority) {
-        made.saveAuthorityKey(swarm.keys(names.get(0)));
+        newSwarm.saveAuthorityKey(swarm.keys(names.get(0)));
       }
       return swarm;
     } catch (KeyException e) {
@@ -116,7 +116,7 @@ public final class FieldSwarm {
   }
 
   /** Returns a view of this swarm whose agents run from another build. */
-  public FieldSwarm by(Build other) {
+  public FieldSwarm withBuild(Build other) {
     return new FieldSwarm(folder, other);
   }
 
@@ -124,7 +124,7 @@ public final class FieldSwarm {
    * Returns a view of this swarm whose agents use all JIT compilers and a large heap, for work that
    * is not measured.
    */
-  public FieldSwarm hurried() {
+  public FieldSwarm withFastJvm() {
     return new FieldSwarm(
         folder,
         build,
@@ -134,12 +134,12 @@ public final class FieldSwarm {
   }
 
   /** Returns a view of this swarm whose agents' health does not depend on the machine's load. */
-  public FieldSwarm steady() {
+  public FieldSwarm withFixedLoad() {
     return new FieldSwarm(folder, build, Map.of("ECHOFIELD_JAVA_OPTS", "-Dechofield.fixed-load=0"));
   }
 
   /** Deletes a member's data folder except its keys. The member must be stopped. */
-  public void forget(String name) throws IOException {
+  public void wipeData(String name) throws IOException {
     Path keys = keys(name);
     try (var files = Files.walk(dataDir(name))) {
       for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
@@ -174,7 +174,7 @@ public final class FieldSwarm {
   }
 
   /** Starts an empty broker for the members. */
-  public FieldBroker broker() throws IOException, InterruptedException {
+  public FieldBroker startBroker() throws IOException, InterruptedException {
     return FieldBroker.of(this);
   }
 
@@ -184,9 +184,9 @@ public final class FieldSwarm {
   }
 
   /** Starts a member's agent with one link through a proxy, and waits until it answers. */
-  public FieldNode start(String name, FieldBroker broker, TcpProxy cable)
+  public FieldNode start(String name, FieldBroker broker, TcpProxy proxy)
       throws IOException, InterruptedException {
-    return start(name, broker.linkFlags(cable.port()));
+    return start(name, broker.linkFlags(proxy.port()));
   }
 
   /** Starts a member's agent with more flags, and waits until it answers. */
@@ -209,7 +209,7 @@ public final class FieldSwarm {
           name + " answers",
           START_MILLIS_MAX,
           () -> {
-            process.check();
+            process.checkRunning();
             return calls(name).isPresent();
           });
       FieldNode node = new FieldNode(name, process, calls(name).orElseThrow());
@@ -226,15 +226,16 @@ public final class FieldSwarm {
    * Runs a CLI command against a member's agent, and throws if it fails. Relies on the command's
    * own timeouts.
    */
-  void type(String name, List<String> words) throws IOException, InterruptedException {
+  void runCommand(String name, List<String> arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(build.launcher().toString()));
-    command.addAll(words);
+    command.addAll(arguments);
     command.addAll(List.of("--data-dir", dataDir(name).toString()));
     Process process = FieldProcess.builder(command, folder, environment()).start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {
-      throw new IOException(String.join(" ", words) + " failed on " + name + ": " + output.strip());
+      throw new IOException(
+          String.join(" ", arguments) + " failed on " + name + ": " + output.strip());
     }
   }
 
@@ -264,7 +265,7 @@ public final class FieldSwarm {
   }
 
   /** Returns the launcher of the running distribution, to start agents with it. */
-  static Path program() throws IOException {
+  static Path findLauncher() throws IOException {
     Path launcher = Path.of(System.getProperty("echofield.home", ""), "bin/echofield");
     if (!Files.isExecutable(launcher)) {
       throw new IOException(

@@ -38,7 +38,7 @@ public final class MonitAgent implements MeasuredProgram {
   }
 
   /** Whether Monit is installed. */
-  public static boolean isHere() throws InterruptedException {
+  public static boolean isInstalled() throws InterruptedException {
     return FieldProcess.isInstalled(PROGRAM, "-V");
   }
 

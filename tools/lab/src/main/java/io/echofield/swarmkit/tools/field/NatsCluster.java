@@ -58,7 +58,7 @@ public final class NatsCluster implements AutoCloseable {
   }
 
   /** Returns the configuration of the first server, as the manual has it. */
-  public static String recipe() throws IOException {
+  public static String configTemplate() throws IOException {
     try (InputStream in = NatsCluster.class.getResourceAsStream("nats-server.conf")) {
       return new String(in.readAllBytes(), UTF_8);
     }
@@ -102,7 +102,7 @@ public final class NatsCluster implements AutoCloseable {
     for (int server = 1; server <= SERVERS; server++) {
       Files.writeString(
           folder.resolve("hub-" + server + ".conf"),
-          recipe()
+          configTemplate()
               .replaceAll("0\\.0\\.0\\.0|127\\.0\\.0\\.1", network + server)
               .replace(":8883", ":" + PORT)
               .replace("//hub-", "//" + network)
@@ -129,7 +129,7 @@ public final class NatsCluster implements AutoCloseable {
 
   private boolean hasLeader() throws IOException {
     for (FieldProcess server : servers.values()) {
-      server.check();
+      server.checkRunning();
       if (server.log().stream().anyMatch(line -> line.contains("new metadata leader"))) {
         return true;
       }

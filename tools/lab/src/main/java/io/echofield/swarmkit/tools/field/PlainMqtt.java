@@ -26,7 +26,7 @@ public final class PlainMqtt implements AutoCloseable {
   private static final int PINGRESP = 0xd0;
   private static final int RETAIN = 0x01;
   private static final int QOS_1 = 0x02;
-  private static final int KIND = 0xf0;
+  private static final int PACKET_TYPE_MASK = 0xf0;
   private static final int PROTOCOL_LEVEL = 4;
   private static final int CLEAN_SESSION = 2;
   private static final int BUFFER_BYTES = 65_536;
@@ -60,7 +60,7 @@ public final class PlainMqtt implements AutoCloseable {
     fields.writeByte(CLEAN_SESSION);
     fields.writeShort(0);
     fields.writeUTF(clientId);
-    client.packet(CONNECT, body.toByteArray());
+    client.writePacket(CONNECT, body.toByteArray());
     client.out.flush();
     byte[] answer = client.await(CONNACK);
     if (answer[1] != 0) {
@@ -70,31 +70,31 @@ public final class PlainMqtt implements AutoCloseable {
     return client;
   }
 
-  /** Publishes a retained message; it may not arrive before {@link #settle}. */
-  public void keep(String topic, String payload) throws IOException {
+  /** Publishes a retained message; it may not arrive before {@link #flush}. */
+  public void publishRetained(String topic, String payload) throws IOException {
     byte[] name = topic.getBytes(UTF_8);
     byte[] content = payload.getBytes(UTF_8);
     ByteArrayOutputStream body = new ByteArrayOutputStream(2 + name.length + content.length);
     DataOutputStream fields = new DataOutputStream(body);
     fields.writeUTF(topic);
     fields.write(content);
-    packet(PUBLISH | RETAIN, body.toByteArray());
+    writePacket(PUBLISH | RETAIN, body.toByteArray());
   }
 
-  /** Publishes a message at QoS 0; it may stay buffered until {@link #settle}. */
+  /** Publishes a message at QoS 0; it may stay buffered until {@link #flush}. */
   public void publish(String topic, byte[] payload) throws IOException {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     DataOutputStream fields = new DataOutputStream(body);
     fields.writeUTF(topic);
     fields.write(payload);
-    packet(PUBLISH, body.toByteArray());
+    writePacket(PUBLISH, body.toByteArray());
   }
 
   /**
    * Publishes messages of one size at QoS 1, each with its number at the end of the topic. Returns
    * when the broker has acknowledged all of them.
    */
-  public void queue(String topic, int count, int payloadBytes) throws IOException {
+  public void publishAcknowledged(String topic, int count, int payloadBytes) throws IOException {
     byte[] content = new byte[payloadBytes];
     for (int first = 0; first < count; first += UNCONFIRMED_MAX) {
       int end = Math.min(count, first + UNCONFIRMED_MAX);
@@ -104,7 +104,7 @@ public final class PlainMqtt implements AutoCloseable {
         fields.writeUTF(topic + i);
         fields.writeShort(i - first + 1);
         fields.write(content);
-        packet(PUBLISH | QOS_1, body.toByteArray());
+        writePacket(PUBLISH | QOS_1, body.toByteArray());
       }
       out.flush();
       for (int i = first; i < end; i++) {
@@ -114,8 +114,8 @@ public final class PlainMqtt implements AutoCloseable {
   }
 
   /** Returns when the broker has received everything that was published. */
-  public void settle() throws IOException {
-    packet(PINGREQ, new byte[0]);
+  public void flush() throws IOException {
+    writePacket(PINGREQ, new byte[0]);
     out.flush();
     await(PINGRESP);
   }
@@ -127,7 +127,7 @@ public final class PlainMqtt implements AutoCloseable {
     fields.writeShort(1);
     fields.writeUTF(filter);
     fields.writeByte(0);
-    packet(SUBSCRIBE, body.toByteArray());
+    writePacket(SUBSCRIBE, body.toByteArray());
     out.flush();
     await(SUBACK);
   }
@@ -135,11 +135,11 @@ public final class PlainMqtt implements AutoCloseable {
   /** Returns the next message; waits up to five minutes for it. */
   public Message next() throws IOException {
     int first = in.readUnsignedByte();
-    while ((first & KIND) != PUBLISH) {
-      in.skipNBytes(length());
+    while ((first & PACKET_TYPE_MASK) != PUBLISH) {
+      in.skipNBytes(readLength());
       first = in.readUnsignedByte();
     }
-    int length = length();
+    int length = readLength();
     String topic = in.readUTF();
     int payload = length - 2 - topic.getBytes(UTF_8).length;
     in.skipNBytes(payload);
@@ -153,7 +153,7 @@ public final class PlainMqtt implements AutoCloseable {
 
   private byte[] await(int kind) throws IOException {
     int first = in.readUnsignedByte();
-    byte[] body = new byte[length()];
+    byte[] body = new byte[readLength()];
     in.readFully(body);
     if (first != kind) {
       throw new IOException("the broker sent packet " + first + " instead of " + kind);
@@ -161,7 +161,7 @@ public final class PlainMqtt implements AutoCloseable {
     return body;
   }
 
-  private void packet(int first, byte[] body) throws IOException {
+  private void writePacket(int first, byte[] body) throws IOException {
     out.writeByte(first);
     int rest = body.length;
     do {
@@ -172,7 +172,7 @@ public final class PlainMqtt implements AutoCloseable {
     out.write(body);
   }
 
-  private int length() throws IOException {
+  private int readLength() throws IOException {
     int length = 0;
     int shift = 0;
     int digit;

@@ -32,7 +32,7 @@ public final class SerfAgent implements MeasuredProgram {
   }
 
   /** Whether Serf is installed. */
-  public static boolean isHere() throws InterruptedException {
+  public static boolean isInstalled() throws InterruptedException {
     return FieldProcess.isInstalled(PROGRAM, "version");
   }
 
@@ -41,10 +41,10 @@ public final class SerfAgent implements MeasuredProgram {
    *
    * @param folder for its log
    * @param port the port that the agent binds
-   * @param joined the port of the agent to join; equal to {@code port} to start a new cluster
+   * @param joinPort the port of the agent to join; equal to {@code port} to start a new cluster
    * @param profile Serf's name for a set of intervals and timeouts; its default is {@code lan}
    */
-  public static SerfAgent start(Path folder, String name, int port, int joined, String profile)
+  public static SerfAgent start(Path folder, String name, int port, int joinPort, String profile)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(PROGRAM, "agent", "-node=" + name));
     command.add("-profile=" + profile);
@@ -52,8 +52,8 @@ public final class SerfAgent implements MeasuredProgram {
     String rpcOption = "-rpc-addr=127.0.0.1:" + FreePort.find();
     command.add(rpcOption);
     command.add("-event-handler=query:" + QUERY + "=echo done");
-    if (joined != port) {
-      command.add("-join=127.0.0.1:" + joined);
+    if (joinPort != port) {
+      command.add("-join=127.0.0.1:" + joinPort);
     }
     Path log = folder.resolve("serf-" + name + ".log");
     return new SerfAgent(
@@ -65,8 +65,8 @@ public final class SerfAgent implements MeasuredProgram {
    *
    * @throws IOException if the agent has exited
    */
-  public Set<String> alive() throws IOException {
-    process.check();
+  public Set<String> aliveMembers() throws IOException {
+    process.checkRunning();
     Set<String> alive = new TreeSet<>();
     Matcher event = EVENT.matcher(Files.readString(log, StandardCharsets.UTF_8));
     while (event.find()) {

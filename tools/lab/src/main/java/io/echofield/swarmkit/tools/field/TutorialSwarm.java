@@ -35,28 +35,29 @@ public final class TutorialSwarm {
    *
    * @param folder is created if it does not exist
    */
-  public static TutorialSwarm make(Path folder, Build build, List<String> vans)
+  public static TutorialSwarm create(Path folder, Build build, List<String> vans)
       throws IOException, InterruptedException {
-    return make(folder, build, vans, List.of());
+    return create(folder, build, vans, List.of());
   }
 
   /**
-   * Like {@link #make(Path, Build, List)}, with additional {@code --accept} values for the joining
-   * nodes.
+   * Like {@link #create(Path, Build, List)}, with additional {@code --accept} values for the
+   * joining nodes.
    */
-  public static TutorialSwarm make(Path folder, Build build, List<String> vans, List<String> more)
+  public static TutorialSwarm create(
+      Path folder, Build build, List<String> vans, List<String> extraConsents)
       throws IOException, InterruptedException {
-    TutorialSwarm made =
+    TutorialSwarm tutorial =
         new TutorialSwarm(new FieldSwarm(Files.createDirectories(folder), build), FreePort.find());
-    made.configure(BASE);
-    try (FieldNode base = made.start(BASE)) {
-      made.type(
-          base, "swarm", "create", "North Sea", "--encrypt", "--yes", "--port", "" + made.port);
+    tutorial.configure(BASE);
+    try (FieldNode base = tutorial.start(BASE)) {
+      tutorial.runCommand(
+          base, "swarm", "create", "North Sea", "--encrypt", "--yes", "--port", "" + tutorial.port);
       for (String van : vans) {
-        made.join(base, van, more);
+        tutorial.join(base, van, extraConsents);
       }
     }
-    return made;
+    return tutorial;
   }
 
   private void configure(String name) throws IOException {
@@ -64,16 +65,17 @@ public final class TutorialSwarm {
         configuration(name), "node_id: %s\ndata_dir: '%s'\n".formatted(name, dataDir(name)));
   }
 
-  private void join(FieldNode base, String name, List<String> more)
+  private void join(FieldNode base, String name, List<String> extraConsents)
       throws IOException, InterruptedException {
     String code = swarm.folder().resolve(name + ".code").toString();
-    List<String> accepted = new ArrayList<>(more);
-    accepted.addAll(List.of("orders", "scripts", "files=" + Files.createDirectory(files(name))));
+    List<String> accepted = new ArrayList<>(extraConsents);
+    accepted.addAll(
+        List.of("orders", "scripts", "files=" + Files.createDirectory(filesFolder(name))));
     String consent = String.join(",", accepted);
     configure(name);
     try (FieldNode van = start(name)) {
-      type(base, "swarm", "invite", name, "--file", code);
-      type(van, "join", code, "--accept", consent, "--link", "mqtts://127.0.0.1:" + port);
+      runCommand(base, "swarm", "invite", name, "--file", code);
+      runCommand(van, "join", code, "--accept", consent, "--link", "mqtts://127.0.0.1:" + port);
       awaitContact(base, van);
     }
   }
@@ -93,7 +95,7 @@ public final class TutorialSwarm {
   }
 
   /** Returns the folder in which a van accepts files. */
-  public Path files(String van) {
+  public Path filesFolder(String van) {
     return swarm.folder().resolve(van + "-files");
   }
 
@@ -136,7 +138,8 @@ public final class TutorialSwarm {
    *
    * @throws IOException if it fails; with its output
    */
-  public void type(FieldNode node, String... words) throws IOException, InterruptedException {
-    swarm.type(node.name(), List.of(words));
+  public void runCommand(FieldNode node, String... arguments)
+      throws IOException, InterruptedException {
+    swarm.runCommand(node.name(), List.of(arguments));
   }
 }

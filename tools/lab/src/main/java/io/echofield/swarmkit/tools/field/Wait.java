@@ -6,13 +6,13 @@ import java.util.concurrent.TimeUnit;
 /** Waits for another process. */
 public final class Wait {
   /** Polling interval; measured times are inexact by as much. */
-  public static final long LOOK_MILLIS = 50;
+  public static final long POLL_MILLIS = 50;
 
   private Wait() {}
 
   /** A condition to wait for. */
   public interface Condition {
-    boolean met() throws IOException;
+    boolean isMet() throws IOException;
   }
 
   /**
@@ -20,14 +20,15 @@ public final class Wait {
    *
    * @throws IOException if the condition is not met in time
    */
-  public static double until(String what, long millisMax, Condition condition)
+  public static double until(String description, long timeoutMillis, Condition condition)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
-    while (!condition.met()) {
-      if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(millisMax)) {
-        throw new IOException("timed out after " + millisMax / 1_000 + " s waiting until " + what);
+    while (!condition.isMet()) {
+      if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
+        throw new IOException(
+            "timed out after " + timeoutMillis / 1_000 + " s waiting until " + description);
       }
-      Thread.sleep(LOOK_MILLIS);
+      Thread.sleep(POLL_MILLIS);
     }
     return (System.nanoTime() - start) / 1e9;
   }

@@ -35,7 +35,7 @@ public final class WiredBroker {
   private static final int TLS_PORT = 8883;
   private static final long LISTEN_MILLIS_MAX = 300_000;
   private static final int CONNECT_MILLIS_MAX = 1_000;
-  private static final String AUTHORITY = "authority.pem";
+  private static final String CA_FILE = "authority.pem";
 
   private final FieldProcess process;
   private final Path folder;
@@ -65,7 +65,7 @@ public final class WiredBroker {
     Path config = folder.resolve("mosquitto.conf");
     Path chain = folder.resolve("chain.pem");
     Path key = folder.resolve("key.pem");
-    certify(folder, chain, key, secure.size());
+    writeCertificates(folder, chain, key, secure.size());
     // mosquitto stays root, because another user could not read the key.
     Files.writeString(
         config,
@@ -91,7 +91,7 @@ public final class WiredBroker {
       broker.connect(name, broker.lines.size());
     }
     ClientLine first = broker.line(names.get(0));
-    Wait.until("the broker listens", LISTEN_MILLIS_MAX, () -> broker.listens(first));
+    Wait.until("the broker listens", LISTEN_MILLIS_MAX, () -> broker.isListening(first));
     return broker;
   }
 
@@ -100,22 +100,23 @@ public final class WiredBroker {
   }
 
   /** Writes a chain of two certificates, as public authorities issue them, and its key. */
-  private static void certify(Path folder, Path chain, Path key, int lines) throws IOException {
+  private static void writeCertificates(Path folder, Path chain, Path key, int lines)
+      throws IOException {
     try {
-      BrokerCertificate made = BrokerCertificate.loadOrCreate(folder.resolve("broker-keys"));
+      BrokerCertificate certificate = BrokerCertificate.loadOrCreate(folder.resolve("broker-keys"));
       TreeSet<String> addresses = new TreeSet<>();
       for (int line = 0; line < lines; line++) {
         addresses.add(address(line, 1));
       }
-      made.renew(addresses);
-      char[] password = made.password().toCharArray();
+      certificate.renew(addresses);
+      char[] password = certificate.password().toCharArray();
       KeyStore store = KeyStore.getInstance("PKCS12");
-      store.load(new ByteArrayInputStream(Files.readAllBytes(made.keyStore())), password);
+      store.load(new ByteArrayInputStream(Files.readAllBytes(certificate.keyStore())), password);
       String alias = Collections.list(store.aliases()).get(0);
       Certificate own = store.getCertificate(alias);
-      Files.writeString(chain, pem("CERTIFICATE", own.getEncoded()) + made.authorityPem());
+      Files.writeString(chain, pem("CERTIFICATE", own.getEncoded()) + certificate.authorityPem());
       Files.writeString(key, pem("PRIVATE KEY", store.getKey(alias, password).getEncoded()));
-      Files.writeString(folder.resolve(AUTHORITY), made.authorityPem());
+      Files.writeString(folder.resolve(CA_FILE), certificate.authorityPem());
     } catch (KeyException | GeneralSecurityException e) {
       throw new IOException("cannot create a certificate: " + e.getMessage(), e);
     }
@@ -132,13 +133,13 @@ public final class WiredBroker {
   }
 
   private boolean hasNetwork() throws IOException {
-    process.check();
+    process.checkRunning();
     return !Files.readSymbolicLink(network())
         .equals(Files.readSymbolicLink(Path.of("/proc/self/ns/net")));
   }
 
-  private boolean listens(ClientLine line) throws IOException {
-    process.check();
+  private boolean isListening(ClientLine line) throws IOException {
+    process.checkRunning();
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(line.broker(), PORT), CONNECT_MILLIS_MAX);
       return true;
@@ -156,22 +157,27 @@ public final class WiredBroker {
         Texts.format(
             "link add %s address %s type veth peer name %s address %s netns %d%n",
             name, clientHardware, name, brokerHardware, process.pid());
-    end(List.of(), name, pair, client, broker, brokerHardware);
-    List<String> there = List.of("nsenter", "--net=" + network());
-    end(there, name, "", broker, client, clientHardware);
+    configureInterface(List.of(), name, pair, client, broker, brokerHardware);
+    List<String> inBrokerNamespace = List.of("nsenter", "--net=" + network());
+    configureInterface(inBrokerNamespace, name, "", broker, client, clientHardware);
     lines.put(name, new ClientLine(name, broker));
   }
 
   /** Configures one end of a veth pair. */
-  private static void end(
-      List<String> where, String name, String before, String own, String other, String hardware)
+  private static void configureInterface(
+      List<String> commandPrefix,
+      String name,
+      String setupCommands,
+      String own,
+      String other,
+      String hardware)
       throws IOException, InterruptedException {
-    List<String> ip = new ArrayList<>(where);
+    List<String> ip = new ArrayList<>(commandPrefix);
     ip.addAll(List.of("ip", "-batch", "-"));
     // One segment at a time: the kernel would otherwise count many packets as a large one.
     NetworkNamespace.run(
         ip,
-        before
+        setupCommands
             + Texts.format(
                 """
                 link set %s addrgenmode none
@@ -198,8 +204,8 @@ public final class WiredBroker {
   }
 
   /** Returns the file with the CA certificate. */
-  public Path authority() {
-    return folder.resolve(AUTHORITY);
+  public Path caFile() {
+    return folder.resolve(CA_FILE);
   }
 
   /** Starts a mosquitto_sub with TLS on a topic without messages; it stays connected. */
@@ -212,9 +218,10 @@ public final class WiredBroker {
             "-p",
             Integer.toString(TLS_PORT),
             "--cafile",
-            authority().toString(),
+            caFile().toString(),
             "-t",
             "quiet");
-    FieldProcess.start(client, command, folder, folder.resolve(client + ".log"), Map.of()).check();
+    FieldProcess.start(client, command, folder, folder.resolve(client + ".log"), Map.of())
+        .checkRunning();
   }
 }

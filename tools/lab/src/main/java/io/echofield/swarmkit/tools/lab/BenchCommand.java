@@ -78,7 +78,7 @@ final class BenchCommand implements Callable<Integer> {
       names = "--rounds",
       paramLabel = "N",
       description = "number of rounds (default: ${DEFAULT-VALUE})",
-      defaultValue = "" + Rounds.BY_DEFAULT)
+      defaultValue = "" + Rounds.DEFAULT)
   private int rounds;
 
   @Option(
@@ -109,7 +109,7 @@ final class BenchCommand implements Callable<Integer> {
             .add(
                 Texts.format(
                     "%s: %s (default: %d)",
-                    benchmark.name(), parameter.what(), parameter.byDefault()));
+                    benchmark.name(), parameter.description(), parameter.defaultValue()));
       }
     }
     texts.forEach(
@@ -132,14 +132,14 @@ final class BenchCommand implements Callable<Integer> {
     if (list) {
       return printList();
     }
-    List<Benchmark> chosen = chosen();
+    List<Benchmark> chosen = selectBenchmarks();
     List<Values> values = chosen.stream().map(this::values).toList();
     if (globals.isDryRun()) {
       return DryRun.print(globals, "run " + Plural.of(rounds, "round") + " of " + names(chosen));
     }
     checkRecordable();
-    Path scratch = scratch();
-    StopHook hook = StopHook.of(() -> sweep(scratch));
+    Path scratch = createScratch();
+    StopHook hook = StopHook.of(() -> removeScratch(scratch));
     try {
       ApiAnswer answer = new ApiAnswer(Exit.OK, measure(chosen, values, scratch));
       return AnswerPrinter.print(
@@ -149,7 +149,7 @@ final class BenchCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new Failure(Exit.CANNOT_CREATE, "cannot write: " + e.getMessage(), "", e);
     } finally {
-      sweep(scratch);
+      removeScratch(scratch);
       hook.close();
     }
   }
@@ -177,7 +177,7 @@ final class BenchCommand implements Callable<Integer> {
         date, VersionCommand.version(), MeasuredMachine.document(scratch), measured);
   }
 
-  private List<Benchmark> chosen() {
+  private List<Benchmark> selectBenchmarks() {
     if (all == (name != null)) {
       throw usage(
           all ? "--all cannot be used with a benchmark name" : "specify a benchmark or --all");
@@ -199,7 +199,7 @@ final class BenchCommand implements Callable<Integer> {
     Map<String, Long> typed = new LinkedHashMap<>();
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
       String parameter = option.longestName().replaceFirst("^--", "");
-      if (isOfBenchmarks(parameter) && (!all || own.contains(parameter))) {
+      if (isBenchmarkParameter(parameter) && (!all || own.contains(parameter))) {
         typed.put(parameter, option.getValue());
       }
     }
@@ -210,20 +210,20 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
-  private boolean isOfBenchmarks(String parameter) {
+  private boolean isBenchmarkParameter(String parameter) {
     return benchmarks.stream()
         .flatMap(benchmark -> benchmark.parameters().stream())
         .anyMatch(p -> p.name().equals(parameter));
   }
 
-  private static Failure usage(String what) {
-    return new Failure(Exit.USAGE, what, "see echofield bench --list");
+  private static Failure usage(String message) {
+    return new Failure(Exit.USAGE, message, "see echofield bench --list");
   }
 
   private int printList() {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("schema", LIST_SCHEMA);
-    document.put("benchmarks", benchmarks.stream().map(BenchCommand::listed).toList());
+    document.put("benchmarks", benchmarks.stream().map(BenchCommand::describe).toList());
     return AnswerPrinter.print(
         globals,
         new ApiAnswer(Exit.OK, document),
@@ -231,19 +231,20 @@ final class BenchCommand implements Callable<Integer> {
         (doc, colours, now) -> BenchListFormatter.lines(doc, colours));
   }
 
-  private static Map<String, Object> listed(Benchmark benchmark) {
+  private static Map<String, Object> describe(Benchmark benchmark) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("name", benchmark.name());
-    document.put("measures", benchmark.measures());
-    document.put("parameters", benchmark.parameters().stream().map(BenchCommand::listed).toList());
+    document.put("measures", benchmark.description());
+    document.put(
+        "parameters", benchmark.parameters().stream().map(BenchCommand::describe).toList());
     return document;
   }
 
-  private static Map<String, Object> listed(BenchParameter parameter) {
+  private static Map<String, Object> describe(BenchParameter parameter) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("name", parameter.name());
-    document.put("what", parameter.what());
-    document.put("default", parameter.byDefault());
+    document.put("what", parameter.description());
+    document.put("default", parameter.defaultValue());
     document.put("min", parameter.min());
     document.put("max", parameter.max());
     return document;
@@ -272,7 +273,7 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
-  private Path scratch() {
+  private Path createScratch() {
     try {
       return folder == null
           ? Files.createTempDirectory("echofield-bench-")
@@ -283,7 +284,7 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
-  private void sweep(Path scratch) {
+  private void removeScratch(Path scratch) {
     try {
       FolderRemoval.remove(scratch);
     } catch (IOException e) {

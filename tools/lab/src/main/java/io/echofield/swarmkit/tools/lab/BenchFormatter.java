@@ -20,7 +20,7 @@ public final class BenchFormatter {
         lines.add("");
       }
       lines.add(colours.bold(benchmark.text("name")) + ": " + benchmark.text("measures"));
-      lines.add(circumstances(benchmark));
+      lines.add(runSummary(benchmark));
       benchmark
           .doc("not_measured")
           .fields()
@@ -35,7 +35,7 @@ public final class BenchFormatter {
     return lines;
   }
 
-  private static String circumstances(AnswerFields benchmark) {
+  private static String runSummary(AnswerFields benchmark) {
     return "%s, %s, load %s before and %s after"
         .formatted(
             Plural.of(benchmark.number("rounds"), "round"),

@@ -18,12 +18,12 @@ final class CampaignAnswer {
   private static final int VIOLATIONS_MAX = 3;
 
   private final SeedRunner.Summary summary;
-  private final LongFunction<String> again;
+  private final LongFunction<String> replayCommand;
 
-  /** Creates the answer; {@code again} returns the command that repeats a seed. */
-  CampaignAnswer(SeedRunner.Summary summary, LongFunction<String> again) {
+  /** Creates the answer; {@code replayCommand} returns the command that repeats a seed. */
+  CampaignAnswer(SeedRunner.Summary summary, LongFunction<String> replayCommand) {
     this.summary = summary;
-    this.again = again;
+    this.replayCommand = replayCommand;
   }
 
   ApiAnswer document() {
@@ -44,7 +44,7 @@ final class CampaignAnswer {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("seed", failure.seed());
     document.put("violations", failure.violations().stream().map(Violation::line).toList());
-    document.put("replay", again.apply(failure.seed()));
+    document.put("replay", replayCommand.apply(failure.seed()));
     failure.shortest().ifPresent(s -> document.put("shortest", s.text().lines().toList()));
     return document;
   }
@@ -54,7 +54,7 @@ final class CampaignAnswer {
     List<String> lines = new ArrayList<>();
     for (SeedRunner.Failure failure : summary.failures()) {
       failure.violations().stream().map(Violation::line).limit(VIOLATIONS_MAX).forEach(lines::add);
-      lines.add("  repeat: " + again.apply(failure.seed()));
+      lines.add("  repeat: " + replayCommand.apply(failure.seed()));
       failure
           .shortest()
           .ifPresent(

@@ -18,50 +18,50 @@ final class CampaignProgress implements SeedRunner.Listener, AutoCloseable {
 
   private final Globals globals;
   private final long count;
-  private final boolean shown;
+  private final boolean enabled;
   private final AtomicLong done = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
-  private final AtomicLong shownNanos = new AtomicLong(System.nanoTime());
+  private final AtomicLong lastShownNanos = new AtomicLong(System.nanoTime());
   private volatile boolean closed;
 
   private CampaignProgress(Globals globals, long count) {
     this.globals = globals;
     this.count = count;
-    this.shown = count > 1 && !globals.isQuiet();
+    this.enabled = count > 1 && !globals.isQuiet();
   }
 
   /** Starts to show the progress of {@code count} schedules. */
   static CampaignProgress begin(Globals globals, long count) {
     CampaignProgress progress = new CampaignProgress(globals, count);
-    Runtime.getRuntime().addShutdownHook(new Thread(progress::ended));
+    Runtime.getRuntime().addShutdownHook(new Thread(progress::onShutdown));
     return progress;
   }
 
   @Override
-  public void done(long seed, boolean passed) {
+  public void onSeedFinished(long seed, boolean passed) {
     done.incrementAndGet();
     if (!passed) {
       failed.incrementAndGet();
     }
-    if (!shown) {
+    if (!enabled) {
       return;
     }
     if (!passed) {
       clear();
-      err("seed " + seed + " failed; the others continue\n");
+      printToStderr("seed " + seed + " failed; the others continue\n");
     }
     if (globals.terminal().errIsTerminal()) {
-      err(CLEAR + line());
+      printToStderr(CLEAR + line());
     } else if (isDue()) {
-      err(line() + "\n");
+      printToStderr(line() + "\n");
     }
   }
 
   private boolean isDue() {
-    long last = shownNanos.get();
+    long last = lastShownNanos.get();
     long now = System.nanoTime();
     return now - last >= TimeUnit.SECONDS.toNanos(LINE_EVERY_SECONDS)
-        && shownNanos.compareAndSet(last, now);
+        && lastShownNanos.compareAndSet(last, now);
   }
 
   private String line() {
@@ -69,10 +69,10 @@ final class CampaignProgress implements SeedRunner.Listener, AutoCloseable {
   }
 
   /** Called if the process ends before the campaign. */
-  private void ended() {
-    if (shown && !closed) {
+  private void onShutdown() {
+    if (enabled && !closed) {
       clear();
-      err("ended after " + line() + ", " + failed + " failed\n");
+      printToStderr("ended after " + line() + ", " + failed + " failed\n");
     }
   }
 
@@ -84,12 +84,12 @@ final class CampaignProgress implements SeedRunner.Listener, AutoCloseable {
   }
 
   private void clear() {
-    if (shown && globals.terminal().errIsTerminal()) {
-      err(CLEAR);
+    if (enabled && globals.terminal().errIsTerminal()) {
+      printToStderr(CLEAR);
     }
   }
 
-  private void err(String text) {
+  private void printToStderr(String text) {
     globals.terminal().err().print(text);
     globals.terminal().err().flush();
   }

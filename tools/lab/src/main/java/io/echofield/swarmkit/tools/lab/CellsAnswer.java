@@ -28,8 +28,8 @@ record CellsAnswer(CellsRun.Options options, CellsRun.Result result) {
     return new ApiAnswer(result.converged() ? Exit.OK : Exit.FAILED, document);
   }
 
-  private static double rounded(double number, int parts) {
-    return (double) Math.round(number * parts) / parts;
+  private static double rounded(double number, int scale) {
+    return (double) Math.round(number * scale) / scale;
   }
 
   List<String> lines() {

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 final class NamedScenario {
   private static final int BYTES_MAX = 16 << 20;
 
-  private static final String LISTED = "echofield sim list shows the built-in scenarios";
+  private static final String LIST_HINT = "echofield sim list shows the built-in scenarios";
 
   private NamedScenario() {}
 
@@ -24,21 +24,21 @@ final class NamedScenario {
    * @throws Failure if it does not exist or is invalid
    */
   static Scenario read(String name) {
-    return BuiltInScenarios.scenario(name).orElseGet(() -> file(name));
+    return BuiltInScenarios.scenario(name).orElseGet(() -> readFile(name));
   }
 
-  private static Scenario file(String name) {
+  private static Scenario readFile(String name) {
     Path file = Path.of(name);
     if (!Files.isReadable(file)) {
-      throw new Failure(Exit.USAGE, "no such scenario or file: " + name, LISTED);
+      throw new Failure(Exit.USAGE, "no such scenario or file: " + name, LIST_HINT);
     }
     if (Files.isDirectory(file)) {
-      throw new Failure(Exit.USAGE, name + " is a folder, not a scenario", LISTED);
+      throw new Failure(Exit.USAGE, name + " is a folder, not a scenario", LIST_HINT);
     }
     try {
       return Scenario.of(name, FileText.read(file, BYTES_MAX));
     } catch (ScenarioException e) {
-      throw meaningless(e);
+      throw invalidScenario(e);
     } catch (FileText.NoTextException | FileText.TooLongException e) {
       throw new Failure(Exit.USAGE, name + " is not a scenario: " + e.getMessage(), "", e);
     } catch (IOException e) {
@@ -46,7 +46,7 @@ final class NamedScenario {
     }
   }
 
-  static Failure meaningless(ScenarioException e) {
+  static Failure invalidScenario(ScenarioException e) {
     return new Failure(
         Exit.USAGE, e.getMessage(), "tools/TESTING.md explains the scenario language", e);
   }

@@ -5,34 +5,34 @@ import io.echofield.swarmkit.tools.cli.Failure;
 
 /** A range of whole numbers, both ends included; typed as N or A..B. */
 record NumberRange(long first, long last) {
-  private static final String BETWEEN = "..";
+  private static final String SEPARATOR = "..";
 
   /**
    * Parses an option's value.
    *
    * @param flag the option
-   * @param next advice for an invalid value
+   * @param advice advice for an invalid value
    * @throws Failure if the value is not a range, or has more than 2^63-1 numbers
    */
-  static NumberRange of(String flag, String typed, String next) {
-    int at = typed.indexOf(BETWEEN);
+  static NumberRange of(String flag, String text, String advice) {
+    int at = text.indexOf(SEPARATOR);
     try {
-      long first = Long.parseLong(at < 0 ? typed : typed.substring(0, at));
+      long first = Long.parseLong(at < 0 ? text : text.substring(0, at));
       NumberRange span =
           new NumberRange(
-              first, at < 0 ? first : Long.parseLong(typed.substring(at + BETWEEN.length())));
+              first, at < 0 ? first : Long.parseLong(text.substring(at + SEPARATOR.length())));
       if (span.first <= span.last && span.count() > 0) {
         return span;
       }
     } catch (ArithmeticException | NumberFormatException e) {
-      throw refused(flag, typed, next, e);
+      throw invalidRange(flag, text, advice, e);
     }
-    throw refused(flag, typed, next, null);
+    throw invalidRange(flag, text, advice, null);
   }
 
-  private static Failure refused(String flag, String typed, String next, Exception cause) {
-    String what = flag + " must be N or A..B with A <= B, but was \"" + typed + "\"";
-    return new Failure(Exit.USAGE, what, next, cause);
+  private static Failure invalidRange(String flag, String text, String advice, Exception cause) {
+    String message = flag + " must be N or A..B with A <= B, but was \"" + text + "\"";
+    return new Failure(Exit.USAGE, message, advice, cause);
   }
 
   /**
@@ -44,7 +44,7 @@ record NumberRange(long first, long last) {
     return Math.addExact(Math.subtractExact(last, first), 1);
   }
 
-  boolean isOne() {
+  boolean isSingleValue() {
     return first == last;
   }
 }

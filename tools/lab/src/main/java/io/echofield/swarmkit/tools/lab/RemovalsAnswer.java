@@ -22,7 +22,7 @@ record RemovalsAnswer(RemovalsRun.Options options, RemovalsRun.Result result) {
     document.put("first_removal", row(result.first()));
     document.put("last_removal", row(result.last()));
     document.put("restart", row(result.restart()));
-    document.put("late_member", row(result.late()));
+    document.put("late_member", row(result.lateMember()));
     return new ApiAnswer(result.converged() ? Exit.OK : Exit.FAILED, document);
   }
 
@@ -48,7 +48,7 @@ record RemovalsAnswer(RemovalsRun.Options options, RemovalsRun.Result result) {
         line("first removal", result.first()),
         line("last removal", result.last()),
         line("restart", result.restart()),
-        line("late member", result.late()));
+        line("late member", result.lateMember()));
   }
 
   private static String line(String step, RemovalsRun.Cost cost) {

@@ -50,7 +50,7 @@ final class SimReplayCommand implements Callable<Integer> {
       index = "0",
       paramLabel = "SEED|SCENARIO",
       description = "seed of a schedule, or a scenario: a name from sim list or a file")
-  private String what;
+  private String seedOrScenario;
 
   @Option(
       names = "--seed",
@@ -74,25 +74,27 @@ final class SimReplayCommand implements Callable<Integer> {
       return print(scenario);
     }
     try {
-      return print(scenario, BuiltInScenarios.runLogged(scenario, SimRun.earnest(Checkers::all)));
+      return print(
+          scenario, BuiltInScenarios.runLogged(scenario, SimRun.withRealKeys(Checkers::all)));
     } catch (ScenarioException e) {
-      throw NamedScenario.meaningless(e);
+      throw NamedScenario.invalidScenario(e);
     }
   }
 
   private Scenario scenario() {
-    if (NUMBER.matcher(what).matches()) {
+    if (NUMBER.matcher(seedOrScenario).matches()) {
       if (seed != null) {
         throw usage(
-            "--seed is only for scenarios; this is already the seed of a schedule: " + what);
+            "--seed is only for scenarios; this is already the seed of a schedule: "
+                + seedOrScenario);
       }
       sizes.check();
-      return sizes.schedule(seedOf(what));
+      return sizes.schedule(seedOf(seedOrScenario));
     }
-    if (sizes.saysNodes() || sizes.saysOperations()) {
+    if (sizes.hasNodes() || sizes.hasOperations()) {
       throw usage("--ops and --nodes cannot be used with a scenario");
     }
-    Scenario scenario = NamedScenario.read(what);
+    Scenario scenario = NamedScenario.read(seedOrScenario);
     return seed == null ? scenario : scenario.withSeed(seed);
   }
 
@@ -133,7 +135,7 @@ final class SimReplayCommand implements Callable<Integer> {
     return document;
   }
 
-  private static Failure usage(String what) {
-    return new Failure(Exit.USAGE, what, HELP);
+  private static Failure usage(String seedOrScenario) {
+    return new Failure(Exit.USAGE, seedOrScenario, HELP);
   }
 }

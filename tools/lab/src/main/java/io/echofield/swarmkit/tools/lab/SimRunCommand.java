@@ -153,23 +153,23 @@ final class SimRunCommand implements Callable<Integer> {
       return DryRun.print(globals, "run the simulator, which changes nothing");
     }
     if (HEALING.equals(name)) {
-      return story("disruptive actions", HealingSchedule::run);
+      return runCampaign("disruptive actions", HealingSchedule::run);
     } else if (ALARMS.equals(name)) {
-      return story("messages", AlertSchedule::run);
+      return runCampaign("messages", AlertSchedule::run);
     } else if (CLAIMS.equals(name)) {
-      return story("tasks", ClaimSchedule::run);
+      return runCampaign("tasks", ClaimSchedule::run);
     } else if (ENCRYPTION.equals(name)) {
-      return story("encrypted frames", EncryptionSchedule::run);
+      return runCampaign("encrypted frames", EncryptionSchedule::run);
     } else if (RETENTION.equals(name)) {
-      return story("floors", RetentionSchedule::run);
+      return runCampaign("floors", RetentionSchedule::run);
     } else if (NEARBY.equals(name)) {
-      return story(
+      return runCampaign(
           "calls to neighbours",
           seed -> NearbySchedule.run(seed, sizes.nodes().min(), sizes.nodes().max()));
     } else if (REMOVALS.equals(name)) {
-      return removals();
+      return runRemovals();
     }
-    return CELLS.equals(name) ? cells() : seeds();
+    return CELLS.equals(name) ? runCells() : runSeeds();
   }
 
   private void check() {
@@ -178,13 +178,13 @@ final class SimRunCommand implements Callable<Integer> {
     if (jobs != null && jobs < 1) {
       throw usage("--jobs must be at least 1");
     }
-    if (!random && sizes.saysOperations()) {
+    if (!random && sizes.hasOperations()) {
       throw usage("--ops requires --random");
     }
     if (!REMOVALS.equals(name) && (members != null || removals != null)) {
       throw usage("--members and --removals apply only to sim run removals");
     }
-    if (!random && !cells && !REMOVALS.equals(name) && !NEARBY.equals(name) && sizes.saysNodes()) {
+    if (!random && !cells && !REMOVALS.equals(name) && !NEARBY.equals(name) && sizes.hasNodes()) {
       throw usage("--nodes cannot be used with a scenario");
     }
     if (!cells && (shape != null || cellNodes != null || tasks != null)) {
@@ -206,44 +206,47 @@ final class SimRunCommand implements Callable<Integer> {
     return Optional.ofNullable(report).map(ReportFile::new);
   }
 
-  private int seeds() throws InterruptedException {
+  private int runSeeds() throws InterruptedException {
     Optional<Scenario> scenario = random ? Optional.empty() : Optional.of(NamedScenario.read(name));
-    NumberRange span = span(scenario.map(Scenario::seed));
+    NumberRange span = seedRange(scenario.map(Scenario::seed));
     LongFunction<Scenario> scenarios =
         seed -> scenario.map(one -> one.withSeed(seed)).orElseGet(() -> sizes.schedule(seed));
-    SimRun runner = SimRun.earnest(Checkers::all);
+    SimRun runner = SimRun.withRealKeys(Checkers::all);
     try {
       SeedRunner.Summary summary = run(new SeedRunner(runner, scenarios), span);
-      CampaignAnswer answer = new CampaignAnswer(summary, this::again);
+      CampaignAnswer answer = new CampaignAnswer(summary, this::replayCommand);
       int exit =
           AnswerPrinter.print(
               globals, answer.document(), "failures", (doc, colours, now) -> answer.lines());
       report()
           .ifPresent(
               to -> {
-                Scenario telling = scenarios.apply(summary.telling(span.last()));
-                to.write(RunRecorder.of(telling, runner, summary.which()));
+                Scenario reportedScenario = scenarios.apply(summary.seedToReport(span.last()));
+                to.write(
+                    RunRecorder.createReport(
+                        reportedScenario, runner, summary.describeReportedSeed()));
               });
       return exit;
     } catch (ScenarioException e) {
-      throw NamedScenario.meaningless(e);
+      throw NamedScenario.invalidScenario(e);
     }
   }
 
   private SeedRunner.Summary run(SeedRunner campaign, NumberRange span)
       throws InterruptedException {
     try (CampaignProgress progress = CampaignProgress.begin(globals, span.count())) {
-      return campaign.run(span.first(), span.last(), atATime(), progress);
+      return campaign.run(span.first(), span.last(), parallelism(), progress);
     }
   }
 
   /** Returns the first and last seed. */
-  private NumberRange span(Optional<Long> own) {
-    String usual = random ? "1..20" : own.map(seed -> Long.toString(seed)).orElse("1");
-    return NumberRange.of("--seeds", Optional.ofNullable(seeds).orElse(usual), HELP);
+  private NumberRange seedRange(Optional<Long> scenarioSeed) {
+    String defaultSeeds =
+        random ? "1..20" : scenarioSeed.map(seed -> Long.toString(seed)).orElse("1");
+    return NumberRange.of("--seeds", Optional.ofNullable(seeds).orElse(defaultSeeds), HELP);
   }
 
-  private String again(long seed) {
+  private String replayCommand(long seed) {
     return random
         ? "echofield sim replay " + seed + sizes.flags()
         : "echofield sim replay " + ShellWord.of(name) + " --seed " + seed;
@@ -253,7 +256,7 @@ final class SimRunCommand implements Callable<Integer> {
    * Runs a specialised simulation for a range of seeds; {@code actions} names the events that it
    * counts.
    */
-  private int story(String actions, LongFunction<ScenarioCampaign.Result> story)
+  private int runCampaign(String actions, LongFunction<ScenarioCampaign.Result> simulation)
       throws InterruptedException {
     if (report != null) {
       throw usage(name + " does not support --report");
@@ -264,17 +267,17 @@ final class SimRunCommand implements Callable<Integer> {
           new StoryAnswer(
               name,
               actions,
-              ScenarioCampaign.run(story, span.first(), span.last(), atATime(), progress));
+              ScenarioCampaign.run(simulation, span.first(), span.last(), parallelism(), progress));
       return AnswerPrinter.print(
           globals, answer.document(), "failures", (doc, colours, now) -> answer.lines());
     }
   }
 
-  private int atATime() {
+  private int parallelism() {
     return jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
   }
 
-  private int cells() {
+  private int runCells() {
     CellsRun.Options options = options();
     CellsRun run = new CellsRun(options, report != null);
     CellsRun.Result result = run.run();
@@ -285,10 +288,10 @@ final class SimRunCommand implements Callable<Integer> {
     return exit;
   }
 
-  private int removals() {
-    NumberRange span = span(Optional.empty());
-    boolean several = sizes.saysNodes() && sizes.nodes().min() != sizes.nodes().max();
-    if (several || !span.isOne() || jobs != null || report != null) {
+  private int runRemovals() {
+    NumberRange span = seedRange(Optional.empty());
+    boolean several = sizes.hasNodes() && sizes.nodes().min() != sizes.nodes().max();
+    if (several || !span.isSingleValue() || jobs != null || report != null) {
       throw usage("sim run removals does not support ranges, --jobs or --report");
     }
     RemovalsRun.Options options;
@@ -296,7 +299,7 @@ final class SimRunCommand implements Callable<Integer> {
       options =
           new RemovalsRun.Options(
               Optional.ofNullable(members).orElse(1_000),
-              sizes.saysNodes() ? sizes.nodes().min() : REMOVALS_NODES,
+              sizes.hasNodes() ? sizes.nodes().min() : REMOVALS_NODES,
               Optional.ofNullable(removals).orElse(50),
               span.first());
     } catch (IllegalArgumentException e) {
@@ -308,22 +311,22 @@ final class SimRunCommand implements Callable<Integer> {
   }
 
   private CellsRun.Options options() {
-    NumberRange span = span(Optional.empty());
-    if (!span.isOne()) {
+    NumberRange span = seedRange(Optional.empty());
+    if (!span.isSingleValue()) {
       throw usage("sim run cells requires a single seed: --seeds N");
     }
-    if (sizes.saysNodes() && sizes.nodes().min() != sizes.nodes().max()) {
+    if (sizes.hasNodes() && sizes.nodes().min() != sizes.nodes().max()) {
       throw usage("sim run cells requires a single node count: --nodes N");
     }
     return new CellsRun.Options(
-        sizes.saysNodes() ? sizes.nodes().min() : CELLS_NODES,
+        sizes.hasNodes() ? sizes.nodes().min() : CELLS_NODES,
         Optional.ofNullable(cellNodes).orElse(50),
         Optional.ofNullable(shape).orElse(CellsRun.Shape.TREE),
         Optional.ofNullable(tasks).orElse(50),
         span.first());
   }
 
-  private static Failure usage(String what) {
-    return new Failure(Exit.USAGE, what, HELP);
+  private static Failure usage(String message) {
+    return new Failure(Exit.USAGE, message, HELP);
   }
 }

@@ -37,11 +37,11 @@ final class SimSizes {
     nodes();
   }
 
-  boolean saysNodes() {
+  boolean hasNodes() {
     return nodes != null;
   }
 
-  boolean saysOperations() {
+  boolean hasOperations() {
     return operations != null;
   }
 
@@ -53,7 +53,7 @@ final class SimSizes {
   /** Returns the number of nodes from {@code --nodes}, or the default. */
   Schedule.Nodes nodes() {
     if (nodes == null) {
-      return Schedule.Nodes.USUAL;
+      return Schedule.Nodes.DEFAULT;
     }
     NumberRange span = NumberRange.of("--nodes", nodes, "see echofield sim run --help");
     if (span.first() < NODES_MIN || span.last() > NODES_MAX) {
@@ -68,7 +68,7 @@ final class SimSizes {
         + (operations == null ? "" : " --ops " + operations);
   }
 
-  private static Failure usage(String what) {
-    return new Failure(Exit.USAGE, what, "see echofield sim run --help");
+  private static Failure usage(String message) {
+    return new Failure(Exit.USAGE, message, "see echofield sim run --help");
   }
 }

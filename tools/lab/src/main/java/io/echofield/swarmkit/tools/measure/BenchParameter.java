@@ -8,9 +8,10 @@ import java.util.regex.Pattern;
  * default may differ.
  *
  * @param name lower-case letters and hyphens
- * @param what what the parameter counts, with its unit
+ * @param description what the parameter counts, with its unit
  */
-public record BenchParameter(String name, String what, long byDefault, long min, long max) {
+public record BenchParameter(
+    String name, String description, long defaultValue, long min, long max) {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z-]*");
 
   public BenchParameter {
@@ -18,7 +19,7 @@ public record BenchParameter(String name, String what, long byDefault, long min,
       throw new IllegalArgumentException(
           "a parameter's name must match " + NAME + " but was \"" + name + "\"");
     }
-    checked(name, byDefault, min, max);
+    checkRange(name, defaultValue, min, max);
   }
 
   /**
@@ -26,11 +27,11 @@ public record BenchParameter(String name, String what, long byDefault, long min,
    *
    * @throws IllegalArgumentException if it is out of range
    */
-  long checked(long value) {
-    return checked(name, value, min, max);
+  long checkRange(long value) {
+    return checkRange(name, value, min, max);
   }
 
-  private static long checked(String name, long value, long min, long max) {
+  private static long checkRange(String name, long value, long min, long max) {
     if (value < min || value > max) {
       throw new IllegalArgumentException(
           Texts.format("--%s must be between %d and %d, but was %d", name, min, max, value));

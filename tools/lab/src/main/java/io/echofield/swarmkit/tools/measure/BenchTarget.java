@@ -19,21 +19,21 @@ public record BenchTarget(Series ours, List<Series> baselines, double goal) {
   }
 
   /** Returns a target that is a multiple of the best baseline. */
-  public static BenchTarget times(double goal, Series ours, Series... baselines) {
+  public static BenchTarget relative(double goal, Series ours, Series... baselines) {
     return new BenchTarget(ours, List.of(baselines), goal);
   }
 
   /** Returns a target with an absolute value. */
-  public static BenchTarget number(double goal, Series ours) {
+  public static BenchTarget absolute(double goal, Series ours) {
     return new BenchTarget(ours, List.of(), goal);
   }
 
   /** Returns the result: the median over all rounds of the ratio, or of the number. */
-  Reached reached(Map<Series, Samples> measured) {
+  Result evaluate(Map<Series, Samples> measured) {
     Samples mine = measured.get(ours);
     double value =
-        baselines.isEmpty() ? mine.median() : mine.per(measured.get(best(measured))).median();
-    return new Reached(this, value, ours.metric().reaches(value, goal));
+        baselines.isEmpty() ? mine.median() : mine.dividedBy(measured.get(best(measured))).median();
+    return new Result(this, value, ours.metric().reaches(value, goal));
   }
 
   private Series best(Map<Series, Samples> measured) {
@@ -46,8 +46,8 @@ public record BenchTarget(Series ours, List<Series> baselines, double goal) {
   public String text() {
     Metric metric = ours.metric();
     String bound = metric.better() == Metric.Better.HIGHER ? "at least " : "at most ";
-    String of = baselines.isEmpty() ? " " + metric.unit() : " x " + baselineText();
-    return ours.workload() + ", " + metric.name() + ": " + bound + NumberText.of(goal) + of;
+    String suffix = baselines.isEmpty() ? " " + metric.unit() : " x " + baselineText();
+    return ours.workload() + ", " + metric.name() + ": " + bound + NumberText.of(goal) + suffix;
   }
 
   private String baselineText() {
@@ -58,5 +58,5 @@ public record BenchTarget(Series ours, List<Series> baselines, double goal) {
   }
 
   /** A target and its result. */
-  public record Reached(BenchTarget target, double value, boolean met) {}
+  public record Result(BenchTarget target, double value, boolean met) {}
 }

@@ -9,7 +9,7 @@ public interface Benchmark {
   String name();
 
   /** The workload, the metric and the baselines, in one sentence. */
-  String measures();
+  String description();
 
   /** The parameters that users can choose, with distinct names. */
   List<BenchParameter> parameters();

@@ -16,13 +16,13 @@ import java.util.OptionalLong;
  */
 public final class DiskWrites {
   private static final Path PROCESS = Path.of("/proc/self/io");
-  private static final String HANDED_OVER = "wchar";
+  private static final String WRITTEN_BYTES_KEY = "wchar";
 
   /**
    * Index of the "sectors written" field in a block device's statistics. Source: block/stat.rst of
    * Linux.
    */
-  private static final int SECTORS_WRITTEN_AT = 6;
+  private static final int SECTORS_WRITTEN_INDEX = 6;
 
   private static final int SECTOR_BYTES = 512;
 
@@ -34,7 +34,8 @@ public final class DiskWrites {
    */
   public static OptionalLong ofProcess() {
     try {
-      return MeasuredMachine.firstValue(Files.readAllLines(PROCESS), HANDED_OVER, ":").stream()
+      return MeasuredMachine.firstValue(Files.readAllLines(PROCESS), WRITTEN_BYTES_KEY, ":")
+          .stream()
           .mapToLong(Long::parseLong)
           .findFirst();
     } catch (IOException e) {
@@ -46,7 +47,7 @@ public final class DiskWrites {
   public static OptionalLong ofDevice(Path folder) {
     try {
       long device = (long) Files.getAttribute(folder, "unix:dev");
-      Path statistics = Path.of("/sys/dev/block", number(device), "stat");
+      Path statistics = Path.of("/sys/dev/block", formatDeviceNumber(device), "stat");
       return OptionalLong.of(sectors(Files.readString(statistics)) * SECTOR_BYTES);
     } catch (IOException | UnsupportedOperationException e) {
       // There are no statistics on other operating systems, or for a file system without its own
@@ -56,11 +57,11 @@ public final class DiskWrites {
   }
 
   static long sectors(String statistics) {
-    return Long.parseLong(List.of(statistics.strip().split(" +")).get(SECTORS_WRITTEN_AT));
+    return Long.parseLong(List.of(statistics.strip().split(" +")).get(SECTORS_WRITTEN_INDEX));
   }
 
   /** Formats a device number as {@code major:minor}, from Linux's bit layout. */
-  static String number(long device) {
+  static String formatDeviceNumber(long device) {
     long major = ((device >>> 8) & 0xfff) | ((device >>> 32) & ~0xfffL);
     long minor = (device & 0xff) | ((device >>> 12) & 0xffffff00L);
     return major + ":" + minor;

@@ -25,7 +25,7 @@ public record Measured(
   public Map<String, Object> document() {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("name", benchmark.name());
-    document.put("measures", benchmark.measures());
+    document.put("measures", benchmark.description());
     document.put("command", command());
     document.put("parameters", values.document());
     document.put("rounds", rounds);
@@ -35,7 +35,7 @@ public record Measured(
     document.put("load_after", load.after());
     document.put("rows", rows());
     document.put(
-        "targets", plan.targets().stream().map(t -> document(t.reached(samples))).toList());
+        "targets", plan.targets().stream().map(t -> document(t.evaluate(samples))).toList());
     return document;
   }
 
@@ -75,13 +75,13 @@ public record Measured(
     row.put("min", numbers.min());
     row.put("max", numbers.max());
     if (!series.equals(ours) && samples.containsKey(ours)) {
-      row.put("ours_ratio", samples.get(ours).per(numbers).median());
+      row.put("ours_ratio", samples.get(ours).dividedBy(numbers).median());
     }
     row.put("values", numbers.values());
     return row;
   }
 
-  private static Map<String, Object> document(BenchTarget.Reached reached) {
+  private static Map<String, Object> document(BenchTarget.Result reached) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("target", reached.target().text());
     document.put("goal", reached.target().goal());

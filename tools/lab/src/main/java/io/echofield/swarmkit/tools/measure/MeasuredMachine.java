@@ -45,15 +45,15 @@ public final class MeasuredMachine {
     return ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
   }
 
-  private static String value(Path file, String key, String between) {
-    return firstValue(read(file), key, between).orElse(UNKNOWN);
+  private static String value(Path file, String key, String separator) {
+    return firstValue(read(file), key, separator).orElse(UNKNOWN);
   }
 
   /** Returns the value after a key, from the first line that begins with it, without quotes. */
-  static Optional<String> firstValue(List<String> lines, String key, String between) {
+  static Optional<String> firstValue(List<String> lines, String key, String separator) {
     return lines.stream()
-        .filter(line -> line.startsWith(key) && line.contains(between))
-        .map(line -> line.substring(line.indexOf(between) + between.length()))
+        .filter(line -> line.startsWith(key) && line.contains(separator))
+        .map(line -> line.substring(line.indexOf(separator) + separator.length()))
         .map(value -> value.replace("\"", "").strip())
         .findFirst();
   }

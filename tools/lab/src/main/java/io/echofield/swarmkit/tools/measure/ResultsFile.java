@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * Recording a benchmark replaces its section only.
  */
 public final class ResultsFile {
-  private static final String HEAD =
+  private static final String HEADER =
       """
       # Benchmark results
 
@@ -38,9 +38,9 @@ public final class ResultsFile {
       sections.put(benchmark.text("name"), section(answer, benchmark));
     }
     Path absolute = file.toAbsolutePath();
-    Path whole = absolute.resolveSibling(absolute.getFileName() + ".new");
-    Files.writeString(whole, HEAD + String.join("\n", sections.values()));
-    Files.move(whole, absolute, StandardCopyOption.REPLACE_EXISTING);
+    Path temporary = absolute.resolveSibling(absolute.getFileName() + ".new");
+    Files.writeString(temporary, HEADER + String.join("\n", sections.values()));
+    Files.move(temporary, absolute, StandardCopyOption.REPLACE_EXISTING);
   }
 
   private static String read(Path file) throws IOException {
@@ -56,16 +56,16 @@ public final class ResultsFile {
     List<String> lines = new ArrayList<>();
     for (String line : text.lines().toList()) {
       if (line.startsWith(SECTION)) {
-        keep(sections, lines);
+        addSection(sections, lines);
         lines.clear();
       }
       lines.add(line);
     }
-    keep(sections, lines);
+    addSection(sections, lines);
     return sections;
   }
 
-  private static void keep(SortedMap<String, String> sections, List<String> lines) {
+  private static void addSection(SortedMap<String, String> sections, List<String> lines) {
     if (!lines.isEmpty() && lines.get(0).startsWith(SECTION)) {
       String section = String.join("\n", lines).strip() + "\n";
       sections.put(lines.get(0).substring(SECTION.length()).strip(), section);
@@ -76,7 +76,7 @@ public final class ResultsFile {
     StringBuilder text = new StringBuilder();
     text.append(SECTION).append(benchmark.text("name")).append("\n\n");
     text.append(benchmark.text("measures")).append("\n\n");
-    circumstances(text, answer, benchmark);
+    appendEnvironment(text, answer, benchmark);
     row(text, "workload", "metric", "side", "median", "lowest", "highest", "ours", "rounds");
     text.append("|---|---|---|---:|---:|---:|---:|---|\n");
     for (AnswerFields row : benchmark.docs("rows")) {
@@ -101,7 +101,7 @@ public final class ResultsFile {
     return text.toString();
   }
 
-  private static void circumstances(
+  private static void appendEnvironment(
       StringBuilder text, AnswerFields answer, AnswerFields benchmark) {
     AnswerFields machine = answer.doc("machine");
     row(text, "", "");

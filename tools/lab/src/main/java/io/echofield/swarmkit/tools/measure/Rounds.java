@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  */
 public final class Rounds {
   /** The default number of rounds. */
-  public static final int BY_DEFAULT = 5;
+  public static final int DEFAULT = 5;
 
   public static final int MAX = 1_000;
 
@@ -54,8 +54,8 @@ public final class Rounds {
       for (int i = -plan.warmUps(); i < rounds; i++) {
         String round = i < 0 ? "warming up" : "round " + (i + 1) + " of " + rounds;
         for (Trial trial : plan.trials()) {
-          String where = benchmark.name() + ", " + round + ": " + trial;
-          for (Measurement reading : take(trial, folder.resolve("trial"), where)) {
+          String label = benchmark.name() + ", " + round + ": " + trial;
+          for (Measurement reading : runTrial(trial, folder.resolve("trial"), label)) {
             Series series = new Series(trial.workload(), trial.side(), reading.metric());
             if (i >= 0) {
               List<Double> ofSeries = numbers.computeIfAbsent(series, s -> new ArrayList<>());
@@ -82,7 +82,7 @@ public final class Rounds {
       throw new MeasureException(benchmark.name() + ": " + reason(e), e);
     } finally {
       helpers.forEach(this::close);
-      sweep(folder);
+      removeFolder(folder);
     }
   }
 
@@ -96,25 +96,25 @@ public final class Rounds {
     }
   }
 
-  private List<Measurement> take(Trial trial, Path folder, String where)
+  private List<Measurement> runTrial(Trial trial, Path folder, String label)
       throws MeasureException, InterruptedException {
     try {
       Files.createDirectories(folder);
       // Collect the previous side's garbage before this one starts.
       System.gc();
       List<Measurement> readings = trial.work().run(folder);
-      progress.accept(where + ": " + text(readings));
+      progress.accept(label + ": " + text(readings));
       return readings;
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      throw new MeasureException(where + ": " + reason(e), e);
+      throw new MeasureException(label + ": " + reason(e), e);
     } finally {
-      sweep(folder);
+      removeFolder(folder);
     }
   }
 
-  private void sweep(Path folder) {
+  private void removeFolder(Path folder) {
     try {
       FolderRemoval.remove(folder);
     } catch (IOException e) {

@@ -34,7 +34,7 @@ public record Samples(List<Double> values) {
    *
    * @throws IllegalArgumentException if the number of rounds differs
    */
-  public Samples per(Samples other) {
+  public Samples dividedBy(Samples other) {
     if (values.size() != other.values.size()) {
       throw new IllegalArgumentException(
           "rounds differ: " + values.size() + " and " + other.values.size());

@@ -16,8 +16,8 @@ public final class Values {
    */
   public Values(List<BenchParameter> parameters, Map<String, Long> chosen) {
     for (BenchParameter parameter : parameters) {
-      long value = chosen.getOrDefault(parameter.name(), parameter.byDefault());
-      values.put(parameter, parameter.checked(value));
+      long value = chosen.getOrDefault(parameter.name(), parameter.defaultValue());
+      values.put(parameter, parameter.checkRange(value));
     }
     List<String> known = parameters.stream().map(BenchParameter::name).toList();
     for (String name : chosen.keySet()) {

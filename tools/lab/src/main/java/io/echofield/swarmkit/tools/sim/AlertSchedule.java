@@ -34,19 +34,19 @@ import java.util.SplittableRandom;
  * crash, shut down as planned or not, fail to restart, lose their links and have faulty checks;
  * senders freeze or are suspended. Checks that every undeclared absence and every lasting critical
  * reading is reported in time, that nothing else is, and that only a crash, a partition between two
- * senders or the coincidence of {@link #crossed} causes a duplicate alert.
+ * senders or the coincidence of {@link #sentSimultaneously} causes a duplicate alert.
  */
 public final class AlertSchedule {
   static final long SILENT_AFTER_MILLIS = 600_000;
 
   /** Time to detect an absent machine: six beacon intervals, plus a margin. */
-  private static final long NOTICED_MILLIS = 6 * 15_000 + 10_000;
+  private static final long DETECTION_MILLIS = 6 * 15_000 + 10_000;
 
   /**
    * Additional detection time if a metered link is involved. A metered node sends every five
    * minutes and, if no peer sends it a feed, listens every ten minutes.
    */
-  private static final long METERED_MILLIS = 25 * 60_000;
+  private static final long METERED_DELAY_MILLIS = 25 * 60_000;
 
   /** How long an alert sender waits for each sender that ranks before it. */
   private static final long TURN_MILLIS = 120_000;
@@ -55,7 +55,7 @@ public final class AlertSchedule {
    * Allowed delay of an alert: one turn for each other sender, the settling time after a change, a
    * few polls and the detection time.
    */
-  static final long LATE_MILLIS = 2 * TURN_MILLIS + 60_000 + 90_000 + NOTICED_MILLIS;
+  static final long ALERT_DELAY_MILLIS_MAX = 2 * TURN_MILLIS + 60_000 + 90_000 + DETECTION_MILLIS;
 
   private static final long SLICE_MILLIS = 5_000;
   private static final int SLICES = 6 * 3_600_000 / (int) SLICE_MILLIS;
@@ -68,25 +68,25 @@ public final class AlertSchedule {
   private final List<VirtualCell> cells;
   private final VirtualBridge bridge;
   private final List<Station> stations = new ArrayList<>();
-  private final Map<Author, Station> byKey = new HashMap<>();
+  private final Map<Author, Station> stationByAuthor = new HashMap<>();
   private final List<String> violations = new ArrayList<>();
 
   /**
    * Keys (sender, incident, machine) of incidents whose first alert already reported them as
    * resolved.
    */
-  private final Set<String> over = new HashSet<>();
+  private final Set<String> reportedAsResolved = new HashSet<>();
 
-  private int messages;
+  private int alertCount;
 
   /** When two senders sent the same alert simultaneously; -1 if that has not happened. */
-  private long crossedMillis = -1;
+  private long simultaneousAlertMillis = -1;
 
   /**
    * When the bridge last reconnected. Each broker then republishes the last message of every
    * machine as if it were new.
    */
-  private long joinedMillis;
+  private long bridgeHealedMillis;
 
   private AlertSchedule(long seed) {
     this.seed = seed;
@@ -118,24 +118,24 @@ public final class AlertSchedule {
     final VirtualCell cell;
 
     /** Whether this node is configured to send alerts. */
-    final boolean speaks;
+    final boolean sendsAlerts;
 
     /** Time since which this node can deliver alerts; -1 if it cannot. */
-    long openMillis;
+    long canSendSinceMillis;
 
     /** Time since which each machine has been reachable; -1 if it is unreachable. */
-    final Map<Station, Long> reaches = new HashMap<>();
+    final Map<Station, Long> reachableSince = new HashMap<>();
 
     /** Time since which each machine has been unreachable; -1 if it is reachable. */
-    final Map<Station, Long> misses = new HashMap<>();
+    final Map<Station, Long> unreachableSince = new HashMap<>();
 
     /** When this node last sent an absence alert about each machine. */
-    final Map<Station, Long> reported = new HashMap<>();
+    final Map<Station, Long> absenceAlertMillis = new HashMap<>();
 
     /**
      * The machines whose last absence alert this node sent only after waiting at least one turn.
      */
-    final Set<Station> waitedFor = new HashSet<>();
+    final Set<Station> alertedAfterWaiting = new HashSet<>();
 
     final FaultyChecks checks = new FaultyChecks(swarm::nowMillis);
 
@@ -143,24 +143,24 @@ public final class AlertSchedule {
      * When this node last sent an alert about each critical reading that has had no all-clear
      * since.
      */
-    final Map<Check, Long> alerted = new HashMap<>();
+    final Map<Check, Long> alertMillisByCheck = new HashMap<>();
 
     /** When each machine was last unreachable from this node. */
-    final Map<Station, Long> missedMillis = new HashMap<>();
+    final Map<Station, Long> lastUnreachableMillis = new HashMap<>();
 
     /** When this node's last stall ends or ended. */
     long stalledUntilMillis = -1;
 
     /** Whether this node is stopped after a planned shutdown. */
-    boolean left;
+    boolean stoppedAsPlanned;
 
-    long leftMillis = -1;
+    long plannedStopMillis = -1;
 
     /** When each machine was last reachable from this node. */
-    final Map<Station, Long> metMillis = new HashMap<>();
+    final Map<Station, Long> lastReachableMillis = new HashMap<>();
 
     /** The machines whose last message here was a shutdown notice. */
-    final Set<Station> saidGoodbye = new HashSet<>();
+    final Set<Station> peersWithShutdownNotice = new HashSet<>();
 
     long startedMillis;
     long crashedMillis = Long.MIN_VALUE;
@@ -168,12 +168,12 @@ public final class AlertSchedule {
     /** The node's alert state; null while the node is stopped. */
     AlertWatch watch;
 
-    List<PendingIncident> kept = List.of();
+    List<PendingIncident> pendingIncidents = List.of();
 
-    Station(VirtualNode node, VirtualCell cell, boolean speaks) {
+    Station(VirtualNode node, VirtualCell cell, boolean sendsAlerts) {
       this.node = node;
       this.cell = cell;
-      this.speaks = speaks;
+      this.sendsAlerts = sendsAlerts;
       node.machine = checks::findings;
     }
 
@@ -191,13 +191,13 @@ public final class AlertSchedule {
 
     void start() {
       node.start();
-      left = false;
-      stations.forEach(each -> each.saidGoodbye.remove(this));
+      stoppedAsPlanned = false;
+      stations.forEach(each -> each.peersWithShutdownNotice.remove(this));
       startedMillis = swarm.nowMillis();
       watch =
           new AlertWatch(
               new IncidentSettings(SILENT_AFTER_MILLIS, false, IncidentSettings.SETTLE_MILLIS),
-              kept);
+              pendingIncidents);
     }
 
     void crash() {
@@ -213,7 +213,7 @@ public final class AlertSchedule {
         stations.stream()
             .filter(this::canReach)
             .filter(each -> !each.node.suspended())
-            .forEach(each -> each.saidGoodbye.add(this));
+            .forEach(each -> each.peersWithShutdownNotice.add(this));
         node.goodbye();
       } else {
         node.terminated();
@@ -221,8 +221,8 @@ public final class AlertSchedule {
       // Like a stopping agent, wait until the links have sent the shutdown notice.
       swarm.run(1_000);
       node.leave();
-      left = planned;
-      leftMillis = planned ? swarm.nowMillis() : leftMillis;
+      stoppedAsPlanned = planned;
+      plannedStopMillis = planned ? swarm.nowMillis() : plannedStopMillis;
       watch = null;
     }
 
@@ -236,15 +236,15 @@ public final class AlertSchedule {
       }
     }
 
-    void look() {
-      if (!speaks || !node.running() || node.suspended()) {
+    void pollAlerts() {
+      if (!sendsAlerts || !node.running() || node.suspended()) {
         return;
       }
       Now now = node.clock.now();
       OptionalLong open =
-          openMillis < 0
+          canSendSinceMillis < 0
               ? OptionalLong.empty()
-              : OptionalLong.of(now.monoMillis() - (swarm.nowMillis() - openMillis));
+              : OptionalLong.of(now.monoMillis() - (swarm.nowMillis() - canSendSinceMillis));
       AlertPlan plan =
           watch.poll(
               node.core(),
@@ -255,9 +255,9 @@ public final class AlertSchedule {
               false,
               open,
               now);
-      kept = watch.pendingIncidents();
+      pendingIncidents = watch.pendingIncidents();
       plan.records().forEach(this::record);
-      if (openMillis >= 0) {
+      if (canSendSinceMillis >= 0) {
         plan.alerts().stream().takeWhile(each -> node.running()).forEach(this::send);
       }
     }
@@ -270,8 +270,8 @@ public final class AlertSchedule {
     }
 
     void send(DueAlert alert) {
-      messages++;
-      judge(this, alert);
+      alertCount++;
+      checkAlert(this, alert);
       Command record = watch.markSent(alert, "text");
       if (random.nextInt(20) == 0) {
         crash(); // Crash after sending the alert but before recording it.
@@ -281,159 +281,168 @@ public final class AlertSchedule {
     }
   }
 
-  private void judge(Station sender, DueAlert alert) {
+  private void checkAlert(Station sender, DueAlert alert) {
     for (AlertedMachine machine : alert.machines()) {
-      Station about = byKey.get(machine.id());
+      Station subject = stationByAuthor.get(machine.id());
       if (alert.kind() == Kind.CRITICAL) {
         Incident.readings(alert.subject())
-            .forEach(reading -> judge(sender, new Check(about, reading), alert));
+            .forEach(reading -> checkAlert(sender, new Check(subject, reading), alert));
         continue;
       }
       switch (alert.stage()) {
-        case BEGUN -> begun(sender, about, alert);
+        case BEGUN -> checkAbsenceAlert(sender, subject, alert);
         case BACK -> {
-          back(sender, about);
-          if (over.contains(sender.node.id() + alert.number() + about.node.id())) {
-            violate(sender, "said again that " + about.node.id() + " is back");
+          checkRecoveryAlert(sender, subject);
+          if (reportedAsResolved.contains(sender.node.id() + alert.number() + subject.node.id())) {
+            reportViolation(sender, "said again that " + subject.node.id() + " is back");
           }
         }
-        case REMOVED -> violate(sender, "reported a removal that did not happen");
-        case LASTS -> violate(sender, "repeated a message within a day");
+        case REMOVED -> reportViolation(sender, "reported a removal that did not happen");
+        case LASTS -> reportViolation(sender, "repeated a message within a day");
       }
     }
   }
 
-  private void judge(Station sender, Check check, DueAlert alert) {
+  private void checkAlert(Station sender, Check check, DueAlert alert) {
     long now = swarm.nowMillis();
-    Station about = check.station();
-    String name = check.reading() + " of " + about.node.id();
-    Optional<FaultyChecks.Fault> fault = about.checks.fault(check.reading());
+    Station subject = check.station();
+    String name = check.reading() + " of " + subject.node.id();
+    Optional<FaultyChecks.Fault> fault = subject.checks.fault(check.reading());
     // Without steady, unmetered contact, the sender may have only an old report.
     boolean informed =
-        laterMillis(sender, about) == 0 && isSteady(sender, about, now - NOTICED_MILLIS);
+        meteredDelayMillis(sender, subject) == 0
+            && isSteady(sender, subject, now - DETECTION_MILLIS);
     if (alert.stage() == DueAlert.Stage.BACK) {
       if (informed
           && fault
               .filter(
                   each ->
-                      each.lasts() && !each.flaps() && now - each.sinceMillis() > NOTICED_MILLIS)
+                      each.isActive()
+                          && !each.flaps()
+                          && now - each.sinceMillis() > DETECTION_MILLIS)
               .isPresent()) {
-        violate(sender, "said that " + name + " recovered");
+        reportViolation(sender, "said that " + name + " recovered");
       }
-      stations.forEach(each -> each.alerted.remove(check));
+      stations.forEach(each -> each.alertMillisByCheck.remove(check));
       return;
     }
     long began = alert.sinceMillis() - VirtualSwarm.WALL_START_MILLIS;
     if (alert.stage() == DueAlert.Stage.LASTS) {
-      violate(sender, "repeated a message within a day");
+      reportViolation(sender, "repeated a message within a day");
     } else if (fault.isEmpty()
-        && laterMillis(sender, about) == 0
-        && isSteady(sender, about, began - 60_000)) {
-      violate(sender, "reported " + name + ", which was not critical for long");
+        && meteredDelayMillis(sender, subject) == 0
+        && isSteady(sender, subject, began - 60_000)) {
+      reportViolation(sender, "reported " + name + ", which was not critical for long");
     } else if (now - began < SILENT_AFTER_MILLIS / 4 * 3 - SLICE_MILLIS) {
-      violate(sender, "reported " + name + " too early");
+      reportViolation(sender, "reported " + name + " too early");
     }
     // The rare reports of a metered node may all fall into the pauses of a flapping reading.
     boolean mayLookRecovered =
-        laterMillis(sender, about) > 0 && fault.filter(FaultyChecks.Fault::flaps).isPresent();
+        meteredDelayMillis(sender, subject) > 0
+            && fault.filter(FaultyChecks.Fault::flaps).isPresent();
     for (Station other : stations) {
-      long before = other.alerted.getOrDefault(check, -1L);
+      long before = other.alertMillisByCheck.getOrDefault(check, -1L);
       // A sender that does not know a machine closes its incidents without an all-clear.
       if (before >= fault.map(FaultyChecks.Fault::sinceMillis).orElse(0L)
           && !mayLookRecovered
-          && about.leftMillis < before - METERED_MILLIS
+          && subject.plannedStopMillis < before - METERED_DELAY_MILLIS
           && isSteady(sender, other, before - 60_000)
           && Math.max(sender.crashedMillis, other.crashedMillis) < before - SLICE_MILLIS
           && (before < now || other == sender)) {
-        violate(sender, "repeated what " + other.node.id() + " had said of " + name);
+        reportViolation(sender, "repeated what " + other.node.id() + " had said of " + name);
       }
     }
     if (alert.untilMillis() == 0) {
-      sender.alerted.put(check, now);
+      sender.alertMillisByCheck.put(check, now);
     }
   }
 
   /** Whether a node has reached another one without interruption since this time. */
   private static boolean isSteady(Station one, Station other, long sinceMillis) {
-    long reaches = one.reaches.get(other);
-    return reaches >= 0 && Math.max(reaches, one.stalledUntilMillis) <= sinceMillis;
+    long reachableSince = one.reachableSince.get(other);
+    return reachableSince >= 0 && Math.max(reachableSince, one.stalledUntilMillis) <= sinceMillis;
   }
 
-  private void begun(Station sender, Station about, DueAlert alert) {
+  private void checkAbsenceAlert(Station sender, Station subject, DueAlert alert) {
     long now = swarm.nowMillis();
-    long missing = sender.misses.get(about);
+    long missing = sender.unreachableSince.get(subject);
     long began = alert.sinceMillis() - VirtualSwarm.WALL_START_MILLIS;
-    if (sender.missedMillis.getOrDefault(about, -1L)
-        < began - NOTICED_MILLIS - laterMillis(sender, about)) {
-      violate(sender, "reported " + about.node.id() + ", which was there all the time");
+    if (sender.lastUnreachableMillis.getOrDefault(subject, -1L)
+        < began - DETECTION_MILLIS - meteredDelayMillis(sender, subject)) {
+      reportViolation(sender, "reported " + subject.node.id() + ", which was there all the time");
     }
     boolean lasts = alert.untilMillis() == 0;
     // The machine may have been reachable briefly since the incident began.
     boolean since = began > missing - 60_000;
     boolean early =
         missing < 0
-            ? now - sender.reaches.get(about) > 2 * BEACON_MILLIS + laterMillis(sender, about)
+            ? now - sender.reachableSince.get(subject)
+                > 2 * BEACON_MILLIS + meteredDelayMillis(sender, subject)
             : now - missing < SILENT_AFTER_MILLIS / 4 * 3 - 2 * BEACON_MILLIS;
     if (lasts && since && early) {
-      violate(sender, "reported " + about.node.id() + " too early");
+      reportViolation(sender, "reported " + subject.node.id() + " too early");
     }
     // Just when the node that sends the feed changes, a shutdown notice may be lost to its readers.
-    if (lasts && about.left && sender.saidGoodbye.contains(about) && !sender.node.metered) {
-      violate(sender, "reported " + about.node.id() + ", which had shut down");
+    if (lasts
+        && subject.stoppedAsPlanned
+        && sender.peersWithShutdownNotice.contains(subject)
+        && !sender.node.metered) {
+      reportViolation(sender, "reported " + subject.node.id() + ", which had shut down");
     }
     if (alert.untilMillis() > 0) {
-      over.add(sender.node.id() + alert.number() + about.node.id());
+      reportedAsResolved.add(sender.node.id() + alert.number() + subject.node.id());
     } else {
-      over.remove(sender.node.id() + alert.number() + about.node.id());
+      reportedAsResolved.remove(sender.node.id() + alert.number() + subject.node.id());
     }
     if (waitedMillis(sender, alert) >= TURN_MILLIS) {
-      sender.waitedFor.add(about);
+      sender.alertedAfterWaiting.add(subject);
     } else {
-      sender.waitedFor.remove(about);
+      sender.alertedAfterWaiting.remove(subject);
     }
-    twice(sender, about);
-    sender.reported.put(about, now);
+    checkDuplicate(sender, subject);
+    sender.absenceAlertMillis.put(subject, now);
   }
 
   private static long waitedMillis(Station sender, DueAlert alert) {
     PendingIncident incident =
-        sender.kept.stream()
+        sender.pendingIncidents.stream()
             .filter(each -> each.number().equals(alert.number()))
             .findFirst()
             .orElseThrow();
     return sender.node.clock.now().wallMillis() - incident.noticedMillis();
   }
 
-  private void back(Station sender, Station about) {
-    long missing = sender.misses.get(about);
-    if (about != sender
+  private void checkRecoveryAlert(Station sender, Station subject) {
+    long missing = sender.unreachableSince.get(subject);
+    if (subject != sender
         && missing >= 0
-        && swarm.nowMillis() - missing > NOTICED_MILLIS + laterMillis(sender, about)
-        && about.leftMillis <= sender.metMillis.getOrDefault(about, 0L)) {
-      violate(sender, "said that " + about.node.id() + " is back");
+        && swarm.nowMillis() - missing > DETECTION_MILLIS + meteredDelayMillis(sender, subject)
+        && subject.plannedStopMillis <= sender.lastReachableMillis.getOrDefault(subject, 0L)) {
+      reportViolation(sender, "said that " + subject.node.id() + " is back");
     }
-    stations.forEach(each -> each.reported.remove(about));
+    stations.forEach(each -> each.absenceAlertMillis.remove(subject));
   }
 
   /**
    * Checks for a duplicate alert, which only a crash, a partition between the senders or
    * simultaneous sending may cause.
    */
-  private void twice(Station sender, Station about) {
-    long missing = sender.misses.get(about);
+  private void checkDuplicate(Station sender, Station subject) {
+    long missing = sender.unreachableSince.get(subject);
     long back =
-        sender.watch.alertIndex().lastAllClearMillis(about.node.author())
+        sender.watch.alertIndex().lastAllClearMillis(subject.node.author())
             - VirtualSwarm.WALL_START_MILLIS;
     for (Station other : stations) {
-      long before = other.reported.getOrDefault(about, -1L);
+      long before = other.absenceAlertMillis.getOrDefault(subject, -1L);
       // The ledger stores times in whole seconds.
       boolean same =
           before >= 0 && missing >= 0 && missing <= before && back < before / 1_000 * 1_000;
       boolean apart = !other.equals(sender) && !isSteady(sender, other, before - 60_000);
       boolean crashed =
           Math.max(sender.crashedMillis, other.crashedMillis) >= before - SLICE_MILLIS;
-      if (same && !apart && !crashed && !crossed(sender, other, about)) {
-        violate(sender, "repeated what " + other.node.id() + " had said of " + about.node.id());
+      if (same && !apart && !crashed && !sentSimultaneously(sender, other, subject)) {
+        reportViolation(
+            sender, "repeated what " + other.node.id() + " had said of " + subject.node.id());
       }
     }
   }
@@ -443,19 +452,21 @@ public final class AlertSchedule {
    * neither had the other's record. No timeout can prevent this, but it is so rare that only one
    * occurrence per schedule is allowed.
    */
-  private boolean crossed(Station sender, Station other, Station about) {
+  private boolean sentSimultaneously(Station sender, Station other, Station subject) {
     long now = swarm.nowMillis();
     boolean crossed =
         !other.equals(sender)
-            && other.reported.get(about) == now
-            && (sender.waitedFor.contains(about) || other.waitedFor.contains(about))
-            && (crossedMillis < 0 || crossedMillis == now);
-    crossedMillis = crossed ? now : crossedMillis;
+            && other.absenceAlertMillis.get(subject) == now
+            && (sender.alertedAfterWaiting.contains(subject)
+                || other.alertedAfterWaiting.contains(subject))
+            && (simultaneousAlertMillis < 0 || simultaneousAlertMillis == now);
+    simultaneousAlertMillis = crossed ? now : simultaneousAlertMillis;
     return crossed;
   }
 
-  private void violate(Station station, String what) {
-    violations.add(Texts.format("%.0f s: %s %s", swarm.nowMillis() / 1e3, station.node.id(), what));
+  private void reportViolation(Station station, String description) {
+    violations.add(
+        Texts.format("%.0f s: %s %s", swarm.nowMillis() / 1e3, station.node.id(), description));
   }
 
   private ScenarioCampaign.Result run() {
@@ -470,71 +481,74 @@ public final class AlertSchedule {
       cell.wills = random.nextBoolean();
       Station station = new Station(node, cell, i < senders);
       stations.add(station);
-      byKey.put(node.author(), station);
+      stationByAuthor.put(node.author(), station);
     }
     bridge.heal();
     stations.forEach(Station::start);
     for (int slice = 0; slice < SLICES && violations.isEmpty(); slice++) {
       swarm.run(SLICE_MILLIS);
       stations.forEach(Station::wakeIfDue);
-      follow();
-      stations.forEach(Station::look);
-      missed();
-      happen();
+      updateReachability();
+      stations.forEach(Station::pollAlerts);
+      checkOverdueAlerts();
+      injectRandomEvent();
     }
-    return new ScenarioCampaign.Result(seed, nodes, messages, violations);
+    return new ScenarioCampaign.Result(seed, nodes, alertCount, violations);
   }
 
-  private void follow() {
+  private void updateReachability() {
     long now = swarm.nowMillis();
     for (Station one : stations) {
       for (Station other : stations) {
         boolean can = one.canReach(other);
         if (can) {
-          one.saidGoodbye.remove(other);
-          long since = one.reaches.getOrDefault(other, -1L);
+          one.peersWithShutdownNotice.remove(other);
+          long since = one.reachableSince.getOrDefault(other, -1L);
           // A metered node may miss a peer that is reachable only briefly.
-          if (now - (since < 0 ? now : since) >= laterMillis(one, other)) {
-            one.metMillis.put(other, now);
+          if (now - (since < 0 ? now : since) >= meteredDelayMillis(one, other)) {
+            one.lastReachableMillis.put(other, now);
           }
         } else {
-          one.missedMillis.put(other, now);
+          one.lastUnreachableMillis.put(other, now);
         }
-        one.reaches.merge(other, can ? now : -1, (old, next) -> can && old >= 0 ? old : next);
-        one.misses.merge(other, can ? -1 : now, (old, next) -> !can && old >= 0 ? old : next);
+        one.reachableSince.merge(
+            other, can ? now : -1, (old, next) -> can && old >= 0 ? old : next);
+        one.unreachableSince.merge(
+            other, can ? -1 : now, (old, next) -> !can && old >= 0 ? old : next);
       }
     }
   }
 
   /** Finds absences and faults that a sender should have reported by now. */
-  private void missed() {
+  private void checkOverdueAlerts() {
     long now = swarm.nowMillis();
     for (Station sender : stations) {
-      if (!sender.speaks
+      if (!sender.sendsAlerts
           || !sender.node.running()
           || sender.node.suspended()
-          || sender.openMillis < 0) {
+          || sender.canSendSinceMillis < 0) {
         continue;
       }
-      for (Station about : stations) {
-        long missing = sender.misses.getOrDefault(about, -1L);
+      for (Station subject : stations) {
+        long missing = sender.unreachableSince.getOrDefault(subject, -1L);
         long able =
             Math.max(
                 Math.max(sender.stalledUntilMillis, sender.startedMillis),
-                Math.max(sender.openMillis, joinedMillis));
-        FaultyChecks.LASTING.forEach(reading -> missed(sender, new Check(about, reading), able));
+                Math.max(sender.canSendSinceMillis, bridgeHealedMillis));
+        FaultyChecks.LASTING_READINGS.forEach(
+            reading -> checkOverdueAlerts(sender, new Check(subject, reading), able));
         long from =
             Math.max(missing, able)
                 + SILENT_AFTER_MILLIS
-                + LATE_MILLIS
-                + laterMillis(sender, about);
-        if (about != sender
+                + ALERT_DELAY_MILLIS_MAX
+                + meteredDelayMillis(sender, subject);
+        if (subject != sender
             && missing >= 0
-            && !about.left
-            && about.leftMillis <= sender.metMillis.getOrDefault(about, 0L)
+            && !subject.stoppedAsPlanned
+            && subject.plannedStopMillis <= sender.lastReachableMillis.getOrDefault(subject, 0L)
             && now > from
-            && !isKnown(sender, about, missing)) {
-          violate(sender, "did not report " + about.node.id());
+            && !isAbsenceReported(sender, subject, missing)) {
+          reportViolation(sender, "did not report " + subject.node.id());
         }
       }
     }
@@ -544,10 +558,10 @@ public final class AlertSchedule {
    * Checks for an overdue alert about a reading. The sender has been able to send since {@code
    * ableMillis}.
    */
-  private void missed(Station sender, Check check, long ableMillis) {
-    Station about = check.station();
+  private void checkOverdueAlerts(Station sender, Check check, long ableMillis) {
+    Station subject = check.station();
     Optional<FaultyChecks.Fault> fault =
-        about.checks.fault(check.reading()).filter(FaultyChecks.Fault::lasts);
+        subject.checks.fault(check.reading()).filter(FaultyChecks.Fault::isActive);
     if (fault.isEmpty()) {
       return;
     }
@@ -555,85 +569,87 @@ public final class AlertSchedule {
     long from =
         swarm.nowMillis()
             - (fault.get().flaps() ? 2 : 1) * SILENT_AFTER_MILLIS
-            - LATE_MILLIS
-            - laterMillis(sender, about);
+            - ALERT_DELAY_MILLIS_MAX
+            - meteredDelayMillis(sender, subject);
     if (Math.max(since, ableMillis) <= from
-        && isSteady(sender, about, from)
+        && isSteady(sender, subject, from)
         && sender.watch.alertIndex().incidents().stream()
             .filter(each -> each.kind() == Kind.CRITICAL)
             .filter(each -> Incident.readings(each.subject()).contains(check.reading()))
             .noneMatch(
                 each ->
                     each.coversMachine(
-                        about.node.author(), VirtualSwarm.WALL_START_MILLIS + since))) {
-      violate(sender, "did not report " + check.reading() + " of " + about.node.id());
+                        subject.node.author(), VirtualSwarm.WALL_START_MILLIS + since))) {
+      reportViolation(sender, "did not report " + check.reading() + " of " + subject.node.id());
     }
   }
 
   /** How much later than usual a sender may notice something about a machine. */
-  private static long laterMillis(Station sender, Station about) {
-    return sender.node.metered || about.node.metered ? METERED_MILLIS : 0;
+  private static long meteredDelayMillis(Station sender, Station subject) {
+    return sender.node.metered || subject.node.metered ? METERED_DELAY_MILLIS : 0;
   }
 
   /** Whether the sender's ledger records an alert about this absence of the machine. */
-  private static boolean isKnown(Station sender, Station about, long missingMillis) {
+  private static boolean isAbsenceReported(Station sender, Station subject, long missingMillis) {
     return sender.watch.alertIndex().incidents().stream()
         .filter(incident -> incident.kind().isAbsence())
         .anyMatch(
             incident ->
                 incident.coversMachine(
-                    about.node.author(), VirtualSwarm.WALL_START_MILLIS + missingMillis));
+                    subject.node.author(), VirtualSwarm.WALL_START_MILLIS + missingMillis));
   }
 
   /** Causes a fault, or ends one. */
-  private void happen() {
-    Station any = stations.get(random.nextInt(stations.size()));
-    switch (any.node.suspended() ? -1 : random.nextInt(900)) {
-      case 0, 1, 2, 3, 4, 5 -> any.crash();
+  private void injectRandomEvent() {
+    Station station = stations.get(random.nextInt(stations.size()));
+    switch (station.node.suspended() ? -1 : random.nextInt(900)) {
+      case 0, 1, 2, 3, 4, 5 -> station.crash();
       case 6, 7, 8, 9, 10, 11, 12, 13 -> {
-        if (!any.node.running()) {
-          any.start();
+        if (!station.node.running()) {
+          station.start();
         }
       }
-      case 14, 15, 16 -> any.node.cut(any.cell);
-      case 17, 18, 19, 20, 21 -> any.node.heal(any.cell);
+      case 14, 15, 16 -> station.node.cut(station.cell);
+      case 17, 18, 19, 20, 21 -> station.node.heal(station.cell);
       case 22, 23 -> bridge.cut();
       case 24, 25, 26, 27 -> {
         if (!bridge.up()) {
           bridge.heal();
-          joinedMillis = swarm.nowMillis();
+          bridgeHealedMillis = swarm.nowMillis();
         }
       }
       case 28, 29, 30 -> {
-        if (any.connected()) {
-          any.shutDown(true);
+        if (station.connected()) {
+          station.shutDown(true);
         }
       }
-      case 31, 32, 33 -> any.openMillis = -1;
+      case 31, 32, 33 -> station.canSendSinceMillis = -1;
       case 34, 35, 36, 37, 38, 39 ->
-          any.openMillis = any.openMillis < 0 ? swarm.nowMillis() : any.openMillis;
+          station.canSendSinceMillis =
+              station.canSendSinceMillis < 0 ? swarm.nowMillis() : station.canSendSinceMillis;
       case 40, 41 -> {
-        if (any.connected()) {
-          any.shutDown(false);
+        if (station.connected()) {
+          station.shutDown(false);
         }
       }
       case 42, 43 -> {
-        if (any.connected()) {
-          any.shutDown(false);
-          any.start();
+        if (station.connected()) {
+          station.shutDown(false);
+          station.start();
           if (random.nextBoolean()) {
             swarm.run(random.nextInt(3_000));
-            any.shutDown(false); // Simulate a failed restart.
+            station.shutDown(false); // Simulate a failed restart.
           }
         }
       }
       case 44, 45, 46, 47, 48, 49, 50, 51 ->
-          any.checks.toggle(FaultyChecks.LASTING.get(random.nextInt(2)), random.nextInt(3) == 0);
-      case 52, 53 -> any.checks.blip();
+          station.checks.toggle(
+              FaultyChecks.LASTING_READINGS.get(random.nextInt(2)), random.nextInt(3) == 0);
+      case 52, 53 -> station.checks.failBriefly();
       case 54, 55, 56, 57 -> {
-        if (any.speaks && any.node.running()) {
-          any.node.suspend();
-          any.stalledUntilMillis = swarm.nowMillis() + (20_000L << random.nextInt(8));
+        if (station.sendsAlerts && station.node.running()) {
+          station.node.suspend();
+          station.stalledUntilMillis = swarm.nowMillis() + (20_000L << random.nextInt(8));
         }
       }
       default -> {}

@@ -23,9 +23,9 @@ public final class CellsRun {
   private static final long BEACON_MILLIS = 15_000;
   private static final long HEALTH_MILLIS = 3_600_000;
   private static final long SETTLE_MILLIS = 120_000;
-  private static final long LONGEST_MILLIS = 7_200_000;
-  private static final long LOOK_MILLIS = 50;
-  private static final String ABOUT =
+  private static final long TIMEOUT_MILLIS = 7_200_000;
+  private static final long POLL_MILLIS = 50;
+  private static final String REPORT_NOTE =
       "Time, frames and bytes are measured from the creation of the tasks; earlier traffic"
           + " is excluded.";
 
@@ -110,16 +110,16 @@ public final class CellsRun {
   private final Options options;
   private final VirtualSwarm swarm;
   private final SplittableRandom random;
-  private final boolean pictured;
-  private Optional<Sampler.Seen> seen = Optional.empty();
+  private final boolean withCharts;
+  private Optional<Sampler.Recording> recording = Optional.empty();
 
   /**
-   * Creates a run. If {@code pictured} is true, all nodes are sampled for charts, which takes
+   * Creates a run. If {@code withCharts} is true, all nodes are sampled for charts, which takes
    * longer.
    */
-  public CellsRun(Options options, boolean pictured) {
+  public CellsRun(Options options, boolean withCharts) {
     this.options = options;
-    this.pictured = pictured;
+    this.withCharts = withCharts;
     this.random = new SplittableRandom(options.seed());
     this.swarm =
         new VirtualSwarm(
@@ -132,13 +132,14 @@ public final class CellsRun {
    */
   public String page(Result result) {
     String title = Texts.format("%d nodes in cells, seed %d", options.nodes(), options.seed());
-    return SimReport.html(title, ABOUT, seen.orElseThrow(), List.of(result.line(options)));
+    return SimReport.html(
+        title, REPORT_NOTE, recording.orElseThrow(), List.of(result.line(options)));
   }
 
   /** Runs the simulation; only once. */
   public Result run() {
     long heapBefore = heap();
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     int cells = build();
     if (options.nodes() > FAR_HEALTH_NODES_MAX) {
       swarm.ignoreFarNodes();
@@ -149,16 +150,16 @@ public final class CellsRun {
     long bytes = bytes();
     long from = swarm.nowMillis();
     Optional<Sampler> sampler =
-        pictured ? Optional.of(new Sampler(swarm, LOOK_MILLIS / 2)) : Optional.empty();
+        withCharts ? Optional.of(new Sampler(swarm, POLL_MILLIS / 2)) : Optional.empty();
     for (int i = 0; i < options.tasks(); i++) {
-      anyNode().add(anyNode(), "noop");
+      randomNode().add(randomNode(), "noop");
     }
     long converged = -1;
-    while (converged < 0 && swarm.nowMillis() - from < LONGEST_MILLIS) {
-      swarm.run(LOOK_MILLIS);
+    while (converged < 0 && swarm.nowMillis() - from < TIMEOUT_MILLIS) {
+      swarm.run(POLL_MILLIS);
       converged = swarm.converged() ? swarm.nowMillis() - from : -1;
     }
-    seen = sampler.map(Sampler::end);
+    recording = sampler.map(Sampler::end);
     double nodes = options.nodes();
     return new Result(
         cells,
@@ -167,7 +168,7 @@ public final class CellsRun {
         (frames() - frames) / nodes,
         (bytes() - bytes) / nodes,
         (heap() - heapBefore) / nodes,
-        System.nanoTime() - begun);
+        System.nanoTime() - startNanos);
   }
 
   private int build() {
@@ -213,7 +214,7 @@ public final class CellsRun {
     };
   }
 
-  private VirtualNode anyNode() {
+  private VirtualNode randomNode() {
     return swarm.node(random.nextInt(options.nodes()));
   }
 

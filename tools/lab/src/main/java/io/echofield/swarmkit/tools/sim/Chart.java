@@ -18,13 +18,13 @@ record Chart(String name, List<Point> points, String colour) {
   private static final int LEFT = 90;
   private static final int RIGHT = WIDTH - 30;
   private static final int TOP = 10;
-  private static final int BASE = HEIGHT - 26;
+  private static final int BOTTOM = HEIGHT - 26;
 
   /** Distance between an axis and its labels. */
   private static final int GAP = 6;
 
   /** Distance from the middle of a text line to its baseline. */
-  private static final int HALF_LETTER = 4;
+  private static final int BASELINE_OFFSET = 4;
 
   /** A value and its time since the start of the run. */
   record Point(long millis, long number) {}
@@ -34,34 +34,34 @@ record Chart(String name, List<Point> points, String colour) {
   }
 
   String svg() {
-    long most = points.stream().mapToLong(Point::number).max().orElseThrow();
+    long maximum = points.stream().mapToLong(Point::number).max().orElseThrow();
     long span = Math.max(1, last().millis());
-    List<Ticks.Tick> up = Ticks.ofNumbers(most);
-    long top = Math.max(1, up.get(up.size() - 1).at());
-    String says =
+    List<Ticks.Tick> yTicks = Ticks.ofNumbers(maximum);
+    long top = Math.max(1, yTicks.get(yTicks.size() - 1).value());
+    String label =
         Texts.format(
             "%s: %,d at first, %,d at most, %,d in the end",
-            name, points.get(0).number(), most, last().number());
+            name, points.get(0).number(), maximum, last().number());
     StringBuilder svg = new StringBuilder();
     svg.append(
         Texts.format(
             "<svg viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">\n<title>%s</title>\n",
-            WIDTH, HEIGHT, says, says));
-    for (Ticks.Tick tick : up) {
-      double y = y(tick.at(), top);
+            WIDTH, HEIGHT, label, label));
+    for (Ticks.Tick tick : yTicks) {
+      double y = y(tick.value(), top);
       svg.append(line(LEFT, y, RIGHT, y));
-      svg.append(text(LEFT - GAP, y + HALF_LETTER, "end", tick.text()));
+      svg.append(text(LEFT - GAP, y + BASELINE_OFFSET, "end", tick.text()));
     }
     for (Ticks.Tick tick : Ticks.ofTime(span)) {
-      double x = x(tick.at(), span);
-      svg.append(line(x, BASE, x, BASE + GAP));
+      double x = x(tick.value(), span);
+      svg.append(line(x, BOTTOM, x, BOTTOM + GAP));
       svg.append(text(x, HEIGHT - GAP, "middle", tick.text()));
     }
-    String places =
+    String coordinates =
         points.stream()
-            .map(point -> place(x(point.millis(), span), y(point.number(), top)))
+            .map(point -> formatPoint(x(point.millis(), span), y(point.number(), top)))
             .collect(Collectors.joining(" "));
-    svg.append("<polyline stroke=\"").append(colour).append("\" points=\"").append(places);
+    svg.append("<polyline stroke=\"").append(colour).append("\" points=\"").append(coordinates);
     return svg.append("\"/>\n</svg>\n").toString();
   }
 
@@ -74,10 +74,10 @@ record Chart(String name, List<Point> points, String colour) {
   }
 
   private static double y(long number, long top) {
-    return BASE - (double) number / top * (BASE - TOP);
+    return BOTTOM - (double) number / top * (BOTTOM - TOP);
   }
 
-  private static String place(double x, double y) {
+  private static String formatPoint(double x, double y) {
     return Texts.format("%.1f,%.1f", x, y);
   }
 
@@ -86,8 +86,8 @@ record Chart(String name, List<Point> points, String colour) {
         "<line x1=\"%.1f\" y1=\"%.1f\" x2=\"%.1f\" y2=\"%.1f\"/>\n", x1, y1, x2, y2);
   }
 
-  private static String text(double x, double y, String anchor, String says) {
+  private static String text(double x, double y, String anchor, String label) {
     return Texts.format(
-        "<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\">%s</text>\n", x, y, anchor, says);
+        "<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\">%s</text>\n", x, y, anchor, label);
   }
 }

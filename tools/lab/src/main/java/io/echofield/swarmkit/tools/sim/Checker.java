@@ -10,8 +10,8 @@ import io.echofield.swarmkit.lab.swarm.VirtualNode;
 public abstract class Checker implements SwarmWatcher {
   private Simulation simulation;
 
-  void attach(Simulation to) {
-    simulation = to;
+  void attach(Simulation target) {
+    simulation = target;
   }
 
   /** The invariant's name in reports. */
@@ -23,36 +23,36 @@ public abstract class Checker implements SwarmWatcher {
   public abstract int invariant();
 
   /** Called after each statement of the scenario. */
-  public void statementDone() {}
+  public void afterStatement() {}
 
   /** Called after virtual time jumped forward without running any events. */
-  public void leapt() {}
+  public void onTimeJump() {}
 
   /** Called when all nodes are running, connected and converged. */
-  public void quiescent() {}
+  public void onQuiescence() {}
 
   /** Called when the scenario ends, whether or not the nodes converged. */
-  public void end() {}
+  public void onEnd() {}
 
   /**
    * Called after a run without violations. A checker may let more time pass; the recorded trace,
    * frames, bytes and virtual time do not include it.
    */
-  public void afterwards() {}
+  public void afterSuccess() {}
 
   protected final Simulation simulation() {
     return simulation;
   }
 
   /** Reports a violation at this node. */
-  protected final void violated(VirtualNode node, String text) {
+  protected final void reportViolation(VirtualNode node, String text) {
     simulation.report(
         new Violation(
             invariant(), name(), simulation.swarm().nowMillis(), simulation.nameOf(node), text));
   }
 
   /** Reports a violation by the swarm as a whole. */
-  protected final void violated(String text) {
+  protected final void reportViolation(String text) {
     simulation.report(new Violation(invariant(), name(), simulation.swarm().nowMillis(), "", text));
   }
 }

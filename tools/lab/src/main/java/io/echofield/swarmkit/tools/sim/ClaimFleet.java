@@ -30,20 +30,20 @@ final class ClaimFleet {
 
   private final VirtualSwarm swarm;
   private final SplittableRandom random;
-  private final List<String> parts = new ArrayList<>();
+  private final List<String> descriptionParts = new ArrayList<>();
 
   ClaimFleet(VirtualSwarm swarm, SplittableRandom random, boolean slowLines) {
     this.swarm = swarm;
     this.random = random;
     int shape = random.nextInt(20);
     if (shape == 0) {
-      VirtualCell radio = radio();
+      VirtualCell radio = addRadioCell();
       swarm.node(radio);
       addLeaves(radio, random.nextInt(1, 4));
     } else if (shape < 9) {
-      oneCell(shape);
+      buildSingleCell(shape);
     } else {
-      cells(shape);
+      buildMultipleCells(shape);
     }
     if (slowLines && !hasRadio() && random.nextInt(3) > 0) {
       addSlowLines();
@@ -55,26 +55,26 @@ final class ClaimFleet {
    * Builds a fleet of one cell. Direct peers wait for receipts, so their link may be far slower
    * than one behind a gateway.
    */
-  private void oneCell(int shape) {
-    VirtualCell cell = fast("a", shape < 3 ? 6_000 : 500);
+  private void buildSingleCell(int shape) {
+    VirtualCell cell = addFastCell("a", shape < 3 ? 6_000 : 500);
     swarm.node(cell);
     addLeaves(cell, shape == 3 ? random.nextInt(11, 14) : random.nextInt(1, 5));
     if (shape == 4 || shape == 5) {
       cell.bytesPerSecond = 16_000;
-      parts.add("16 kB/s");
+      descriptionParts.add("16 kB/s");
     } else if (shape > 5) {
       addMetered(cell);
     }
   }
 
-  private void cells(int shape) {
-    VirtualCell first = fast("a", 500);
-    VirtualCell second = shape < 13 ? fast("b", 500) : radio();
+  private void buildMultipleCells(int shape) {
+    VirtualCell first = addFastCell("a", 500);
+    VirtualCell second = shape < 13 ? addFastCell("b", 500) : addRadioCell();
     swarm.node(first, second);
     addLeaves(first, random.nextInt(0, 3));
     addLeaves(second, random.nextInt(1, 3));
     if (shape > 17) {
-      VirtualCell third = fast("c", 500);
+      VirtualCell third = addFastCell("c", 500);
       swarm.node(second, third);
       addLeaves(third, random.nextInt(0, 3));
     } else if (random.nextInt(3) == 0) {
@@ -86,30 +86,30 @@ final class ClaimFleet {
    * Adds a broker or folder cell. {@code legMillisMax} bounds the delay of one leg; an entry takes
    * two, to the broker and from it.
    */
-  private VirtualCell fast(String name, long legMillisMax) {
+  private VirtualCell addFastCell(String name, long legMillisMax) {
     boolean folder = random.nextInt(3) == 0;
     VirtualCell cell = swarm.cell(name, folder ? FOLDER : VirtualSwarm.LAN);
     long boundMillis = Math.max(legMillisMax, folder ? 2_500 : 0);
     long longest = random.nextBoolean() && !folder ? 5 : random.nextLong(100, boundMillis);
     cell.quality = new LinkQuality(0, 0.02, 1 + longest / 2, longest);
     cell.wills = !folder;
-    parts.add((folder ? "folder" : "broker") + " of " + 2 * longest + " ms");
+    descriptionParts.add((folder ? "folder" : "broker") + " of " + 2 * longest + " ms");
     return cell;
   }
 
-  private VirtualCell radio() {
+  private VirtualCell addRadioCell() {
     if (random.nextInt(3) > 0) {
       int share = random.nextInt(100, 600);
       VirtualCell cell = swarm.cell("radio", LinkLimits.radio(200, share));
       cell.quality = new LinkQuality(0, 0.02, 500, 3_000);
-      parts.add("radio of " + share + " B/s");
+      descriptionParts.add("radio of " + share + " B/s");
       return cell;
     }
-    AirtimeThrottle pace =
+    AirtimeThrottle throttle =
         AirtimeThrottle.of(new Modem(250_000, 11, 5, false), 10.0, OptionalInt.empty());
-    VirtualCell cell = swarm.cell("radio", LinkLimits.radio(200, pace.share()));
-    cell.air = Optional.of(new Mesh(swarm, cell, pace));
-    parts.add("Meshtastic");
+    VirtualCell cell = swarm.cell("radio", LinkLimits.radio(200, throttle.share()));
+    cell.air = Optional.of(new Mesh(swarm, cell, throttle));
+    descriptionParts.add("Meshtastic");
     return cell;
   }
 
@@ -125,7 +125,7 @@ final class ClaimFleet {
         addLeaves(cell, 1);
         leaves.get(leaves.size() - 1).metered = true;
       }
-      parts.add("metered nodes");
+      descriptionParts.add("metered nodes");
     }
   }
 
@@ -138,7 +138,7 @@ final class ClaimFleet {
         int bits = 1_200 << random.nextInt(4);
         node.slowLines.put(
             cell, new VirtualLine(bits, random.nextLong(750, 2_001), 0.05, random.nextLong()));
-        parts.add(node + " at " + bits + " bit/s");
+        descriptionParts.add(node + " at " + bits + " bit/s");
       }
     }
   }
@@ -153,6 +153,6 @@ final class ClaimFleet {
 
   @Override
   public String toString() {
-    return String.join(", ", parts);
+    return String.join(", ", descriptionParts);
   }
 }

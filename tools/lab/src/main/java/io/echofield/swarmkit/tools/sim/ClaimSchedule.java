@@ -52,9 +52,9 @@ public final class ClaimSchedule implements SwarmWatcher {
   private final VirtualSwarm swarm;
   private final ClaimFleet fleet;
   private final List<TaskId> tasks = new ArrayList<>();
-  private final Map<TaskId, String> runs = new HashMap<>();
+  private final Map<TaskId, String> firstRunByTask = new HashMap<>();
   private final Map<TaskId, Long> firstRunMillis = new HashMap<>();
-  private final Map<VirtualNode, Long> beganMillis = new HashMap<>();
+  private final Map<VirtualNode, Long> startMillisByNode = new HashMap<>();
   private final List<String> violations = new ArrayList<>();
 
   private ClaimSchedule(long seed, boolean slowLines) {
@@ -100,7 +100,8 @@ public final class ClaimSchedule implements SwarmWatcher {
     }
     swarm.nodes().stream().filter(node -> !node.running()).forEach(VirtualNode::start);
     awaitAll();
-    return new ScenarioCampaign.Result(seed, swarm.nodes().size(), runs.size(), violations);
+    return new ScenarioCampaign.Result(
+        seed, swarm.nodes().size(), firstRunByTask.size(), violations);
   }
 
   private long pauseMillisMax() {
@@ -121,11 +122,13 @@ public final class ClaimSchedule implements SwarmWatcher {
     VirtualNode leaf = fleet.leaves.get(random.nextInt(fleet.leaves.size()));
     int kind = random.nextInt(20);
     if (kind < 11) {
-      add(taskCount(kind));
+      addTasks(taskCount(kind));
     } else if (kind == 11) {
-      long usual = leaf.remedyMillis;
+      long previousMillis = leaf.remedyMillis;
       leaf.remedyMillis = LONG_ACTION_MILLIS;
-      swarm.plan(MINUTE, () -> leaf.remedyMillis = usual == LONG_ACTION_MILLIS ? 50 : usual);
+      swarm.plan(
+          MINUTE,
+          () -> leaf.remedyMillis = previousMillis == LONG_ACTION_MILLIS ? 50 : previousMillis);
     } else if (!leaf.running()) {
       leaf.start();
     } else if (mayLeave(leaf) && random.nextBoolean()) {
@@ -135,7 +138,7 @@ public final class ClaimSchedule implements SwarmWatcher {
     }
   }
 
-  private void add(int count) {
+  private void addTasks(int count) {
     List<VirtualNode> running = swarm.nodes().stream().filter(VirtualNode::running).toList();
     VirtualNode creator = running.get(random.nextInt(running.size()));
     List<String> labels = random.nextInt(3) == 0 ? List.of(LABEL) : List.of();
@@ -173,18 +176,19 @@ public final class ClaimSchedule implements SwarmWatcher {
 
   /** Waits until all tasks have run and all nodes know it. */
   private void awaitAll() {
-    long patienceMillis = LONG_ACTION_MILLIS + (fleet.hasRadio() ? 240 * MINUTE : 5 * MINUTE);
+    long timeoutMillis = LONG_ACTION_MILLIS + (fleet.hasRadio() ? 240 * MINUTE : 5 * MINUTE);
     if (fleet.hasSlowLine()) {
-      patienceMillis += 15 * MINUTE;
+      timeoutMillis += 15 * MINUTE;
     }
     long progressMillis = swarm.nowMillis();
-    int ran = runs.size();
-    while (runs.size() < tasks.size() || !swarm.nodes().stream().allMatch(this::knowsAllDone)) {
+    int ran = firstRunByTask.size();
+    while (firstRunByTask.size() < tasks.size()
+        || !swarm.nodes().stream().allMatch(this::knowsAllDone)) {
       swarm.run(fleet.hasRadio() ? 5 * MINUTE : BEACON_MILLIS);
-      if (runs.size() > ran) {
-        ran = runs.size();
+      if (firstRunByTask.size() > ran) {
+        ran = firstRunByTask.size();
         progressMillis = swarm.nowMillis();
-      } else if (swarm.nowMillis() - progressMillis > patienceMillis) {
+      } else if (swarm.nowMillis() - progressMillis > timeoutMillis) {
         violations.add(
             Texts.format(
                 "%s of %s tasks ran, and some node does not know all as done (%s)",
@@ -203,7 +207,7 @@ public final class ClaimSchedule implements SwarmWatcher {
   @Override
   public void started(VirtualNode node, Job.RunAction job) {
     String run = node + " at " + Times.text(swarm.nowMillis());
-    String first = runs.putIfAbsent(job.task(), run);
+    String first = firstRunByTask.putIfAbsent(job.task(), run);
     long firstMillis = firstRunMillis.computeIfAbsent(job.task(), task -> swarm.nowMillis());
     if (first != null && !wasLost(node, firstMillis)) {
       violations.add(
@@ -214,7 +218,7 @@ public final class ClaimSchedule implements SwarmWatcher {
 
   @Override
   public void began(VirtualNode node) {
-    beganMillis.put(node, swarm.nowMillis());
+    startMillisByNode.put(node, swarm.nowMillis());
   }
 
   /**
@@ -223,12 +227,12 @@ public final class ClaimSchedule implements SwarmWatcher {
    */
   private boolean wasLost(VirtualNode node, long writtenMillis) {
     return swarm.cells().stream().anyMatch(cell -> cell.air.isPresent())
-        && beganMillis.get(node) < writtenMillis
+        && startMillisByNode.get(node) < writtenMillis
         && swarm.nowMillis() - writtenMillis > 2 * AIR_DELAY_MILLIS;
   }
 
   @Override
-  public void fell(VirtualNode node, Event event, RuntimeException why) {
-    violations.add(node + " failed: " + why);
+  public void fell(VirtualNode node, Event event, RuntimeException cause) {
+    violations.add(node + " failed: " + cause);
   }
 }

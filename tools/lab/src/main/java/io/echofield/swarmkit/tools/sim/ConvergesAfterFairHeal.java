@@ -18,20 +18,20 @@ final class ConvergesAfterFairHeal extends Checker {
   /**
    * Lets time pass until the nodes converge; if everything is healed, all checkers then check them.
    */
-  void within(long withinMillis) {
+  void awaitConvergence(long withinMillis) {
     if (!simulation().runUntil(simulation().swarm()::converged, withinMillis)) {
-      violated("not equal after " + Times.text(withinMillis) + ": " + differences());
-    } else if (simulation().fair()) {
-      simulation().rest();
+      reportViolation("not equal after " + Times.text(withinMillis) + ": " + differences());
+    } else if (simulation().fullyHealed()) {
+      simulation().notifyQuiescence();
     }
   }
 
   /** Checks that equal nodes have stayed equal. */
-  void stillHolds() {
+  void checkStillConverged() {
     if (simulation().swarm().converged()) {
-      simulation().rest();
+      simulation().notifyQuiescence();
     } else {
-      violated("not equal any more: " + differences());
+      reportViolation("not equal any more: " + differences());
     }
   }
 
@@ -57,11 +57,11 @@ final class ConvergesAfterFairHeal extends Checker {
     for (LogId log : logs) {
       LogState one = a.core().ledger().log(log);
       LogState other = b.core().ledger().log(log);
-      String of = names + ", log " + log.author() + "/" + Integer.toHexString(log.epoch());
+      String prefix = names + ", log " + log.author() + "/" + Integer.toHexString(log.epoch());
       if (one.count() != other.count() || !one.sum().equals(other.sum())) {
-        return of + ": " + one.held().ranges() + " and " + other.held().ranges();
+        return prefix + ": " + one.held().ranges() + " and " + other.held().ranges();
       } else if (one.signedSeq() != other.signedSeq()) {
-        return of + ": signed to " + one.signedSeq() + " and to " + other.signedSeq();
+        return prefix + ": signed to " + one.signedSeq() + " and to " + other.signedSeq();
       }
     }
     return names + " hold the same entries and see other tasks";

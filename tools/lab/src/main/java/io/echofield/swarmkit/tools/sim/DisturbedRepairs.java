@@ -45,7 +45,7 @@ final class DisturbedRepairs {
   private static final List<EpisodeState.Phase> PHASES =
       List.of(EpisodeState.Phase.OPEN, EpisodeState.Phase.ACTS, EpisodeState.Phase.VERIFIES);
 
-  private enum Mishap {
+  private enum Disturbance {
     CANCEL,
     REOPEN,
     CRASH,
@@ -54,9 +54,9 @@ final class DisturbedRepairs {
     FORGET
   }
 
-  private static final class Web implements VirtualMachine {
+  private static final class WebService implements VirtualMachine {
     boolean up = true;
-    boolean curable = true;
+    boolean repairable = true;
 
     @Override
     public Findings look() {
@@ -67,7 +67,7 @@ final class DisturbedRepairs {
 
     @Override
     public boolean carriesOut(Job.RunAction job) {
-      up |= curable;
+      up |= repairable;
       return true;
     }
   }
@@ -76,9 +76,9 @@ final class DisturbedRepairs {
   private final VirtualSwarm swarm;
   private final VirtualCell lan;
   private final VirtualNode base;
-  private final VirtualNode van;
-  private final Web web = new Web();
-  private final List<String> story = new ArrayList<>();
+  private final VirtualNode repairingNode;
+  private final WebService web = new WebService();
+  private final List<String> history = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
   private List<List<Write>> backup = List.of();
   private boolean cancelled;
@@ -88,10 +88,10 @@ final class DisturbedRepairs {
     swarm = VirtualSwarm.closed(seed);
     lan = swarm.cell("lan");
     base = swarm.node(lan);
-    van = swarm.node(lan);
-    van.machine = web;
-    van.remedyMillis = random.nextLong(2 * SECOND, 50 * SECOND);
-    van.rules =
+    repairingNode = swarm.node(lan);
+    repairingNode.machine = web;
+    repairingNode.remedyMillis = random.nextLong(2 * SECOND, 50 * SECOND);
+    repairingNode.rules =
         List.of(
             new Rule(
                 "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("restart"))));
@@ -114,32 +114,32 @@ final class DisturbedRepairs {
       while (!node.core().ledger().index().advanceAll()) {}
       KeepPoll.of(node.core()).dueAnswer().ifPresent(node::command);
     }
-    backup = van.backup();
+    backup = repairingNode.backup();
     web.up = false;
-    web.curable = random.nextBoolean();
-    for (EpisodeState.Phase phase : PHASES.subList(0, random.nextInt(1, web.curable ? 3 : 4))) {
+    web.repairable = random.nextBoolean();
+    for (EpisodeState.Phase phase : PHASES.subList(0, random.nextInt(1, web.repairable ? 3 : 4))) {
       require(swarm.runUntil(() -> episode().phase() == phase, 5 * MINUTE) >= 0, "began no repair");
-      backup = random.nextBoolean() ? van.backup() : backup;
+      backup = random.nextBoolean() ? repairingNode.backup() : backup;
     }
-    TaskId task = episode().task().flatMap(van.core().ledger()::task).orElseThrow().id();
+    TaskId task = episode().task().flatMap(repairingNode.core().ledger()::task).orElseThrow().id();
     swarm.run(SECOND);
     for (int left = random.nextInt(1, 5); left > 0; left--) {
-      Mishap mishap = Mishap.values()[random.nextInt(Mishap.values().length)];
-      story.add(mishap + " in " + episode().phase());
-      cause(mishap, task);
+      Disturbance disturbance = Disturbance.values()[random.nextInt(Disturbance.values().length)];
+      history.add(disturbance + " in " + episode().phase());
+      inject(disturbance, task);
       swarm.run(random.nextLong(SECOND, random.nextBoolean() ? 5 * SECOND : 2 * MINUTE));
     }
   }
 
-  private void cause(Mishap mishap, TaskId task) {
-    VirtualNode operator = random.nextBoolean() ? base : van;
-    switch (mishap) {
+  private void inject(Disturbance disturbance, TaskId task) {
+    VirtualNode operator = random.nextBoolean() ? base : repairingNode;
+    switch (disturbance) {
       case CANCEL -> cancel(operator, task);
       case REOPEN -> {
         cancel(operator, task);
         operator.reopen(task);
       }
-      case CRASH -> van.restart();
+      case CRASH -> repairingNode.restart();
       case DUPLICATE -> duplicate();
       case RESTORE -> restore();
       case FORGET -> forget(task);
@@ -153,24 +153,24 @@ final class DisturbedRepairs {
 
   /** Runs a duplicate node from a copy of the node's disk, on a machine with its own service. */
   private void duplicate() {
-    VirtualNode copy = swarm.copyOf(van, lan);
-    Web other = new Web();
+    VirtualNode copy = swarm.copyOf(repairingNode, lan);
+    WebService other = new WebService();
     other.up = random.nextBoolean();
     copy.machine = other;
-    copy.rules = random.nextInt(4) == 0 ? List.of() : van.rules;
+    copy.rules = random.nextInt(4) == 0 ? List.of() : repairingNode.rules;
     copy.start();
     swarm.run(random.nextLong(5 * SECOND, 3 * MINUTE));
     copy.crash();
   }
 
   private void restore() {
-    van.crash();
+    repairingNode.crash();
     if (random.nextBoolean()) {
-      van.restore(backup);
+      repairingNode.restore(backup);
     } else {
-      van.restoreStore(backup);
+      repairingNode.restoreStore(backup);
     }
-    van.start();
+    repairingNode.start();
   }
 
   /**
@@ -179,7 +179,7 @@ final class DisturbedRepairs {
    */
   private void forget(TaskId task) {
     if (random.nextBoolean()) {
-      van.cut(lan);
+      repairingNode.cut(lan);
     }
     cancel(base, task);
     VirtualBase floors = new VirtualBase(base, random);
@@ -188,39 +188,40 @@ final class DisturbedRepairs {
         base.add(base, "noop");
       }
       swarm.run(3 * SECOND);
-      floors.look();
+      floors.writeFloorIfDue();
       swarm.run(SECOND);
     }
-    story.add(base.task(task).isEmpty() ? "task forgotten" : "task kept");
-    if (van.isCut(lan)) {
-      van.heal(lan);
+    history.add(base.task(task).isEmpty() ? "task forgotten" : "task kept");
+    if (repairingNode.isCut(lan)) {
+      repairingNode.heal(lan);
     }
   }
 
   private void checkRecovery() {
-    web.curable = true;
+    web.repairable = true;
     swarm.run(2 * MINUTE);
     web.up |= cancelled;
     require(swarm.runUntil(() -> web.up, REPAIR_MILLIS_MAX) >= 0, "gave up a repair");
     swarm.run(random.nextLong(35 * SECOND, 3 * MINUTE));
     web.up = false;
     if (random.nextBoolean()) {
-      van.restart();
+      repairingNode.restart();
     }
     require(swarm.runUntil(() -> web.up, REPAIR_MILLIS_MAX) >= 0, "did not repair the next fault");
     swarm.run(3 * MINUTE);
     require(episode().phase() == EpisodeState.Phase.CALM, "stays in " + episode().phase());
-    require(Turn.of(van.core().report().orElseThrow()) == Turn.NONE, "keeps its turn");
+    require(Turn.of(repairingNode.core().report().orElseThrow()) == Turn.NONE, "keeps its turn");
   }
 
   private Episode episode() {
-    return van.core().healer().episodes().get(0);
+    return repairingNode.core().healer().episodes().get(0);
   }
 
-  private void require(boolean holds, String otherwise) {
-    if (!holds) {
+  private void require(boolean condition, String message) {
+    if (!condition) {
       violations.add(
-          Texts.format("%.0f s: %s %s after %s", swarm.nowMillis() / 1e3, van, otherwise, story));
+          Texts.format(
+              "%.0f s: %s %s after %s", swarm.nowMillis() / 1e3, repairingNode, message, history));
     }
   }
 }

@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * for each state of such a log, and only if one of these states is new since the last measurement.
  */
 final class Divergence {
-  private SortedMap<LogId, Union> unions = new TreeMap<>();
+  private SortedMap<LogId, Union> unionByLog = new TreeMap<>();
 
   /**
    * The result of comparing the nodes' entries.
@@ -30,7 +30,7 @@ final class Divergence {
    * @param ledgers number of different sets of entries
    * @param missing entries that a node lacks and another one stores, summed over all nodes
    */
-  record Found(int ledgers, long missing) {}
+  record Result(int ledgers, long missing) {}
 
   /** Identifies a set of entries, of one log or of all: equal for equal sets. */
   private record State(long count, IdSum sum) {
@@ -49,7 +49,7 @@ final class Divergence {
   private record Union(Set<State> states, long count) {}
 
   /** Measures the divergence of the given nodes, which must all be running. */
-  Found between(List<VirtualNode> nodes) {
+  Result measure(List<VirtualNode> nodes) {
     SortedMap<LogId, Map<State, LedgerReader>> logs = new TreeMap<>();
     Set<State> ledgers = new HashSet<>();
     long held = 0;
@@ -66,13 +66,13 @@ final class Divergence {
     }
     SortedMap<LogId, Union> now = new TreeMap<>();
     logs.forEach((log, states) -> now.put(log, union(log, states)));
-    unions = now;
+    unionByLog = now;
     long all = now.values().stream().mapToLong(Union::count).sum();
-    return new Found(ledgers.size(), all * nodes.size() - held);
+    return new Result(ledgers.size(), all * nodes.size() - held);
   }
 
   private Union union(LogId log, Map<State, LedgerReader> states) {
-    Union before = unions.get(log);
+    Union before = unionByLog.get(log);
     return before != null && before.states().equals(states.keySet())
         ? before
         : new Union(Set.copyOf(states.keySet()), entries(log, states));

@@ -30,18 +30,18 @@ final class EqualIsSilent extends Checker {
   /** Shortest Trickle interval, and shortest time between two changes of a status. */
   private static final long RADIO_BEACON_MILLIS = 60_000;
 
-  private static final int BEACONS_BESIDE = 2;
+  private static final int EXTRA_BEACONS = 2;
 
-  private final ConvergesAfterFairHeal equality;
+  private final ConvergesAfterFairHeal convergence;
 
   /**
    * Cells whose frames are ignored, because a metered node without a feed periodically reconciles
    * there.
    */
-  private final Set<LinkName> looks = new TreeSet<>();
+  private final Set<LinkName> ignoredCells = new TreeSet<>();
 
-  EqualIsSilent(ConvergesAfterFairHeal equality) {
-    this.equality = equality;
+  EqualIsSilent(ConvergesAfterFairHeal convergence) {
+    this.convergence = convergence;
   }
 
   @Override
@@ -53,32 +53,32 @@ final class EqualIsSilent extends Checker {
    * Checks that, once everything new has been sent, the nodes send only a few beacons and health
    * reports. If everything is healed, they must have converged by then.
    */
-  void holdsFor(long forMillis) {
-    long latest = simulation().swarm().nowMillis() + WORK_MILLIS_MAX;
-    looks.clear();
+  void checkSilence(long forMillis) {
+    long deadlineMillis = simulation().swarm().nowMillis() + WORK_MILLIS_MAX;
+    ignoredCells.clear();
     SortedMap<Channel, Long> before;
     long beaconsBefore;
     long heldBefore;
     do {
-      settle(latest);
-      if (simulation().fair()) {
-        equality.stillHolds();
+      settle(deadlineMillis);
+      if (simulation().fullyHealed()) {
+        convergence.checkStillConverged();
       }
-      before = sent();
+      before = sentFramesByChannel();
       beaconsBefore = beacons();
-      heldBefore = held();
+      heldBefore = storedEntries();
       simulation().swarm().run(forMillis);
       // Another node takes over a vanished node's claim only after a long time.
-    } while (held() != heldBefore && simulation().swarm().nowMillis() < latest);
-    SortedMap<Channel, Long> after = sent();
+    } while (storedEntries() != heldBefore && simulation().swarm().nowMillis() < deadlineMillis);
+    SortedMap<Channel, Long> after = sentFramesByChannel();
     if (!after.equals(before)) {
       String text = "frames beside beacons in " + Times.text(forMillis) + " of equality: ";
-      violated(text + before + ", then " + after);
+      reportViolation(text + before + ", then " + after);
     }
     long beacons = beacons() - beaconsBefore;
     if (beacons > beaconsMax(forMillis)) {
       String text = " beacons in " + Times.text(forMillis) + " of equality, at most ";
-      violated(beacons + text + beaconsMax(forMillis) + " are needed");
+      reportViolation(beacons + text + beaconsMax(forMillis) + " are needed");
     }
   }
 
@@ -86,21 +86,21 @@ final class EqualIsSilent extends Checker {
    * Waits until no node has stored a new entry for the settling time, in which unanswered requests
    * are retried.
    */
-  private void settle(long latest) {
+  private void settle(long deadlineMillis) {
     boolean radio = simulation().cells().values().stream().anyMatch(cell -> cell.limits().radio());
     long settleMillis = radio ? RADIO_SETTLE_MILLIS : SETTLE_MILLIS;
     long newest = simulation().swarm().nowMillis();
-    long held = held();
-    while (simulation().swarm().nowMillis() < Math.min(newest + settleMillis, latest)) {
+    long held = storedEntries();
+    while (simulation().swarm().nowMillis() < Math.min(newest + settleMillis, deadlineMillis)) {
       simulation().swarm().run(SETTLE_STEP_MILLIS);
-      if (held() != held) {
-        held = held();
+      if (storedEntries() != held) {
+        held = storedEntries();
         newest = simulation().swarm().nowMillis();
       }
     }
   }
 
-  private long held() {
+  private long storedEntries() {
     return simulation().running().stream().mapToLong(node -> node.core().ledger().arrivals()).sum();
   }
 
@@ -121,8 +121,8 @@ final class EqualIsSilent extends Checker {
     VirtualSettings settings = simulation().swarm().settings();
     long periodic = forMillis * 10 / (9 * settings.beaconMillis());
     boolean feeds = simulation().nodes().values().stream().anyMatch(node -> node.metered);
-    long lan = (feeds ? 2 : 1) * periodic + forMillis / settings.healthMillis() + BEACONS_BESIDE;
-    long radio = 2 * (forMillis / RADIO_BEACON_MILLIS) + BEACONS_BESIDE;
+    long lan = (feeds ? 2 : 1) * periodic + forMillis / settings.healthMillis() + EXTRA_BEACONS;
+    long radio = 2 * (forMillis / RADIO_BEACON_MILLIS) + EXTRA_BEACONS;
     return simulation().nodes().values().stream()
         .filter(VirtualNode::running)
         .flatMap(node -> node.cells().stream())
@@ -130,13 +130,13 @@ final class EqualIsSilent extends Checker {
         .sum();
   }
 
-  private SortedMap<Channel, Long> sent() {
+  private SortedMap<Channel, Long> sentFramesByChannel() {
     SortedMap<Channel, Long> sent = new TreeMap<>();
     for (VirtualCell cell : simulation().cells().values()) {
       if (simulation().nodes().values().stream().anyMatch(node -> node.unfed(cell))) {
-        looks.add(cell.name());
+        ignoredCells.add(cell.name());
       }
-      if (!looks.contains(cell.name())) {
+      if (!ignoredCells.contains(cell.name())) {
         cell.frames.forEach((channel, count) -> sent.merge(channel, count, Long::sum));
       }
     }

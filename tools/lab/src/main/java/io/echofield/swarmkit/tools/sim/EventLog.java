@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * tests can compare. A task has its name from the scenario, even in lines from before it was named.
  * Tasks that one statement added many times are left out.
  */
-final class EventLog implements SwarmWatcher, SimRun.Onlooker {
+final class EventLog implements SwarmWatcher, SimRun.RunListener {
   /** A log line, and the task that it concerns, if any. */
   private record Line(Optional<TaskKey> task, Supplier<String> text) {}
 
@@ -37,20 +37,20 @@ final class EventLog implements SwarmWatcher, SimRun.Onlooker {
   /** The log lines. They are formatted lazily, because a task may get its name later. */
   private final List<Line> lines = new ArrayList<>();
 
-  private final SortedMap<String, String> seen = new TreeMap<>();
+  private final SortedMap<String, String> statusByNodeAndTask = new TreeMap<>();
 
   /** Returns the lines so far, and the traffic of each cell. */
   List<String> lines() {
     List<String> all = new ArrayList<>();
     lines.stream()
-        .filter(line -> line.task().filter(simulation::isOneOfMany).isEmpty())
+        .filter(line -> line.task().filter(simulation::isBulkTask).isEmpty())
         .forEach(line -> all.add(line.text().get()));
     all.addAll(totals.orElseGet(this::traffic));
     return all;
   }
 
   @Override
-  public void ends() {
+  public void onEnd() {
     totals = Optional.of(traffic());
   }
 
@@ -66,55 +66,55 @@ final class EventLog implements SwarmWatcher, SimRun.Onlooker {
   }
 
   @Override
-  public void begins(Simulation begun) {
-    simulation = begun;
+  public void onStart(Simulation newSimulation) {
+    simulation = newSimulation;
     simulation.swarm().watch(this);
   }
 
   @Override
-  public void does(Statement statement) {
-    line(">", Optional.empty(), statement::text);
+  public void beforeStatement(Statement statement) {
+    addLine(">", Optional.empty(), statement::text);
   }
 
-  private void say(VirtualNode node, String text) {
-    line(simulation.nameOf(node), Optional.empty(), () -> text);
+  private void log(VirtualNode node, String text) {
+    addLine(simulation.nameOf(node), Optional.empty(), () -> text);
   }
 
-  private void say(VirtualNode node, TaskKey task, Supplier<String> text) {
-    line(simulation.nameOf(node), Optional.of(task), text);
+  private void log(VirtualNode node, TaskKey task, Supplier<String> text) {
+    addLine(simulation.nameOf(node), Optional.of(task), text);
   }
 
-  private void line(String who, Optional<TaskKey> task, Supplier<String> text) {
-    String begin = "%14s  %s ".formatted(Times.seconds(simulation.swarm().nowMillis()), who);
+  private void addLine(String source, Optional<TaskKey> task, Supplier<String> text) {
+    String begin = "%14s  %s ".formatted(Times.seconds(simulation.swarm().nowMillis()), source);
     lines.add(new Line(task, () -> begin + text.get()));
   }
 
   @Override
   public void began(VirtualNode node) {
-    say(node, "starts");
+    log(node, "starts");
   }
 
   @Override
   public void ended(VirtualNode node) {
-    say(node, "stops");
+    log(node, "stops");
   }
 
   @Override
   public void restored(VirtualNode node, boolean shown) {
-    say(node, "gets an older copy of its folder");
+    log(node, "gets an older copy of its folder");
   }
 
   @Override
   public void composed(VirtualNode node, Entry entry) {
     if (entry.body() instanceof Body.EpochStart) {
-      say(node, "goes on in a new log");
+      log(node, "goes on in a new log");
     }
   }
 
   @Override
   public void started(VirtualNode node, Job.RunAction job) {
     String action = job.action().text();
-    say(
+    log(
         node,
         job.task().key(),
         () -> "carries out " + nameOf(job.task().key(), action) + " in term " + job.term());
@@ -122,24 +122,27 @@ final class EventLog implements SwarmWatcher, SimRun.Onlooker {
 
   @Override
   public void acknowledged(VirtualNode node, TaskId task) {
-    say(node, task.key(), () -> "has " + nameOf(task.key(), "it") + " on disk");
+    log(node, task.key(), () -> "has " + nameOf(task.key(), "it") + " on disk");
   }
 
   @Override
   public void committed(VirtualNode node, Event event, Outcome outcome) {
     for (Write write : outcome.writes()) {
       if (write instanceof Write.Live live) {
-        node.core().ledger().task(live.task()).ifPresent(view -> sees(node, live.task(), view));
+        node.core()
+            .ledger()
+            .task(live.task())
+            .ifPresent(view -> logTaskState(node, live.task(), view));
       }
     }
   }
 
   /** Logs a changed task state at this node. */
-  private void sees(VirtualNode node, TaskKey key, TaskView view) {
+  private void logTaskState(VirtualNode node, TaskKey key, TaskView view) {
     String what = view.body().action().text() + " of " + creator(view);
     String now = view.status().word();
-    if (!now.equals(seen.put(simulation.nameOf(node) + " " + key, now))) {
-      say(node, key, () -> "sees " + nameOf(key, what) + " " + now);
+    if (!now.equals(statusByNodeAndTask.put(simulation.nameOf(node) + " " + key, now))) {
+      log(node, key, () -> "sees " + nameOf(key, what) + " " + now);
     }
   }
 

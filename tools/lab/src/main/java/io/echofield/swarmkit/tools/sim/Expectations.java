@@ -20,27 +20,27 @@ final class Expectations {
   static final String EXPECTED = "Expected";
 
   private final Simulation simulation;
-  private final ConvergesAfterFairHeal equality = new ConvergesAfterFairHeal();
-  private final EqualIsSilent silence = new EqualIsSilent(equality);
+  private final ConvergesAfterFairHeal convergence = new ConvergesAfterFairHeal();
+  private final EqualIsSilent silence = new EqualIsSilent(convergence);
 
   Expectations(Simulation simulation) {
     this.simulation = simulation;
-    equality.attach(simulation);
+    convergence.attach(simulation);
     silence.attach(simulation);
   }
 
   /** Checks an {@code expect} statement; {@link Grammar} lists its forms. */
   void check(Statement s) {
     switch (s.word(1)) {
-      case "equal" -> equality.within(time(s, "within"));
-      case "different" -> hold(!simulation.swarm().converged(), s, "all nodes hold the same");
-      case "silent" -> silence.holdsFor(time(s, "for"));
-      case "task" -> task(s);
-      case "runs" -> runs(s);
-      case "notice" -> notice(s);
-      case "reachable" -> reachable(s);
-      case "finished" -> finished(s);
-      case "air" -> air(s);
+      case "equal" -> convergence.awaitConvergence(time(s, "within"));
+      case "different" -> require(!simulation.swarm().converged(), s, "all nodes hold the same");
+      case "silent" -> silence.checkSilence(time(s, "for"));
+      case "task" -> checkTask(s);
+      case "runs" -> checkRuns(s);
+      case "notice" -> checkNotice(s);
+      case "reachable" -> checkReachable(s);
+      case "finished" -> checkFinished(s);
+      case "air" -> checkAirtime(s);
       default -> throw new ScenarioException("unknown expectation");
     }
   }
@@ -49,12 +49,12 @@ final class Expectations {
     return s.after(word).map(Times::millis).orElse(0L);
   }
 
-  private void task(Statement s) {
+  private void checkTask(Statement s) {
     Optional<TaskId> task = simulation.task(s.word(2));
     String wanted = s.word(3);
     List<VirtualNode> at =
         s.after("at").map(name -> List.of(simulation.node(name))).orElseGet(simulation::running);
-    hold(
+    require(
         task.isPresent()
             && simulation.runUntil(
                 () -> at.stream().allMatch(n -> status(n, task.get()).equals(wanted)),
@@ -75,44 +75,44 @@ final class Expectations {
         : "asleep";
   }
 
-  private void runs(Statement s) {
+  private void checkRuns(Statement s) {
     long runs =
         simulation.nodes().values().stream()
             .flatMap(node -> node.executed.stream())
             .filter(job -> simulation.task(s.word(2)).filter(job.task()::equals).isPresent())
             .count();
-    hold(Long.toString(runs).equals(s.word(3)), s, "it ran " + Plural.of(runs, "time"));
+    require(Long.toString(runs).equals(s.word(3)), s, "it ran " + Plural.of(runs, "time"));
   }
 
-  private void notice(Statement s) {
+  private void checkNotice(Statement s) {
     VirtualNode node = simulation.node(s.word(2));
-    hold(
+    require(
         node.running() && node.core().continuity(node.wallMillis()).currentBreak().isPresent(),
         s,
         "nothing is noticed");
   }
 
   /** Checks {@code expect reachable within|throughout TIME}. */
-  private void reachable(Statement s) {
+  private void checkReachable(Statement s) {
     if (s.has("within")) {
-      simulation.runUntil(() -> unreachable().isEmpty(), time(s, "within"));
+      simulation.runUntil(() -> findUnreachable().isEmpty(), time(s, "within"));
     } else {
-      simulation.runUntil(() -> unreachable().isPresent(), time(s, "throughout"));
+      simulation.runUntil(() -> findUnreachable().isPresent(), time(s, "throughout"));
     }
-    unreachable().ifPresent(who -> hold(false, s, who));
+    findUnreachable().ifPresent(who -> require(false, s, who));
   }
 
   /**
    * Names a running node that another one on its cell does not list as reachable, or shows as gone.
    */
-  private Optional<String> unreachable() {
+  private Optional<String> findUnreachable() {
     for (VirtualNode node : simulation.running()) {
       for (VirtualCell cell : node.cells()) {
         List<Author> listed = node.link(cell).peers();
         for (VirtualNode peer : cell.connected()) {
           if (cell.connected(node)
               && !peer.id().equals(node.id())
-              && !(listed.contains(peer.author()) && isThere(node, peer))) {
+              && !(listed.contains(peer.author()) && showsAsPresent(node, peer))) {
             return Optional.of(
                 simulation.nameOf(node) + " does not list " + simulation.nameOf(peer));
           }
@@ -122,7 +122,7 @@ final class Expectations {
     return Optional.empty();
   }
 
-  private static boolean isThere(VirtualNode node, VirtualNode peer) {
+  private static boolean showsAsPresent(VirtualNode node, VirtualNode peer) {
     return node.core()
         .board()
         .view(peer.author(), node.wallMillis())
@@ -131,20 +131,20 @@ final class Expectations {
   }
 
   /** Checks {@code expect finished within TIME}. */
-  private void finished(Statement s) {
-    simulation.runUntil(() -> unfinished().isEmpty(), time(s, "within"));
-    unfinished().ifPresent(what -> hold(false, s, what));
+  private void checkFinished(Statement s) {
+    simulation.runUntil(() -> findUnfinished().isEmpty(), time(s, "within"));
+    findUnfinished().ifPresent(what -> require(false, s, what));
     List<TaskId> runs =
         simulation.nodes().values().stream()
             .flatMap(node -> node.executed.stream())
             .map(Job.RunAction::task)
             .toList();
     int again = runs.size() - Set.copyOf(runs).size();
-    hold(again == 0, s, Plural.of(again, "run") + " too many");
+    require(again == 0, s, Plural.of(again, "run") + " too many");
   }
 
   /** Names a running node that has pending entries, or that added a task which is not done. */
-  private Optional<String> unfinished() {
+  private Optional<String> findUnfinished() {
     for (VirtualNode node : simulation.running()) {
       if (node.core().pendingEntries() > 0) {
         return Optional.of(simulation.nameOf(node) + " has pending entries");
@@ -164,20 +164,20 @@ final class Expectations {
   }
 
   /** Checks {@code expect air CELL below COUNT percent}. */
-  private void air(Statement s) {
+  private void checkAirtime(Statement s) {
     AirUse use =
         Simulation.airUse(simulation.cell(s.word(2)))
             .orElseThrow(() -> new ScenarioException(s.word(2) + " is not a Meshtastic channel"));
-    hold(use.overDutyCycle() == 0, s, "a radio reached its duty cycle");
-    hold(
-        use.minutePercent() < Numbers.number(s.word(4)),
+    require(use.overDutyCycle() == 0, s, "a radio reached its duty cycle");
+    require(
+        use.minutePercent() < Numbers.parseLong(s.word(4)),
         s,
         Texts.format("one minute was %.1f %% busy", use.minutePercent()));
   }
 
-  private void hold(boolean holds, Statement s, String instead) {
-    if (!holds) {
-      String text = s.text() + ": " + instead;
+  private void require(boolean condition, Statement s, String actual) {
+    if (!condition) {
+      String text = s.text() + ": " + actual;
       simulation.report(new Violation(0, EXPECTED, simulation.swarm().nowMillis(), "", text));
     }
   }

@@ -13,17 +13,17 @@ import java.util.function.LongSupplier;
 /** The health checks of a simulated machine, which fail permanently, intermittently or briefly. */
 final class FaultyChecks {
   /** The readings that can have long-lasting faults. */
-  static final List<String> LASTING = List.of("camera_up", "pump_up");
+  static final List<String> LASTING_READINGS = List.of("camera_up", "pump_up");
 
   /** The reading that is critical for a minute at a time. */
-  static final String BRIEF = "door_up";
+  static final String BRIEF_READING = "door_up";
 
   private static final long MINUTE_MILLIS = 60_000;
-  private static final long BRIEF_APART_MILLIS = 40 * MINUTE_MILLIS;
+  private static final long BRIEF_FAULT_GAP_MILLIS = 40 * MINUTE_MILLIS;
 
   private final LongSupplier clock;
   private final Map<String, Fault> faults = new HashMap<>();
-  private long briefMillis = -BRIEF_APART_MILLIS;
+  private long briefFaultMillis = -BRIEF_FAULT_GAP_MILLIS;
 
   /**
    * The newest fault of a reading.
@@ -32,7 +32,7 @@ final class FaultyChecks {
    * @param flaps whether the reading is fine in every fourth minute
    */
   record Fault(long sinceMillis, long untilMillis, boolean flaps) {
-    boolean lasts() {
+    boolean isActive() {
       return untilMillis == Long.MAX_VALUE;
     }
   }
@@ -47,13 +47,13 @@ final class FaultyChecks {
     faults.merge(
         reading,
         new Fault(now, Long.MAX_VALUE, flaps),
-        (old, next) -> old.lasts() ? new Fault(old.sinceMillis(), now, old.flaps()) : next);
+        (old, next) -> old.isActive() ? new Fault(old.sinceMillis(), now, old.flaps()) : next);
   }
 
-  /** Makes {@link #BRIEF} critical, unless it was critical recently. */
-  void blip() {
+  /** Makes {@link #BRIEF_READING} critical, unless it was critical recently. */
+  void failBriefly() {
     long now = clock.getAsLong();
-    briefMillis = now - briefMillis >= BRIEF_APART_MILLIS ? now : briefMillis;
+    briefFaultMillis = now - briefFaultMillis >= BRIEF_FAULT_GAP_MILLIS ? now : briefFaultMillis;
   }
 
   Optional<Fault> fault(String reading) {
@@ -63,11 +63,11 @@ final class FaultyChecks {
   Findings findings() {
     long now = clock.getAsLong();
     List<Reading> readings = new ArrayList<>();
-    readings.add(reading(BRIEF, now - briefMillis < MINUTE_MILLIS));
-    for (String name : LASTING) {
+    readings.add(reading(BRIEF_READING, now - briefFaultMillis < MINUTE_MILLIS));
+    for (String name : LASTING_READINGS) {
       boolean down =
           fault(name)
-              .filter(Fault::lasts)
+              .filter(Fault::isActive)
               .filter(each -> !each.flaps() || (now - each.sinceMillis()) / MINUTE_MILLIS % 4 < 3)
               .isPresent();
       readings.add(reading(name, down));

@@ -74,7 +74,7 @@ final class Grammar {
   private static final String TIME = "\\d{1,9}(?:ms|s|m|h|d)";
   private static final String NAME = "[\\p{Alnum}][\\p{Alnum}_.-]*";
 
-  private static final Map<String, String> CLASSES =
+  private static final Map<String, String> REGEX_BY_PLACEHOLDER =
       Map.ofEntries(
           Map.entry("NAME", NAME),
           Map.entry("CELL", NAME),
@@ -90,38 +90,38 @@ final class Grammar {
           Map.entry("STATUS", statuses()));
 
   /** Explains placeholders that do not explain themselves. */
-  private static final Map<String, String> MEANINGS = new LinkedHashMap<>();
+  private static final Map<String, String> HELP_BY_PLACEHOLDER = new LinkedHashMap<>();
 
   private static final Map<String, Pattern> PATTERNS = new LinkedHashMap<>();
 
   static {
-    MEANINGS.put("TIME", "like 500ms, 30s, 5m, 2h or 90d");
-    MEANINGS.put("SHIFT", "like +5m or -2h");
-    MEANINGS.put("SHARE", "from 0 to 1");
-    MEANINGS.put("COUNT", "a whole number");
-    MEANINGS.put("NUMBER", "a whole number");
-    MEANINGS.put("STATUS", statuses().replace("|", ", "));
+    HELP_BY_PLACEHOLDER.put("TIME", "like 500ms, 30s, 5m, 2h or 90d");
+    HELP_BY_PLACEHOLDER.put("SHIFT", "like +5m or -2h");
+    HELP_BY_PLACEHOLDER.put("SHARE", "from 0 to 1");
+    HELP_BY_PLACEHOLDER.put("COUNT", "a whole number");
+    HELP_BY_PLACEHOLDER.put("NUMBER", "a whole number");
+    HELP_BY_PLACEHOLDER.put("STATUS", statuses().replace("|", ", "));
     FORMS.forEach(form -> PATTERNS.put(form, pattern(form)));
   }
 
   private Grammar() {}
 
   /** Returns what is wrong with a statement and what would be right; empty if it is valid. */
-  static Optional<String> fault(Statement statement) {
+  static Optional<String> syntaxError(Statement statement) {
     if (statement.word(0).equals("at")) {
       return Pattern.matches(TIME, statement.word(1)) && statement.size() > 2
-          ? fault(statement.from(2))
+          ? syntaxError(statement.from(2))
           : Optional.of("expected: at TIME STATEMENT" + meanings(List.of("TIME")));
     }
     String text = " " + statement.text();
     if (PATTERNS.values().stream().anyMatch(pattern -> pattern.matcher(text).matches())) {
       return Optional.empty();
     }
-    List<String> meant = FORMS.stream().filter(form -> begins(statement, form)).toList();
+    List<String> candidates = FORMS.stream().filter(form -> hasVerbOf(statement, form)).toList();
     return Optional.of(
-        meant.isEmpty()
-            ? "unknown statement" + nearest(statement)
-            : "expected: " + String.join(", or: ", meant) + meanings(meant));
+        candidates.isEmpty()
+            ? "unknown statement" + suggestVerb(statement)
+            : "expected: " + String.join(", or: ", candidates) + meanings(candidates));
   }
 
   /** Explains the placeholders in these forms. */
@@ -129,7 +129,7 @@ final class Grammar {
     List<String> words =
         forms.stream().flatMap(form -> Arrays.stream(form.split("[^A-Z]+"))).toList();
     String explained =
-        MEANINGS.entrySet().stream()
+        HELP_BY_PLACEHOLDER.entrySet().stream()
             .filter(meaning -> words.contains(meaning.getKey()))
             .map(meaning -> meaning.getKey() + ": " + meaning.getValue())
             .collect(Collectors.joining("; "));
@@ -137,19 +137,19 @@ final class Grammar {
   }
 
   /** Suggests the verb that was probably meant, among those in first or second place. */
-  private static String nearest(Statement statement) {
-    return nearest(statement.word(0), 0)
-        .or(() -> nearest(statement.word(1), 1))
+  private static String suggestVerb(Statement statement) {
+    return suggestVerb(statement.word(0), 0)
+        .or(() -> suggestVerb(statement.word(1), 1))
         .map(command -> ", did you mean \"" + command + "\"?")
         .orElse("");
   }
 
-  private static Optional<String> nearest(String typed, int place) {
+  private static Optional<String> suggestVerb(String typed, int position) {
     Set<String> commands =
         FORMS.stream()
             .map(form -> form.split(" "))
-            .filter(words -> words[0].equals("NODE") == (place == 1))
-            .flatMap(words -> Arrays.stream(words[place].split("\\|")))
+            .filter(words -> words[0].equals("NODE") == (position == 1))
+            .flatMap(words -> Arrays.stream(words[position].split("\\|")))
             .collect(Collectors.toCollection(TreeSet::new));
     return typed.length() < VERB_LETTERS_MIN ? Optional.empty() : DidYouMean.of(typed, commands);
   }
@@ -158,17 +158,17 @@ final class Grammar {
    * Whether the statement has the form's verb; if the form begins with a name, the verb is the
    * second word.
    */
-  private static boolean begins(Statement statement, String form) {
+  private static boolean hasVerbOf(Statement statement, String form) {
     String[] words = form.split(" ");
     return words[0].equals("NODE")
         ? Arrays.asList(words[1].split("\\|")).contains(statement.word(1))
         : Arrays.asList(words[0].split("\\|")).contains(statement.word(0))
             && (!words[0].equals("expect")
                 || words[1].equals(statement.word(1))
-                || !isExpected(statement.word(1)));
+                || !isExpectationKind(statement.word(1)));
   }
 
-  private static boolean isExpected(String word) {
+  private static boolean isExpectationKind(String word) {
     return FORMS.stream().anyMatch(form -> form.startsWith("expect " + word + " "))
         || FORMS.contains("expect " + word);
   }
@@ -180,7 +180,7 @@ final class Grammar {
       boolean repeated = word.endsWith("...");
       String one =
           Arrays.stream(word.replace("...", "").split("\\|"))
-              .map(w -> CLASSES.getOrDefault(w, Pattern.quote(w)))
+              .map(w -> REGEX_BY_PLACEHOLDER.getOrDefault(w, Pattern.quote(w)))
               .collect(Collectors.joining("|", " (?:", ")"));
       regex
           .append(token.startsWith("[") ? "(?:" : "")

@@ -37,21 +37,21 @@ import java.util.TreeSet;
  * from its work. Each seed also runs {@link DisturbedRepairs}.
  *
  * <p>Its verdict uses only what a node could know: a peer counts as reachable if both could
- * communicate for {@code HEARD_MILLIS} without a break, and as unhealthy after two unhealthy
+ * communicate for {@code CONTACT_MILLIS_MIN} without a break, and as unhealthy after two unhealthy
  * cycles.
  */
 public final class HealingSchedule {
-  static final long HEARD_MILLIS = 90_000;
+  static final long CONTACT_MILLIS_MIN = 90_000;
 
   /** Time within which a node notices that a service has recovered: two health cycles. */
-  private static final long WELL_MILLIS = 60_000;
+  private static final long RECOVERY_DETECTION_MILLIS = 60_000;
 
   private static final long SLICE_MILLIS = 5_000;
   private static final int SLICES = 3_600_000 / (int) SLICE_MILLIS;
   private static final long BEACON_MILLIS = 15_000;
   private static final long HEALTH_MILLIS = 30_000;
-  private static final ActionName IN_VAIN = new ActionName("noop");
-  private static final List<Long> CLOCKS =
+  private static final ActionName INEFFECTIVE_ACTION = new ActionName("noop");
+  private static final List<Long> CLOCK_SKEWS_MILLIS =
       List.of(0L, 0L, 0L, 400_000L, -86_400_000L, 3_000_000_000_000L, -1_790_000_000_000L);
 
   private final long seed;
@@ -86,55 +86,55 @@ public final class HealingSchedule {
   /** A machine with a server that depends on a shared one. */
   private final class Station implements VirtualMachine {
     final VirtualNode node;
-    final Set<String> started = new TreeSet<>();
-    boolean runs = true;
-    boolean hangs;
+    final Set<String> startedAttempts = new TreeSet<>();
+    boolean serviceRunning = true;
+    boolean serviceHung;
 
     /** Whether the node's latest action was disruptive. Restarting a dead service is not. */
-    boolean disturbs;
+    boolean lastActionDisruptive;
 
     /** Time since which peers can reach this node; -1 if they cannot. */
-    long connectedMillis = -1;
+    long connectedSinceMillis = -1;
 
-    long unwellMillis = -1;
+    long unhealthySinceMillis = -1;
 
     /** Time since which the service has been healthy; -1 if it is unhealthy. */
-    long wellMillis;
+    long healthySinceMillis;
 
     /** The start times of each action since the node's clock last jumped. */
-    final Map<String, List<Long>> actions = new TreeMap<>();
+    final Map<String, List<Long>> startTimesByAction = new TreeMap<>();
 
     Station(VirtualNode node) {
       this.node = node;
     }
 
     boolean up() {
-      return runs && !hangs && !upstreamDown;
+      return serviceRunning && !serviceHung && !upstreamDown;
     }
 
     @Override
     public Findings look() {
       Reading up =
           new Reading("web_up", up() ? 1_000 : 0, up() ? HealthState.OK : HealthState.CRITICAL);
-      Reading processes = new Reading("web_procs", runs ? 1_000 : 0, HealthState.OK);
+      Reading processes = new Reading("web_procs", serviceRunning ? 1_000 : 0, HealthState.OK);
       Reading tank = new Reading("tank_up", 0, HealthState.DEGRADED);
       return new Findings(List.of(up, tank), List.of(processes), new TreeMap<>(Map.of()));
     }
 
     @Override
     public boolean carriesOut(Job.RunAction job) {
-      if (!job.action().equals(IN_VAIN)) {
-        runs = true;
-        hangs = false;
+      if (!job.action().equals(INEFFECTIVE_ACTION)) {
+        serviceRunning = true;
+        serviceHung = false;
       }
       return true;
     }
 
-    void follow(long now) {
+    void updateState(long now) {
       boolean connected = node.running() && !node.suspended() && cell.connected(node);
-      connectedMillis = trueSince(connected, connectedMillis, now);
-      unwellMillis = trueSince(!up(), unwellMillis, now);
-      wellMillis = trueSince(up(), wellMillis, now);
+      connectedSinceMillis = trueSince(connected, connectedSinceMillis, now);
+      unhealthySinceMillis = trueSince(!up(), unhealthySinceMillis, now);
+      healthySinceMillis = trueSince(up(), healthySinceMillis, now);
     }
 
     private static long trueSince(boolean condition, long previousMillis, long now) {
@@ -145,8 +145,8 @@ public final class HealingSchedule {
     }
 
     /** Counts an action; returns the limit that it exceeds. */
-    Optional<Allowance> exceeds(String action, long now) {
-      List<Long> times = actions.computeIfAbsent(action, any -> new ArrayList<>());
+    Optional<Allowance> recordAction(String action, long now) {
+      List<Long> times = startTimesByAction.computeIfAbsent(action, any -> new ArrayList<>());
       times.add(now);
       List<Allowance> limits =
           action.equals("reboot") ? Precautions.RESTART_LIMITS : Precautions.DEFAULT_LIMITS;
@@ -164,8 +164,8 @@ public final class HealingSchedule {
      */
     boolean isStarved(long now) {
       long own =
-          actions.entrySet().stream()
-              .filter(each -> !each.getKey().equals(IN_VAIN.text()))
+          startTimesByAction.entrySet().stream()
+              .filter(each -> !each.getKey().equals(INEFFECTIVE_ACTION.text()))
               .flatMap(each -> each.getValue().stream())
               .filter(time -> now - time < ActionHistory.DEFAULT_NODE_LIMIT.millis())
               .count();
@@ -181,8 +181,8 @@ public final class HealingSchedule {
                           && reason.text("of").equals(ActionHistory.NODE_LIMIT_LABEL));
     }
 
-    boolean acts() {
-      return disturbs
+    boolean isDisrupting() {
+      return lastActionDisruptive
           && node.running()
           && node.core().healer().episodes().stream()
               .filter(episode -> episode.rule().name().equals("web"))
@@ -191,48 +191,56 @@ public final class HealingSchedule {
     }
   }
 
-  private final class Judge implements SwarmWatcher {
+  private final class ActionChecker implements SwarmWatcher {
     @Override
     public void started(VirtualNode node, Job.RunAction job) {
       Station self = stations.get(node.number());
-      if (!self.started.add(job.task() + " " + job.gen() + " " + job.term())) {
-        violate(node, "began the same attempt twice");
+      if (!self.startedAttempts.add(job.task() + " " + job.gen() + " " + job.term())) {
+        reportViolation(node, "began the same attempt twice");
       }
       String action = job.action().text();
-      self.exceeds(action, swarm.nowMillis())
-          .ifPresent(limit -> violate(node, "did " + action + " more often than " + limit.text()));
-      if (job.action().equals(IN_VAIN)) {
+      self.recordAction(action, swarm.nowMillis())
+          .ifPresent(
+              limit -> reportViolation(node, "did " + action + " more often than " + limit.text()));
+      if (job.action().equals(INEFFECTIVE_ACTION)) {
         return;
       }
-      if (self.up() && self.wellMillis >= 0 && swarm.nowMillis() - self.wellMillis > WELL_MILLIS) {
-        violate(node, "repaired a service that was well");
+      if (self.up()
+          && self.healthySinceMillis >= 0
+          && swarm.nowMillis() - self.healthySinceMillis > RECOVERY_DETECTION_MILLIS) {
+        reportViolation(node, "repaired a service that was well");
       }
-      self.disturbs = self.runs || !action.equals("restart");
-      if (!self.disturbs) {
+      self.lastActionDisruptive = self.serviceRunning || !action.equals("restart");
+      if (!self.lastActionDisruptive) {
         return;
       }
       restarts++;
       long now = swarm.nowMillis();
-      List<Station> heard =
-          stations.stream().filter(other -> other != self && hears(self, other, now)).toList();
-      long unwell =
-          heard.stream()
-              .filter(other -> other.unwellMillis >= 0)
-              .filter(other -> now - other.unwellMillis > 2 * swarm.settings().healthMillis())
+      List<Station> reachable =
+          stations.stream()
+              .filter(other -> other != self && hasSteadyContact(self, other, now))
+              .toList();
+      long unhealthy =
+          reachable.stream()
+              .filter(other -> other.unhealthySinceMillis >= 0)
+              .filter(
+                  other -> now - other.unhealthySinceMillis > 2 * swarm.settings().healthMillis())
               .count();
-      if (allSettled(now) && 2 * unwell > heard.size()) {
-        violate(node, "acted while " + unwell + " of " + heard.size() + " others were unwell");
+      if (allSettled(now) && 2 * unhealthy > reachable.size()) {
+        reportViolation(
+            node, "acted while " + unhealthy + " of " + reachable.size() + " others were unwell");
       }
-      heard.stream()
-          .filter(Station::acts)
+      reachable.stream()
+          .filter(Station::isDisrupting)
           .findFirst()
-          .ifPresent(other -> violate(node, "acted while " + other.node.id() + " did"));
+          .ifPresent(other -> reportViolation(node, "acted while " + other.node.id() + " did"));
     }
 
-    private boolean hears(Station one, Station other, long now) {
-      return one.connectedMillis >= 0
-          && other.connectedMillis >= 0
-          && now - Math.max(one.connectedMillis, other.connectedMillis) >= HEARD_MILLIS;
+    private boolean hasSteadyContact(Station one, Station other, long now) {
+      return one.connectedSinceMillis >= 0
+          && other.connectedSinceMillis >= 0
+          && now - Math.max(one.connectedSinceMillis, other.connectedSinceMillis)
+              >= CONTACT_MILLIS_MIN;
     }
 
     /**
@@ -242,12 +250,13 @@ public final class HealingSchedule {
       return stations.stream()
           .allMatch(
               station ->
-                  station.connectedMillis >= 0 && now - station.connectedMillis >= HEARD_MILLIS);
+                  station.connectedSinceMillis >= 0
+                      && now - station.connectedSinceMillis >= CONTACT_MILLIS_MIN);
     }
   }
 
-  private void violate(VirtualNode node, String what) {
-    violations.add(Texts.format("%.0f s: %s %s", swarm.nowMillis() / 1e3, node.id(), what));
+  private void reportViolation(VirtualNode node, String description) {
+    violations.add(Texts.format("%.0f s: %s %s", swarm.nowMillis() / 1e3, node.id(), description));
   }
 
   private ScenarioCampaign.Result run() {
@@ -262,50 +271,52 @@ public final class HealingSchedule {
       node.metered = i > 0 && random.nextInt(3) == 0;
       node.earlier = i > 0 && !node.metered && random.nextInt(4) == 0;
       node.remedyMillis = 500L + random.nextInt(20_000);
-      node.clock.skewMillis = CLOCKS.get(random.nextInt(CLOCKS.size()));
+      node.clock.skewMillis = CLOCK_SKEWS_MILLIS.get(random.nextInt(CLOCK_SKEWS_MILLIS.size()));
       List<ActionName> steps = new ArrayList<>(List.of(new ActionName("restart")));
       if (random.nextBoolean()) {
         steps.add(new ActionName("reboot"));
       }
       Hold hold = random.nextBoolean() ? Hold.USUAL : Hold.time(60_000L + random.nextInt(240_000));
       Rule web = new Rule("web", List.of(Term.down("web", hold)), steps);
-      Rule tank = new Rule("tank", List.of(Term.down("tank", Hold.USUAL)), List.of(IN_VAIN));
+      Rule tank =
+          new Rule("tank", List.of(Term.down("tank", Hold.USUAL)), List.of(INEFFECTIVE_ACTION));
       node.rules = List.of(tank, web);
       stations.add(station);
     }
-    swarm.watch(new Judge());
+    swarm.watch(new ActionChecker());
     swarm.startAll();
     for (int slice = 0; slice < SLICES; slice++) {
       swarm.run(SLICE_MILLIS);
       long now = swarm.nowMillis();
       for (Station station : stations) {
-        station.follow(now);
+        station.updateState(now);
         if (station.isStarved(now)) {
-          violate(station.node, "was held back by the attempts of another rule");
+          reportViolation(station.node, "was held back by the attempts of another rule");
         }
       }
-      happen();
+      injectRandomEvent();
     }
     violations.addAll(DisturbedRepairs.violations(seed));
     return new ScenarioCampaign.Result(seed, nodes, restarts, violations);
   }
 
   /** Causes a fault, or ends one. */
-  private void happen() {
+  private void injectRandomEvent() {
     Station any = stations.get(random.nextInt(stations.size()));
     switch (random.nextInt(120)) {
-      case 0 -> any.runs = false;
-      case 1, 2 -> any.hangs = true;
+      case 0 -> any.serviceRunning = false;
+      case 1, 2 -> any.serviceHung = true;
       case 3 -> upstreamDown = true;
       case 4, 5 -> upstreamDown = false;
       case 6 -> any.node.cut(cell);
       case 7, 8 -> any.node.heal(cell);
       case 9 -> any.node.restart();
       case 10 -> {
-        any.node.clock.skewMillis = CLOCKS.get(random.nextInt(CLOCKS.size()));
+        any.node.clock.skewMillis =
+            CLOCK_SKEWS_MILLIS.get(random.nextInt(CLOCK_SKEWS_MILLIS.size()));
         // After a restart the node treats the clock jump as downtime, so earlier actions may no
         // longer count.
-        any.actions.clear();
+        any.startTimesByAction.clear();
       }
       default -> {}
     }

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.sim;
 
-import static io.echofield.swarmkit.tools.sim.ScenarioException.legal;
+import static io.echofield.swarmkit.tools.sim.ScenarioException.validated;
 
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.lab.swarm.LinkQuality;
@@ -21,7 +21,7 @@ final class NetworkStatements {
   private static final int RADIO_SHARE = 200;
 
   /** A broker notices a lost connection after one and a half keep-alive intervals. */
-  private static final long WILL_MILLIS = 15_000;
+  private static final long LAST_WILL_DELAY_MILLIS = 15_000;
 
   private static final int PRESET_HZ = 250_000;
   private static final int PRESET_CODING_RATE = 5;
@@ -39,8 +39,8 @@ final class NetworkStatements {
   }
 
   void register(Map<String, Consumer<Statement>> commands) {
-    commands.put("cell", this::cell);
-    commands.put("bridge", this::bridge);
+    commands.put("cell", this::addCell);
+    commands.put("bridge", this::addBridge);
     commands.put("cut", this::cut);
     commands.put("mute", s -> simulation.cell(s.word(2)).mute(simulation.node(s.word(1)), true));
     commands.put("unmute", s -> simulation.cell(s.word(2)).mute(simulation.node(s.word(1)), false));
@@ -48,93 +48,95 @@ final class NetworkStatements {
     commands.put(
         "undeafen", s -> simulation.cell(s.word(2)).deaf(simulation.node(s.word(1)), false));
     commands.put("wipe", s -> simulation.cell(s.word(1)).wipe());
-    commands.put("keep", s -> simulation.keep(s.word(1), simulation.cell(s.word(1)).kept()));
-    commands.put("putback", s -> simulation.cell(s.word(1)).putBack(simulation.kept(s.word(1))));
+    commands.put(
+        "keep", s -> simulation.saveRetained(s.word(1), simulation.cell(s.word(1)).kept()));
+    commands.put(
+        "putback", s -> simulation.cell(s.word(1)).putBack(simulation.savedRetained(s.word(1))));
     commands.put(
         "swap", s -> VirtualCell.swap(simulation.cell(s.word(1)), simulation.cell(s.word(2))));
     commands.put("vanish", s -> simulation.cell(s.word(1)).vanish());
     commands.put("appear", s -> simulation.cell(s.word(1)).appear());
-    commands.put("hostile", this::hostile);
-    commands.put("link", this::link);
+    commands.put("hostile", this::sendHostileFrames);
+    commands.put("link", this::setLinkQuality);
   }
 
-  private void cell(Statement s) {
-    Simulation.checkFree(s.word(1), simulation.cells());
+  private void addCell(Statement s) {
+    Simulation.requireUnusedName(s.word(1), simulation.cells());
     if (s.word(2).equals("meshtastic")) {
-      simulation.add(s.word(1), legal(() -> meshtastic(s.word(1), s.from(2))));
+      simulation.add(s.word(1), validated(() -> meshtastic(s.word(1), s.from(2))));
       return;
     }
-    VirtualCell cell = legal(() -> swarm.cell(s.word(1), s.has("radio") ? radio(s) : lan(s)));
+    VirtualCell cell = validated(() -> swarm.cell(s.word(1), s.has("radio") ? radio(s) : lan(s)));
     cell.wills = !s.has("radio");
-    cell.bytesPerSecond = s.after("rate").map(Numbers::number).orElse(0L);
+    cell.bytesPerSecond = s.after("rate").map(Numbers::parseLong).orElse(0L);
     simulation.add(s.word(1), cell);
   }
 
   private VirtualCell meshtastic(String name, Statement s) {
-    int frameBytes = s.after("frame").map(Numbers::positive).orElse(RADIO_FRAME_BYTES);
+    int frameBytes = s.after("frame").map(Numbers::parsePositiveInt).orElse(RADIO_FRAME_BYTES);
     if (frameBytes > Modem.FRAME_BYTES_MAX) {
       throw new ScenarioException("a packet holds at most " + Modem.FRAME_BYTES_MAX + " bytes");
     }
     int spreadFactor = SPREAD_FACTORS.get(s.after("preset").orElse("LongFast"));
-    AirtimeThrottle pace =
+    AirtimeThrottle throttle =
         AirtimeThrottle.of(
             new Modem(PRESET_HZ, spreadFactor, PRESET_CODING_RATE, s.has("signed")),
             DUTY_PERCENT.get(s.after("region").orElse("EU_868")),
-            s.after("airtime").stream().mapToInt(Numbers::positive).findAny());
-    VirtualCell cell = swarm.cell(name, LinkLimits.radio(frameBytes, pace.share()));
-    cell.air = Optional.of(new Mesh(swarm, cell, pace));
+            s.after("airtime").stream().mapToInt(Numbers::parsePositiveInt).findAny());
+    VirtualCell cell = swarm.cell(name, LinkLimits.radio(frameBytes, throttle.share()));
+    cell.air = Optional.of(new Mesh(swarm, cell, throttle));
     return cell;
   }
 
   private static LinkLimits lan(Statement s) {
-    LinkLimits usual = VirtualSwarm.LAN;
+    LinkLimits defaults = VirtualSwarm.LAN;
     return new LinkLimits(
-        s.after("frame").map(Numbers::positive).orElse(usual.frameBytesMax()),
+        s.after("frame").map(Numbers::parsePositiveInt).orElse(defaults.frameBytesMax()),
         !s.has("forgetful"),
-        usual.burstBytes());
+        defaults.burstBytes());
   }
 
   private static LinkLimits radio(Statement s) {
     return LinkLimits.radio(
-        s.after("frame").map(Numbers::positive).orElse(RADIO_FRAME_BYTES),
-        s.after("share").map(Numbers::positive).orElse(RADIO_SHARE));
+        s.after("frame").map(Numbers::parsePositiveInt).orElse(RADIO_FRAME_BYTES),
+        s.after("share").map(Numbers::parsePositiveInt).orElse(RADIO_SHARE));
   }
 
-  private void bridge(Statement s) {
-    Simulation.checkFree(s.word(1), simulation.bridges());
+  private void addBridge(Statement s) {
+    Simulation.requireUnusedName(s.word(1), simulation.bridges());
     if (simulation.cell(s.word(2)).air.isPresent() || simulation.cell(s.word(3)).air.isPresent()) {
       throw new ScenarioException("a Meshtastic channel has no broker; put a node on both cells");
     }
     simulation.add(
         s.word(1),
-        legal(() -> swarm.bridge(simulation.cell(s.word(2)), simulation.cell(s.word(3)))));
+        validated(() -> swarm.bridge(simulation.cell(s.word(2)), simulation.cell(s.word(3)))));
   }
 
   private void cut(Statement s) {
     if (s.word(1).equals("bridge")) {
       Optional.ofNullable(simulation.bridges().get(s.word(2))).ifPresent(bridge -> bridge.cut());
     } else {
-      simulation.node(s.word(1)).cutWithWill(simulation.cell(s.word(2)), WILL_MILLIS);
+      simulation.node(s.word(1)).cutWithWill(simulation.cell(s.word(2)), LAST_WILL_DELAY_MILLIS);
     }
   }
 
-  private void hostile(Statement s) {
+  private void sendHostileFrames(Statement s) {
     VirtualCell cell = simulation.cell(s.word(1));
     switch (s.word(2)) {
-      case "junk" -> simulation.hostile().junk(cell);
-      case "replay" -> simulation.hostile().replay(cell);
-      case "forge" -> simulation.hostile().forge(cell);
-      case "foreign" -> simulation.hostile().foreign(cell);
-      case "lie" -> simulation.hostile().lie(cell);
-      case "usurp" -> simulation.hostile().usurp(cell);
-      case "will" -> simulation.hostile().will(cell);
+      case "junk" -> simulation.attacker().junk(cell);
+      case "replay" -> simulation.attacker().replay(cell);
+      case "forge" -> simulation.attacker().forge(cell);
+      case "foreign" -> simulation.attacker().foreign(cell);
+      case "lie" -> simulation.attacker().lie(cell);
+      case "usurp" -> simulation.attacker().usurp(cell);
+      case "will" -> simulation.attacker().will(cell);
       default ->
           throw new ScenarioException("expected junk, replay, forge, foreign, lie, usurp or will");
     }
   }
 
   /** Executes {@code link CELL good|bad} or {@code link CELL loss P dup P delay TIME TIME}. */
-  private void link(Statement s) {
+  private void setLinkQuality(Statement s) {
     VirtualCell cell = simulation.cell(s.word(1));
     switch (s.word(2)) {
       case "good" -> cell.quality = LinkQuality.GOOD;
@@ -146,7 +148,11 @@ final class NetworkStatements {
           throw new ScenarioException("the first delay must not exceed the second");
         }
         cell.quality =
-            new LinkQuality(Numbers.share(s.word(3)), Numbers.share(s.word(5)), delayMin, delayMax);
+            new LinkQuality(
+                Numbers.parseProbability(s.word(3)),
+                Numbers.parseProbability(s.word(5)),
+                delayMin,
+                delayMax);
       }
       default -> throw new ScenarioException("expected good, bad, or loss P dup P delay TIME TIME");
     }

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.sim;
 
-import static io.echofield.swarmkit.tools.sim.ScenarioException.legal;
+import static io.echofield.swarmkit.tools.sim.ScenarioException.validated;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LogId;
@@ -40,27 +40,27 @@ final class NodeStatements {
     commands.put("start", this::start);
     commands.put("crash", this::crash);
     commands.put("remedy", s -> simulation.node(s.word(1)).remedyMillis = Times.millis(s.word(2)));
-    commands.put("goodbye", this::goodbye);
+    commands.put("goodbye", this::shutDown);
     commands.put("restart", s -> ifRunning(s, VirtualNode::restart));
     commands.put("leave", s -> ifRunning(s, VirtualNode::crash));
-    commands.put("return", this::comeBack);
+    commands.put("return", this::startAfterAbsence);
     commands.put("backup", s -> simulation.backup(s.word(1), simulation.node(s.word(1)).backup()));
     commands.put("restore", this::restore);
-    commands.put("clock", this::clock);
+    commands.put("clock", this::setClock);
     commands.put(
-        "drift", s -> simulation.node(s.word(1)).clock.driftPpm = Numbers.number(s.word(2)));
+        "drift", s -> simulation.node(s.word(1)).clock.driftPpm = Numbers.parseLong(s.word(2)));
     commands.put("fill", s -> simulation.node(s.word(1)).diskFull = true);
     commands.put("free", s -> simulation.node(s.word(1)).freeDisk());
     commands.put("suspend", s -> simulation.node(s.word(1)).suspend());
     commands.put("resume", s -> simulation.node(s.word(1)).resume());
-    commands.put("twin", this::twin);
+    commands.put("twin", this::startDuplicate);
     commands.put("retire", s -> retire(s.word(1)));
     commands.put("remove", this::remove);
   }
 
   private void newNode(Statement s) {
-    Simulation.checkFree(s.word(1), simulation.nodes());
-    VirtualNode node = legal(() -> swarm.node(s.word(1), cellsAfterOn(s)));
+    Simulation.requireUnusedName(s.word(1), simulation.nodes());
+    VirtualNode node = validated(() -> swarm.node(s.word(1), cellsAfterOn(s)));
     node.restartMillis = RESTART_MILLIS;
     if (node.cells().stream().anyMatch(cell -> cell.air.isPresent())) {
       node.maxAgeMillis = AGENT_MAX_AGE_MILLIS;
@@ -102,18 +102,18 @@ final class NodeStatements {
   }
 
   /** Whether the node runs and is not suspended. */
-  static boolean awake(VirtualNode node) {
+  static boolean isAwake(VirtualNode node) {
     return node.running() && !node.suspended();
   }
 
-  private void goodbye(Statement s) {
+  private void shutDown(Statement s) {
     VirtualNode node = simulation.node(s.word(1));
-    if (awake(node)) {
+    if (isAwake(node)) {
       node.leave();
     }
   }
 
-  private void comeBack(Statement s) {
+  private void startAfterAbsence(Statement s) {
     VirtualNode node = simulation.node(s.word(1));
     if (!node.running()) {
       s.after("after").map(Times::millis).ifPresent(simulation::leap);
@@ -135,7 +135,7 @@ final class NodeStatements {
     node.start();
   }
 
-  private void clock(Statement s) {
+  private void setClock(Statement s) {
     VirtualNode node = simulation.node(s.word(1));
     String to = s.word(2);
     switch (to) {
@@ -156,7 +156,7 @@ final class NodeStatements {
   }
 
   /** Starts a duplicate node on a copy of the node's folder. */
-  private void twin(Statement s) {
+  private void startDuplicate(Statement s) {
     VirtualNode original = simulation.node(s.word(1));
     String name = s.after("as").orElseThrow(() -> new ScenarioException("expected: as NAME"));
     if (simulation.nodes().containsKey(name)) {
@@ -164,7 +164,7 @@ final class NodeStatements {
     }
     VirtualNode copy = swarm.copyOf(original, cellsAfterOn(s));
     copy.restartMillis = RESTART_MILLIS;
-    simulation.addTwin(name, copy);
+    simulation.addDuplicate(name, copy);
     copy.start();
   }
 
@@ -177,7 +177,7 @@ final class NodeStatements {
     Author member = simulation.node(s.word(1)).author();
     if (member.equals(operator.author())) {
       throw new ScenarioException("the first node is the operator and cannot be removed");
-    } else if (!awake(operator) || operator.core().roster().member(member).isEmpty()) {
+    } else if (!isAwake(operator) || operator.core().roster().member(member).isEmpty()) {
       return;
     }
     Body.RosterItem.Revoke revoke =
@@ -198,7 +198,7 @@ final class NodeStatements {
   /** Stops a duplicate node for good and deletes its folder. */
   void retire(String name) {
     VirtualNode node = simulation.nodes().get(name);
-    if (node == null || simulation.retired(name)) {
+    if (node == null || simulation.isRetired(name)) {
       return;
     }
     simulation.retire(name);
@@ -209,10 +209,10 @@ final class NodeStatements {
     node.restore(List.of());
   }
 
-  private void ifRunning(Statement s, Consumer<VirtualNode> what) {
+  private void ifRunning(Statement s, Consumer<VirtualNode> action) {
     VirtualNode node = simulation.node(s.word(1));
     if (node.running()) {
-      what.accept(node);
+      action.accept(node);
     }
   }
 }

@@ -4,7 +4,7 @@ package io.echofield.swarmkit.tools.sim;
 final class Numbers {
   private Numbers() {}
 
-  static long number(String word) {
+  static long parseLong(String word) {
     try {
       return Long.parseLong(word);
     } catch (NumberFormatException e) {
@@ -12,8 +12,8 @@ final class Numbers {
     }
   }
 
-  static int positive(String word) {
-    long number = number(word);
+  static int parsePositiveInt(String word) {
+    long number = parseLong(word);
     if (number < 1 || number > Integer.MAX_VALUE) {
       throw new ScenarioException("\"" + word + "\" must be between 1 and 2147483647");
     }
@@ -21,7 +21,7 @@ final class Numbers {
   }
 
   /** Parses a probability. */
-  static double share(String word) {
-    return ScenarioException.legal(() -> Double.parseDouble(word));
+  static double parseProbability(String word) {
+    return ScenarioException.validated(() -> Double.parseDouble(word));
   }
 }

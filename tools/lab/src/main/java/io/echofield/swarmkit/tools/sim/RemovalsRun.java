@@ -22,8 +22,8 @@ import java.util.List;
  */
 public final class RemovalsRun {
   private static final long SETTLE_MILLIS = 60_000;
-  private static final long LONGEST_MILLIS = 3_600_000;
-  private static final long LOOK_MILLIS = 50;
+  private static final long TIMEOUT_MILLIS = 3_600_000;
+  private static final long POLL_MILLIS = 50;
   private static final int WRAPPED_KEY_BYTES = 80;
   private static final int MEMBERS_MAX = 10_000;
 
@@ -58,11 +58,11 @@ public final class RemovalsRun {
    *
    * @param entries the final number of roster entries
    * @param restart the cost of restarting one node after the last removal
-   * @param late the cost of catching up a member that was off during all removals
+   * @param lateMember the cost of catching up a member that was off during all removals
    * @param converged whether all steps ended with equal ledgers and the right members
    */
   public record Result(
-      int entries, Cost first, Cost last, Cost restart, Cost late, boolean converged) {}
+      int entries, Cost first, Cost last, Cost restart, Cost lateMember, boolean converged) {}
 
   private final Options options;
   private final VirtualSwarm swarm;
@@ -84,21 +84,21 @@ public final class RemovalsRun {
     }
     List<VirtualNode> running = swarm.nodes().subList(0, options.nodes());
     running.forEach(VirtualNode::start);
-    VirtualNode late = running.get(running.size() - 1);
+    VirtualNode lateMember = running.get(running.size() - 1);
     swarm.run(SETTLE_MILLIS);
-    late.leave();
+    lateMember.leave();
     List<Cost> costs = new ArrayList<>();
     for (int done = 0; done < options.removals(); done++) {
       List<Entry> entries = removal(done);
-      costs.add(cost(running.size() - 1, () -> swarm.node(0).importEntries(entries)));
+      costs.add(measure(running.size() - 1, () -> swarm.node(0).importEntries(entries)));
       swarm.run(SETTLE_MILLIS);
     }
-    Cost restart = cost(1, swarm.node(0)::restart);
-    Cost caughtUp = cost(1, late::start);
+    Cost restart = measure(1, swarm.node(0)::restart);
+    Cost caughtUp = measure(1, lateMember::start);
     int left = options.members() - options.removals();
     converged &= running.stream().allMatch(node -> node.core().roster().members().size() == left);
     return new Result(
-        late.core().roster().itemCount(),
+        lateMember.core().roster().itemCount(),
         costs.get(0),
         costs.get(costs.size() - 1),
         restart,
@@ -116,25 +116,25 @@ public final class RemovalsRun {
     Body.RosterItem.Item revoke =
         new Body.RosterItem.Revoke(swarm.node(members - 1).author(), List.of());
     entries.add(swarm.parts().rosterItem(version, members, revoke));
-    for (VirtualNode stays : swarm.nodes().subList(0, members - 1)) {
+    for (VirtualNode remaining : swarm.nodes().subList(0, members - 1)) {
       byte[] wrapped = new byte[WRAPPED_KEY_BYTES];
       swarm.random().nextBytes(wrapped);
       Body.RosterItem.Item key =
-          new Body.RosterItem.WrappedKey(version, stays.author(), Bytes.copyOf(wrapped));
+          new Body.RosterItem.WrappedKey(version, remaining.author(), Bytes.copyOf(wrapped));
       entries.add(swarm.parts().rosterItem(version, members, key));
     }
     return entries;
   }
 
-  private Cost cost(int nodes, Runnable step) {
+  private Cost measure(int nodes, Runnable step) {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long nanos = threads.getCurrentThreadCpuTime();
     long bytes = cell.bytes;
     long from = swarm.nowMillis();
     step.run();
     boolean equal = swarm.converged();
-    while (!equal && swarm.nowMillis() - from < LONGEST_MILLIS) {
-      swarm.run(LOOK_MILLIS);
+    while (!equal && swarm.nowMillis() - from < TIMEOUT_MILLIS) {
+      swarm.run(POLL_MILLIS);
       equal = swarm.converged();
     }
     converged &= equal;

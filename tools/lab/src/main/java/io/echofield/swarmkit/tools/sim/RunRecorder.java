@@ -4,25 +4,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Samples a run until the end of its scenario, and creates an HTML report of it. */
-public final class RunRecorder implements SimRun.Onlooker {
-  private static final long EVERY_MILLIS = 1_000;
-  private static final String ABOUT =
+public final class RunRecorder implements SimRun.RunListener {
+  private static final long SAMPLE_INTERVAL_MILLIS = 1_000;
+  private static final String REPORT_NOTE =
       "Time and bytes cover the scenario from start to end; the checks that run afterwards"
           + " are excluded.";
 
   private Sampler sampler;
-  private Sampler.Seen seen;
+  private Sampler.Recording recording;
 
   private RunRecorder() {}
 
   /**
    * Runs a scenario once more and returns its page.
    *
-   * @param which describes the seed among all seeds
+   * @param seedDescription describes the seed among all seeds
    */
-  public static String of(Scenario scenario, SimRun runner, String which) {
-    RunRecorder picture = new RunRecorder();
-    SimRun.Result result = runner.run(scenario, picture);
+  public static String createReport(Scenario scenario, SimRun runner, String seedDescription) {
+    RunRecorder recorder = new RunRecorder();
+    SimRun.Result result = runner.run(scenario, recorder);
     List<String> text = new ArrayList<>();
     result.violations().forEach(violation -> text.add(violation.line()));
     if (result.passed()) {
@@ -32,16 +32,16 @@ public final class RunRecorder implements SimRun.Onlooker {
     text.add("");
     text.addAll(scenario.text().lines().toList());
     String title = "Scenario " + scenario.name() + ", seed " + scenario.seed();
-    return SimReport.html(title, which + ". " + ABOUT, picture.seen, text);
+    return SimReport.html(title, seedDescription + ". " + REPORT_NOTE, recorder.recording, text);
   }
 
   @Override
-  public void begins(Simulation simulation) {
-    sampler = new Sampler(simulation.swarm(), EVERY_MILLIS);
+  public void onStart(Simulation simulation) {
+    sampler = new Sampler(simulation.swarm(), SAMPLE_INTERVAL_MILLIS);
   }
 
   @Override
-  public void ends() {
-    seen = sampler.end();
+  public void onEnd() {
+    recording = sampler.end();
   }
 }

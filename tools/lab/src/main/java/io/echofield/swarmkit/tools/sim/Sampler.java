@@ -19,9 +19,9 @@ public final class Sampler {
 
   private final VirtualSwarm swarm;
   private final SortedMap<LinkName, Long> bytesBefore;
-  private final Divergence distance = new Divergence();
+  private final Divergence divergence = new Divergence();
   private final List<Sample> samples = new ArrayList<>();
-  private long everyMillis;
+  private long intervalMillis;
   private boolean ended;
 
   /**
@@ -39,28 +39,28 @@ public final class Sampler {
    * @param samples oldest first
    * @param bytes by cell; the last sample has their sum
    */
-  public record Seen(List<Sample> samples, SortedMap<LinkName, Long> bytes) {
-    public Seen {
+  public record Recording(List<Sample> samples, SortedMap<LinkName, Long> bytes) {
+    public Recording {
       samples = List.copyOf(samples);
     }
   }
 
   /** Takes a sample each time this much virtual time has passed. */
-  Sampler(VirtualSwarm swarm, long everyMillis) {
+  Sampler(VirtualSwarm swarm, long intervalMillis) {
     this.swarm = swarm;
-    this.everyMillis = everyMillis;
+    this.intervalMillis = intervalMillis;
     this.bytesBefore = bytesOf(swarm);
-    look();
+    sampleAndReschedule();
   }
 
   /** Takes the last sample. */
-  Seen end() {
+  Recording end() {
     ended = true;
     samples.add(sample());
-    return new Seen(samples, carried());
+    return new Recording(samples, bytesSinceStart());
   }
 
-  private void look() {
+  private void sampleAndReschedule() {
     if (ended) {
       return;
     }
@@ -69,20 +69,20 @@ public final class Sampler {
       for (int i = samples.size() - 2; i > 0; i -= 2) {
         samples.remove(i);
       }
-      everyMillis *= 2;
+      intervalMillis *= 2;
     }
-    swarm.plan(everyMillis, this::look);
+    swarm.plan(intervalMillis, this::sampleAndReschedule);
   }
 
   private Sample sample() {
     List<VirtualNode> running = swarm.nodes().stream().filter(VirtualNode::running).toList();
-    Divergence.Found apart = distance.between(running);
-    long bytes = carried().values().stream().mapToLong(Long::longValue).sum();
+    Divergence.Result apart = divergence.measure(running);
+    long bytes = bytesSinceStart().values().stream().mapToLong(Long::longValue).sum();
     return new Sample(swarm.nowMillis(), running.size(), apart.ledgers(), apart.missing(), bytes);
   }
 
   /** Returns the traffic by cell since the first sample. */
-  private SortedMap<LinkName, Long> carried() {
+  private SortedMap<LinkName, Long> bytesSinceStart() {
     SortedMap<LinkName, Long> carried = bytesOf(swarm);
     bytesBefore.forEach((cell, before) -> carried.merge(cell, -before, Long::sum));
     return carried;

@@ -10,23 +10,23 @@ import java.util.Set;
  * A simulation script: the setup, the events, and the final expectations.
  *
  * @param seed determines all random decisions
- * @param set the setup statements; never removed when a failure is shrunk
- * @param acts the events
+ * @param setup the setup statements; never removed when a failure is shrunk
+ * @param events the events
  * @param ending the final expectations; never removed when a failure is shrunk
  * @param lines for a parsed text: the line number of each event; otherwise empty
  */
 public record Scenario(
     String name,
     long seed,
-    List<Statement> set,
-    List<Statement> acts,
+    List<Statement> setup,
+    List<Statement> events,
     List<Statement> ending,
     List<Integer> lines) {
   private static final String SEED = "seed";
 
   public Scenario {
-    set = List.copyOf(set);
-    acts = List.copyOf(acts);
+    setup = List.copyOf(setup);
+    events = List.copyOf(events);
     ending = List.copyOf(ending);
     lines = List.copyOf(lines);
   }
@@ -38,40 +38,41 @@ public record Scenario(
    *     may occur only once, or if there are no statements
    */
   public static Scenario of(String name, String text) {
-    List<Statement> acts = new ArrayList<>();
-    List<Integer> places = new ArrayList<>();
-    Set<String> once = new HashSet<>();
+    List<Statement> events = new ArrayList<>();
+    List<Integer> lineNumbers = new ArrayList<>();
+    Set<String> defined = new HashSet<>();
     long seed = 1;
     List<String> lines = text.lines().toList();
     for (int line = 1; line <= lines.size(); line++) {
       Optional<Statement> read = Statement.parse(lines.get(line - 1));
       if (read.isPresent()) {
         Statement statement = read.get();
-        Optional<String> why = Grammar.fault(statement).or(() -> saidBefore(statement, once));
+        Optional<String> why =
+            Grammar.syntaxError(statement).or(() -> duplicateError(statement, defined));
         if (why.isPresent()) {
-          throw new ScenarioException(place(name, line), statement, why.get());
+          throw new ScenarioException(location(name, line), statement, why.get());
         }
         if (statement.word(0).equals(SEED)) {
           seed = Long.parseLong(statement.word(1));
         } else {
-          acts.add(statement);
-          places.add(line);
+          events.add(statement);
+          lineNumbers.add(line);
         }
       }
     }
-    if (acts.isEmpty()) {
+    if (events.isEmpty()) {
       throw new ScenarioException(name + " has no statements");
     }
-    return new Scenario(name, seed, List.of(), acts, List.of(), places);
+    return new Scenario(name, seed, List.of(), events, List.of(), lineNumbers);
   }
 
   /**
-   * Returns an error if the statement repeats the seed or a task name. {@code once} collects those
-   * defined so far.
+   * Returns an error if the statement repeats the seed or a task name. {@code defined} collects
+   * those defined so far.
    */
-  private static Optional<String> saidBefore(Statement statement, Set<String> once) {
+  private static Optional<String> duplicateError(Statement statement, Set<String> defined) {
     if (statement.word(0).equals(SEED)) {
-      return once.add(SEED) ? Optional.empty() : Optional.of("the seed is already set");
+      return defined.add(SEED) ? Optional.empty() : Optional.of("the seed is already set");
     }
     if (!statement.has("adds")) {
       return Optional.empty();
@@ -79,7 +80,7 @@ public record Scenario(
     return statement
         .withoutText()
         .after("as")
-        .filter(name -> !once.add("task " + name))
+        .filter(name -> !defined.add("task " + name))
         .map(name -> "another task is called " + name);
   }
 
@@ -87,27 +88,27 @@ public record Scenario(
    * Returns the position of a statement as the beginning of a message; empty if it was not parsed
    * from a text.
    */
-  String place(int index) {
-    return index < lines.size() ? place(name, lines.get(index)) : "";
+  String location(int index) {
+    return index < lines.size() ? location(name, lines.get(index)) : "";
   }
 
-  private static String place(String name, int line) {
+  private static String location(String name, int line) {
     return name + ":" + line + ": ";
   }
 
   /** Returns the same scenario with another seed. */
   public Scenario withSeed(long other) {
-    return new Scenario(name, other, set, acts, ending, lines);
+    return new Scenario(name, other, setup, events, ending, lines);
   }
 
-  Scenario withActs(List<Statement> others) {
-    return new Scenario(name, seed, set, others, ending, List.of());
+  Scenario withEvents(List<Statement> others) {
+    return new Scenario(name, seed, setup, others, ending, List.of());
   }
 
   /** Returns all statements in order. */
   List<Statement> all() {
-    List<Statement> all = new ArrayList<>(set);
-    all.addAll(acts);
+    List<Statement> all = new ArrayList<>(setup);
+    all.addAll(events);
     all.addAll(ending);
     return all;
   }

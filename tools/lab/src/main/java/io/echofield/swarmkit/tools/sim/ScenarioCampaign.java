@@ -45,11 +45,15 @@ public final class ScenarioCampaign {
   /**
    * Runs the seeds from {@code first} to {@code last}, both included.
    *
-   * @param story runs one seed
-   * @param atATime threads, 1 or more
+   * @param simulation runs one seed
+   * @param parallelism threads, 1 or more
    */
   public static Summary run(
-      LongFunction<Result> story, long first, long last, int atATime, SeedRunner.Listener listener)
+      LongFunction<Result> simulation,
+      long first,
+      long last,
+      int parallelism,
+      SeedRunner.Listener listener)
       throws InterruptedException {
     AtomicLong next = new AtomicLong(first);
     Callable<Summary> worker =
@@ -58,20 +62,20 @@ public final class ScenarioCampaign {
           long actions = 0;
           List<Result> failures = new ArrayList<>();
           for (long seed = next.getAndIncrement(); seed <= last; seed = next.getAndIncrement()) {
-            Result result = story.apply(seed);
+            Result result = simulation.apply(seed);
             schedules++;
             actions += result.actions();
             if (!result.violations().isEmpty()) {
               failures.add(result);
             }
-            listener.done(seed, result.violations().isEmpty());
+            listener.onSeedFinished(seed, result.violations().isEmpty());
           }
           return new Summary(schedules, actions, failures.size(), failures);
         };
-    ExecutorService workers = Executors.newFixedThreadPool(atATime);
+    ExecutorService workers = Executors.newFixedThreadPool(parallelism);
     try {
       List<Future<Summary>> parts = new ArrayList<>();
-      for (int i = 0; i < atATime; i++) {
+      for (int i = 0; i < parallelism; i++) {
         parts.add(workers.submit(worker));
       }
       return sum(parts);

@@ -6,14 +6,16 @@ import java.util.function.Supplier;
 public final class ScenarioException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Creates an exception to which {@link #in} adds the statement. */
-  ScenarioException(String why) {
-    super(why);
+  /** Creates an exception to which {@link #withStatement} adds the statement. */
+  ScenarioException(String reason) {
+    super(reason);
   }
 
-  /** Creates an exception for a statement; {@code place} is the position of its line, or empty. */
-  ScenarioException(String place, Statement statement, String why) {
-    super(place + "\"" + statement.text() + "\": " + why);
+  /**
+   * Creates an exception for a statement; {@code location} is the position of its line, or empty.
+   */
+  ScenarioException(String location, Statement statement, String reason) {
+    super(location + "\"" + statement.text() + "\": " + reason);
   }
 
   private ScenarioException(String text, ScenarioException cause) {
@@ -21,24 +23,24 @@ public final class ScenarioException extends RuntimeException {
   }
 
   /** Returns the same exception with its statement. */
-  ScenarioException in(Statement statement) {
+  ScenarioException withStatement(Statement statement) {
     return new ScenarioException("\"" + statement.text() + "\": " + getMessage(), this);
   }
 
   /** Returns the same exception with a position: the beginning of a message, or empty. */
-  ScenarioException at(String place) {
-    return new ScenarioException(place + getMessage(), this);
+  ScenarioException withLocation(String location) {
+    return new ScenarioException(location + getMessage(), this);
   }
 
   /**
    * Converts words of a scenario to a value.
    *
-   * @throws ScenarioException if {@code made} throws an {@link IllegalArgumentException}, because
-   *     the words are invalid
+   * @throws ScenarioException if {@code supplier} throws an {@link IllegalArgumentException},
+   *     because the words are invalid
    */
-  static <T> T legal(Supplier<T> made) {
+  static <T> T validated(Supplier<T> supplier) {
     try {
-      return made.get();
+      return supplier.get();
     } catch (IllegalArgumentException e) {
       throw new ScenarioException(e.getMessage());
     }

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.sim;
 
-import static io.echofield.swarmkit.tools.sim.ScenarioException.legal;
+import static io.echofield.swarmkit.tools.sim.ScenarioException.validated;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskId;
@@ -26,7 +26,7 @@ final class ScenarioInterpreter {
   private static final int ATTEMPTS_MAX = 2;
 
   /** Maximum number of tasks that one statement adds. */
-  private static final int TIMES_MAX = 10_000;
+  private static final int TASKS_PER_STATEMENT_MAX = 10_000;
 
   /** How long actions take after {@code heal all}. */
   private static final long ACTION_MILLIS = 50;
@@ -36,16 +36,16 @@ final class ScenarioInterpreter {
 
   private final Simulation simulation;
   private final VirtualSwarm swarm;
-  private final Consumer<Statement> before;
+  private final Consumer<Statement> listener;
   private final NodeStatements nodes;
   private final SortedMap<String, Consumer<Statement>> commands = new TreeMap<>();
 
   /**
-   * Creates an interpreter that passes each statement to {@code before} just before executing it.
+   * Creates an interpreter that passes each statement to {@code listener} just before executing it.
    */
-  ScenarioInterpreter(Simulation simulation, Consumer<Statement> before) {
+  ScenarioInterpreter(Simulation simulation, Consumer<Statement> listener) {
     this.simulation = simulation;
-    this.before = before;
+    this.listener = listener;
     this.swarm = simulation.swarm();
     this.nodes = new NodeStatements(simulation);
     nodes.register(commands);
@@ -69,13 +69,13 @@ final class ScenarioInterpreter {
         waitUntil(Times.millis(due.word(1)));
         due = due.from(2);
       }
-      before.accept(due);
+      listener.accept(due);
       commands.getOrDefault(due.word(0), this::task).accept(due);
     } catch (ScenarioException e) {
-      throw e.in(statement);
+      throw e.withStatement(statement);
     }
     for (Checker checker : simulation.checkers()) {
-      checker.statementDone();
+      checker.afterStatement();
     }
   }
 
@@ -83,9 +83,9 @@ final class ScenarioInterpreter {
   private void task(Statement s) {
     switch (s.word(1)) {
       case "adds" -> add(s);
-      case "cancels" -> govern(s, VirtualNode::cancel);
-      case "reopens" -> govern(s, VirtualNode::reopen);
-      case "retries" -> govern(s, VirtualNode::retry);
+      case "cancels" -> changeTask(s, VirtualNode::cancel);
+      case "reopens" -> changeTask(s, VirtualNode::reopen);
+      case "retries" -> changeTask(s, VirtualNode::retry);
       default -> throw new ScenarioException("unknown statement");
     }
   }
@@ -94,19 +94,19 @@ final class ScenarioInterpreter {
    * Executes {@code NODE adds [COUNT times] ACTION for NODE|any [after TASK] [exclusive] [as TASK]
    * [text WORD...]}.
    */
-  private void add(Statement whole) {
-    Statement s = whole.withoutText();
+  private void add(Statement statement) {
+    Statement s = statement.withoutText();
     VirtualNode author = simulation.node(s.word(0));
     Optional<VirtualNode> target = s.after("for").filter(t -> !t.equals(ANY)).map(simulation::node);
     boolean many = s.word(3).equals("times");
-    int times = many ? Numbers.positive(s.word(2)) : 1;
-    if (times > TIMES_MAX) {
-      throw new ScenarioException("at most " + TIMES_MAX + " tasks at once");
+    int times = many ? Numbers.parsePositiveInt(s.word(2)) : 1;
+    if (times > TASKS_PER_STATEMENT_MAX) {
+      throw new ScenarioException("at most " + TASKS_PER_STATEMENT_MAX + " tasks at once");
     }
-    String action = legal(() -> new ActionName(s.word(many ? 4 : 2))).text();
-    String text = whole.from(Math.min(s.size() + 1, whole.size())).text();
+    String action = validated(() -> new ActionName(s.word(many ? 4 : 2))).text();
+    String text = statement.from(Math.min(s.size() + 1, statement.size())).text();
     Map<String, String> parameters = text.isEmpty() ? Map.of() : Map.of("text", text);
-    for (int i = 0; i < times && NodeStatements.awake(author); i++) {
+    for (int i = 0; i < times && NodeStatements.isAwake(author); i++) {
       Optional<TaskId> added =
           author.add(
               target,
@@ -117,15 +117,15 @@ final class ScenarioInterpreter {
               s.has("exclusive"));
       added.ifPresent(id -> s.after("as").ifPresent(name -> simulation.add(name, id)));
       if (many) {
-        added.ifPresent(simulation::addOneOfMany);
+        added.ifPresent(simulation::addBulkTask);
       }
     }
   }
 
-  private void govern(Statement s, BiConsumer<VirtualNode, TaskId> how) {
+  private void changeTask(Statement s, BiConsumer<VirtualNode, TaskId> change) {
     VirtualNode author = simulation.node(s.word(0));
-    if (NodeStatements.awake(author)) {
-      simulation.task(s.word(2)).ifPresent(task -> how.accept(author, task));
+    if (NodeStatements.isAwake(author)) {
+      simulation.task(s.word(2)).ifPresent(task -> change.accept(author, task));
     }
   }
 
@@ -159,9 +159,9 @@ final class ScenarioInterpreter {
    * wrong as they are.
    */
   private void healAll() {
-    simulation.fair(true);
+    simulation.fullyHealed(true);
     for (String name : simulation.nodes().keySet()) {
-      if (simulation.twin(name)) {
+      if (simulation.isDuplicate(name)) {
         nodes.retire(name);
       }
     }
@@ -182,7 +182,7 @@ final class ScenarioInterpreter {
       node.cells().forEach(node::heal);
     }
     for (Map.Entry<String, VirtualNode> entry : simulation.nodes().entrySet()) {
-      if (!entry.getValue().running() && !simulation.retired(entry.getKey())) {
+      if (!entry.getValue().running() && !simulation.isRetired(entry.getKey())) {
         entry.getValue().start();
       }
     }

@@ -21,7 +21,7 @@ public final class Schedule {
    */
   public record Nodes(int min, int max) {
     /** The default range of node counts. */
-    public static final Nodes USUAL = new Nodes(3, 15);
+    public static final Nodes DEFAULT = new Nodes(3, 15);
 
     public static Nodes exactly(int count) {
       return new Nodes(count, count);
@@ -31,18 +31,18 @@ public final class Schedule {
   static final int CELLS_MAX = 4;
 
   /** One cell in this many is a radio. */
-  private static final int RADIO_OF = 6;
+  private static final int RADIO_ONE_IN = 6;
 
   /** One LAN in this many is slow, and one has small frames; every second slow one is very slow. */
-  private static final int RATED_OF = 6;
+  private static final int SLOW_LAN_ONE_IN = 6;
 
-  private static final int FRAMED_OF = 8;
+  private static final int SMALL_FRAMES_ONE_IN = 8;
 
   /** One schedule in this many has a long quiet period. */
-  private static final int LONG_OF = 8;
+  private static final int QUIET_PERIOD_ONE_IN = 8;
 
   /** One schedule in this many removes a member; each further removal has the same odds. */
-  private static final int REMOVAL_OF = 3;
+  private static final int REMOVAL_ONE_IN = 3;
 
   private static final int REMOVALS_MAX = 3;
 
@@ -50,7 +50,7 @@ public final class Schedule {
   private static final int RECENT_TASKS = 8;
 
   /** If there is a duplicate node, one statement in this many selects it. */
-  private static final int TWIN_OF = 20;
+  private static final int DUPLICATE_ONE_IN = 20;
 
   /** The default number of events. */
   public static final int OPERATIONS = 300;
@@ -60,18 +60,18 @@ public final class Schedule {
   private final SplittableRandom random;
   private final int nodes;
   private final int operations;
-  private final List<List<String>> cellsOf = new ArrayList<>();
+  private final List<List<String>> cellsByNode = new ArrayList<>();
   private final List<String> cells = new ArrayList<>();
 
   /** Whether a cell carries the largest frames of a LAN. */
-  private final List<Boolean> large = new ArrayList<>();
+  private final List<Boolean> carriesLargeFrames = new ArrayList<>();
 
   private final List<String> bridges = new ArrayList<>();
-  private final List<String> twins = new ArrayList<>();
-  private final List<Statement> acts = new ArrayList<>();
+  private final List<String> duplicateNodes = new ArrayList<>();
+  private final List<Statement> events = new ArrayList<>();
 
   /** The creator of each task, from task t1. */
-  private final List<String> makers = new ArrayList<>();
+  private final List<String> taskCreators = new ArrayList<>();
 
   private Schedule(SplittableRandom random, Nodes nodes, int operations) {
     this.random = random;
@@ -90,17 +90,17 @@ public final class Schedule {
   }
 
   private Scenario scenario(long seed) {
-    List<Statement> set = set();
+    List<Statement> setup = createSetup();
     for (int i = 0; i < operations; i++) {
-      act();
+      addRandomEvent();
     }
-    if (random.nextInt(LONG_OF) == 0) {
+    if (random.nextInt(QUIET_PERIOD_ONE_IN) == 0) {
       Statement quiet = Statement.of("wait " + random.nextInt(20, 90) + "m");
-      acts.add(random.nextInt(acts.size()), quiet);
+      events.add(random.nextInt(events.size()), quiet);
     }
-    for (int i = 0; nodes > 2 && i < REMOVALS_MAX && random.nextInt(REMOVAL_OF) == 0; i++) {
+    for (int i = 0; nodes > 2 && i < REMOVALS_MAX && random.nextInt(REMOVAL_ONE_IN) == 0; i++) {
       Statement removal = Statement.of("remove n" + random.nextInt(1, nodes));
-      acts.add(random.nextInt(acts.size() + 1), removal);
+      events.add(random.nextInt(events.size() + 1), removal);
     }
     List<Statement> ending =
         List.of(
@@ -108,47 +108,49 @@ public final class Schedule {
             Statement.of("wait 5s"),
             Statement.of(ENDING),
             Statement.of("expect silent for 2m"));
-    return new Scenario("random", seed, set, acts, ending, List.of());
+    return new Scenario("random", seed, setup, events, ending, List.of());
   }
 
-  private List<Statement> set() {
-    List<Statement> set = new ArrayList<>();
+  private List<Statement> createSetup() {
+    List<Statement> setup = new ArrayList<>();
     int count = random.nextInt(1, CELLS_MAX + 1);
     for (int i = 0; i < count; i++) {
       cells.add("c" + i);
-      String kind = random.nextInt(RADIO_OF) == 0 ? radio() : lan();
-      large.add(!kind.contains("frame"));
-      set.add(Statement.of("cell c" + i + kind));
+      String kind = random.nextInt(RADIO_ONE_IN) == 0 ? radio() : lan();
+      carriesLargeFrames.add(!kind.contains("frame"));
+      setup.add(Statement.of("cell c" + i + kind));
     }
     for (int i = 0; i < nodes; i++) {
       List<String> on = new ArrayList<>();
       on.add(cells.get(random.nextInt(count)));
-      cellsOf.add(on);
+      cellsByNode.add(on);
     }
     for (int i = 1; i < count; i++) {
-      join(set, i, random.nextInt(i));
+      join(setup, i, random.nextInt(i));
     }
     for (int i = 0; i < nodes; i++) {
-      set.add(Statement.of("node n" + i + sort() + " on " + String.join(" ", cellsOf.get(i))));
+      setup.add(
+          Statement.of(
+              "node n" + i + randomNodeType() + " on " + String.join(" ", cellsByNode.get(i))));
     }
     if (random.nextInt(3) > 0) {
       for (String cell : cells) {
-        set.add(Statement.of("link " + cell + " " + quality()));
+        setup.add(Statement.of("link " + cell + " " + quality()));
       }
     }
     for (int i = 0; i < nodes; i++) {
       if (random.nextBoolean()) {
-        set.add(Statement.of("remedy n" + i + " " + random.nextInt(1, 120) + "s"));
+        setup.add(Statement.of("remedy n" + i + " " + random.nextInt(1, 120) + "s"));
       }
     }
-    set.add(Statement.of("start all"));
-    return set;
+    setup.add(Statement.of("start all"));
+    return setup;
   }
 
   /**
    * Returns a random node type: a third of the nodes are metered, and some run an earlier release.
    */
-  private String sort() {
+  private String randomNodeType() {
     int draw = random.nextInt(6);
     if (draw < 2) {
       return " metered";
@@ -157,8 +159,9 @@ public final class Schedule {
   }
 
   private String lan() {
-    String rate = random.nextInt(RATED_OF) == 0 ? " rate " + lanRate() : "";
-    String frame = random.nextInt(FRAMED_OF) == 0 ? " frame " + random.nextInt(256, 8_192) : "";
+    String rate = random.nextInt(SLOW_LAN_ONE_IN) == 0 ? " rate " + lanRate() : "";
+    String frame =
+        random.nextInt(SMALL_FRAMES_ONE_IN) == 0 ? " frame " + random.nextInt(256, 8_192) : "";
     return (random.nextInt(5) == 0 ? " forgetful" : "") + frame + rate;
   }
 
@@ -181,13 +184,13 @@ public final class Schedule {
   /**
    * Joins two cells by a node on both, or by a bridge if both carry the largest frames of a LAN.
    */
-  private void join(List<Statement> set, int cell, int other) {
-    if (large.get(cell) && large.get(other) && random.nextInt(3) == 0) {
+  private void join(List<Statement> setup, int cell, int other) {
+    if (carriesLargeFrames.get(cell) && carriesLargeFrames.get(other) && random.nextInt(3) == 0) {
       String name = "b" + bridges.size();
       bridges.add(name);
-      set.add(Statement.of("bridge " + name + " c" + other + " c" + cell));
+      setup.add(Statement.of("bridge " + name + " c" + other + " c" + cell));
     } else {
-      List<String> on = cellsOf.get(random.nextInt(nodes));
+      List<String> on = cellsByNode.get(random.nextInt(nodes));
       for (String name : List.of("c" + other, "c" + cell)) {
         if (!on.contains(name)) {
           on.add(name);
@@ -205,138 +208,141 @@ public final class Schedule {
     };
   }
 
-  private void act() {
+  private void addRandomEvent() {
     int kind = random.nextInt(100);
     if (kind < 34) {
-      add();
+      addTask();
     } else if (kind < 40) {
-      govern();
+      changeTask();
     } else if (kind < 60) {
-      link();
+      addLinkEvent();
     } else if (kind < 76) {
-      process();
+      addProcessEvent();
     } else if (kind < 82) {
-      clock();
+      addClockEvent();
     } else if (kind < 90) {
-      broker();
+      addBrokerEvent();
     } else if (kind < 95) {
-      say(
+      emit(
           "hostile %s %s",
-          cell(),
+          randomCell(),
           List.of("junk", "replay", "forge", "foreign", "lie", "lie", "usurp", "will")
               .get(pick(8)));
     } else {
-      disk();
+      addDiskEvent();
     }
     long pause = random.nextInt(12) == 0 ? random.nextLong(20_000) : random.nextLong(1_500);
-    say("wait %s", Times.text(pause));
+    emit("wait %s", Times.text(pause));
   }
 
-  private void add() {
+  private void addTask() {
     String action = List.of("noop", "noop", "noop", "broken", "wait", "unheard-of").get(pick(6));
-    String target = random.nextInt(4) == 0 ? "any" : node();
-    String maker = node();
-    String after = random.nextInt(12) == 0 ? " after " + recent() : "";
+    String target = random.nextInt(4) == 0 ? "any" : randomNode();
+    String creator = randomNode();
+    String after = random.nextInt(12) == 0 ? " after " + recentTask() : "";
     String exclusive = random.nextInt(12) == 0 ? " exclusive" : "";
-    makers.add(maker);
-    say("%s adds %s for %s%s%s as t%d", maker, action, target, after, exclusive, makers.size());
+    taskCreators.add(creator);
+    emit(
+        "%s adds %s for %s%s%s as t%d",
+        creator, action, target, after, exclusive, taskCreators.size());
   }
 
   /** Cancels, reopens or retries a recent task, usually on the node that created it. */
-  private void govern() {
-    String task = recent();
+  private void changeTask() {
+    String task = recentTask();
     int number = Integer.parseInt(task.substring(1));
-    String maker = number > 0 && random.nextInt(4) > 0 ? makers.get(number - 1) : node();
+    String creator =
+        number > 0 && random.nextInt(4) > 0 ? taskCreators.get(number - 1) : randomNode();
     String how =
         List.of("cancels", "cancels", "cancels", "reopens", "reopens", "retries").get(pick(6));
-    say("%s %s %s", maker, how, task);
+    emit("%s %s %s", creator, how, task);
   }
 
   /** Returns one of the newest tasks; t0 does not exist. */
-  private String recent() {
-    int newest = makers.size();
+  private String recentTask() {
+    int newest = taskCreators.size();
     return "t" + Math.max(0, newest - random.nextInt(RECENT_TASKS));
   }
 
-  private void link() {
+  private void addLinkEvent() {
     int node = random.nextInt(nodes);
-    String cell = cellsOf.get(node).get(random.nextInt(cellsOf.get(node).size()));
+    String cell = cellsByNode.get(node).get(random.nextInt(cellsByNode.get(node).size()));
     switch (random.nextInt(12)) {
-      case 0, 1, 2 -> say("cut n%d %s", node, cell);
-      case 3, 4, 5 -> say("heal n%d %s", node, cell);
-      case 6 -> say("mute n%d %s", node, cell);
-      case 7 -> say("unmute n%d %s", node, cell);
-      case 8 -> say("deafen n%d %s", node, cell);
-      case 9 -> say("undeafen n%d %s", node, cell);
-      case 10 -> say("link %s %s", cell, quality());
+      case 0, 1, 2 -> emit("cut n%d %s", node, cell);
+      case 3, 4, 5 -> emit("heal n%d %s", node, cell);
+      case 6 -> emit("mute n%d %s", node, cell);
+      case 7 -> emit("unmute n%d %s", node, cell);
+      case 8 -> emit("deafen n%d %s", node, cell);
+      case 9 -> emit("undeafen n%d %s", node, cell);
+      case 10 -> emit("link %s %s", cell, quality());
       default -> {
         if (!bridges.isEmpty()) {
           String bridge = bridges.get(random.nextInt(bridges.size()));
-          say("%s bridge %s", random.nextBoolean() ? "cut" : "heal", bridge);
+          emit("%s bridge %s", random.nextBoolean() ? "cut" : "heal", bridge);
         }
       }
     }
   }
 
-  private void process() {
+  private void addProcessEvent() {
     switch (random.nextInt(16)) {
-      case 0, 1 -> say("restart %s", node());
-      case 2, 3 -> say("crash %s before commit", node());
-      case 4, 5 -> say("crash %s after commit", node());
-      case 6 -> say("crash %s before keep", node());
-      case 7 -> say("suspend %s", node());
-      case 8, 9 -> say("resume %s", node());
-      case 10 -> say("leave %s", node());
-      case 11 -> say("return %s%s", node(), random.nextInt(4) == 0 ? " after 90d" : "");
-      case 12, 13 -> say("crash %s at start", node());
-      case 14 -> say("goodbye %s", node());
+      case 0, 1 -> emit("restart %s", randomNode());
+      case 2, 3 -> emit("crash %s before commit", randomNode());
+      case 4, 5 -> emit("crash %s after commit", randomNode());
+      case 6 -> emit("crash %s before keep", randomNode());
+      case 7 -> emit("suspend %s", randomNode());
+      case 8, 9 -> emit("resume %s", randomNode());
+      case 10 -> emit("leave %s", randomNode());
+      case 11 -> emit("return %s%s", randomNode(), random.nextInt(4) == 0 ? " after 90d" : "");
+      case 12, 13 -> emit("crash %s at start", randomNode());
+      case 14 -> emit("goodbye %s", randomNode());
       default -> {
         int node = random.nextInt(nodes);
-        say("twin n%d as n%d-twin on %s", node, node, String.join(" ", cellsOf.get(node)));
-        twins.add("n" + node + "-twin");
+        emit("twin n%d as n%d-twin on %s", node, node, String.join(" ", cellsByNode.get(node)));
+        duplicateNodes.add("n" + node + "-twin");
       }
     }
   }
 
-  private void clock() {
-    String node = node();
+  private void addClockEvent() {
+    String node = randomNode();
     switch (random.nextInt(6)) {
-      case 0 -> say("clock %s 1970", node);
-      case 1 -> say("clock %s 2099", node);
-      case 2 -> say("clock %s true", node);
-      case 3 -> say("clock %s +%dm", node, random.nextInt(1, 200));
-      case 4 -> say("clock %s -%dm", node, random.nextInt(1, 200));
-      default -> say("drift %s %d", node, random.nextInt(-50_000, 50_000));
+      case 0 -> emit("clock %s 1970", node);
+      case 1 -> emit("clock %s 2099", node);
+      case 2 -> emit("clock %s true", node);
+      case 3 -> emit("clock %s +%dm", node, random.nextInt(1, 200));
+      case 4 -> emit("clock %s -%dm", node, random.nextInt(1, 200));
+      default -> emit("drift %s %d", node, random.nextInt(-50_000, 50_000));
     }
   }
 
-  private void broker() {
+  private void addBrokerEvent() {
     switch (random.nextInt(8)) {
-      case 0 -> say("wipe %s", cell());
-      case 1, 2 -> say("keep %s", cell());
-      case 3 -> say("putback %s", cell());
-      case 4 -> say("swap %s %s", cell(), cell());
-      case 5 -> say("vanish %s", cell());
-      default -> say("appear %s", cell());
+      case 0 -> emit("wipe %s", randomCell());
+      case 1, 2 -> emit("keep %s", randomCell());
+      case 3 -> emit("putback %s", randomCell());
+      case 4 -> emit("swap %s %s", randomCell(), randomCell());
+      case 5 -> emit("vanish %s", randomCell());
+      default -> emit("appear %s", randomCell());
     }
   }
 
-  private void disk() {
+  private void addDiskEvent() {
     switch (random.nextInt(8)) {
-      case 0, 1 -> say("fill %s", node());
-      case 2, 3 -> say("free %s", node());
-      case 4, 5, 6 -> say("backup %s", node());
-      default -> say("restore %s%s", node(), random.nextBoolean() ? " store" : "");
+      case 0, 1 -> emit("fill %s", randomNode());
+      case 2, 3 -> emit("free %s", randomNode());
+      case 4, 5, 6 -> emit("backup %s", randomNode());
+      default -> emit("restore %s%s", randomNode(), random.nextBoolean() ? " store" : "");
     }
   }
 
-  private String node() {
-    return twins.isEmpty() || random.nextInt(TWIN_OF) > 0
+  private String randomNode() {
+    return duplicateNodes.isEmpty() || random.nextInt(DUPLICATE_ONE_IN) > 0
         ? "n" + random.nextInt(nodes)
-        : twins.get(random.nextInt(twins.size()));
+        : duplicateNodes.get(random.nextInt(duplicateNodes.size()));
   }
 
-  private String cell() {
+  private String randomCell() {
     return cells.get(random.nextInt(cells.size()));
   }
 
@@ -345,7 +351,7 @@ public final class Schedule {
   }
 
   @FormatMethod
-  private void say(@FormatString String form, Object... with) {
-    acts.add(Statement.of(Texts.format(form, with)));
+  private void emit(@FormatString String form, Object... arguments) {
+    events.add(Statement.of(Texts.format(form, arguments)));
   }
 }

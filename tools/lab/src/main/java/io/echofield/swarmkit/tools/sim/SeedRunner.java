@@ -28,11 +28,11 @@ public final class SeedRunner {
   private final SimRun runner;
   private final LongFunction<Scenario> scenarios;
   private final int shrunkMax;
-  private final AtomicInteger shrunk = new AtomicInteger();
+  private final AtomicInteger shrinkCount = new AtomicInteger();
 
   /** Called after each seed, on any thread. */
   public interface Listener {
-    void done(long seed, boolean passed);
+    void onSeedFinished(long seed, boolean passed);
   }
 
   /**
@@ -60,12 +60,12 @@ public final class SeedRunner {
     }
 
     /** Returns the seed to look at: the first that failed, or the last one if none did. */
-    public long telling(long last) {
+    public long seedToReport(long last) {
       return failures.isEmpty() ? last : failures.get(0).seed();
     }
 
-    /** Describes which seed {@link #telling} returns. */
-    public String which() {
+    /** Describes which seed {@link #seedToReport} returns. */
+    public String describeReportedSeed() {
       if (schedules == 1) {
         return "The only seed";
       } else if (failures.isEmpty()) {
@@ -90,55 +90,55 @@ public final class SeedRunner {
     this.shrunkMax = shrunkMax;
   }
 
-  private record One(long seed, SimRun.Result result, Optional<Scenario> shortest) {}
+  private record SeedResult(long seed, SimRun.Result result, Optional<Scenario> shortest) {}
 
   /**
    * Runs the seeds from {@code first} to {@code last}, both included; of a seed that passed it
    * keeps only a few sums.
    *
-   * @param atATime threads, 1 or more
+   * @param parallelism threads, 1 or more
    */
-  public Summary run(long first, long last, int atATime, Listener listener)
+  public Summary run(long first, long last, int parallelism, Listener listener)
       throws InterruptedException {
-    Sum sum = new Sum();
+    Totals totals = new Totals();
     AtomicLong next = new AtomicLong();
     long count = Math.addExact(Math.subtractExact(last, first), 1);
     Callable<Void> worker =
         () -> {
           for (long i = next.getAndIncrement(); i < count; i = next.getAndIncrement()) {
-            sum.add(one(first + i, listener));
+            totals.add(runSeed(first + i, listener));
           }
           return null;
         };
-    ExecutorService executor = Executors.newFixedThreadPool(atATime);
+    ExecutorService executor = Executors.newFixedThreadPool(parallelism);
     try {
-      for (Future<Void> ended : executor.invokeAll(Collections.nCopies(atATime, worker))) {
+      for (Future<Void> ended : executor.invokeAll(Collections.nCopies(parallelism, worker))) {
         get(ended);
       }
-      return sum.summary();
+      return totals.summary();
     } finally {
       executor.shutdownNow();
     }
   }
 
-  private One one(long seed, Listener listener) {
+  private SeedResult runSeed(long seed, Listener listener) {
     Scenario scenario = scenarios.apply(seed);
     SimRun.Result result = runner.run(scenario);
     Optional<Scenario> shortest = Optional.empty();
     if (!result.passed()) {
       String invariant = result.violations().get(0).invariant();
       // A scenario with its own expectations depends on all of its lines.
-      if (!invariant.equals(Expectations.EXPECTED) && shrunk.getAndIncrement() < shrunkMax) {
+      if (!invariant.equals(Expectations.EXPECTED) && shrinkCount.getAndIncrement() < shrunkMax) {
         shortest = Optional.of(new Shrinker(runner, SHRINK_RUNS_MAX).shrink(scenario, invariant));
       }
     }
-    listener.done(seed, result.passed());
-    return new One(seed, result, shortest);
+    listener.onSeedFinished(seed, result.passed());
+    return new SeedResult(seed, result, shortest);
   }
 
   /** Accumulates the results of all seeds. Thread-safe. */
-  private static final class Sum {
-    private final long begunNanos = System.nanoTime();
+  private static final class Totals {
+    private final long startNanos = System.nanoTime();
     private final List<Failure> failures = new ArrayList<>();
     private long schedules;
     private long statements;
@@ -147,8 +147,8 @@ public final class SeedRunner {
     private long virtualMillis;
     private Optional<AirUse> air = Optional.empty();
 
-    synchronized void add(One one) {
-      SimRun.Result result = one.result();
+    synchronized void add(SeedResult seedResult) {
+      SimRun.Result result = seedResult.result();
       schedules++;
       statements += result.statements();
       frames += result.frames();
@@ -156,14 +156,14 @@ public final class SeedRunner {
       virtualMillis += result.virtualMillis();
       air = Stream.concat(air.stream(), result.air().stream()).reduce(AirUse::worst);
       if (!result.passed()) {
-        failures.add(new Failure(one.seed(), result.violations(), one.shortest()));
+        failures.add(new Failure(seedResult.seed(), result.violations(), seedResult.shortest()));
       }
     }
 
     /** Returns the totals, with the failures sorted by seed. */
     synchronized Summary summary() {
       failures.sort(Comparator.comparingLong(Failure::seed));
-      long nanos = System.nanoTime() - begunNanos;
+      long nanos = System.nanoTime() - startNanos;
       return new Summary(schedules, statements, frames, bytes, virtualMillis, nanos, failures, air);
     }
   }

@@ -25,27 +25,27 @@ final class Shrinker {
   /** Returns the shortest scenario found that violates this invariant. */
   Scenario shrink(Scenario failing, String invariant) {
     Scenario shortest = failing;
-    int piece = Math.max(1, failing.acts().size() / 2);
-    while (piece > 0 && runsLeft > 0) {
-      Scenario shorter = round(shortest, invariant, piece);
-      boolean progress = shorter.acts().size() < shortest.acts().size();
+    int chunkSize = Math.max(1, failing.events().size() / 2);
+    while (chunkSize > 0 && runsLeft > 0) {
+      Scenario shorter = round(shortest, invariant, chunkSize);
+      boolean progress = shorter.events().size() < shortest.events().size();
       shortest = shorter;
-      piece = progress && piece == 1 ? 1 : piece / 2;
+      chunkSize = progress && chunkSize == 1 ? 1 : chunkSize / 2;
     }
     return shortest;
   }
 
-  private Scenario round(Scenario failing, String invariant, int piece) {
+  private Scenario round(Scenario failing, String invariant, int chunkSize) {
     Scenario shortest = failing;
     int from = 0;
-    while (from < shortest.acts().size() && runsLeft > 0) {
-      List<Statement> fewer = new ArrayList<>(shortest.acts());
-      fewer.subList(from, Math.min(from + piece, fewer.size())).clear();
-      Scenario candidate = shortest.withActs(fewer);
+    while (from < shortest.events().size() && runsLeft > 0) {
+      List<Statement> fewer = new ArrayList<>(shortest.events());
+      fewer.subList(from, Math.min(from + chunkSize, fewer.size())).clear();
+      Scenario candidate = shortest.withEvents(fewer);
       if (fails(candidate, invariant)) {
         shortest = candidate;
       } else {
-        from += piece;
+        from += chunkSize;
       }
     }
     return shortest;
@@ -56,7 +56,7 @@ final class Shrinker {
     try {
       return runner.run(scenario).violations().stream()
           .anyMatch(violation -> violation.invariant().equals(invariant));
-    } catch (ScenarioException withoutWhatItNames) {
+    } catch (ScenarioException invalidCandidate) {
       return false;
     }
   }

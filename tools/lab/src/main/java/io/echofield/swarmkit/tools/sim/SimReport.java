@@ -27,16 +27,17 @@ public final class SimReport {
   /**
    * Returns the page.
    *
-   * @param about what the numbers describe
+   * @param description what the numbers describe
    */
-  static String html(String title, String about, Sampler.Seen seen, List<String> text) {
+  static String html(
+      String title, String description, Sampler.Recording recording, List<String> text) {
     StringBuilder page = new StringBuilder();
     page.append("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">");
     page.append("<meta name=\"viewport\" content=\"width=device-width\"><title>");
     page.append(escaped(title)).append("</title><style>").append(STYLE);
     page.append("</style></head><body>\n<h1>").append(escaped(title)).append("</h1>\n<p>");
-    page.append(escaped(about)).append("</p>\n");
-    List<Sampler.Sample> samples = seen.samples();
+    page.append(escaped(description)).append("</p>\n");
+    List<Sampler.Sample> samples = recording.samples();
     String ledgers = "Different ledgers among running nodes";
     page.append(chart(ledgers, samples, Sampler.Sample::ledgers, "#c9600f"));
     String missing = "Missing entries, summed over all nodes";
@@ -44,8 +45,8 @@ public final class SimReport {
     String bytes = "Bytes carried, all cells together";
     page.append(chart(bytes, samples, Sampler.Sample::bytes, "#35924b"));
     page.append("<h2>Cells</h2>\n<table><tr><th>cell</th><th>bytes</th></tr>\n");
-    seen.bytes().forEach((cell, carried) -> page.append(row("td", cell.text(), carried)));
-    long all = seen.bytes().values().stream().mapToLong(Long::longValue).sum();
+    recording.bytes().forEach((cell, carried) -> page.append(row("td", cell.text(), carried)));
+    long all = recording.bytes().values().stream().mapToLong(Long::longValue).sum();
     page.append(row("th", "all cells", all));
     page.append("</table>\n<h2>Result</h2>\n<pre>");
     text.forEach(line -> page.append(escaped(line)).append('\n'));

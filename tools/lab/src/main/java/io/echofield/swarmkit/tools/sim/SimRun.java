@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  */
 public final class SimRun {
   /** Name of the violation if anything but the core threw an exception. */
-  static final String FELL_OVER = "RunFellOver";
+  static final String UNCAUGHT_EXCEPTION = "RunFellOver";
 
   private final Supplier<List<Checker>> checkers;
   private final Tamper tamper;
@@ -38,12 +38,12 @@ public final class SimRun {
   }
 
   /** Returns a runner that uses real keys and injects no faults into the code. */
-  public static SimRun earnest(Supplier<List<Checker>> checkers) {
+  public static SimRun withRealKeys(Supplier<List<Checker>> checkers) {
     return new SimRun(checkers, Tamper.NONE, VirtualSettings::real);
   }
 
   /**
-   * The result of a run; except for the violations, its state before {@link Checker#afterwards}.
+   * The result of a run; except for the violations, its state before {@link Checker#afterSuccess}.
    *
    * @param violations oldest first; empty if every invariant held
    * @param frames handed to links
@@ -64,7 +64,7 @@ public final class SimRun {
       violations = List.copyOf(violations);
     }
 
-    private Result with(List<Violation> others) {
+    private Result withViolations(List<Violation> others) {
       return new Result(others, statements, frames, bytes, virtualMillis, trace, air);
     }
 
@@ -85,15 +85,15 @@ public final class SimRun {
 
   /** Observes a run and changes nothing. */
   @FunctionalInterface
-  interface Onlooker {
+  interface RunListener {
     /** Called before the first statement, while the simulation is still empty. */
-    void begins(Simulation simulation);
+    void onStart(Simulation simulation);
 
     /** Called before each statement is executed. */
-    default void does(Statement statement) {}
+    default void beforeStatement(Statement statement) {}
 
-    /** Called after the result is recorded and before {@link Checker#afterwards}. */
-    default void ends() {}
+    /** Called after the result is recorded and before {@link Checker#afterSuccess}. */
+    default void onEnd() {}
   }
 
   public Result run(Scenario scenario) {
@@ -101,47 +101,49 @@ public final class SimRun {
   }
 
   /** Runs a scenario with an observer. */
-  Result run(Scenario scenario, Onlooker onlooker) {
+  Result run(Scenario scenario, RunListener listener) {
     Simulation simulation = new Simulation(settings.apply(scenario.seed()), checkers.get(), tamper);
-    onlooker.begins(simulation);
-    ScenarioInterpreter interpreter = new ScenarioInterpreter(simulation, onlooker::does);
+    listener.onStart(simulation);
+    ScenarioInterpreter interpreter =
+        new ScenarioInterpreter(simulation, listener::beforeStatement);
     List<Statement> statements = scenario.all();
     int done = 0;
     while (done < statements.size() && simulation.violations().isEmpty()) {
       Statement statement = statements.get(done);
-      String place = scenario.place(done);
-      guarded(simulation, place, () -> interpreter.perform(statement));
+      String location = scenario.location(done);
+      runGuarded(simulation, location, () -> interpreter.perform(statement));
       done++;
     }
     if (simulation.violations().isEmpty()
-        && simulation.fair()
-        && !simulation.rested()
+        && simulation.fullyHealed()
+        && !simulation.hasReachedQuiescence()
         && simulation.swarm().converged()) {
-      simulation.rest();
+      simulation.notifyQuiescence();
     }
     if (simulation.violations().isEmpty()) {
-      guarded(simulation, "", () -> simulation.checkers().forEach(Checker::end));
+      runGuarded(simulation, "", () -> simulation.checkers().forEach(Checker::onEnd));
     }
     Result result = result(simulation, done);
-    onlooker.ends();
+    listener.onEnd();
     if (result.passed()) {
-      guarded(simulation, "", () -> simulation.checkers().forEach(Checker::afterwards));
+      runGuarded(simulation, "", () -> simulation.checkers().forEach(Checker::afterSuccess));
     }
-    return result.with(simulation.violations());
+    return result.withViolations(simulation.violations());
   }
 
   /**
    * Runs a step; reports an exception as a violation, so that the seed is known.
    *
-   * @param place the position in the scenario, or empty
+   * @param location the position in the scenario, or empty
    */
-  private static void guarded(Simulation simulation, String place, Runnable what) {
+  private static void runGuarded(Simulation simulation, String location, Runnable step) {
     try {
-      what.run();
+      step.run();
     } catch (ScenarioException e) {
-      throw e.at(place);
+      throw e.withLocation(location);
     } catch (RuntimeException e) {
-      simulation.report(new Violation(0, FELL_OVER, simulation.swarm().nowMillis(), "", text(e)));
+      simulation.report(
+          new Violation(0, UNCAUGHT_EXCEPTION, simulation.swarm().nowMillis(), "", text(e)));
     }
   }
 

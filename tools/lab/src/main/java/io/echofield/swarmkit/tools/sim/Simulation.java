@@ -33,83 +33,83 @@ public final class Simulation {
   static final int VIOLATIONS_MAX = 16;
 
   /** Interval at which conditions are checked, in milliseconds of virtual time. */
-  private static final long LOOK_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
 
   // Set at construction.
   private final VirtualSwarm swarm;
   private final List<Checker> checkers;
-  private final OutsideAttacker hostile;
+  private final OutsideAttacker attacker;
   // The parts of the simulation, by their names in the scenario.
   private final SortedMap<String, VirtualCell> cells = new TreeMap<>();
   private final SortedMap<String, VirtualBridge> bridges = new TreeMap<>();
   private final SortedMap<String, VirtualNode> nodes = new TreeMap<>();
-  private final SortedSet<String> twins = new TreeSet<>();
-  private final SortedSet<String> retired = new TreeSet<>();
+  private final SortedSet<String> duplicateNodes = new TreeSet<>();
+  private final SortedSet<String> retiredNodes = new TreeSet<>();
   private final SortedMap<String, TaskId> tasks = new TreeMap<>();
   private final SortedMap<TaskKey, String> taskNames = new TreeMap<>();
-  private final SortedSet<TaskKey> ofMany = new TreeSet<>();
+  private final SortedSet<TaskKey> bulkTasks = new TreeSet<>();
   private final SortedMap<String, List<List<Write>>> backups = new TreeMap<>();
-  private final SortedMap<String, SortedMap<VirtualCell.Topic, VirtualCell.Kept>> keeps =
-      new TreeMap<>();
+  private final SortedMap<String, SortedMap<VirtualCell.Topic, VirtualCell.Kept>>
+      savedRetainedByCell = new TreeMap<>();
   private final List<Entry> removals = new ArrayList<>();
   // Results of the run.
   private final List<Violation> violations = new ArrayList<>();
-  private boolean fair;
-  private boolean rested;
+  private boolean fullyHealed;
+  private boolean reachedQuiescence;
 
   Simulation(VirtualSettings settings, List<Checker> checkers, Tamper tamper) {
     this.swarm = new VirtualSwarm(settings);
     this.checkers = List.copyOf(checkers);
-    this.hostile = new OutsideAttacker(swarm, settings.seed());
+    this.attacker = new OutsideAttacker(swarm, settings.seed());
     swarm.tamper(tamper);
     for (Checker checker : checkers) {
       checker.attach(this);
       swarm.watch(checker);
     }
-    swarm.watch(hostile);
+    swarm.watch(attacker);
   }
 
   public VirtualSwarm swarm() {
     return swarm;
   }
 
-  public OutsideAttacker hostile() {
-    return hostile;
+  public OutsideAttacker attacker() {
+    return attacker;
   }
 
   /** Whether all links work, all nodes run, and hostile senders are gone. */
-  public boolean fair() {
-    return fair;
+  public boolean fullyHealed() {
+    return fullyHealed;
   }
 
-  void fair(boolean now) {
-    fair = now;
+  void fullyHealed(boolean healed) {
+    fullyHealed = healed;
   }
 
   /** Notifies the checkers that all faults are healed and all nodes have converged. */
-  void rest() {
-    rested = true;
-    checkers.forEach(Checker::quiescent);
+  void notifyQuiescence() {
+    reachedQuiescence = true;
+    checkers.forEach(Checker::onQuiescence);
   }
 
   /**
    * Lets time pass until a condition holds; returns false if it does not in time, or if an
    * invariant was violated.
    */
-  boolean runUntil(BooleanSupplier holds, long withinMillis) {
+  boolean runUntil(BooleanSupplier condition, long withinMillis) {
     long end = swarm.nowMillis() + withinMillis;
-    while (!holds.getAsBoolean()) {
+    while (!condition.getAsBoolean()) {
       if (swarm.nowMillis() >= end || !violations.isEmpty()) {
         return false;
       }
-      swarm.run(LOOK_MILLIS);
+      swarm.run(POLL_MILLIS);
     }
     return true;
   }
 
   /** Whether checkers have checked converged nodes at least once. */
-  boolean rested() {
-    return rested;
+  boolean hasReachedQuiescence() {
+    return reachedQuiescence;
   }
 
   List<Checker> checkers() {
@@ -129,13 +129,13 @@ public final class Simulation {
   }
 
   /** Adds a duplicate of an existing node. */
-  void addTwin(String name, VirtualNode node) {
+  void addDuplicate(String name, VirtualNode node) {
     nodes.put(name, node);
-    twins.add(name);
+    duplicateNodes.add(name);
   }
 
-  boolean twin(String name) {
-    return twins.contains(name);
+  boolean isDuplicate(String name) {
+    return duplicateNodes.contains(name);
   }
 
   void addRemoval(Entry rosterItem) {
@@ -149,11 +149,11 @@ public final class Simulation {
 
   /** Marks a node as stopped for good. */
   void retire(String name) {
-    retired.add(name);
+    retiredNodes.add(name);
   }
 
-  boolean retired(String name) {
-    return retired.contains(name);
+  boolean isRetired(String name) {
+    return retiredNodes.contains(name);
   }
 
   void add(String name, TaskId task) {
@@ -202,7 +202,7 @@ public final class Simulation {
   }
 
   /** Refuses a name that is in use. */
-  static void checkFree(String name, Map<String, ?> used) {
+  static void requireUnusedName(String name, Map<String, ?> used) {
     if (used.containsKey(name)) {
       throw new ScenarioException("\"" + name + "\" already exists");
     }
@@ -211,7 +211,7 @@ public final class Simulation {
   /** Lets time pass without events: what falls due meanwhile happens late. */
   void leap(long millis) {
     swarm.leap(millis);
-    checkers.forEach(Checker::leapt);
+    checkers.forEach(Checker::onTimeJump);
   }
 
   /** The running nodes, in the order of names. */
@@ -224,12 +224,12 @@ public final class Simulation {
   }
 
   /** Notes a task that one statement added with many others. */
-  void addOneOfMany(TaskId task) {
-    ofMany.add(task.key());
+  void addBulkTask(TaskId task) {
+    bulkTasks.add(task.key());
   }
 
-  boolean isOneOfMany(TaskKey task) {
-    return ofMany.contains(task);
+  boolean isBulkTask(TaskKey task) {
+    return bulkTasks.contains(task);
   }
 
   /** Returns the worst figures of all Meshtastic channels; empty if there is none. */
@@ -238,7 +238,7 @@ public final class Simulation {
   }
 
   static Optional<AirUse> airUse(VirtualCell cell) {
-    return cell.air.filter(Mesh.class::isInstance).map(air -> ((Mesh) air).use());
+    return cell.air.filter(Mesh.class::isInstance).map(air -> ((Mesh) air).utilisation());
   }
 
   /** Returns a task's name in the scenario. */
@@ -265,12 +265,12 @@ public final class Simulation {
     return backups.getOrDefault(node, List.of());
   }
 
-  void keep(String cell, SortedMap<VirtualCell.Topic, VirtualCell.Kept> kept) {
-    keeps.put(cell, kept);
+  void saveRetained(String cell, SortedMap<VirtualCell.Topic, VirtualCell.Kept> kept) {
+    savedRetainedByCell.put(cell, kept);
   }
 
-  SortedMap<VirtualCell.Topic, VirtualCell.Kept> kept(String cell) {
-    return keeps.getOrDefault(cell, new TreeMap<>());
+  SortedMap<VirtualCell.Topic, VirtualCell.Kept> savedRetained(String cell) {
+    return savedRetainedByCell.getOrDefault(cell, new TreeMap<>());
   }
 
   void report(Violation violation) {

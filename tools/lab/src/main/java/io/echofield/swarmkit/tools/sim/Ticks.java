@@ -9,18 +9,18 @@ final class Ticks {
   /** Limit of steps on an axis, so that labels do not overlap. */
   private static final int STEPS_MAX = 6;
 
-  private static final List<Integer> DECIMAL = List.of(1, 2, 5);
-  private static final List<Integer> OF_SIXTY = List.of(1, 2, 5, 10, 15, 30);
+  private static final List<Integer> DECIMAL_STEPS = List.of(1, 2, 5);
+  private static final List<Integer> BASE_60_STEPS = List.of(1, 2, 5, 10, 15, 30);
   private static final List<Unit> UNITS =
       List.of(
           new Unit("ms", 1, List.of(1, 2, 5, 10, 20, 50, 100, 200, 500)),
-          new Unit("s", 1_000, OF_SIXTY),
-          new Unit("min", 60_000, OF_SIXTY),
+          new Unit("s", 1_000, BASE_60_STEPS),
+          new Unit("min", 60_000, BASE_60_STEPS),
           new Unit("h", 3_600_000, List.of(1, 2, 3, 6, 12)));
   private static final Unit DAY = new Unit("d", 86_400_000, List.of());
 
   /** A label and its value. */
-  record Tick(long at, String text) {}
+  record Tick(long value, String text) {}
 
   /**
    * A unit of time, and how many of it make a round step; an empty list allows any decimal step.
@@ -29,12 +29,12 @@ final class Ticks {
 
   private Ticks() {}
 
-  /** Returns labels up to {@code most} or the next round number above it. */
-  static List<Tick> ofNumbers(long most) {
-    long step = decimalStep(most);
+  /** Returns labels up to {@code maximum} or the next round number above it. */
+  static List<Tick> ofNumbers(long maximum) {
+    long step = decimalStep(maximum);
     List<Tick> ticks = new ArrayList<>();
-    for (long at = 0; at < most + step; at += step) {
-      ticks.add(new Tick(at, Texts.format("%,d", at)));
+    for (long value = 0; value < maximum + step; value += step) {
+      ticks.add(new Tick(value, Texts.format("%,d", value)));
     }
     return ticks;
   }
@@ -54,17 +54,17 @@ final class Ticks {
   private static List<Tick> ofTime(long millis, Unit unit, long count) {
     List<Tick> ticks = new ArrayList<>();
     ticks.add(new Tick(0, "0"));
-    for (long at = count; at * unit.millis <= millis; at += count) {
-      ticks.add(new Tick(at * unit.millis, at + " " + unit.symbol));
+    for (long value = count; value * unit.millis <= millis; value += count) {
+      ticks.add(new Tick(value * unit.millis, value + " " + unit.symbol));
     }
     return ticks;
   }
 
   /** Returns the smallest of 1, 2, 5, 10, 20 ... that makes few enough steps. */
-  private static long decimalStep(long most) {
+  private static long decimalStep(long maximum) {
     for (long decade = 1; ; decade *= 10) {
-      for (int digit : DECIMAL) {
-        if (most / (digit * decade) <= STEPS_MAX) {
+      for (int digit : DECIMAL_STEPS) {
+        if (maximum / (digit * decade) <= STEPS_MAX) {
           return digit * decade;
         }
       }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * 90d}.
  */
 final class Times {
-  private static final Pattern LEGAL = Pattern.compile("\\d{1,9}(?:ms|s|m|h|d)");
+  private static final Pattern DURATION_PATTERN = Pattern.compile("\\d{1,9}(?:ms|s|m|h|d)");
   private static final long SECOND = 1_000;
 
   private Times() {}
@@ -20,7 +20,7 @@ final class Times {
    * @throws ScenarioException if it is invalid
    */
   static long millis(String text) {
-    if (!LEGAL.matcher(text).matches()) {
+    if (!DURATION_PATTERN.matcher(text).matches()) {
       throw new ScenarioException(
           "\"" + text + "\" is not a duration such as 500ms, 30s, 5m, 2h, 90d");
     }

@@ -56,7 +56,7 @@ class BaselineProgramsTest {
   @Test
   void programsThatAreNotInstalledAreReportedMissing() {
     BaselinePrograms programs = new BaselinePrograms(folder, folder.resolve("cache"), "npm");
-    assertThatThrownBy(programs::ready)
+    assertThatThrownBy(programs::prepare)
         .isInstanceOf(BaselinePrograms.MissingException.class)
         .hasMessageContaining("start this by bin/echofield");
   }
@@ -66,7 +66,7 @@ class BaselineProgramsTest {
     Path cache = folder.resolve("cache");
     BaselinePrograms programs = new BaselinePrograms(SOURCE, cache, "no-such-npm");
     Baselines peers = Baselines.start(programs, List.of(Baselines.YJS, Baselines.LORO), "size");
-    assertThat(peers.ready()).isEmpty();
+    assertThat(peers.available()).isEmpty();
     assertThat(peers.has(Baselines.YJS)).isFalse();
     assertThat(peers.missing()).containsOnlyKeys(Baselines.YJS, Baselines.LORO);
     assertThat(peers.missing().values())

@@ -16,15 +16,16 @@ class CorrectnessTest {
   @Needs.Time
   @Gate
   void lastWriteWinsLosesDoneStatesAndTheTaskFoldNeverDoes() {
-    assertThat(lost(seed -> DoneSchedule.loses(new NewestWriteWins(), seed))).isPositive();
-    assertThat(lost(seed -> DoneSchedule.loses(new TaskLedgerReplica(), seed))).isZero();
+    assertThat(lost(seed -> DoneSchedule.losesDone(new NewestWriteWins(), seed))).isPositive();
+    assertThat(lost(seed -> DoneSchedule.losesDone(new TaskLedgerReplica(), seed))).isZero();
   }
 
   @Test
   @Needs.Time
   void reusedCountersLoseWritesAndContentHashesNeverDo() {
-    assertThat(lost(seed -> RestoreSchedule.loses(new VersionVectorReplica(), seed))).isPositive();
-    assertThat(lost(seed -> RestoreSchedule.loses(new HashLedgerReplica(), seed))).isZero();
+    assertThat(lost(seed -> RestoreSchedule.losesWrite(new VersionVectorReplica(), seed)))
+        .isPositive();
+    assertThat(lost(seed -> RestoreSchedule.losesWrite(new HashLedgerReplica(), seed))).isZero();
   }
 
   @Test
@@ -34,8 +35,8 @@ class CorrectnessTest {
             .filter(
                 seed -> {
                   TaskLedgerReplica keeper = new TaskLedgerReplica();
-                  DoneSchedule.loses(keeper, seed);
-                  return keeper.ended();
+                  DoneSchedule.losesDone(keeper, seed);
+                  return keeper.wasFinished();
                 })
             .count();
     assertThat(ended).isGreaterThan(SEEDS / 4);

@@ -31,26 +31,26 @@ class SyncBenchmarksTest {
   void aRestoredNodeLacksTheNewEntriesAndGetsExactlyThose() {
     SyncPair pair = new SyncPair(1, SyncPair.LAN);
     LogLoad load = new LogLoad(pair.codec(), 3, 1);
-    List<Entry> common = new ArrayList<>(load.anywhere(50));
-    List<Entry> news = load.take(common, 7);
+    List<Entry> common = new ArrayList<>(load.inRandomLogs(50));
+    List<Entry> news = load.removeRandom(common, 7);
     pair.startWith(common);
-    pair.setBackBehind(news);
+    pair.restoreWithout(news);
     assertThat(lacking(pair, news)).isEqualTo(7);
-    pair.until(() -> pair.swarm.converged());
+    pair.runUntil(() -> pair.swarm.converged());
     assertThat(lacking(pair, news)).isZero();
-    assertThat(pair.log.of(EnumSet.of(Kind.ENTRIES))).isNotEmpty();
+    assertThat(pair.log.ofKinds(EnumSet.of(Kind.ENTRIES))).isNotEmpty();
   }
 
   private static long lacking(SyncPair pair, List<Entry> entries) {
     return entries.stream()
-        .filter(entry -> !pair.lacking.store().reader().contains(entry.id()))
+        .filter(entry -> !pair.laggingNode.store().reader().contains(entry.id()))
         .count();
   }
 
   @Test
   void theLogHasEveryByteThatWasHandedToTheLink() {
     SyncPair pair = new SyncPair(2, SyncPair.LAN);
-    pair.startWith(new LogLoad(pair.codec(), 3, 2).anywhere(10));
+    pair.startWith(new LogLoad(pair.codec(), 3, 2).inRandomLogs(10));
     assertThat(FrameLog.bytes(pair.log.all())).isEqualTo(pair.cell.bytes);
   }
 
@@ -61,7 +61,7 @@ class SyncBenchmarksTest {
     double bytes = of(ReconcileRanges.BYTES, read);
     assertThat(bytes).isPositive();
     assertThat(of(ReconcileRanges.MESSAGES, read)).isGreaterThan(1);
-    assertThat(of(ReconcileRanges.EQUAL_SIZES, read)).isGreaterThan(bytes);
+    assertThat(of(ReconcileRanges.NORMALISED_BYTES, read)).isGreaterThan(bytes);
   }
 
   @ParameterizedTest(name = "set back: {0}")
@@ -86,7 +86,7 @@ class SyncBenchmarksTest {
   void lostEntriesAreRecoveredOverABadRadio() {
     List<Measurement> read = RadioFrames.run(7, 200, 10, 2);
     assertThat(of(RadioFrames.PAYLOAD, read)).isEqualTo(2);
-    assertThat(of(RadioFrames.COMPARING, read)).isPositive();
+    assertThat(of(RadioFrames.RECONCILIATION, read)).isPositive();
     assertThat(of(RadioFrames.TIME, read)).isPositive();
   }
 
@@ -106,7 +106,7 @@ class SyncBenchmarksTest {
   @Seeded({1, 2, 3})
   void aHundredTasksAreEverywhereWithinAnHourOnAThirdOfASlowRadio(long seed) {
     List<Measurement> read = RadioTasks.run(seed, 3, 100);
-    assertThat(of(RadioTasks.EQUAL, read)).isLessThanOrEqualTo(3_600);
+    assertThat(of(RadioTasks.CONVERGENCE_TIME, read)).isLessThanOrEqualTo(3_600);
     assertThat(of(RadioTasks.CHANNEL, read)).isLessThanOrEqualTo(100.0 / 3);
   }
 
@@ -133,7 +133,8 @@ class SyncBenchmarksTest {
 
   @Test
   void uniformTimersLetAThirtiethOfTheMembersAnswer() {
-    assertThat(Suppression.uniform(12, 999, 1_000)).isCloseTo(1 + 998 / 30.0, within(2.0));
+    assertThat(Suppression.meanUniformReplies(12, 999, 1_000))
+        .isCloseTo(1 + 998 / 30.0, within(2.0));
   }
 
   private static double of(Metric metric, List<Measurement> readings) {

@@ -49,7 +49,7 @@ class TaskLoadTest {
 
   @Test
   void baselinesGetTheSameDataAsTheEntries() throws IOException {
-    List<Signer> signers = TaskLoad.unsigned(WRITERS);
+    List<Signer> signers = TaskLoad.fakeSigners(WRITERS);
     List<Entry> entries = new TaskLoad.Writers(SampleEntries.CODEC, signers).write(ran.steps());
     List<String> lines = TaskLoad.json(ran.steps());
     assertThat(lines).hasSameSizeAs(entries);
@@ -64,14 +64,14 @@ class TaskLoadTest {
 
   @Test
   void aLedgerWithAllEntriesHasAllTasksDone() {
-    List<Signer> signers = TaskLoad.unsigned(WRITERS);
+    List<Signer> signers = TaskLoad.fakeSigners(WRITERS);
     List<Entry> entries = new TaskLoad.Writers(SampleEntries.CODEC, signers).write(ran.steps());
     MergeRun run =
-        new MergeRun(SampleEntries.HASH, SampleEntries.CODEC, MergeRun.TRUSTING, signers);
+        new MergeRun(SampleEntries.HASH, SampleEntries.CODEC, MergeRun.TRUSTING_VERIFIER, signers);
     for (Entry entry : entries) {
-      assertThat(run.take(entry.canonical())).isTrue();
+      assertThat(run.merge(entry.canonical())).isTrue();
     }
-    assertThat(run.take(entries.get(0).canonical())).isFalse();
+    assertThat(run.merge(entries.get(0).canonical())).isFalse();
     run.commit();
     run.requireSettled(entries.size());
     assertThat(run.ledger().index().taskCount()).isEqualTo(TASKS);
@@ -88,7 +88,7 @@ class TaskLoadTest {
             .write(few.steps()).stream().map(Entry::canonical).toList();
     MergeRun run =
         new MergeRun(SampleEntries.HASH, SampleEntries.CODEC, new Ed25519Verifier(), keys);
-    signed.forEach(run::take);
+    signed.forEach(run::merge);
     run.commit();
     assertThat(run.ledger().reader().arrivals(0, 10))
         .hasSize(3)
@@ -98,21 +98,21 @@ class TaskLoadTest {
   @Test
   void aWriterStartsOnlyTasksTargetedAtIt() {
     TaskLoad open = new TaskLoad(3, TASKS, WRITERS, false);
-    assertThat(open.started(2, open.tasksOf(2)))
+    assertThat(open.startSteps(2, open.countTasksFor(2)))
         .hasSizeGreaterThan(TASKS / 10)
         .allSatisfy(step -> assertThat(step.writer()).isEqualTo(2));
-    assertThatThrownBy(() -> open.started(2, open.tasksOf(2) + 1))
+    assertThatThrownBy(() -> open.startSteps(2, open.countTasksFor(2) + 1))
         .hasMessageContaining("writer 2 has");
   }
 
   @Test
   void aStateComesBackFromItsBundle() throws IOException {
-    List<Signer> signers = TaskLoad.unsigned(WRITERS);
+    List<Signer> signers = TaskLoad.fakeSigners(WRITERS);
     List<Entry> entries = new TaskLoad.Writers(SampleEntries.CODEC, signers).write(ran.steps());
     byte[] bundle = StateSize.bundle(entries, signers.get(0));
-    StateSize.requireWhole(bundle, entries);
+    StateSize.requireIntact(bundle, entries);
     bundle[bundle.length / 2] ^= 1;
-    assertThatThrownBy(() -> StateSize.requireWhole(bundle, entries))
+    assertThatThrownBy(() -> StateSize.requireIntact(bundle, entries))
         .hasMessageContaining("differs from the entries written to it");
   }
 }

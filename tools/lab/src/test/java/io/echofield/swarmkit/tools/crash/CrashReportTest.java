@@ -17,7 +17,7 @@ class CrashReportTest {
   void aFailureComesWithTheCommandThatReproducesIt() {
     TrialResults findings = new TrialResults();
     findings.count("before rename", 2);
-    findings.opened(new Inspection(3, 1_500, List.of("cut 9 bytes of an incomplete batch")));
+    findings.recordOpen(new Inspection(3, 1_500, List.of("cut 9 bytes of an incomplete batch")));
     findings.fail(
         new TrialResults.Failure(
             7,

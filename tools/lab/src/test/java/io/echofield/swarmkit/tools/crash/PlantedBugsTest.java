@@ -66,7 +66,7 @@ class PlantedBugsTest {
     new PowerExperiment(disk -> new FlawedDisk(disk, FlawedDisk.Flaw.FORGETS_THE_FOLDER))
         .run(trials);
     assertThat(trials.findings().failures())
-        .allSatisfy(failure -> assertThat(failure.kept().orElseThrow()).isDirectory());
+        .allSatisfy(failure -> assertThat(failure.keptFolder().orElseThrow()).isDirectory());
   }
 
   private TrialResults power(UnaryOperator<Disk> flaw, int losses) throws InterruptedException {

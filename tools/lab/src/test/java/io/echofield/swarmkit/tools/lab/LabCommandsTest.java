@@ -134,7 +134,7 @@ class LabCommandsTest {
 
   private record Toy(String name, boolean works) implements Benchmark {
     @Override
-    public String measures() {
+    public String description() {
       return "Nothing.";
     }
 

@@ -20,9 +20,9 @@ class BenchTargetTest {
   @Test
   void theBestBaselineIsTheOneThatCounts() {
     Map<Series, Samples> measured = Map.of(OURS, samples(80), A, samples(100), B, samples(50));
-    assertThat(BenchTarget.times(0.7, OURS, A, B).reached(measured).value()).isEqualTo(0.8);
-    assertThat(BenchTarget.times(0.7, OURS, A, B).reached(measured).met()).isTrue();
-    assertThat(BenchTarget.times(0.9, OURS, A, B).reached(measured).met()).isFalse();
+    assertThat(BenchTarget.relative(0.7, OURS, A, B).evaluate(measured).value()).isEqualTo(0.8);
+    assertThat(BenchTarget.relative(0.7, OURS, A, B).evaluate(measured).met()).isTrue();
+    assertThat(BenchTarget.relative(0.9, OURS, A, B).evaluate(measured).met()).isFalse();
   }
 
   @Test
@@ -31,19 +31,19 @@ class BenchTargetTest {
     Series a = new Series("open", "a", TIME);
     Series b = new Series("open", "b", TIME);
     Map<Series, Samples> measured = Map.of(ours, samples(3), a, samples(2), b, samples(6));
-    assertThat(BenchTarget.times(1.5, ours, a, b).reached(measured).value()).isEqualTo(1.5);
-    assertThat(BenchTarget.times(1.5, ours, a, b).reached(measured).met()).isTrue();
-    assertThat(BenchTarget.number(2, ours).reached(measured).met()).isFalse();
-    assertThat(BenchTarget.number(3, ours).reached(measured).met()).isTrue();
+    assertThat(BenchTarget.relative(1.5, ours, a, b).evaluate(measured).value()).isEqualTo(1.5);
+    assertThat(BenchTarget.relative(1.5, ours, a, b).evaluate(measured).met()).isTrue();
+    assertThat(BenchTarget.absolute(2, ours).evaluate(measured).met()).isFalse();
+    assertThat(BenchTarget.absolute(3, ours).evaluate(measured).met()).isTrue();
   }
 
   @Test
   void aTargetDescribesItsGoal() {
     Series many = new Series("many", Trial.OURS, RATE);
-    assertThat(BenchTarget.times(0.7, OURS, A).text()).isEqualTo("one, rate: at least 0.7 x a");
-    assertThat(BenchTarget.times(10, many, A, B).text())
+    assertThat(BenchTarget.relative(0.7, OURS, A).text()).isEqualTo("one, rate: at least 0.7 x a");
+    assertThat(BenchTarget.relative(10, many, A, B).text())
         .isEqualTo("many, rate: at least 10 x the best of a, b (one)");
-    assertThat(BenchTarget.number(2, new Series("open", Trial.OURS, TIME)).text())
+    assertThat(BenchTarget.absolute(2, new Series("open", Trial.OURS, TIME)).text())
         .isEqualTo("open, time: at most 2 s");
   }
 }

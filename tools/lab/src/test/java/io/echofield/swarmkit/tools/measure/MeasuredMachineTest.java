@@ -27,8 +27,8 @@ class MeasuredMachineTest {
 
   @Test
   void aDeviceIsNumberedAsLinuxDoes() {
-    assertThat(DiskWrites.number(0xfd00)).isEqualTo("253:0");
-    assertThat(DiskWrites.number(0x10310305L)).isEqualTo("259:66309");
+    assertThat(DiskWrites.formatDeviceNumber(0xfd00)).isEqualTo("253:0");
+    assertThat(DiskWrites.formatDeviceNumber(0x10310305L)).isEqualTo("259:66309");
   }
 
   @Test

@@ -108,7 +108,7 @@ class RoundsTest {
     }
 
     @Override
-    public String measures() {
+    public String description() {
       return "Nothing.";
     }
 
@@ -120,7 +120,7 @@ class RoundsTest {
     @Override
     public Plan prepare(Values values, Path folder) {
       BenchTarget target =
-          BenchTarget.times(2, new Series("w", Trial.OURS, RATE), new Series("w", "peer", RATE));
+          BenchTarget.relative(2, new Series("w", Trial.OURS, RATE), new Series("w", "peer", RATE));
       return new Plan(1, List.of(trial(Trial.OURS), trial("peer")), List.of(target), Map.of());
     }
 

@@ -28,13 +28,13 @@ class SamplesTest {
   void aRatioIsTakenRoundByRoundSoASlowRoundCancels() {
     Samples ours = samples(100.0, 10.0, 90.0);
     Samples peer = samples(50.0, 5.0, 45.0);
-    assertThat(ours.per(peer).values()).containsExactly(2.0, 2.0, 2.0);
+    assertThat(ours.dividedBy(peer).values()).containsExactly(2.0, 2.0, 2.0);
   }
 
   @Test
   void noSampleAndUnequalRoundsAreRefused() {
     assertThatThrownBy(() -> new Samples(List.of())).isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> samples(1.0).per(samples(1.0, 2.0)))
+    assertThatThrownBy(() -> samples(1.0).dividedBy(samples(1.0, 2.0)))
         .hasMessageContaining("rounds differ: 1 and 2");
   }
 }

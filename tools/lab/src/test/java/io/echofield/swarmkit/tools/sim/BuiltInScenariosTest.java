@@ -40,7 +40,7 @@ class BuiltInScenariosTest {
   void eachScenarioRunsAsItDidBefore(String name) throws IOException {
     Scenario scenario = BuiltInScenarios.scenario(name).orElseThrow();
     BuiltInScenarios.LoggedRun run =
-        BuiltInScenarios.runLogged(scenario, SimRun.earnest(Checkers::all));
+        BuiltInScenarios.runLogged(scenario, SimRun.withRealKeys(Checkers::all));
     assertThat(run.result().violations()).isEmpty();
     compare(GOLDEN.resolve(name + ".log"), run.log());
   }
@@ -55,7 +55,7 @@ class BuiltInScenariosTest {
     Scenario plain = BuiltInScenarios.scenario(name).orElseThrow();
     Scenario encrypted =
         Scenario.of(name, plain.text().replace("start all", "encrypted\nstart all"));
-    SimRun runner = SimRun.earnest(Checkers::all);
+    SimRun runner = SimRun.withRealKeys(Checkers::all);
     SimRun.Result result = runner.run(encrypted);
     assertThat(result.violations()).isEmpty();
     assertThat(result.trace()).isNotEqualTo(runner.run(plain).trace());
@@ -65,7 +65,7 @@ class BuiltInScenariosTest {
   @Needs.Time
   @Gate
   void aSeedGivesTheSameRunTwiceAndAsBefore(long seed) throws IOException {
-    SimRun runner = SimRun.earnest(Checkers::all);
+    SimRun runner = SimRun.withRealKeys(Checkers::all);
     Scenario schedule = Schedule.of(seed, Schedule.Nodes.exactly(4), 60);
     SimRun.Result first = runner.run(schedule);
     assertThat(runner.run(Schedule.of(seed, Schedule.Nodes.exactly(4), 60))).isEqualTo(first);
@@ -87,7 +87,7 @@ class BuiltInScenariosTest {
     Scenario read = Scenario.of("read", schedule.text());
     assertThat(read.all()).isEqualTo(schedule.all());
     assertThat(read.seed()).isEqualTo(schedule.seed());
-    SimRun runner = SimRun.earnest(Checkers::all);
+    SimRun runner = SimRun.withRealKeys(Checkers::all);
     assertThat(runner.run(read)).isEqualTo(runner.run(schedule));
   }
 

@@ -22,14 +22,14 @@ class DivergenceTest {
   @Test
   void twoSidesWithATaskEachMissTheOthersEntries() {
     swarm.startAll();
-    assertThat(distance.between(swarm.nodes())).isEqualTo(new Divergence.Found(1, 0));
+    assertThat(distance.measure(swarm.nodes())).isEqualTo(new Divergence.Result(1, 0));
     long before = left.core().ledger().arrivals();
     left.add(left, "noop");
     right.add(right, "noop");
     swarm.run(WORK_MILLIS);
     long ofEach = left.core().ledger().arrivals() - before;
     assertThat(ofEach).isPositive().isEqualTo(right.core().ledger().arrivals() - before);
-    assertThat(distance.between(swarm.nodes())).isEqualTo(new Divergence.Found(2, 2 * ofEach));
+    assertThat(distance.measure(swarm.nodes())).isEqualTo(new Divergence.Result(2, 2 * ofEach));
   }
 
   @Test
@@ -58,6 +58,6 @@ class DivergenceTest {
   }
 
   private long missing(List<VirtualNode> nodes) {
-    return distance.between(nodes).missing();
+    return distance.measure(nodes).missing();
   }
 }

@@ -17,8 +17,8 @@ class RandomSchedulesTest {
   void everyInvariantHolds() throws InterruptedException {
     SeedRunner campaign =
         new SeedRunner(
-            SimRun.earnest(Checkers::all),
-            seed -> Schedule.of(seed, Schedule.Nodes.USUAL, Schedule.OPERATIONS),
+            SimRun.withRealKeys(Checkers::all),
+            seed -> Schedule.of(seed, Schedule.Nodes.DEFAULT, Schedule.OPERATIONS),
             0);
     int cores = Runtime.getRuntime().availableProcessors();
     SeedRunner.Summary summary =

@@ -22,7 +22,7 @@ class RemovedRadioNodeTest {
         remove far
         wait 5m
         """;
-    assertThat(SimRun.earnest(Checkers::all).run(Scenario.of("removal", text)).violations())
+    assertThat(SimRun.withRealKeys(Checkers::all).run(Scenario.of("removal", text)).violations())
         .isEmpty();
   }
 }

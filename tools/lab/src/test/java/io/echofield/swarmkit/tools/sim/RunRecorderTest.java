@@ -25,7 +25,7 @@ class RunRecorderTest {
     }
 
     @Override
-    public void afterwards() {
+    public void afterSuccess() {
       simulation().swarm().run(3_600_000);
     }
   }
@@ -38,7 +38,7 @@ class RunRecorderTest {
   @Gate
   void thePictureEndsWhenTheResultIsTaken() {
     SimRun.Result result = runner.run(DAY);
-    assertThat(RunRecorder.of(DAY, runner, "The only one"))
+    assertThat(RunRecorder.createReport(DAY, runner, "The only one"))
         .contains("<title>Scenario day, seed 1</title>", "every invariant held")
         .contains("<p>The only one. Time and bytes cover")
         .contains(result.line(), "65.000 s of virtual time")
@@ -55,16 +55,16 @@ class RunRecorderTest {
     SimRun.Result pictured =
         runner.run(
             DAY,
-            new SimRun.Onlooker() {
+            new SimRun.RunListener() {
               private Sampler sampler;
 
               @Override
-              public void begins(Simulation simulation) {
+              public void onStart(Simulation simulation) {
                 sampler = new Sampler(simulation.swarm(), 100);
               }
 
               @Override
-              public void ends() {
+              public void onEnd() {
                 sampler.end();
               }
             });

@@ -27,7 +27,7 @@ class ScenarioFuzzTest {
 
   @Test
   void aLineWithThousandsOfWordsIsRead() {
-    assertThat(Scenario.of("mine", "node a on" + " lan".repeat(20_000)).acts()).hasSize(1);
+    assertThat(Scenario.of("mine", "node a on" + " lan".repeat(20_000)).events()).hasSize(1);
   }
 
   @Test

@@ -14,7 +14,7 @@ class ScenarioTest {
   @Test
   void aGeneratedScheduleCanBeParsedAgain() {
     for (long seed = 1; seed <= SCHEDULES; seed++) {
-      Scenario schedule = Schedule.of(seed, Schedule.Nodes.USUAL, Schedule.OPERATIONS);
+      Scenario schedule = Schedule.of(seed, Schedule.Nodes.DEFAULT, Schedule.OPERATIONS);
       assertThat(Scenario.of("drawn", schedule.text()).all()).isEqualTo(schedule.all());
     }
   }

@@ -25,7 +25,7 @@ class SimRunTest {
     }
 
     @Override
-    public void statementDone() {
+    public void afterStatement() {
       if (simulation().swarm().settings().seed() == 2) {
         throw new IllegalArgumentException("planted");
       }
@@ -49,12 +49,12 @@ class SimRunTest {
         .singleElement()
         .satisfies(
             violation -> {
-              assertThat(violation.invariant()).isEqualTo(SimRun.FELL_OVER);
+              assertThat(violation.invariant()).isEqualTo(SimRun.UNCAUGHT_EXCEPTION);
               assertThat(violation.text()).contains("planted", "FallsOver.statementDone");
             });
-    assertThat(failure.shortest().orElseThrow().acts()).isEmpty();
-    assertThat(summary.telling(3)).isEqualTo(2);
-    assertThat(summary.which()).isEqualTo("The first seed that failed; 1 of 3 did");
+    assertThat(failure.shortest().orElseThrow().events()).isEmpty();
+    assertThat(summary.seedToReport(3)).isEqualTo(2);
+    assertThat(summary.describeReportedSeed()).isEqualTo("The first seed that failed; 1 of 3 did");
   }
 
   @Test
@@ -64,8 +64,9 @@ class SimRunTest {
     SeedRunner campaign =
         new SeedRunner(runner, seed -> Schedule.of(seed, Schedule.Nodes.exactly(3), OPERATIONS));
     SeedRunner.Summary summary = campaign.run(3, 4, 1, (seed, passed) -> {});
-    assertThat(summary.telling(4)).isEqualTo(4);
-    assertThat(summary.which()).isEqualTo("The last of 2 seeds, none of which failed");
+    assertThat(summary.seedToReport(4)).isEqualTo(4);
+    assertThat(summary.describeReportedSeed())
+        .isEqualTo("The last of 2 seeds, none of which failed");
   }
 
   @Test

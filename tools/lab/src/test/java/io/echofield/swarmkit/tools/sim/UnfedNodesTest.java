@@ -13,8 +13,8 @@ class UnfedNodesTest {
   @Needs.Time
   @Gate
   void theirHeadsPromptNoRequestsForEntriesThatARestoreLost() {
-    Scenario restore = Schedule.of(910598, Schedule.Nodes.USUAL, Schedule.OPERATIONS);
-    assertThat(SimRun.earnest(Checkers::all).run(restore).violations()).isEmpty();
+    Scenario restore = Schedule.of(910598, Schedule.Nodes.DEFAULT, Schedule.OPERATIONS);
+    assertThat(SimRun.withRealKeys(Checkers::all).run(restore).violations()).isEmpty();
   }
 
   @Test
@@ -35,7 +35,7 @@ class UnfedNodesTest {
         wait 1s
         expect equal within 2m
         """;
-    assertThat(SimRun.earnest(Checkers::all).run(Scenario.of("unfed", text)).violations())
+    assertThat(SimRun.withRealKeys(Checkers::all).run(Scenario.of("unfed", text)).violations())
         .isEmpty();
   }
 
@@ -77,6 +77,7 @@ class UnfedNodesTest {
         expect silent for 2m
         """;
 
-    assertThat(SimRun.earnest(Checkers::all).run(Scenario.of("gap", text)).violations()).isEmpty();
+    assertThat(SimRun.withRealKeys(Checkers::all).run(Scenario.of("gap", text)).violations())
+        .isEmpty();
   }
 }

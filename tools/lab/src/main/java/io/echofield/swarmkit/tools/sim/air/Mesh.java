@@ -32,7 +32,7 @@ public final class Mesh implements VirtualAir {
   // Set at construction.
   private final VirtualSwarm swarm;
   private final VirtualCell cell;
-  private final AirtimeThrottle pace;
+  private final AirtimeThrottle throttle;
 
   // Mutable state.
   private final SortedMap<VirtualNode, Radio> radios = new TreeMap<>();
@@ -47,11 +47,11 @@ public final class Mesh implements VirtualAir {
   private double hourPercentMax;
   private long overDutyCycle;
 
-  /** Creates a channel; {@code pace} is the initial throttle of each link. */
-  public Mesh(VirtualSwarm swarm, VirtualCell cell, AirtimeThrottle pace) {
+  /** Creates a channel; {@code throttle} is the initial throttle of each link. */
+  public Mesh(VirtualSwarm swarm, VirtualCell cell, AirtimeThrottle throttle) {
     this.swarm = swarm;
     this.cell = cell;
-    this.pace = pace;
+    this.throttle = throttle;
   }
 
   @Override
@@ -61,7 +61,7 @@ public final class Mesh implements VirtualAir {
       radios.put(node, new Radio(this, node));
       radios.get(node).start();
     }
-    links.put(node, new RadioLink(this, radios.get(node), pace));
+    links.put(node, new RadioLink(this, radios.get(node), throttle));
   }
 
   @Override
@@ -82,7 +82,7 @@ public final class Mesh implements VirtualAir {
   }
 
   /** Returns the channel utilisation since the start. */
-  public AirUse use() {
+  public AirUse utilisation() {
     double mean = 100.0 * busy.totalMillis() / Math.max(1, swarm.nowMillis());
     return new AirUse(mean, minutePercentMax, hourPercentMax, overDutyCycle);
   }
@@ -105,7 +105,8 @@ public final class Mesh implements VirtualAir {
 
   /** Returns how long a radio needs to notice that another one has begun to send. */
   long slotMillis() {
-    double symbolMillis = 1e3 * (1 << pace.modem().spreadFactor()) / pace.modem().bandwidthHz();
+    double symbolMillis =
+        1e3 * (1 << throttle.modem().spreadFactor()) / throttle.modem().bandwidthHz();
     return (long) (LISTEN_SYMBOLS * symbolMillis + TURNAROUND_MILLIS);
   }
 
@@ -118,8 +119,8 @@ public final class Mesh implements VirtualAir {
    * Whether the duty cycle lets a radio send that has used this percentage of the last hour. Counts
    * each refusal.
    */
-  boolean admits(double sentPercent) {
-    boolean admitted = sentPercent <= pace.dutyPercent();
+  boolean dutyCycleAllows(double sentPercent) {
+    boolean admitted = sentPercent <= throttle.dutyPercent();
     overDutyCycle += admitted ? 0 : 1;
     return admitted;
   }
@@ -134,19 +135,19 @@ public final class Mesh implements VirtualAir {
   }
 
   void transmit(Radio sender, Packet packet) {
-    long millis = pace.modem().micros(packet.bytes()) / 1_000;
-    Transmission begun =
+    long millis = throttle.modem().micros(packet.bytes()) / 1_000;
+    Transmission transmission =
         new Transmission(sender, packet, swarm.nowMillis(), swarm.nowMillis() + millis);
     collision = !onAir.isEmpty();
-    onAir.add(begun);
-    swarm.plan(millis, () -> end(begun));
+    onAir.add(transmission);
+    swarm.plan(millis, () -> end(transmission));
   }
 
   private void end(Transmission ended) {
     onAir.remove(ended);
     Radio sender = ended.sender();
     busy.add(ended.fromMillis(), swarm.nowMillis());
-    sender.sent(ended.fromMillis());
+    sender.recordTransmission(ended.fromMillis());
     minutePercentMax = Math.max(minutePercentMax, busyPercent());
     hourPercentMax = Math.max(hourPercentMax, sender.sentPercent());
     for (Radio radio : radios.values()) {

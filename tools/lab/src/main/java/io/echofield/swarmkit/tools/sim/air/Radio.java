@@ -39,8 +39,8 @@ final class Radio {
   private final VirtualNode node;
 
   private final Deque<Packet> queue = new ArrayDeque<>();
-  private final Set<Long> seen = BoundedMap.recentSet(SEEN_MAX);
-  private final BusyTime sent = new BusyTime(HOUR_MILLIS);
+  private final Set<Long> seenPackets = BoundedMap.recentSet(SEEN_MAX);
+  private final BusyTime transmitTime = new BusyTime(HOUR_MILLIS);
   private boolean waiting;
 
   Radio(Mesh mesh, VirtualNode node) {
@@ -61,7 +61,7 @@ final class Radio {
 
   private void report() {
     swarm.plan(Mesh.MINUTE_MILLIS, this::report);
-    mesh.link(node).ifPresent(link -> link.reported(mesh.busyPercent(), sentPercent()));
+    mesh.link(node).ifPresent(link -> link.onUtilisationReport(mesh.busyPercent(), sentPercent()));
   }
 
   private void telemetry() {
@@ -76,19 +76,19 @@ final class Radio {
   }
 
   /** Notes that a transmission of this radio ends now. */
-  void sent(long fromMillis) {
-    sent.add(fromMillis, swarm.nowMillis());
+  void recordTransmission(long fromMillis) {
+    transmitTime.add(fromMillis, swarm.nowMillis());
   }
 
   /** Returns the part of the last hour in which this radio was sending, 0 to 100. */
   double sentPercent() {
-    return sent.percent(swarm.nowMillis());
+    return transmitTime.percent(swarm.nowMillis());
   }
 
   /** Queues a packet; returns false if the duty cycle forbids it. */
   boolean send(Packet packet) {
-    seen.add(packet.number());
-    if (!mesh.admits(sentPercent())) {
+    seenPackets.add(packet.number());
+    if (!mesh.dutyCycleAllows(sentPercent())) {
       return false;
     }
     if (queue.size() < QUEUE_PACKETS_MAX) {
@@ -102,11 +102,11 @@ final class Radio {
     if (!isOn()) {
       return;
     }
-    if (seen.contains(packet.number())) {
+    if (seenPackets.contains(packet.number())) {
       queue.removeIf(own -> own.number() == packet.number());
       return;
     }
-    seen.add(packet.number());
+    seenPackets.add(packet.number());
     if (packet.hops() > 0) {
       send(packet.relayed());
     }

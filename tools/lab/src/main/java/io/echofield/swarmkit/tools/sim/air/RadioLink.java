@@ -14,18 +14,18 @@ final class RadioLink {
   private final Mesh mesh;
   private final Radio radio;
   private final Deque<Packet.Frame> frames = new ArrayDeque<>();
-  private AirtimeThrottle pace;
+  private AirtimeThrottle throttle;
   private boolean pausing;
   private boolean overDutyCycle;
 
-  RadioLink(Mesh mesh, Radio radio, AirtimeThrottle pace) {
+  RadioLink(Mesh mesh, Radio radio, AirtimeThrottle throttle) {
     this.mesh = mesh;
     this.radio = radio;
-    this.pace = pace;
+    this.throttle = throttle;
   }
 
   LinkLimits limits() {
-    return LinkLimits.radio(mesh.cell().limits().frameBytesMax(), pace.share());
+    return LinkLimits.radio(mesh.cell().limits().frameBytesMax(), throttle.share());
   }
 
   boolean offer(Packet.Frame frame) {
@@ -34,12 +34,12 @@ final class RadioLink {
     }
     frames.addLast(frame);
     if (!pausing) {
-      next();
+      sendNext();
     }
     return true;
   }
 
-  private void next() {
+  private void sendNext() {
     pausing = !frames.isEmpty();
     if (pausing) {
       int bytes = frames.getFirst().bytes().size();
@@ -47,16 +47,16 @@ final class RadioLink {
       if (!overDutyCycle) {
         frames.removeFirst();
       }
-      long pause = overDutyCycle ? Mesh.MINUTE_MILLIS : pace.share().pauseMillis(bytes);
-      mesh.swarm().plan(pause, this::next);
+      long pause = overDutyCycle ? Mesh.MINUTE_MILLIS : throttle.share().pauseMillis(bytes);
+      mesh.swarm().plan(pause, this::sendNext);
     }
   }
 
   /** Adjusts the throttle to the utilisation that the radio reports each minute. */
-  void reported(double busyPercent, double sentPercent) {
-    AirtimeThrottle before = pace;
-    pace = pace.after(busyPercent, sentPercent);
-    if (!pace.equals(before)) {
+  void onUtilisationReport(double busyPercent, double sentPercent) {
+    AirtimeThrottle before = throttle;
+    throttle = throttle.after(busyPercent, sentPercent);
+    if (!throttle.equals(before)) {
       mesh.cell().paced(radio.node());
     }
   }

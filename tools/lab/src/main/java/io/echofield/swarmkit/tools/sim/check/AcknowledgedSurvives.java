@@ -18,8 +18,8 @@ import java.util.TreeMap;
  * <p>This excludes entries that were only on a store which was replaced by an older copy.
  */
 final class AcknowledgedSurvives extends Checker {
-  private final SortedMap<EntryId, VirtualNode> acknowledged = new TreeMap<>();
-  private List<EntryId> committed = List.of();
+  private final SortedMap<EntryId, VirtualNode> holderByAcknowledgedEntry = new TreeMap<>();
+  private List<EntryId> lastCommittedEntries = List.of();
   private VirtualNode committer;
 
   @Override
@@ -30,12 +30,12 @@ final class AcknowledgedSurvives extends Checker {
   @Override
   public void committed(VirtualNode node, Event event, Outcome outcome) {
     committer = node;
-    committed = new ArrayList<>();
+    lastCommittedEntries = new ArrayList<>();
     if (!outcome.replies().isEmpty()) {
       for (Write write : outcome.writes()) {
         if (write instanceof Write.Append append
             && append.stored().entry().author().equals(node.author())) {
-          committed.add(append.stored().entry().id());
+          lastCommittedEntries.add(append.stored().entry().id());
         }
       }
     }
@@ -44,30 +44,31 @@ final class AcknowledgedSurvives extends Checker {
   @Override
   public void acknowledged(VirtualNode node, TaskId task) {
     if (node.store().reader().byPrefix(task.bytes(), 1).isEmpty()) {
-      violated(node, "acknowledged task " + task + ", which is not on its disk");
+      reportViolation(node, "acknowledged task " + task + ", which is not on its disk");
     } else if (node.equals(committer)) {
-      committed.forEach(id -> acknowledged.put(id, node));
+      lastCommittedEntries.forEach(id -> holderByAcknowledgedEntry.put(id, node));
     }
   }
 
   @Override
   public void began(VirtualNode node) {
-    acknowledged.forEach(
+    holderByAcknowledgedEntry.forEach(
         (id, author) -> {
           if (author.equals(node) && !node.store().reader().contains(id)) {
-            violated(node, "started without entry " + id + ", which it had acknowledged");
+            reportViolation(node, "started without entry " + id + ", which it had acknowledged");
           }
         });
   }
 
   @Override
   public void restored(VirtualNode node, boolean shown) {
-    for (EntryId id : List.copyOf(acknowledged.keySet())) {
-      boolean own = node.equals(acknowledged.get(id)) && !node.store().reader().contains(id);
+    for (EntryId id : List.copyOf(holderByAcknowledgedEntry.keySet())) {
+      boolean own =
+          node.equals(holderByAcknowledgedEntry.get(id)) && !node.store().reader().contains(id);
       if (simulation().nodes().values().stream().noneMatch(n -> n.store().reader().contains(id))) {
-        acknowledged.remove(id);
+        holderByAcknowledgedEntry.remove(id);
       } else if (own) {
-        acknowledged.put(id, anyHolder(id));
+        holderByAcknowledgedEntry.put(id, anyHolder(id));
       }
     }
   }
@@ -80,11 +81,11 @@ final class AcknowledgedSurvives extends Checker {
   }
 
   @Override
-  public void quiescent() {
+  public void onQuiescence() {
     for (VirtualNode node : simulation().running()) {
-      for (EntryId id : acknowledged.keySet()) {
+      for (EntryId id : holderByAcknowledgedEntry.keySet()) {
         if (!node.store().reader().contains(id)) {
-          violated(node, "does not hold entry " + id + ", which was acknowledged");
+          reportViolation(node, "does not hold entry " + id + ", which was acknowledged");
           return;
         }
       }

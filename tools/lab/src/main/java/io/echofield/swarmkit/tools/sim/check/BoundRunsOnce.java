@@ -35,13 +35,13 @@ final class BoundRunsOnce extends Checker {
   public void started(VirtualNode node, Job.RunAction job) {
     int incarnation = incarnations.getOrDefault(node.number(), 0);
     if (!runs.add(new Run(node.number(), incarnation, job.task(), job.gen(), job.term()))) {
-      violated(node, "ran term " + job.term() + " of task " + job.task() + " a second time");
-    } else if (!durable(node, job)) {
-      violated(node, "ran task " + job.task() + " before its disk knew that it runs");
+      reportViolation(node, "ran term " + job.term() + " of task " + job.task() + " a second time");
+    } else if (!isStartDurable(node, job)) {
+      reportViolation(node, "ran task " + job.task() + " before its disk knew that it runs");
     }
   }
 
-  private static boolean durable(VirtualNode node, Job.RunAction job) {
+  private static boolean isStartDurable(VirtualNode node, Job.RunAction job) {
     return node.store().reader().history(job.task().key(), 0, Integer.MAX_VALUE).stream()
         .anyMatch(
             stored ->

@@ -15,15 +15,16 @@ final class CancelStays extends TaskWatch {
   }
 
   @Override
-  void changed(VirtualNode node, TaskView before, Optional<TaskView> after) {
-    boolean stays = after.filter(view -> view.gen() > before.gen() || over(view)).isPresent();
+  void onChange(VirtualNode node, TaskView before, Optional<TaskView> after) {
+    boolean stays =
+        after.filter(view -> view.gen() > before.gen() || isCancelledOrDone(view)).isPresent();
     if (before.status() == TaskStatus.CANCELLED && !stays) {
       String now = after.map(view -> view.status().word()).orElse("no longer");
-      violated(node, "saw a task cancelled and now sees it " + now);
+      reportViolation(node, "saw a task cancelled and now sees it " + now);
     }
   }
 
-  private static boolean over(TaskView view) {
+  private static boolean isCancelledOrDone(TaskView view) {
     return view.status() == TaskStatus.CANCELLED || view.status() == TaskStatus.DONE;
   }
 }

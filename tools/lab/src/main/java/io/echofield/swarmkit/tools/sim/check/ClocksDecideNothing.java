@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 final class ClocksDecideNothing extends Checker {
   /** A beacon may be this late because of pauses after a change and a busy loop. */
-  private static final long LATE_MILLIS = 2_000;
+  private static final long TOLERANCE_MILLIS = 2_000;
 
   private static final long WINDOW_MILLIS = 60_000;
 
@@ -34,20 +34,20 @@ final class ClocksDecideNothing extends Checker {
    */
   private static final int BEACONS_PER_WINDOW_MAX = 150;
 
-  private record Line(int node, long process, String cell) {}
+  private record SenderKey(int node, long process, String cell) {}
 
   /** The beacons that one process of a node sends on one cell. */
   private static final class Cadence {
     private long lastMillis;
     private long windowMillis;
-    private int inWindow;
+    private int beaconsInWindow;
 
     Cadence(long sinceMillis) {
       lastMillis = sinceMillis;
     }
   }
 
-  private final Map<Line, Cadence> cadences = new HashMap<>();
+  private final Map<SenderKey, Cadence> cadences = new HashMap<>();
 
   @Override
   public int invariant() {
@@ -60,47 +60,49 @@ final class ClocksDecideNothing extends Checker {
       long now = simulation().swarm().nowMillis();
       Cadence cadence =
           cadences.computeIfAbsent(
-              new Line(node.number(), node.startsAndStops(), cell.name().text()),
-              line -> new Cadence(now));
+              new SenderKey(node.number(), node.startsAndStops(), cell.name().text()),
+              key -> new Cadence(now));
       if (now - cadence.windowMillis > WINDOW_MILLIS) {
         cadence.windowMillis = now;
-        cadence.inWindow = 0;
+        cadence.beaconsInWindow = 0;
       }
-      if (++cadence.inWindow == BEACONS_PER_WINDOW_MAX) {
-        violated(node, "sent " + cadence.inWindow + " beacons on " + cell.name() + " in a minute");
+      if (++cadence.beaconsInWindow == BEACONS_PER_WINDOW_MAX) {
+        reportViolation(
+            node,
+            "sent " + cadence.beaconsInWindow + " beacons on " + cell.name() + " in a minute");
       }
       cadence.lastMillis = now;
     }
   }
 
   @Override
-  public void statementDone() {
+  public void afterStatement() {
     long now = simulation().swarm().nowMillis();
     long beacon = simulation().swarm().settings().beaconMillis();
     for (VirtualNode node : simulation().running()) {
       for (VirtualCell cell : node.cells()) {
         if (cell.connected(node) && !node.suspended() && !cell.limits().radio()) {
           // The first beacon is due from the moment when the node is first able to send.
-          Line line = new Line(node.number(), node.startsAndStops(), cell.name().text());
-          long silent = now - cadences.computeIfAbsent(line, l -> new Cadence(now)).lastMillis;
+          SenderKey key = new SenderKey(node.number(), node.startsAndStops(), cell.name().text());
+          long silent = now - cadences.computeIfAbsent(key, l -> new Cadence(now)).lastMillis;
           long age = node.maxAgeMillis > 0 ? node.maxAgeMillis : 4 * beacon;
           long pause = Math.max(beacon, node.metered ? age : age / 3);
-          if (silent > pause + LATE_MILLIS) {
-            violated(node, "sent no beacon on " + cell.name() + " for " + silent);
+          if (silent > pause + TOLERANCE_MILLIS) {
+            reportViolation(node, "sent no beacon on " + cell.name() + " for " + silent);
           }
         }
       }
     }
-    forgive();
+    dropInactiveSenders();
   }
 
   /** Stops tracking the beacons of nodes that currently cannot send. */
-  private void forgive() {
+  private void dropInactiveSenders() {
     long now = simulation().swarm().nowMillis();
     for (VirtualNode node : simulation().running()) {
       for (VirtualCell cell : node.cells()) {
         if (node.suspended() || !cell.connected(node)) {
-          cadences.remove(new Line(node.number(), node.startsAndStops(), cell.name().text()));
+          cadences.remove(new SenderKey(node.number(), node.startsAndStops(), cell.name().text()));
         }
       }
     }
@@ -108,16 +110,16 @@ final class ClocksDecideNothing extends Checker {
   }
 
   @Override
-  public void leapt() {
+  public void onTimeJump() {
     cadences.clear();
   }
 
   @Override
-  public void quiescent() {
-    simulation().running().stream().limit(1).forEach(this::withoutStamps);
+  public void onQuiescence() {
+    simulation().running().stream().limit(1).forEach(this::checkWithoutTimestamps);
   }
 
-  private void withoutStamps(VirtualNode node) {
+  private void checkWithoutTimestamps(VirtualNode node) {
     TaskFold fold = new TaskFold(simulation().swarm().parts().hash());
     Ledger ledger = node.core().ledger();
     LedgerReader all = node.store().reader();
@@ -130,7 +132,7 @@ final class ClocksDecideNothing extends Checker {
       Optional<TaskView> without = fold.fold(unstamped, ledger);
       if (!seen.map(ClocksDecideNothing::outcome)
           .equals(without.map(ClocksDecideNothing::outcome))) {
-        violated(node, "task " + key + " is another one without time stamps");
+        reportViolation(node, "task " + key + " is another one without time stamps");
         return;
       }
     }

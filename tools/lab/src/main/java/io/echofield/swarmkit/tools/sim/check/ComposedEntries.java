@@ -24,7 +24,7 @@ final class ComposedEntries {
    * Called when a process ended or an outcome was committed: entries composed before and not
    * written never will be, for example because the disk was full.
    */
-  void settled(VirtualNode node) {
+  void discard(VirtualNode node) {
     byNode.remove(node.number());
   }
 
@@ -32,7 +32,7 @@ final class ComposedEntries {
    * Called when an entry is written: returns whether this process of the node composed it; true
    * only once.
    */
-  boolean writes(VirtualNode node, Entry entry) {
+  boolean removeIfComposed(VirtualNode node, Entry entry) {
     Set<EntryId> own = byNode.get(node.number());
     return own != null && entry.author().equals(node.author()) && own.remove(entry.id());
   }

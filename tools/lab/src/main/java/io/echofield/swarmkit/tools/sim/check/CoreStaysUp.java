@@ -15,6 +15,6 @@ final class CoreStaysUp extends Checker {
   public void fell(VirtualNode node, Event event, RuntimeException why) {
     StackTraceElement[] stack = why.getStackTrace();
     String where = stack.length > 0 ? " in " + stack[0] : "";
-    violated(node, event.getClass().getSimpleName() + " led to " + why + where);
+    reportViolation(node, event.getClass().getSimpleName() + " led to " + why + where);
   }
 }

@@ -13,14 +13,14 @@ final class DoneStays extends TaskWatch {
   }
 
   @Override
-  void changed(VirtualNode node, TaskView before, Optional<TaskView> after) {
+  void onChange(VirtualNode node, TaskView before, Optional<TaskView> after) {
     boolean stays =
         after
             .filter(view -> view.gen() > before.gen() || view.status() == TaskStatus.DONE)
             .isPresent();
     if (before.status() == TaskStatus.DONE && !stays) {
       String now = after.map(view -> view.status().word()).orElse("no longer");
-      violated(node, "saw a task done and now sees it " + now);
+      reportViolation(node, "saw a task done and now sees it " + now);
     }
   }
 }

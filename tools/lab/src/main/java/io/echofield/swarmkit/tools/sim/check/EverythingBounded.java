@@ -34,7 +34,7 @@ final class EverythingBounded extends Checker {
   private static final long WRITES_PER_ENTRY_MAX = 4;
 
   /** Other writes of one event: up to 256 tasks checked together, cursors, counters, peers. */
-  private static final int WRITES_BESIDE_MAX = 300;
+  private static final int OTHER_WRITES_MAX = 300;
 
   /**
    * Limit of bytes that one event may send on one LAN, besides entries of the ledger; most seen:
@@ -46,7 +46,7 @@ final class EverythingBounded extends Checker {
    * Number of times that one event may send the entire ledger: as new entries, as an answer and as
    * a tail.
    */
-  private static final long SENT_TIMES_MAX = 3;
+  private static final long LEDGER_COPIES_MAX = 3;
 
   /**
    * Bursts that one event may send, whatever the ledger's size: one, and an equally large answer
@@ -54,13 +54,13 @@ final class EverythingBounded extends Checker {
    */
   private static final long BURSTS_MAX = 2;
 
-  private static final long FRAMES_BESIDE_MAX = 28;
+  private static final long OTHER_FRAMES_MAX = 28;
 
   /** Entries written by a node that no other node is known to have stored yet. */
-  private final Map<EntryId, Integer> alone = new HashMap<>();
+  private final Map<EntryId, Integer> writerByUnreplicatedEntry = new HashMap<>();
 
   private final ComposedEntries composed = new ComposedEntries();
-  private final Set<EntryId> written = new HashSet<>();
+  private final Set<EntryId> writtenEntries = new HashSet<>();
   private final Map<Integer, Map<LinkName, Long>> cursors = new HashMap<>();
   private final RadioShares shares = new RadioShares();
 
@@ -76,7 +76,7 @@ final class EverythingBounded extends Checker {
 
   @Override
   public void ended(VirtualNode node) {
-    composed.settled(node);
+    composed.discard(node);
   }
 
   @Override
@@ -89,33 +89,33 @@ final class EverythingBounded extends Checker {
     if (event instanceof Event.LinkUp up) {
       shares.linkUp(node, up.link());
     }
-    bounds(node, outcome);
+    checkBounds(node, outcome);
     for (Write write : outcome.writes()) {
       if (write instanceof Write.Append append) {
-        held(node, append.stored().entry());
-        shares.exists(append.stored().entry());
+        onStored(node, append.stored().entry());
+        shares.recordEntrySize(append.stored().entry());
       }
     }
-    composed.settled(node);
+    composed.discard(node);
     for (Write write : outcome.writes()) {
       if (write instanceof Write.Cursor cursor) {
-        moved(node, cursor);
+        checkCursorAdvance(node, cursor);
       }
     }
   }
 
-  private void bounds(VirtualNode node, Outcome outcome) {
+  private void checkBounds(VirtualNode node, Outcome outcome) {
     long entries = outcome.writes().stream().filter(Write.Append.class::isInstance).count();
-    if (outcome.writes().size() > WRITES_PER_ENTRY_MAX * entries + WRITES_BESIDE_MAX) {
-      violated(
+    if (outcome.writes().size() > WRITES_PER_ENTRY_MAX * entries + OTHER_WRITES_MAX) {
+      reportViolation(
           node,
           "makes " + outcome.writes().size() + " writes at once for " + entries + " new entries");
     }
     for (VirtualCell cell : node.cells()) {
       long bytes = sentBytes(outcome, cell.name());
       // By radio, the node's share is the limit.
-      if (bytes > SENT_BYTES_MAX && !cell.limits().radio() && bytes > saidMax(node, cell)) {
-        violated(node, "says " + bytes + " bytes at once on " + cell.name());
+      if (bytes > SENT_BYTES_MAX && !cell.limits().radio() && bytes > sentBytesMax(node, cell)) {
+        reportViolation(node, "says " + bytes + " bytes at once on " + cell.name());
       }
     }
   }
@@ -128,48 +128,48 @@ final class EverythingBounded extends Checker {
     return bytes;
   }
 
-  private static long saidMax(VirtualNode node, VirtualCell cell) {
+  private static long sentBytesMax(VirtualNode node, VirtualCell cell) {
     LinkLimits limits = cell.limits();
     long held =
         node.store().reader().arrivals(0, Integer.MAX_VALUE).stream()
             .mapToLong(stored -> stored.entry().canonical().size())
             .sum();
     return Math.min(
-        SENT_BYTES_MAX + SENT_TIMES_MAX * held,
-        BURSTS_MAX * limits.burstBytes() + FRAMES_BESIDE_MAX * limits.frameBytesMax());
+        SENT_BYTES_MAX + LEDGER_COPIES_MAX * held,
+        BURSTS_MAX * limits.burstBytes() + OTHER_FRAMES_MAX * limits.frameBytesMax());
   }
 
   @Override
   public void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
-    if (cell.limits().radio() && !shares.take(node, cell, frame)) {
-      violated(node, "says more on " + cell.name() + " than its share of it");
+    if (cell.limits().radio() && !shares.tryConsume(node, cell, frame)) {
+      reportViolation(node, "says more on " + cell.name() + " than its share of it");
     }
   }
 
-  private void held(VirtualNode node, Entry entry) {
+  private void onStored(VirtualNode node, Entry entry) {
     // Two duplicates of a node may write the very same entry.
-    boolean own = composed.writes(node, entry);
-    if (own && written.add(entry.id())) {
-      alone.put(entry.id(), node.number());
+    boolean own = composed.removeIfComposed(node, entry);
+    if (own && writtenEntries.add(entry.id())) {
+      writerByUnreplicatedEntry.put(entry.id(), node.number());
     } else {
-      Integer writer = alone.get(entry.id());
+      Integer writer = writerByUnreplicatedEntry.get(entry.id());
       if (writer != null && writer != node.number()) {
-        alone.remove(entry.id());
+        writerByUnreplicatedEntry.remove(entry.id());
       }
     }
   }
 
-  private void moved(VirtualNode node, Write.Cursor cursor) {
+  private void checkCursorAdvance(VirtualNode node, Write.Cursor cursor) {
     long before =
         cursors
             .computeIfAbsent(node.number(), number -> new HashMap<>())
             .getOrDefault(cursor.link(), 0L);
     cursors.get(node.number()).put(cursor.link(), cursor.arrival());
-    int many = (int) Math.max(0, Math.min(Integer.MAX_VALUE, cursor.arrival() - before));
-    for (StoredEntry stored : node.store().reader().arrivals(before, many)) {
-      Integer writer = alone.get(stored.entry().id());
+    int count = (int) Math.max(0, Math.min(Integer.MAX_VALUE, cursor.arrival() - before));
+    for (StoredEntry stored : node.store().reader().arrivals(before, count)) {
+      Integer writer = writerByUnreplicatedEntry.get(stored.entry().id());
       if (writer != null && writer == node.number() && stored.arrival() <= cursor.arrival()) {
-        violated(
+        reportViolation(
             node,
             "took entry "
                 + stored.arrival()
@@ -182,14 +182,14 @@ final class EverythingBounded extends Checker {
   }
 
   @Override
-  public void end() {
+  public void onEnd() {
     for (VirtualNode node : simulation().running()) {
       if (node.core().rejections().counts().size() > Rejections.REASONS_MAX + 1) {
-        violated(node, "counts refusals under too many reasons");
+        reportViolation(node, "counts refusals under too many reasons");
       }
       for (LinkView link : node.core().links()) {
         if (link.pending() < 0 || link.cursor() > node.core().ledger().arrivals()) {
-          violated(node, "the outbox of " + link.name() + " is ahead of the ledger");
+          reportViolation(node, "the outbox of " + link.name() + " is ahead of the ledger");
         }
       }
     }

@@ -24,18 +24,18 @@ final class ForeignNeverCounts extends Checker {
   public void committed(VirtualNode node, Event event, Outcome outcome) {
     for (Write write : outcome.writes()) {
       if (write instanceof Write.Append append) {
-        taken(node, append.stored().entry(), append.stored().signatureValid());
+        checkStored(node, append.stored().entry(), append.stored().signatureValid());
       }
     }
   }
 
-  private void taken(VirtualNode node, Entry entry, boolean proven) {
+  private void checkStored(VirtualNode node, Entry entry, boolean verified) {
     EntryId id = simulation().swarm().parts().hash().entryId(entry.canonical());
     if (!id.equals(entry.id())) {
-      violated(
+      reportViolation(
           node, "took an entry under the id " + entry.id() + ", which is not that of its bytes");
-    } else if (proven && foreign(entry.canonical())) {
-      violated(node, "took the signature on an entry of another swarm for a valid one");
+    } else if (verified && isForeign(entry.canonical())) {
+      reportViolation(node, "took the signature on an entry of another swarm for a valid one");
     }
   }
 
@@ -43,13 +43,13 @@ final class ForeignNeverCounts extends Checker {
   public void started(VirtualNode node, Job.RunAction job) {
     boolean foreign =
         node.store().reader().byPrefix(job.task().bytes(), 1).stream()
-            .anyMatch(stored -> foreign(stored.entry().canonical()));
+            .anyMatch(stored -> isForeign(stored.entry().canonical()));
     if (foreign) {
-      violated(node, "carries out a task of another swarm");
+      reportViolation(node, "carries out a task of another swarm");
     }
   }
 
-  private boolean foreign(Bytes canonical) {
-    return simulation().hostile().foreign().contains(canonical);
+  private boolean isForeign(Bytes canonical) {
+    return simulation().attacker().foreign().contains(canonical);
   }
 }

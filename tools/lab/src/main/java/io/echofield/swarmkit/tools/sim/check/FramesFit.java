@@ -17,7 +17,7 @@ final class FramesFit extends Checker {
   @Override
   public void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
     if (frame.size() > cell.limits().frameBytesMax()) {
-      violated(
+      reportViolation(
           node,
           Texts.format(
               "%d bytes on %s of %s, which carries %d",

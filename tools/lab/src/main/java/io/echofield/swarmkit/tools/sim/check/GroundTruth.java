@@ -24,7 +24,8 @@ final class GroundTruth implements Trust {
   private final Simulation simulation;
 
   private final VirtualNode node;
-  private final SortedMap<Author, List<Body.RosterItem.Head>> removed = new TreeMap<>();
+  private final SortedMap<Author, List<Body.RosterItem.Head>> headsByRemovedAuthor =
+      new TreeMap<>();
 
   GroundTruth(Simulation simulation, VirtualNode node) {
     this.simulation = simulation;
@@ -39,13 +40,15 @@ final class GroundTruth implements Trust {
     for (Body.RosterItem item : held) {
       if (item.version() <= version + 1 && item.item() instanceof Body.RosterItem.Revoke revoke) {
         version = item.version();
-        removed.computeIfAbsent(revoke.author(), any -> new ArrayList<>()).addAll(revoke.heads());
+        headsByRemovedAuthor
+            .computeIfAbsent(revoke.author(), any -> new ArrayList<>())
+            .addAll(revoke.heads());
       }
     }
   }
 
   boolean isRemoved(Author author) {
-    return removed.containsKey(author);
+    return headsByRemovedAuthor.containsKey(author);
   }
 
   @Override
@@ -54,7 +57,7 @@ final class GroundTruth implements Trust {
       return member(entry.author()).isPresent();
     }
     boolean before =
-        removed.get(entry.author()).stream()
+        headsByRemovedAuthor.get(entry.author()).stream()
             .anyMatch(head -> head.epoch() == entry.log().epoch() && entry.seq() <= head.seq());
     // Which branch of a fork the removal names is left to the node, and to RevokedLogs' own tests.
     boolean forked = node.store().reader().log(entry.log(), entry.seq(), entry.seq(), 2).size() > 1;

@@ -28,13 +28,13 @@ import java.util.Set;
  */
 final class HealthTopicsAreTrue extends Checker {
   private static final long SAMPLE_MILLIS = 10_000;
-  private static final long WRONG_MILLIS_MAX = 300_000;
+  private static final long STALE_MILLIS_MAX = 300_000;
 
   /** A node with a radio waits for four statuses before it reports a peer as offline. */
-  private static final long RADIO_MILLIS = 3_600_000;
+  private static final long RADIO_DETECTION_MILLIS = 3_600_000;
 
   /** Time for the nodes to detect that a peer is gone. */
-  private static final long NOTICE_MILLIS = 90_000;
+  private static final long DETECTION_MILLIS = 90_000;
 
   private static final String OFFLINE = HealthState.OFFLINE.word();
 
@@ -49,7 +49,7 @@ final class HealthTopicsAreTrue extends Checker {
    * Topics that are exempt from the check. A beacon without a document, as after a wipe, looks like
    * {@code documents: false} (R-4).
    */
-  private final Set<Topic> withheld = new HashSet<>();
+  private final Set<Topic> exemptTopics = new HashSet<>();
 
   @Override
   public int invariant() {
@@ -57,7 +57,7 @@ final class HealthTopicsAreTrue extends Checker {
   }
 
   @Override
-  public void leapt() {
+  public void onTimeJump() {
     deadlines.clear();
   }
 
@@ -70,7 +70,7 @@ final class HealthTopicsAreTrue extends Checker {
       for (VirtualNode peer : simulation().swarm().nodes()) {
         if (read.value().sender().filter(peer.author()::equals).isPresent()
             && cell.health.of(peer.id()).isEmpty()) {
-          withheld.add(new Topic(cell, peer));
+          exemptTopics.add(new Topic(cell, peer));
         }
       }
     }
@@ -88,9 +88,9 @@ final class HealthTopicsAreTrue extends Checker {
    * invariant.
    */
   @Override
-  public void afterwards() {
+  public void afterSuccess() {
     List<VirtualNode> running = simulation().running();
-    if (!simulation().fair() || running.size() < 2) {
+    if (!simulation().fullyHealed() || running.size() < 2) {
       return;
     }
     VirtualSwarm swarm = simulation().swarm();
@@ -98,7 +98,7 @@ final class HealthTopicsAreTrue extends Checker {
     VirtualNode lost = running.get(swarm.random().nextInt(running.size()));
     swarm.bridges().forEach(VirtualBridge::cut);
     lost.cells().forEach(cell -> lost.cutWithWill(cell, SAMPLE_MILLIS));
-    settle(NOTICE_MILLIS);
+    settle(DETECTION_MILLIS);
     lost.cells().forEach(lost::heal);
     swarm.run(SAMPLE_MILLIS);
     swarm.bridges().forEach(VirtualBridge::heal);
@@ -115,7 +115,7 @@ final class HealthTopicsAreTrue extends Checker {
     sample();
     long fromMillis = swarm.nowMillis();
     while (simulation().violations().isEmpty()
-        && deadlines.values().stream().anyMatch(at -> at <= fromMillis + WRONG_MILLIS_MAX)) {
+        && deadlines.values().stream().anyMatch(at -> at <= fromMillis + STALE_MILLIS_MAX)) {
       swarm.run(SAMPLE_MILLIS);
       sample();
     }
@@ -124,14 +124,15 @@ final class HealthTopicsAreTrue extends Checker {
   private void sample() {
     long nowMillis = simulation().swarm().nowMillis();
     sampleMillis = nowMillis + SAMPLE_MILLIS;
-    withheld.removeIf(topic -> document(topic).isPresent());
+    exemptTopics.removeIf(topic -> document(topic).isPresent());
     Map<Topic, Long> wrong = new HashMap<>();
     for (VirtualCell cell : simulation().cells().values()) {
       List<VirtualNode> writers =
           cell.connected().stream().filter(node -> mayWrite(node, cell)).toList();
       for (VirtualNode peer : simulation().nodes().values()) {
         Topic topic = new Topic(cell, peer);
-        List<String> listed = writers.stream().map(node -> listed(node, peer)).distinct().toList();
+        List<String> listed =
+            writers.stream().map(node -> listedState(node, peer)).distinct().toList();
         if (listed.size() == 1 && !listed.contains("") && !agrees(topic, listed.get(0), writers)) {
           wrong.put(topic, deadlines.getOrDefault(topic, nowMillis + allowedMillis(listed.get(0))));
           if (nowMillis > wrong.get(topic)) {
@@ -147,7 +148,7 @@ final class HealthTopicsAreTrue extends Checker {
     boolean radio =
         listed.equals(OFFLINE)
             && simulation().cells().values().stream().anyMatch(cell -> cell.limits().radio());
-    return WRONG_MILLIS_MAX + (radio ? RADIO_MILLIS : 0);
+    return STALE_MILLIS_MAX + (radio ? RADIO_DETECTION_MILLIS : 0);
   }
 
   private void report(Topic topic, String listed) {
@@ -155,7 +156,7 @@ final class HealthTopicsAreTrue extends Checker {
         document(topic)
             .map(found -> found.state().word() + found.via().map(via -> " via " + via).orElse(""))
             .orElse("nothing");
-    violated(
+    reportViolation(
         topic.node(),
         "is listed as " + listed + ", but its topic on " + topic.cell().name() + " says " + shown);
   }
@@ -169,7 +170,7 @@ final class HealthTopicsAreTrue extends Checker {
   }
 
   private boolean agrees(Topic topic, String listed, List<VirtualNode> writers) {
-    if (withheld.stream().anyMatch(other -> other.node().equals(topic.node()))) {
+    if (exemptTopics.stream().anyMatch(other -> other.node().equals(topic.node()))) {
       return true;
     }
     Optional<HealthDocument> document = document(topic);
@@ -182,7 +183,8 @@ final class HealthTopicsAreTrue extends Checker {
         .filter(node -> node.id().equals(document.get().via().orElse(topic.node().id())))
         .filter(node -> !writers.contains(node) && !shown.equals(OFFLINE))
         .anyMatch(
-            node -> topic.cell().isReachedBy(node) && listed(node, topic.node()).equals(shown));
+            node ->
+                topic.cell().isReachedBy(node) && listedState(node, topic.node()).equals(shown));
   }
 
   private static Optional<HealthDocument> document(Topic topic) {
@@ -192,7 +194,7 @@ final class HealthTopicsAreTrue extends Checker {
   /**
    * Returns a member's state in a node's list, with all kinds of absence as offline; else empty.
    */
-  private static String listed(VirtualNode node, VirtualNode peer) {
+  private static String listedState(VirtualNode node, VirtualNode peer) {
     if (node.id().equals(peer.id())) {
       return node.core().report().map(own -> own.state().word()).orElse("");
     }

@@ -34,21 +34,22 @@ final class HoldersStop extends Checker {
     Optional<TaskView> view =
         new TaskFold(simulation().swarm().parts().hash())
             .fold(known, new GroundTruth(simulation(), node));
-    if (view.filter(task -> runs(node, job, task)).isEmpty()) {
+    if (view.filter(task -> holdsTask(node, job, task)).isEmpty()) {
       String seen = view.map(task -> task.status().word()).orElse("unknown");
-      violated(node, "started " + job(job) + ", which is " + seen + " as its disk shows");
+      reportViolation(
+          node, "started " + describe(job) + ", which is " + seen + " as its disk shows");
       return;
     }
-    boolean bound =
+    boolean targeted =
         known.stream()
             .anyMatch(s -> s.entry().body() instanceof Body.Create c && c.target().isPresent());
-    if (!bound) {
+    if (!targeted) {
       known.forEach(stored -> compare(node, job, stored.entry()));
     }
   }
 
   /** Whether this node holds the task in the term that the job names. */
-  private static boolean runs(VirtualNode node, Job.RunAction job, TaskView task) {
+  private static boolean holdsTask(VirtualNode node, Job.RunAction job, TaskView task) {
     return task.id().equals(job.task())
         && task.status() == TaskStatus.RUNNING
         && task.gen() == job.gen()
@@ -56,7 +57,7 @@ final class HoldersStop extends Checker {
         && task.holder().filter(node.author()::equals).isPresent();
   }
 
-  private static String job(Job.RunAction job) {
+  private static String describe(Job.RunAction job) {
     return "term " + job.term() + " of task " + job.task();
   }
 
@@ -69,12 +70,13 @@ final class HoldersStop extends Checker {
       return;
     }
     boolean taken = life.phase() == Phase.CLAIMED || life.phase() == Phase.RUNNING;
-    boolean above = life.term() > job.term();
-    boolean beside = life.term() == job.term();
+    boolean laterTerm = life.term() > job.term();
+    boolean sameTerm = life.term() == job.term();
     boolean wins =
         life.phase() == Phase.RUNNING || rank(job.task(), held.author()) > rank(job.task(), node);
-    if (taken && (above || (beside && wins))) {
-      violated(node, "started " + job(job) + " and knew who holds it: " + held.author());
+    if (taken && (laterTerm || (sameTerm && wins))) {
+      reportViolation(
+          node, "started " + describe(job) + " and knew who holds it: " + held.author());
     }
   }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 final class LiveEqualsAll extends Checker {
   /** Checks one node after this many statements, and all nodes in the end. */
-  private static final int EVERY = 60;
+  private static final int STATEMENTS_PER_CHECK = 60;
 
   private int statements;
 
@@ -25,15 +25,15 @@ final class LiveEqualsAll extends Checker {
   }
 
   @Override
-  public void statementDone() {
+  public void afterStatement() {
     List<VirtualNode> running = simulation().running();
-    if (++statements % EVERY == 0 && !running.isEmpty()) {
-      compare(running.get(statements / EVERY % running.size()));
+    if (++statements % STATEMENTS_PER_CHECK == 0 && !running.isEmpty()) {
+      compare(running.get(statements / STATEMENTS_PER_CHECK % running.size()));
     }
   }
 
   @Override
-  public void end() {
+  public void onEnd() {
     simulation().running().stream().limit(2).forEach(this::compare);
   }
 
@@ -43,9 +43,9 @@ final class LiveEqualsAll extends Checker {
     LedgerReader all = node.store().reader();
     for (TaskKey key : WrittenTasks.of(all)) {
       Optional<TaskView> live = ledger.task(key);
-      Optional<TaskView> whole = fold.fold(all.history(key, 0, Integer.MAX_VALUE), ledger);
-      if (!live.map(fold::canonical).equals(whole.map(fold::canonical))) {
-        violated(node, "task " + key + " looks another from all of its entries");
+      Optional<TaskView> fromHistory = fold.fold(all.history(key, 0, Integer.MAX_VALUE), ledger);
+      if (!live.map(fold::canonical).equals(fromHistory.map(fold::canonical))) {
+        reportViolation(node, "task " + key + " looks another from all of its entries");
         return;
       }
     }

@@ -24,17 +24,17 @@ final class MergeOrderDoesNotMatter extends Checker {
   }
 
   @Override
-  public void quiescent() {
+  public void onQuiescence() {
     for (VirtualNode node : simulation().running()) {
-      mergeAnew(node);
+      checkShuffledMerge(node);
       return;
     }
   }
 
-  private void mergeAnew(VirtualNode node) {
+  private void checkShuffledMerge(VirtualNode node) {
     SwarmParts parts = simulation().swarm().parts();
     RosterState roster = parts.roster(node.keys());
-    Ledger anew =
+    Ledger rebuilt =
         new Ledger(
             parts.hash(),
             roster,
@@ -52,15 +52,15 @@ final class MergeOrderDoesNotMatter extends Checker {
       entries.set(i, entries.get(j));
       entries.set(j, moved);
       if (random.nextInt(4) == 0) {
-        anew.merge(moved.entry());
+        rebuilt.merge(moved.entry());
       }
     }
-    entries.forEach(stored -> anew.merge(stored.entry()));
-    Ledger held = node.core().ledger();
-    if (!anew.live().equals(held.live())) {
-      violated(node, "another order of the same entries gives another LIVE");
-    } else if (!anew.index().hash().equals(held.index().hash())) {
-      violated(node, "another order of the same entries gives other tasks");
+    entries.forEach(stored -> rebuilt.merge(stored.entry()));
+    Ledger original = node.core().ledger();
+    if (!rebuilt.live().equals(original.live())) {
+      reportViolation(node, "another order of the same entries gives another LIVE");
+    } else if (!rebuilt.index().hash().equals(original.index().hash())) {
+      reportViolation(node, "another order of the same entries gives other tasks");
     }
   }
 }

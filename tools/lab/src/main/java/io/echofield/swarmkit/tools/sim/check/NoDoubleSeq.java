@@ -18,12 +18,12 @@ import java.util.Set;
  * that the folder reveals; and if two entries have the same number, both are kept.
  */
 final class NoDoubleSeq extends Checker {
-  private record Place(int node, int incarnation, LogId log, long seq) {}
+  private record LogPosition(int node, int incarnation, LogId log, long seq) {}
 
-  private final Map<Place, EntryId> written = new HashMap<>();
+  private final Map<LogPosition, EntryId> entryByPosition = new HashMap<>();
   private final Map<Integer, Integer> incarnations = new HashMap<>();
   private final ComposedEntries composed = new ComposedEntries();
-  private final Set<EntryId> durable = new HashSet<>();
+  private final Set<EntryId> durableEntries = new HashSet<>();
 
   @Override
   public int invariant() {
@@ -37,7 +37,7 @@ final class NoDoubleSeq extends Checker {
 
   @Override
   public void ended(VirtualNode node) {
-    composed.settled(node);
+    composed.discard(node);
   }
 
   @Override
@@ -45,7 +45,7 @@ final class NoDoubleSeq extends Checker {
     if (!shown) {
       incarnations.merge(node.number(), 1, Integer::sum);
     }
-    durable.removeIf(
+    durableEntries.removeIf(
         id ->
             simulation().nodes().values().stream().noneMatch(n -> n.store().reader().contains(id)));
   }
@@ -54,31 +54,33 @@ final class NoDoubleSeq extends Checker {
   public void committed(VirtualNode node, Event event, Outcome outcome) {
     for (Write write : outcome.writes()) {
       if (write instanceof Write.Append append) {
-        written(node, append.stored().entry());
+        checkWrite(node, append.stored().entry());
       }
     }
-    composed.settled(node);
+    composed.discard(node);
   }
 
-  private void written(VirtualNode node, Entry entry) {
-    if (!composed.writes(node, entry)) {
+  private void checkWrite(VirtualNode node, Entry entry) {
+    if (!composed.removeIfComposed(node, entry)) {
       return;
     }
-    durable.add(entry.id());
+    durableEntries.add(entry.id());
     int incarnation = incarnations.getOrDefault(node.number(), 0);
     EntryId before =
-        written.put(new Place(node.number(), incarnation, entry.log(), entry.seq()), entry.id());
+        entryByPosition.put(
+            new LogPosition(node.number(), incarnation, entry.log(), entry.seq()), entry.id());
     if (before != null && !before.equals(entry.id())) {
-      violated(node, "wrote seq " + entry.seq() + " of epoch " + entry.log().epoch() + " twice");
+      reportViolation(
+          node, "wrote seq " + entry.seq() + " of epoch " + entry.log().epoch() + " twice");
     }
   }
 
   @Override
-  public void quiescent() {
+  public void onQuiescence() {
     for (VirtualNode node : simulation().running()) {
-      for (EntryId id : durable) {
+      for (EntryId id : durableEntries) {
         if (!node.store().reader().contains(id)) {
-          violated(node, "an entry that was written is not kept: two with its number?");
+          reportViolation(node, "an entry that was written is not kept: two with its number?");
           return;
         }
       }

@@ -19,56 +19,56 @@ import java.util.Map;
  * their share of the channel. Only the fragments of one entry may exceed it.
  */
 final class RadioShares {
-  private static final double MILLIS_A_SECOND = 1_000;
+  private static final double MILLIS_PER_SECOND = 1_000;
 
-  private record Line(int node, LinkName link) {}
+  private record SenderKey(int node, LinkName link) {}
 
   /** The unused part of a share at a point in time, in the unit of {@link #cost}. */
-  private record Left(double room, long atMillis) {}
+  private record Budget(double remaining, long atMillis) {}
 
-  private final Map<Line, Left> shares = new HashMap<>();
+  private final Map<SenderKey, Budget> budgetBySender = new HashMap<>();
   private int entryBytesMax;
 
   void linkUp(VirtualNode node, LinkName link) {
-    shares.remove(new Line(node.number(), link));
+    budgetBySender.remove(new SenderKey(node.number(), link));
   }
 
   /** Called for each entry that any node stores. */
-  void exists(Entry entry) {
+  void recordEntrySize(Entry entry) {
     entryBytesMax = Math.max(entryBytesMax, entry.canonical().size());
   }
 
   /** Counts a frame sent by radio; returns whether the share allows it. */
-  boolean take(VirtualNode node, VirtualCell cell, Bytes frame) {
+  boolean tryConsume(VirtualNode node, VirtualCell cell, Bytes frame) {
     LinkLimits limits = cell.limits();
-    Line line = new Line(node.number(), cell.name());
+    SenderKey key = new SenderKey(node.number(), cell.name());
     long now = node.swarm().nowMillis();
     double burst =
         (double) cost(limits, limits.frameBytesMax())
             * limits.burstBytes()
             / limits.frameBytesMax();
-    Left before = shares.getOrDefault(line, new Left(burst, now));
+    Budget before = budgetBySender.getOrDefault(key, new Budget(burst, now));
     // Use the highest rate; a radio's utilisation reports can only lower it.
     int rate = limits.air().map(AirShare::microsPerSecond).orElse(limits.bytesPerSecond());
-    double given = (now - before.atMillis()) * rate / MILLIS_A_SECOND;
-    double left = Math.min(burst, before.room() + given) - cost(limits, frame.size());
-    shares.put(line, new Left(left, now));
+    double refill = (now - before.atMillis()) * rate / MILLIS_PER_SECOND;
+    double left = Math.min(burst, before.remaining() + refill) - cost(limits, frame.size());
+    budgetBySender.put(key, new Budget(left, now));
     // A shorter frame costs more than a full-size one if the radio signs it.
-    int dearer = Math.max(0, cost(limits, frame.size()) - cost(limits, limits.frameBytesMax()));
-    return left + dearer >= -1 || left + dearer >= -owedMax(node, limits, frame);
+    int surcharge = Math.max(0, cost(limits, frame.size()) - cost(limits, limits.frameBytesMax()));
+    return left + surcharge >= -1 || left + surcharge >= -overdraftMax(node, limits, frame);
   }
 
   /**
    * Returns by how much the share may be exceeded after this frame: the further fragments of the
    * largest entry.
    */
-  private long owedMax(VirtualNode node, LinkLimits limits, Bytes frame) {
+  private long overdraftMax(VirtualNode node, LinkLimits limits, Bytes frame) {
     VirtualSwarm swarm = node.swarm();
-    boolean piece =
+    boolean fragment =
         swarm.decode(frame) instanceof Decoded.Accepted<Frame> good
             && good.value().message() instanceof Message.Frag;
     int room = limits.frameBytesMax() - swarm.frames(node.author()).fragOverheadBytes();
-    return piece ? (long) cost(limits, limits.frameBytesMax()) * (entryBytesMax / room) : 0;
+    return fragment ? (long) cost(limits, limits.frameBytesMax()) * (entryBytesMax / room) : 0;
   }
 
   /** Returns the bytes of a frame, or its microseconds on the air if the radio reports airtime. */

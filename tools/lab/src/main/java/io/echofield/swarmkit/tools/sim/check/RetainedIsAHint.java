@@ -18,14 +18,14 @@ import java.util.Set;
  * own retained data.
  */
 final class RetainedIsAHint extends Checker {
-  private record Place(int node, String cell, Channel channel) {}
+  private record TopicKey(int node, String cell, Channel channel) {}
 
   private static final long STEP_MILLIS = 100;
   private static final int REPAIR_STEPS = 150;
 
   private final Map<Integer, Long> arrivals = new HashMap<>();
-  private final Map<Place, Bytes> published = new HashMap<>();
-  private final Set<Place> mayBeLost = new HashSet<>();
+  private final Map<TopicKey, Bytes> lastFrameByTopic = new HashMap<>();
+  private final Set<TopicKey> mayBeLost = new HashSet<>();
 
   @Override
   public int invariant() {
@@ -42,28 +42,28 @@ final class RetainedIsAHint extends Checker {
     long held = node.core().ledger().arrivals();
     Long before = arrivals.put(node.number(), held);
     if (before != null && held < before) {
-      violated(node, "held " + before + " entries and now holds " + held);
+      reportViolation(node, "held " + before + " entries and now holds " + held);
     }
   }
 
   @Override
   public void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
     if (channel == Channel.BEACON || channel == Channel.HEAD) {
-      Place place = new Place(node.number(), cell.name().text(), channel);
-      published.put(place, frame);
+      TopicKey topic = new TopicKey(node.number(), cell.name().text(), channel);
+      lastFrameByTopic.put(topic, frame);
       // A slow transport may deliver this frame after it was replaced.
       if (cell.quality.loss() > 0 || cell.bytesPerSecond > 0) {
-        mayBeLost.add(place);
+        mayBeLost.add(topic);
       } else {
-        mayBeLost.remove(place);
+        mayBeLost.remove(topic);
       }
     }
   }
 
   /** Checks after the scenario: by then every node had time to correct its topics. */
   @Override
-  public void end() {
-    if (!simulation().fair()) {
+  public void onEnd() {
+    if (!simulation().fullyHealed()) {
       return;
     }
     for (VirtualNode node : simulation().running()) {
@@ -77,8 +77,8 @@ final class RetainedIsAHint extends Checker {
   }
 
   private void compare(VirtualNode node, VirtualCell cell, Channel channel) {
-    Place place = new Place(node.number(), cell.name().text(), channel);
-    Bytes mine = published.get(place);
+    TopicKey topic = new TopicKey(node.number(), cell.name().text(), channel);
+    Bytes mine = lastFrameByTopic.get(topic);
     Optional<VirtualCell.Kept> kept = cell.kept(channel, node.id(), 0);
     // A node notices an overwritten head when it connects again. It does not notice a lost one; it
     // sends the next one when there is news, over a metered link only if a member needs it.
@@ -86,18 +86,19 @@ final class RetainedIsAHint extends Checker {
         channel == Channel.HEAD
             && (node.metered
                 || kept.filter(k -> !k.own()).isPresent()
-                || mayBeLost.contains(place));
+                || mayBeLost.contains(topic));
     // A bridge may bring data that the node published on another cell.
-    boolean same = kept.filter(k -> newest(node, channel, k.frame())).isPresent();
+    boolean same = kept.filter(k -> isNewest(node, channel, k.frame())).isPresent();
     boolean due = mine != null || channel == Channel.BEACON;
-    if (due && !same && !hidden && !onTheWay(node, cell, channel)) {
-      violated(node, "what " + cell.name() + " keeps of its " + channel + " is not its newest");
+    if (due && !same && !hidden && !awaitCorrection(node, cell, channel)) {
+      reportViolation(
+          node, "what " + cell.name() + " keeps of its " + channel + " is not its newest");
     }
   }
 
-  private boolean newest(VirtualNode node, Channel channel, Bytes frame) {
+  private boolean isNewest(VirtualNode node, Channel channel, Bytes frame) {
     return node.cells().stream()
-        .map(cell -> published.get(new Place(node.number(), cell.name().text(), channel)))
+        .map(cell -> lastFrameByTopic.get(new TopicKey(node.number(), cell.name().text(), channel)))
         .anyMatch(frame::equals);
   }
 
@@ -105,11 +106,11 @@ final class RetainedIsAHint extends Checker {
    * Runs the swarm briefly and returns whether the retained frame gets corrected. A bridge can
    * always bring older data, which is corrected within a backoff of 10 s.
    */
-  private boolean onTheWay(VirtualNode node, VirtualCell cell, Channel channel) {
+  private boolean awaitCorrection(VirtualNode node, VirtualCell cell, Channel channel) {
     for (int step = 0; step < REPAIR_STEPS; step++) {
       simulation().swarm().run(STEP_MILLIS);
       if (cell.kept(channel, node.id(), 0)
-          .filter(kept -> newest(node, channel, kept.frame()))
+          .filter(kept -> isNewest(node, channel, kept.frame()))
           .isPresent()) {
         return true;
       }

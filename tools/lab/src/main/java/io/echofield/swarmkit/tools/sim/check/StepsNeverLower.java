@@ -22,11 +22,11 @@ import java.util.Set;
  */
 final class StepsNeverLower extends Checker {
   /** The entries that each node wrote on its current store. */
-  private final Map<Integer, Set<EntryId>> written = new HashMap<>();
+  private final Map<Integer, Set<EntryId>> entriesByNode = new HashMap<>();
 
   @Override
   public void restored(VirtualNode node, boolean shown) {
-    written.remove(node.number());
+    entriesByNode.remove(node.number());
   }
 
   @Override
@@ -36,7 +36,7 @@ final class StepsNeverLower extends Checker {
 
   @Override
   public void composed(VirtualNode node, Entry entry) {
-    written.computeIfAbsent(node.number(), number -> new HashSet<>()).add(entry.id());
+    entriesByNode.computeIfAbsent(node.number(), number -> new HashSet<>()).add(entry.id());
     if (!node.running() || entry.key().isEmpty() || entry.body() instanceof Body.Create) {
       return;
     }
@@ -45,12 +45,14 @@ final class StepsNeverLower extends Checker {
     Optional<TaskView> view = node.core().ledger().task(entry.key().get());
     if (entry.body() instanceof Body.Life life) {
       held.forEach(stored -> compare(node, life, stored.entry()));
-      if (view.filter(task -> fits(life, task) || ends(node, life, held)).isEmpty()) {
-        violated(node, "wrote " + cell(life) + " over " + seen(view));
+      if (view.filter(task -> isValidNextStep(life, task) || endsOwnAttempt(node, life, held))
+          .isEmpty()) {
+        reportViolation(node, "wrote " + describeStep(life) + " over " + describeState(view));
       }
     } else if (entry.body() instanceof Body.Reopen reopen) {
       if (view.filter(task -> reopen.gen() == task.gen() + 1).isEmpty()) {
-        violated(node, "reopened as generation " + reopen.gen() + " over " + seen(view));
+        reportViolation(
+            node, "reopened as generation " + reopen.gen() + " over " + describeState(view));
       }
     } else if (entry.body() instanceof Body.Edit edit) {
       for (StoredEntry stored : held) {
@@ -58,7 +60,7 @@ final class StepsNeverLower extends Checker {
             && stored.signatureValid()
             && mayEdit(node, stored.entry().author(), view)
             && seen.spec().version() >= edit.spec().version()) {
-          violated(node, "edited version " + edit.spec().version() + " over a newer one");
+          reportViolation(node, "edited version " + edit.spec().version() + " over a newer one");
         }
       }
     }
@@ -71,7 +73,7 @@ final class StepsNeverLower extends Checker {
   }
 
   /** Whether this is a valid next step from the task's state; a refusal is one. */
-  private static boolean fits(Body.Life life, TaskView task) {
+  private static boolean isValidNextStep(Body.Life life, TaskView task) {
     int next = task.term() + 1;
     int term =
         switch (life.phase()) {
@@ -83,7 +85,7 @@ final class StepsNeverLower extends Checker {
   }
 
   /** Whether this ends an attempt of the node itself, whatever happened to the task meanwhile. */
-  private static boolean ends(VirtualNode node, Body.Life life, List<StoredEntry> held) {
+  private static boolean endsOwnAttempt(VirtualNode node, Body.Life life, List<StoredEntry> held) {
     boolean end = life.phase() == Phase.FAILED || life.phase() == Phase.DONE;
     return end
         && held.stream()
@@ -91,17 +93,17 @@ final class StepsNeverLower extends Checker {
             .filter(entry -> entry.author().equals(node.author()))
             .anyMatch(
                 entry ->
-                    entry.body() instanceof Body.Life begun
-                        && begun.phase().isStarted()
-                        && begun.gen() == life.gen()
-                        && begun.term() == life.term());
+                    entry.body() instanceof Body.Life start
+                        && start.phase().isStarted()
+                        && start.gen() == life.gen()
+                        && start.term() == life.term());
   }
 
-  private static String cell(Body.Life life) {
+  private static String describeStep(Body.Life life) {
     return life.phase() + " of term " + life.term() + " in generation " + life.gen();
   }
 
-  private static String seen(Optional<TaskView> view) {
+  private static String describeState(Optional<TaskView> view) {
     return view.map(
             task -> task.status() + " of term " + task.term() + " in generation " + task.gen())
         .orElse("a task that it does not know");
@@ -113,12 +115,12 @@ final class StepsNeverLower extends Checker {
       return;
     }
     // Forged entries in the node's name, or entries of another incarnation, do not bind it.
-    boolean own = written.get(node.number()).contains(held.id());
+    boolean own = entriesByNode.get(node.number()).contains(held.id());
     boolean starts = life.phase() == Phase.CLAIMED || life.phase() == Phase.RUNNING;
     if (own && seen.term() == life.term() && seen.phase().compareTo(life.phase()) >= 0) {
-      violated(node, "wrote " + life.phase() + " over " + seen.phase() + " in one cell");
+      reportViolation(node, "wrote " + life.phase() + " over " + seen.phase() + " in one cell");
     } else if (starts && own && seen.term() > life.term()) {
-      violated(node, "began term " + life.term() + " but had written term " + seen.term());
+      reportViolation(node, "began term " + life.term() + " but had written term " + seen.term());
     }
   }
 }

@@ -13,14 +13,14 @@ import java.util.Optional;
 
 /** Compares each new state of a task on a node with the previous one there. */
 abstract class TaskWatch extends Checker {
-  private final Map<Integer, Map<TaskKey, TaskView>> seen = new HashMap<>();
+  private final Map<Integer, Map<TaskKey, TaskView>> lastViewsByNode = new HashMap<>();
 
   /** Called when a task's state changed on a node; empty: the task is gone. */
-  abstract void changed(VirtualNode node, TaskView before, Optional<TaskView> after);
+  abstract void onChange(VirtualNode node, TaskView before, Optional<TaskView> after);
 
   @Override
   public void restored(VirtualNode node, boolean shown) {
-    seen.remove(node.number());
+    lastViewsByNode.remove(node.number());
   }
 
   @Override
@@ -36,13 +36,14 @@ abstract class TaskWatch extends Checker {
   }
 
   private void compare(VirtualNode node, TaskKey key, Optional<TaskView> after) {
-    Map<TaskKey, TaskView> views = seen.computeIfAbsent(node.number(), number -> new HashMap<>());
+    Map<TaskKey, TaskView> views =
+        lastViewsByNode.computeIfAbsent(node.number(), number -> new HashMap<>());
     TaskView before = views.get(key);
     after.ifPresent(view -> views.put(key, view));
     if (before != null
         && after.filter(view -> !view.id().equals(before.id())).isEmpty()
-        && !isOfRemoved(node, key)) {
-      changed(node, before, after);
+        && !hasRemovedAuthor(node, key)) {
+      onChange(node, before, after);
     }
   }
 
@@ -50,7 +51,7 @@ abstract class TaskWatch extends Checker {
    * Whether a removed member wrote to the task. A removal invalidates the member's later entries,
    * even a result.
    */
-  private boolean isOfRemoved(VirtualNode node, TaskKey key) {
+  private boolean hasRemovedAuthor(VirtualNode node, TaskKey key) {
     return !simulation().removals().isEmpty()
         && node.store().reader().history(key, 0, Integer.MAX_VALUE).stream()
             .anyMatch(

@@ -26,21 +26,22 @@ final class UnprovenNeverActs extends Checker {
     GroundTruth truth = new GroundTruth(simulation(), node);
     Optional<StoredEntry> create =
         node.store().reader().byPrefix(job.task().bytes(), 1).stream().findFirst();
-    boolean sound =
+    boolean authorised =
         create
             .filter(stored -> stored.entry().body() instanceof Body.Create)
             .filter(stored -> truth.isAccepted(stored.entry()))
             .filter(truth::hasValidSignature)
             .isPresent();
-    if (!sound) {
-      violated(node, "carries out task " + job.task() + ", which no member signed");
+    if (!authorised) {
+      reportViolation(node, "carries out task " + job.task() + ", which no member signed");
     } else if (truth.isRemoved(node.author())) {
-      violated(node, "carries out task " + job.task() + " although it knows that it was removed");
+      reportViolation(
+          node, "carries out task " + job.task() + " although it knows that it was removed");
     }
   }
 
   @Override
-  public void quiescent() {
+  public void onQuiescence() {
     for (VirtualNode node : simulation().running()) {
       compare(node);
       return;
@@ -52,10 +53,10 @@ final class UnprovenNeverActs extends Checker {
     GroundTruth truth = new GroundTruth(simulation(), node);
     LedgerReader all = node.store().reader();
     for (TaskKey key : WrittenTasks.of(all)) {
-      Optional<TaskView> seen = node.core().ledger().task(key);
-      Optional<TaskView> just = fold.fold(all.history(key, 0, Integer.MAX_VALUE), truth);
-      if (!seen.map(fold::canonical).equals(just.map(fold::canonical))) {
-        violated(node, "task " + key + " is not what its signed entries make it");
+      Optional<TaskView> actual = node.core().ledger().task(key);
+      Optional<TaskView> expected = fold.fold(all.history(key, 0, Integer.MAX_VALUE), truth);
+      if (!actual.map(fold::canonical).equals(expected.map(fold::canonical))) {
+        reportViolation(node, "task " + key + " is not what its signed entries make it");
         return;
       }
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 /** V-1: nodes with equal entries and rosters always have equal task states and fingerprints. */
 final class ViewsAreAFunctionOfEntries extends Checker {
   /** Checks after this many statements, and in the end. */
-  private static final int EVERY = 8;
+  private static final int STATEMENTS_PER_CHECK = 8;
 
   private int statements;
 
@@ -21,19 +21,19 @@ final class ViewsAreAFunctionOfEntries extends Checker {
   }
 
   @Override
-  public void statementDone() {
-    if (++statements % EVERY == 0) {
+  public void afterStatement() {
+    if (++statements % STATEMENTS_PER_CHECK == 0) {
       compare();
     }
   }
 
   @Override
-  public void quiescent() {
+  public void onQuiescence() {
     compare();
   }
 
   @Override
-  public void end() {
+  public void onEnd() {
     compare();
   }
 
@@ -49,10 +49,10 @@ final class ViewsAreAFunctionOfEntries extends Checker {
 
   private void compare(Ledger a, Ledger b, VirtualNode node, VirtualNode other) {
     if (!a.live().equals(b.live())) {
-      violated(
+      reportViolation(
           node, "holds the same entries as " + simulation().nameOf(other) + " but not as LIVE");
     } else if (!a.index().hash().equals(b.index().hash())) {
-      violated(
+      reportViolation(
           node,
           "holds the same entries as " + simulation().nameOf(other) + " but sees others tasks");
     }
@@ -77,10 +77,10 @@ final class ViewsAreAFunctionOfEntries extends Checker {
     }
     Iterator<LogState> others = b.logs().values().iterator();
     for (LogState log : a.logs().values()) {
-      LogState its = others.next();
-      if (!log.log().equals(its.log())
-          || log.count() != its.count()
-          || !log.sum().equals(its.sum())) {
+      LogState otherLog = others.next();
+      if (!log.log().equals(otherLog.log())
+          || log.count() != otherLog.count()
+          || !log.sum().equals(otherLog.sum())) {
         return false;
       }
     }

@@ -24,13 +24,13 @@ import java.util.stream.Stream;
  */
 final class WorkIsDone extends Checker {
   /** Actions that every node executes; others are refused or wait for ever. */
-  private static final Set<String> CARRIED_OUT = Set.of("noop", "broken");
+  private static final Set<String> EXECUTED_ACTIONS = Set.of("noop", "broken");
 
   /** Extra starts beyond a task's attempt limit when its holders vanish (C-7). */
   private static final int TAKEOVERS_MAX = 2;
 
   /** A holder that was never reachable keeps its claim for this many leases (C-6). */
-  private static final int FAR_LEASES = 10;
+  private static final int UNREACHABLE_HOLDER_LEASES = 10;
 
   /** Duration of one claim slot, and of the pause in which a claim settles (C-3, C-4). */
   private static final long SLOT_MILLIS = 500;
@@ -39,11 +39,11 @@ final class WorkIsDone extends Checker {
   private static final int SLOTS_MAX = 64;
 
   /** Interval at which open tasks are checked, in virtual time. */
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long POLL_MILLIS = 1_000;
 
-  private record Unsettled(VirtualNode node, TaskKey task) {}
+  private record UnsettledTask(VirtualNode node, TaskKey task) {}
 
-  private Optional<Long> equalMillis = Optional.empty();
+  private Optional<Long> convergedMillis = Optional.empty();
 
   @Override
   public int invariant() {
@@ -51,46 +51,54 @@ final class WorkIsDone extends Checker {
   }
 
   @Override
-  public void quiescent() {
-    equalMillis = equalMillis.or(() -> Optional.of(simulation().swarm().nowMillis()));
+  public void onQuiescence() {
+    convergedMillis = convergedMillis.or(() -> Optional.of(simulation().swarm().nowMillis()));
   }
 
   @Override
-  public void afterwards() {
-    if (!simulation().fair()) {
+  public void afterSuccess() {
+    if (!simulation().fullyHealed()) {
       return;
     }
-    long latest = equalMillis.orElse(simulation().swarm().nowMillis()) + patienceMillis();
-    List<Unsettled> left = simulation().running().stream().flatMap(this::unsettled).toList();
-    while (!left.isEmpty() && simulation().swarm().nowMillis() < latest) {
-      simulation().swarm().run(LOOK_MILLIS);
-      left = left.stream().filter(this::isUnsettled).toList();
+    long deadlineMillis =
+        convergedMillis.orElse(simulation().swarm().nowMillis()) + timeoutMillis();
+    List<UnsettledTask> remaining =
+        simulation().running().stream().flatMap(this::unsettled).toList();
+    while (!remaining.isEmpty() && simulation().swarm().nowMillis() < deadlineMillis) {
+      simulation().swarm().run(POLL_MILLIS);
+      remaining = remaining.stream().filter(this::isUnsettled).toList();
     }
-    left.stream().findFirst().ifPresent(this::report);
+    remaining.stream().findFirst().ifPresent(this::report);
   }
 
   /**
    * Returns the longest wait: the claim of an unreachable holder expires, another node claims the
    * task, cannot start it and releases it, and the next one makes two attempts.
    */
-  private long patienceMillis() {
+  private long timeoutMillis() {
     long lease = NodeSettings.defaultLeaseMillis(simulation().swarm().settings().beaconMillis());
-    return FAR_LEASES * lease + lease / 8 + lease / 4 + 3 * SLOTS_MAX * SLOT_MILLIS;
+    return UNREACHABLE_HOLDER_LEASES * lease + lease / 8 + lease / 4 + 3 * SLOTS_MAX * SLOT_MILLIS;
   }
 
-  private Stream<Unsettled> unsettled(VirtualNode node) {
+  private Stream<UnsettledTask> unsettled(VirtualNode node) {
     return node.store().reader().tasks(Optional.empty(), Integer.MAX_VALUE).stream()
-        .map(task -> new Unsettled(node, task))
+        .map(task -> new UnsettledTask(node, task))
         .filter(this::isUnsettled);
   }
 
-  private boolean isUnsettled(Unsettled left) {
-    return left.node().running()
-        && left.node().core().ledger().task(left.task()).filter(this::isWork).isPresent();
+  private boolean isUnsettled(UnsettledTask remaining) {
+    return remaining.node().running()
+        && remaining
+            .node()
+            .core()
+            .ledger()
+            .task(remaining.task())
+            .filter(this::needsAction)
+            .isPresent();
   }
 
   /** Whether a node must act on the task. */
-  private boolean isWork(TaskView task) {
+  private boolean needsAction(TaskView task) {
     return !task.isSettled()
         && task.accepted()
         && !task.collision()
@@ -105,18 +113,19 @@ final class WorkIsDone extends Checker {
     }
     Optional<Author> onlyNode = task.target();
     if (onlyNode.isEmpty()
-        && (givenUp(task) || (task.body().exclusive() && task.status() != TaskStatus.FAILED))) {
+        && (isOutOfAttempts(task)
+            || (task.body().exclusive() && task.status() != TaskStatus.FAILED))) {
       onlyNode = task.holder();
     }
     return onlyNode.filter(key -> operator.core().roster().revoked().containsKey(key)).isPresent();
   }
 
   private boolean canRun(TaskView task) {
-    return CARRIED_OUT.contains(task.body().action().text())
+    return EXECUTED_ACTIONS.contains(task.body().action().text())
         // An exclusive task is not taken over, and another may wait for one that is never done.
         && !task.body().exclusive()
         && task.body().after().isEmpty()
-        && task.target().map(target -> attends(target, task)).orElse(!givenUp(task))
+        && task.target().map(target -> targetWillRun(target, task)).orElse(!isOutOfAttempts(task))
         && task.term() < Body.Life.TERM_MAX;
   }
 
@@ -124,13 +133,13 @@ final class WorkIsDone extends Checker {
    * Whether a task's target runs and knows of no duplicate of itself that runs the task. It leaves
    * later entries in its own name alone until its next start (C-10).
    */
-  private boolean attends(Author target, TaskView task) {
+  private boolean targetWillRun(Author target, TaskView task) {
     return simulation().running().stream()
         .filter(node -> node.author().equals(target) && node.core().ledger().mayWrite(target))
-        .anyMatch(node -> task.status() != TaskStatus.RUNNING || begunBy(node, task));
+        .anyMatch(node -> task.status() != TaskStatus.RUNNING || wasStartedBy(node, task));
   }
 
-  private static boolean begunBy(VirtualNode node, TaskView task) {
+  private static boolean wasStartedBy(VirtualNode node, TaskView task) {
     return node.store().reader().live(task.id().key()).stream()
         .map(StoredEntry::entry)
         .filter(entry -> entry.log().equals(ownLog(node)))
@@ -146,15 +155,15 @@ final class WorkIsDone extends Checker {
   }
 
   /** Whether the task was started so often that no node takes it over any more. */
-  private static boolean givenUp(TaskView task) {
+  private static boolean isOutOfAttempts(TaskView task) {
     boolean taken = task.status() == TaskStatus.CLAIMED || task.status() == TaskStatus.RUNNING;
     return taken && task.attempts() >= task.spec().attemptsMax() + TAKEOVERS_MAX;
   }
 
-  private void report(Unsettled left) {
-    TaskView task = left.node().core().ledger().task(left.task()).orElseThrow();
-    violated(
-        left.node(),
+  private void report(UnsettledTask remaining) {
+    TaskView task = remaining.node().core().ledger().task(remaining.task()).orElseThrow();
+    reportViolation(
+        remaining.node(),
         "task "
             + task.id()
             + " is still "

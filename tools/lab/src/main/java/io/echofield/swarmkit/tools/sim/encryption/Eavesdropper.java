@@ -21,13 +21,13 @@ import java.util.stream.Stream;
 /** Reads every frame of a swarm as a broker's owner could, and as each removed machine could. */
 final class Eavesdropper {
   /** The action of every task that an encrypting node creates. */
-  static final String SECRET = "secret";
+  static final String SECRET_ACTION = "secret";
 
   private static final int NONCE_OFFSET = 10;
 
   private final VirtualSwarm swarm;
   private final Consumer<String> violation;
-  private final Map<Bytes, Bytes> byNonce = new HashMap<>();
+  private final Map<Bytes, Bytes> frameByNonce = new HashMap<>();
 
   /** Each key that a member has used, and its version. */
   private final Map<Bytes, Reader> readers = new HashMap<>();
@@ -40,7 +40,7 @@ final class Eavesdropper {
   }
 
   /** Gets a copy of the newest key of a node. */
-  void steal(ClosedSwarm keys) {
+  void learnKey(ClosedSwarm keys) {
     SwarmParts parts = swarm.parts();
     readers.computeIfAbsent(
         keys.credentials().frameKey(),
@@ -52,26 +52,27 @@ final class Eavesdropper {
 
   /** Returns the number of distinct encrypted frames seen so far. */
   int encryptedFrames() {
-    return byNonce.size();
+    return frameByNonce.size();
   }
 
   /**
-   * Checks that a frame leaks nothing. {@code before} holds the sender's keys before the event that
-   * produced it.
+   * Checks that a frame leaks nothing. {@code senderKeys} holds the sender's keys before the event
+   * that produced it.
    */
-  void check(VirtualNode sender, ClosedSwarm before, Bytes frame) {
+  void check(VirtualNode sender, ClosedSwarm senderKeys, Bytes frame) {
     if (FrameCipher.isEncrypted(frame)) {
       Bytes known =
-          byNonce.putIfAbsent(frame.slice(NONCE_OFFSET, NONCE_OFFSET + AesSiv.TAG_BYTES), frame);
+          frameByNonce.putIfAbsent(
+              frame.slice(NONCE_OFFSET, NONCE_OFFSET + AesSiv.TAG_BYTES), frame);
       if (known != null && !known.equals(frame)) {
         violation.accept(sender + " used one nonce for two messages");
       }
-      if (read(frame, version -> version < before.keyVersion())
+      if (read(frame, version -> version < senderKeys.keyVersion())
           .anyMatch(message -> !isRoster(message))) {
         violation.accept(
             sender + " has a new key, and wrote more than the roster with an earlier one");
       }
-    } else if (before.encrypted()) {
+    } else if (senderKeys.encrypted()) {
       violation.accept(sender + " encrypts, and sent a plain frame");
     } else if (read(frame, version -> true)
         .flatMap(Eavesdropper::entries)
@@ -104,6 +105,7 @@ final class Eavesdropper {
   }
 
   private static boolean isSecret(Entry entry) {
-    return entry.body() instanceof Body.Create create && create.action().text().equals(SECRET);
+    return entry.body() instanceof Body.Create create
+        && create.action().text().equals(SECRET_ACTION);
   }
 }

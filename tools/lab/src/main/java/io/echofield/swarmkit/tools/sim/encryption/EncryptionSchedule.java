@@ -54,17 +54,17 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
   private final long seed;
   private final SplittableRandom random;
   private final VirtualSwarm swarm;
-  private final ClosedSwarm joined;
+  private final ClosedSwarm initialSwarm;
   private final Eavesdropper eavesdropper;
   private final Set<String> violations = new LinkedHashSet<>();
-  private final Map<VirtualNode, KeyedNode> keyed = new TreeMap<>();
+  private final Map<VirtualNode, KeyedNode> keyedByNode = new TreeMap<>();
   private final Map<VirtualNode, ClosedSwarm> keysBefore = new HashMap<>();
   private final Map<VirtualNode, Backup> backups = new HashMap<>();
   private final List<KeyedNode> members = new ArrayList<>();
   private final KeyedNode base;
 
   /** A copy of a whole data folder. */
-  private record Backup(List<List<Write>> store, boolean marked) {}
+  private record Backup(List<List<Write>> store, boolean keyFileEncrypts) {}
 
   private EncryptionSchedule(long seed) {
     this.seed = seed;
@@ -73,7 +73,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
     this.eavesdropper = new Eavesdropper(swarm, violations::add);
     byte[] key = new byte[SwarmCredentials.KEY_BYTES];
     random.nextBytes(key);
-    this.joined =
+    this.initialSwarm =
         ClosedSwarm.of(
             "swarm",
             swarm.parts().id(),
@@ -84,12 +84,12 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
     VirtualCell west = swarm.cell("west");
     VirtualCell east = swarm.cell("east");
     east.quality = random.nextBoolean() ? LinkQuality.GOOD : LinkQuality.BAD;
-    this.base = adopt(swarm.node(west));
-    members.add(adopt(swarm.node(west, east)));
+    this.base = register(swarm.node(west));
+    members.add(register(swarm.node(west, east)));
     for (int left = random.nextInt(2, 5); left > 0; left--) {
-      members.add(adopt(swarm.node(random.nextBoolean() ? west : east)));
+      members.add(register(swarm.node(random.nextBoolean() ? west : east)));
     }
-    members.forEach(member -> member.earlier = random.nextInt(3) == 0);
+    members.forEach(member -> member.runsEarlierRelease = random.nextInt(3) == 0);
     swarm.tamper(this);
     swarm.watch(this);
   }
@@ -104,45 +104,45 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
     for (int step = 0; step < STEPS; step++) {
       swarm.run(random.nextInt(4) == 0 ? 0 : random.nextInt(STEP_MILLIS_MAX));
       tryToEncrypt();
-      disturb(members.get(random.nextInt(members.size())));
-      work(random.nextInt(3) == 0 ? base : members.get(random.nextInt(members.size())));
+      injectRandomEvent(members.get(random.nextInt(members.size())));
+      addTask(random.nextInt(3) == 0 ? base : members.get(random.nextInt(members.size())));
     }
     settle();
     return new ScenarioCampaign.Result(
-        seed, keyed.size(), eavesdropper.encryptedFrames(), List.copyOf(violations));
+        seed, keyedByNode.size(), eavesdropper.encryptedFrames(), List.copyOf(violations));
   }
 
-  private KeyedNode adopt(VirtualNode node) {
-    return keyed.computeIfAbsent(
-        node, given -> new KeyedNode(given, joined.credentials(), keyed::get));
+  private KeyedNode register(VirtualNode node) {
+    return keyedByNode.computeIfAbsent(
+        node, given -> new KeyedNode(given, initialSwarm.credentials(), keyedByNode::get));
   }
 
-  private void work(KeyedNode at) {
-    if (at.node.running()) {
-      String action = at.keys().get().encrypted() ? Eavesdropper.SECRET : "noop";
+  private void addTask(KeyedNode creator) {
+    if (creator.node.running()) {
+      String action = creator.keys().get().encrypted() ? Eavesdropper.SECRET_ACTION : "noop";
       Optional<TaskId> unused =
-          at.node.add(members.get(random.nextInt(members.size())).node, action);
+          creator.node.add(members.get(random.nextInt(members.size())).node, action);
     }
   }
 
-  private void disturb(KeyedNode member) {
+  private void injectRandomEvent(KeyedNode member) {
     VirtualNode node = member.node;
     VirtualCell cell = node.cells().get(random.nextInt(node.cells().size()));
     if (!node.running()) {
       node.start();
     } else if (node.isCut(cell)) {
       node.heal(cell);
-    } else if (member.earlier && random.nextBoolean()) {
+    } else if (member.runsEarlierRelease && random.nextBoolean()) {
       upgrade(member);
     } else {
       switch (random.nextInt(12)) {
         case 0, 1 -> node.crash();
         case 2, 3 -> node.cut(cell);
         case 4 -> node.restart();
-        case 5 -> change(RosterChange.rotate());
+        case 5 -> changeRoster(RosterChange.rotate());
         case 6 -> remove(member);
         case 7, 8 -> backUpOrRestore(member);
-        case 9 -> copy(member);
+        case 9 -> startDuplicate(member);
         case 10 -> backUpOrRestore(base);
         default -> cell.wipe();
       }
@@ -151,31 +151,31 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
 
   private void upgrade(KeyedNode member) {
     member.node.leave();
-    member.earlier = false;
+    member.runsEarlierRelease = false;
     member.node.start();
   }
 
   private void backUpOrRestore(KeyedNode member) {
     Backup backup = backups.remove(member.node);
     if (backup == null) {
-      backups.put(member.node, new Backup(member.node.backup(), member.marked));
+      backups.put(member.node, new Backup(member.node.backup(), member.keyFileEncrypts));
     } else {
       member.node.crash();
       member.node.restore(backup.store());
-      member.marked = backup.marked();
+      member.keyFileEncrypts = backup.keyFileEncrypts();
       member.node.start();
     }
   }
 
   /** Starts a second machine from a copy of the SD card; both run until the end. */
-  private void copy(KeyedNode member) {
-    if (!member.earlier && keyed.size() < members.size() + 3) {
+  private void startDuplicate(KeyedNode member) {
+    if (!member.runsEarlierRelease && keyedByNode.size() < members.size() + 3) {
       member.node.crash();
-      KeyedNode clone = adopt(swarm.copyOf(member.node, swarm.cell(random.nextInt(2))));
-      clone.marked = member.marked;
+      KeyedNode clone = register(swarm.copyOf(member.node, swarm.cell(random.nextInt(2))));
+      clone.keyFileEncrypts = member.keyFileEncrypts;
       member.node.start();
       clone.node.start();
-      work(clone);
+      addTask(clone);
     }
   }
 
@@ -186,7 +186,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
   private void remove(KeyedNode member) {
     Author author = member.node.author();
     if (members.size() > 2 && member.node.cells().size() == 1 && isMember(member)) {
-      change(
+      changeRoster(
           RosterChange.remove(
               List.of(
                   new Body.RosterItem.Revoke(author, base.node.core().ledger().headsOf(author)))));
@@ -199,9 +199,9 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
 
   /** Advances the encryption poll, as the members' agents and {@code swarm encrypt} would. */
   private void tryToEncrypt() {
-    keyed.values().stream()
+    keyedByNode.values().stream()
         .filter(one -> one.node.running() && !one.keys().get().encrypted())
-        .forEach(KeyedNode::answer);
+        .forEach(KeyedNode::answerPoll);
     if (base.node.core().roster().encrypts()) {
       return;
     }
@@ -210,17 +210,17 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
       base.node.command(EncryptionPoll.question());
     } else if (poll.membersWithoutAnswer().isEmpty()) {
       members.stream()
-          .filter(one -> one.earlier && isMember(one))
+          .filter(one -> one.runsEarlierRelease && isMember(one))
           .forEach(one -> violations.add("encryption began, and locked out " + one.node));
-      change(RosterChange.encryption());
+      changeRoster(RosterChange.encryption());
     }
   }
 
-  private void change(RosterChange change) {
+  private void changeRoster(RosterChange change) {
     SwarmNode core = base.node.core();
     RosterComposer composer =
         new RosterComposer(
-            joined.credentials().swarmId(),
+            initialSwarm.credentials().swarmId(),
             KeyedNode.signer("authority"),
             swarm.parts().codec(),
             random);
@@ -238,13 +238,13 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
   /** Ends all failures, and lets every member write once more. */
   private void settle() {
     swarm.cells().forEach(cell -> cell.quality = LinkQuality.GOOD);
-    keyed.values().stream()
+    keyedByNode.values().stream()
         .filter(one -> !one.equals(base) && !members.contains(one))
         .forEach(clone -> clone.node.crash());
     for (KeyedNode member : members) {
       member.node.cells().forEach(member.node::heal);
       member.node.crash();
-      member.earlier = false;
+      member.runsEarlierRelease = false;
       member.node.start();
     }
     long end = swarm.nowMillis() + SETTLE_MILLIS;
@@ -258,7 +258,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
         violations.add(
             base.node.core().roster().encrypts() ? "ledgers differ" : "encryption never began");
       }
-      members.forEach(this::work);
+      members.forEach(this::addTask);
     }
   }
 
@@ -274,26 +274,26 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
 
   @Override
   public NodeParts parts(VirtualNode node, NodeParts parts) {
-    return new NodePartsBuilder(parts).frameCodec(keyed.get(node).begin()).build();
+    return new NodePartsBuilder(parts).frameCodec(keyedByNode.get(node).startSession()).build();
   }
 
   @Override
   public Event event(VirtualNode node, Event event) {
-    SwarmKeys keys = keyed.get(node).keys();
+    SwarmKeys keys = keyedByNode.get(node).keys();
     keys.initialise(node.core().roster());
     ClosedSwarm known = keysBefore.get(node);
     if (known == null
         || known.encrypted() != keys.get().encrypted()
         || !known.credentials().accountKey().equals(keys.currentSwarmKey())) {
-      keysBefore.put(node, joined.withKey(keys));
-      eavesdropper.steal(keysBefore.get(node));
+      keysBefore.put(node, initialSwarm.withKey(keys));
+      eavesdropper.learnKey(keysBefore.get(node));
     }
     return event;
   }
 
   @Override
   public void committed(VirtualNode node, Event event, Outcome outcome) {
-    keyed.get(node).attend();
+    keyedByNode.get(node).afterCommit();
   }
 
   @Override

@@ -39,26 +39,28 @@ public final class KeyedNode implements RosterPort {
   final VirtualNode node;
 
   /** Whether the node runs a version that cannot decrypt. */
-  boolean earlier;
+  boolean runsEarlierRelease;
 
   /** Whether the node's key file says that the swarm encrypts. */
-  boolean marked;
+  boolean keyFileEncrypts;
 
   private final VirtualSwarm swarm;
-  private final SwarmCredentials joined;
+  private final SwarmCredentials initialCredentials;
   private final Function<VirtualNode, KeyedNode> peers;
 
   // State of the running process, replaced at each start.
   private SwarmKeys keys;
   private RosterResender router;
   private RosterWatch watch;
-  private long wakeMono;
+  private long wakeMonoMillis;
 
   public KeyedNode(
-      VirtualNode node, SwarmCredentials joined, Function<VirtualNode, KeyedNode> peers) {
+      VirtualNode node,
+      SwarmCredentials initialCredentials,
+      Function<VirtualNode, KeyedNode> peers) {
     this.node = node;
     this.swarm = node.swarm();
-    this.joined = joined;
+    this.initialCredentials = initialCredentials;
     this.peers = peers;
   }
 
@@ -74,24 +76,24 @@ public final class KeyedNode implements RosterPort {
   }
 
   /** Resets the state for a new process of the node, and returns its frame codec. */
-  public FrameCodec begin() {
+  public FrameCodec startSession() {
     Ed25519Signer self = signer(node.id().text());
     SwarmParts parts = swarm.parts();
-    keys = new SwarmKeys(joined, SwarmKeys.FIRST_VERSION, self);
-    if (marked) {
+    keys = new SwarmKeys(initialCredentials, SwarmKeys.FIRST_VERSION, self);
+    if (keyFileEncrypts) {
       keys.enableEncryption();
     }
-    keys.onEncryption(() -> marked = true);
+    keys.onEncryption(() -> keyFileEncrypts = true);
     router =
         new RosterResender(
-            new KeyRequests(joined.swarmId(), self, parts.keys().verifier()),
+            new KeyRequests(initialCredentials.swarmId(), self, parts.keys().verifier()),
             parts.authority().author(),
             parts.codec(),
             swarm.random().split());
     watch = new RosterWatch(keys, router);
-    wakeMono = Long.MAX_VALUE;
+    wakeMonoMillis = Long.MAX_VALUE;
     FrameCodec codec = new FrameWire(parts.hash(), keys, node.author(), parts.codec());
-    if (!earlier) {
+    if (!runsEarlierRelease) {
       return codec;
     }
     return new DecodingBy(
@@ -103,19 +105,19 @@ public final class KeyedNode implements RosterPort {
   }
 
   /** Does what the agent does after each commit. */
-  public void attend() {
+  public void afterCommit() {
     keys.initialise(node.core().roster());
     Now now = node.clock.now();
     long due = watch.attend(this, node.core(), now);
-    if (due != Long.MAX_VALUE && (due < wakeMono || wakeMono <= now.monoMillis())) {
-      wakeMono = due;
-      soon(Math.max(1, due - now.monoMillis()), this::attend);
+    if (due != Long.MAX_VALUE && (due < wakeMonoMillis || wakeMonoMillis <= now.monoMillis())) {
+      wakeMonoMillis = due;
+      schedule(Math.max(1, due - now.monoMillis()), this::afterCommit);
     }
   }
 
   /** Answers the operator's encryption poll, as an agent does soon after receiving it. */
-  void answer() {
-    if (!earlier) {
+  void answerPoll() {
+    if (!runsEarlierRelease) {
       poll().dueAnswer().ifPresent(node::command);
     }
   }
@@ -129,20 +131,20 @@ public final class KeyedNode implements RosterPort {
   }
 
   /** Runs something later, unless the process has ended by then. */
-  private void soon(long millis, Runnable what) {
+  private void schedule(long millis, Runnable action) {
     long process = node.startsAndStops();
     swarm.plan(
         millis,
         () -> {
           if (node.startsAndStops() == process) {
-            what.run();
+            action.run();
           }
         });
   }
 
   @Override
   public void importEntries(List<Entry> entries) {
-    soon(0, () -> node.importEntries(entries));
+    schedule(0, () -> node.importEntries(entries));
   }
 
   @Override
@@ -156,11 +158,11 @@ public final class KeyedNode implements RosterPort {
             .map(peers)
             .forEach(
                 peer ->
-                    peer.soon(
+                    peer.schedule(
                         5,
                         () -> {
                           peer.router.onMessage(link, read);
-                          peer.attend();
+                          peer.afterCommit();
                         }));
       }
     }
@@ -184,7 +186,7 @@ public final class KeyedNode implements RosterPort {
 
   @Override
   public void resendRetained() {
-    soon(
+    schedule(
         0,
         () -> {
           for (VirtualCell cell : node.cells()) {

@@ -59,15 +59,15 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
 
   private final SplittableRandom random;
   private final VirtualSwarm swarm;
-  private final ClosedSwarm joined;
+  private final ClosedSwarm initialSwarm;
   private final Site site;
   private final VirtualCell broker;
   private final VirtualNode base;
   private final Set<String> violations = new LinkedHashSet<>();
-  private final Map<VirtualNode, KeyedNode> keyed = new TreeMap<>();
+  private final Map<VirtualNode, KeyedNode> keyedByNode = new TreeMap<>();
   private final List<VirtualNode> vans = new ArrayList<>();
   private final List<TaskId> tasks = new ArrayList<>();
-  private long leftWallMillis;
+  private long departureWallMillis;
 
   private NearbySchedule(long seed, int vansMin, int vansMax) {
     this.random = new SplittableRandom(seed);
@@ -75,7 +75,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
         new VirtualSwarm(new VirtualSettings(seed, false, new RealKeys(), 10_000, 30_000, true));
     byte[] key = new byte[SwarmCredentials.KEY_BYTES];
     random.nextBytes(key);
-    this.joined =
+    this.initialSwarm =
         ClosedSwarm.of(
             "swarm",
             swarm.parts().id(),
@@ -86,9 +86,9 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     this.site = new Site(swarm, random.nextBoolean() ? 0 : 0.2, violations::add);
     this.broker = swarm.cell("base");
     broker.wills = true;
-    this.base = machine("base", Site.ROAD, broker);
+    this.base = addMachine("base", Site.NO_NETWORK, broker);
     for (int left = random.nextInt(vansMin, vansMax + 1); left > 0; left--) {
-      VirtualNode van = machine("van-" + seed % 97 + "-" + left, DEPOT, broker);
+      VirtualNode van = addMachine("van-" + seed % 97 + "-" + left, DEPOT, broker);
       van.metered = random.nextInt(4) == 0;
       vans.add(van);
     }
@@ -101,27 +101,27 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
    * to neighbours as actions.
    */
   public static ScenarioCampaign.Result run(long seed, int vansMin, int vansMax) {
-    NearbySchedule story = new NearbySchedule(seed, vansMin, vansMax);
+    NearbySchedule schedule = new NearbySchedule(seed, vansMin, vansMax);
     switch (Math.floorMod(seed, 3)) {
-      case 1 -> story.baseDies();
-      case 2 -> story.baseFlaps();
-      default -> story.vanVisitsStation();
+      case 1 -> schedule.baseDies();
+      case 2 -> schedule.baseFlaps();
+      default -> schedule.vanVisitsStation();
     }
-    story.eachTaskRanOnce();
+    schedule.checkEachTaskRanOnce();
     return new ScenarioCampaign.Result(
-        seed, story.keyed.size(), story.site.calls(), List.copyOf(story.violations));
+        seed, schedule.keyedByNode.size(), schedule.site.calls(), List.copyOf(schedule.violations));
   }
 
-  private VirtualNode machine(String name, String network, VirtualCell... cells) {
+  private VirtualNode addMachine(String name, String network, VirtualCell... cells) {
     VirtualNode node = swarm.node(name, cells);
     node.maxAgeMillis = 15 * MINUTE;
-    keyed.put(node, new KeyedNode(node, joined.credentials(), keyed::get));
+    keyedByNode.put(node, new KeyedNode(node, initialSwarm.credentials(), keyedByNode::get));
     site.move(node, network);
     return node;
   }
 
   private void baseDies() {
-    VirtualNode laptop = machine("laptop", Site.ROAD, broker);
+    VirtualNode laptop = addMachine("laptop", Site.NO_NETWORK, broker);
     swarm.nodes().forEach(site::start);
     enrol(laptop, Capability.OPERATOR);
     swarm.run(MINUTE + random.nextLong(20 * MINUTE));
@@ -130,18 +130,18 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     site.move(laptop, DEPOT);
     List<VirtualNode> left = new ArrayList<>(vans);
     left.add(laptop);
-    order(laptop, left, "the base died");
+    checkOrderCompletes(laptop, left, "the base died");
     VirtualNode lowest = vans.stream().min(Comparator.comparing(VirtualNode::author)).orElseThrow();
     site.crash(lowest);
     left.remove(lowest);
-    order(laptop, left, "the lowest hub died");
+    checkOrderCompletes(laptop, left, "the lowest hub died");
     left.forEach(site::crash);
     left.add(lowest);
     for (VirtualNode node : left) {
       swarm.run(random.nextLong(10_000 / left.size()));
       site.start(node);
     }
-    order(laptop, left, "all restarted");
+    checkOrderCompletes(laptop, left, "all restarted");
     swarm.run(4 * MINUTE);
     laptop.addForAny("noop", 1).ifPresent(tasks::add);
     swarm.run(MINUTE);
@@ -166,28 +166,32 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     // A metered van may regain its contact only when the other hubs have closed.
     swarm.run(2 * Contact.RECOVERED_AFTER_MILLIS + SYNC_MILLIS_MAX);
     expect(site.links() == 0, site.links() + " found links outlast the return of the base");
-    order(base, swarm.nodes(), "the base returned");
+    checkOrderCompletes(base, swarm.nodes(), "the base returned");
   }
 
   private void vanVisitsStation() {
-    VirtualNode station = machine("station", HILL);
-    List<VirtualNode> sold =
-        IntStream.range(0, 10).mapToObj(n -> machine("sold-" + n, Site.ROAD)).toList();
+    VirtualNode station = addMachine("station", HILL);
+    List<VirtualNode> removedNodes =
+        IntStream.range(0, 10).mapToObj(n -> addMachine("sold-" + n, Site.NO_NETWORK)).toList();
     station.machine =
         () -> Findings.of(List.of(new Reading("disk_pct", 99_000, HealthState.CRITICAL)));
-    swarm.nodes().stream().filter(node -> !sold.contains(node)).toList().forEach(site::start);
+    swarm.nodes().stream()
+        .filter(node -> !removedNodes.contains(node))
+        .toList()
+        .forEach(site::start);
     swarm.run(MINUTE);
     if (random.nextBoolean()) {
-      change(RosterChange.encryption());
+      changeRoster(RosterChange.encryption());
     }
-    for (VirtualNode node : sold) {
-      change(RosterChange.remove(List.of(new Body.RosterItem.Revoke(node.author(), List.of()))));
+    for (VirtualNode node : removedNodes) {
+      changeRoster(
+          RosterChange.remove(List.of(new Body.RosterItem.Revoke(node.author(), List.of()))));
       swarm.run(5_000);
     }
     // This removed node does not know of its removal, and announces its hub among the vans.
-    site.move(sold.get(0), DEPOT);
-    site.start(sold.get(0));
-    VirtualNode van = machine("new-van", DEPOT, broker);
+    site.move(removedNodes.get(0), DEPOT);
+    site.start(removedNodes.get(0));
+    VirtualNode van = addMachine("new-van", DEPOT, broker);
     van.metered = random.nextBoolean();
     site.start(van);
     enrol(van, Capability.R1);
@@ -198,20 +202,23 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     swarm.run(3 * MINUTE);
     visit(van, station);
     expect(
-        swarm.runUntil(() -> isDone(base, order) && reported(station).isPresent(), SYNC_MILLIS_MAX)
+        swarm.runUntil(
+                () -> isDone(base, order) && criticalReportAtBase(station).isPresent(),
+                SYNC_MILLIS_MAX)
             >= 0,
         "the station's result and health did not reach the base");
-    reported(station)
+    criticalReportAtBase(station)
         .ifPresent(
             view -> {
-              long heard = view.peer().orElseThrow().lastSeenWallMillis();
+              long lastContactMillis = view.peer().orElseThrow().lastSeenWallMillis();
               expect(
-                  heard >= leftWallMillis - VISIT_MILLIS && heard <= leftWallMillis + 2_000,
+                  lastContactMillis >= departureWallMillis - VISIT_MILLIS
+                      && lastContactMillis <= departureWallMillis + 2_000,
                   "the age of the carried health is wrong");
             });
     // Only a van that has missed the removal may connect to the removed node; the site checks that.
     expect(
-        site.wasCalled(sold.get(0)) || sold.get(0).core().roster().version() == 1,
+        site.wasCalled(removedNodes.get(0)) || removedNodes.get(0).core().roster().version() == 1,
         "a removed machine learned something");
   }
 
@@ -220,15 +227,15 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
    * the way back.
    */
   private void visit(VirtualNode van, VirtualNode station) {
-    site.move(van, Site.ROAD);
+    site.move(van, Site.NO_NETWORK);
     if (random.nextInt(3) > 0) {
       van.cut(broker);
     }
     swarm.run(random.nextLong(5 * MINUTE));
     site.move(van, HILL);
     swarm.run(VISIT_MILLIS);
-    site.move(van, Site.ROAD);
-    leftWallMillis = station.wallMillis();
+    site.move(van, Site.NO_NETWORK);
+    departureWallMillis = station.wallMillis();
     swarm.run(random.nextLong(40 * MINUTE));
     if (random.nextBoolean()) {
       site.crash(van);
@@ -237,7 +244,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     van.heal(broker);
   }
 
-  private Optional<PeerView> reported(VirtualNode station) {
+  private Optional<PeerView> criticalReportAtBase(VirtualNode station) {
     return base.core()
         .board()
         .view(station.author(), base.wallMillis())
@@ -258,21 +265,23 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     swarm.plan(10_000, broker::vanish);
   }
 
-  private void order(VirtualNode operator, List<VirtualNode> among, String after) {
-    TaskId task = operator.add(anyOf(among), "noop").orElseThrow();
+  private void checkOrderCompletes(
+      VirtualNode operator, List<VirtualNode> candidates, String precedingEvent) {
+    TaskId task = operator.add(anyOf(candidates), "noop").orElseThrow();
     tasks.add(task);
     long end = swarm.nowMillis() + SYNC_MILLIS_MAX;
     do {
       swarm.run(1_000);
     } while (!(isDone(operator, task) && swarm.converged()) && swarm.nowMillis() < end);
-    expect(isDone(operator, task) && swarm.converged(), "ledgers differ 90 s after " + after);
+    expect(
+        isDone(operator, task) && swarm.converged(), "ledgers differ 90 s after " + precedingEvent);
   }
 
-  private static boolean isDone(VirtualNode at, TaskId task) {
-    return at.task(task).filter(view -> view.status() == TaskStatus.DONE).isPresent();
+  private static boolean isDone(VirtualNode node, TaskId task) {
+    return node.task(task).filter(view -> view.status() == TaskStatus.DONE).isPresent();
   }
 
-  private void eachTaskRanOnce() {
+  private void checkEachTaskRanOnce() {
     for (TaskId task : tasks) {
       long runs =
           swarm.nodes().stream()
@@ -287,14 +296,14 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     return nodes.get(random.nextInt(nodes.size()));
   }
 
-  private void expect(boolean holds, String otherwise) {
-    if (!holds) {
-      violations.add(otherwise);
+  private void expect(boolean condition, String message) {
+    if (!condition) {
+      violations.add(message);
     }
   }
 
   private void enrol(VirtualNode node, Capability highest) {
-    change(
+    changeRoster(
         RosterChange.add(
             new Body.RosterItem.Member(
                 node.id(),
@@ -304,18 +313,18 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
                 0)));
   }
 
-  private void change(RosterChange change) {
+  private void changeRoster(RosterChange change) {
     SwarmNode core = base.core();
     RosterComposer composer =
         new RosterComposer(
-            joined.credentials().swarmId(),
+            initialSwarm.credentials().swarmId(),
             KeyedNode.signer("authority"),
             swarm.parts().codec(),
             random);
     try {
       base.importEntries(
           composer.compose(
-              composer.readBase(core.roster(), core.ledger(), keyed.get(base).keys()),
+              composer.readBase(core.roster(), core.ledger(), keyedByNode.get(base).keys()),
               change,
               HybridTime.ofWall(base.wallMillis())));
     } catch (KeyException e) {
@@ -325,18 +334,18 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
 
   @Override
   public NodeParts parts(VirtualNode node, NodeParts parts) {
-    return new NodePartsBuilder(parts).frameCodec(keyed.get(node).begin()).build();
+    return new NodePartsBuilder(parts).frameCodec(keyedByNode.get(node).startSession()).build();
   }
 
   @Override
   public Event event(VirtualNode node, Event event) {
-    keyed.get(node).keys().initialise(node.core().roster());
+    keyedByNode.get(node).keys().initialise(node.core().roster());
     return event;
   }
 
   @Override
   public void committed(VirtualNode node, Event event, Outcome outcome) {
-    keyed.get(node).attend();
+    keyedByNode.get(node).afterCommit();
   }
 
   @Override

@@ -22,10 +22,10 @@ import java.util.function.Consumer;
  * core on them. The decisions are the agent's own {@link Neighbours}.
  */
 final class Site {
-  static final String ROAD = "";
+  static final String NO_NETWORK = "";
 
   private final VirtualSwarm swarm;
-  private final double noticeLoss;
+  private final double announcementLoss;
   private final Consumer<String> violation;
   private final Map<VirtualNode, Machine> machines = new TreeMap<>();
   private int calls;
@@ -33,11 +33,11 @@ final class Site {
   private static final class Machine {
     final VirtualNode node;
     final VirtualCell hub;
-    final Map<LinkName, Called> called = new TreeMap<>();
-    String network = ROAD;
+    final Map<LinkName, HubConnection> connectionByLink = new TreeMap<>();
+    String network = NO_NETWORK;
     Neighbours neighbours;
-    List<Author> carried = List.of();
-    Optional<HubAnnouncement> announced = Optional.empty();
+    List<Author> carriedMembers = List.of();
+    Optional<HubAnnouncement> announcement = Optional.empty();
     long announcedMillis;
     boolean wasCalled;
 
@@ -47,15 +47,15 @@ final class Site {
     }
   }
 
-  private record Called(Machine hub, Bytes membership) {}
+  private record HubConnection(Machine hub, Bytes membership) {}
 
-  Site(VirtualSwarm swarm, double noticeLoss, Consumer<String> violation) {
+  Site(VirtualSwarm swarm, double announcementLoss, Consumer<String> violation) {
     this.swarm = swarm;
-    this.noticeLoss = noticeLoss;
+    this.announcementLoss = announcementLoss;
     this.violation = violation;
   }
 
-  /** Connects a machine to a network, or with {@link #ROAD} to none. */
+  /** Connects a machine to a network, or with {@link #NO_NETWORK} to none. */
   void move(VirtualNode node, String network) {
     machine(node).network = network;
     connect();
@@ -87,25 +87,25 @@ final class Site {
         new Neighbours(
             new Contact(link -> !link.text().startsWith("hub-")),
             node.metered,
-            machine.carried,
+            machine.carriedMembers,
             (member, taken) -> machine(member).hub.name(),
             swarm.nowMillis());
     long process = node.startsAndStops();
-    swarm.plan(swarm.random().nextLong(Neighbours.POLL_MILLIS), () -> look(machine, process));
+    swarm.plan(swarm.random().nextLong(Neighbours.POLL_MILLIS), () -> tick(machine, process));
   }
 
   void crash(VirtualNode node) {
     Machine machine = machine(node);
     node.crash();
-    machine.called.values().forEach(call -> node.detach(call.hub().hub));
-    machine.called.clear();
+    machine.connectionByLink.values().forEach(call -> node.detach(call.hub().hub));
+    machine.connectionByLink.clear();
     close(machine);
     connect();
   }
 
   private void close(Machine machine) {
-    if (machine.announced.isPresent()) {
-      machine.announced = Optional.empty();
+    if (machine.announcement.isPresent()) {
+      machine.announcement = Optional.empty();
       machine.node.detach(machine.hub);
       machine.hub.wipe();
     }
@@ -123,32 +123,33 @@ final class Site {
   /** Returns the current number of connections to hubs, plus the number of open hubs. */
   int links() {
     return machines.values().stream()
-        .mapToInt(one -> one.called.size() + (one.announced.isPresent() ? 1 : 0))
+        .mapToInt(one -> one.connectionByLink.size() + (one.announcement.isPresent() ? 1 : 0))
         .sum();
   }
 
-  private void look(Machine machine, long process) {
+  private void tick(Machine machine, long process) {
     VirtualNode node = machine.node;
     if (node.startsAndStops() != process) {
       return;
     }
     Neighbours.Step step = machine.neighbours.poll(node.core(), false, swarm.nowMillis());
-    if (!step.carriedMembers().isEmpty() || !machine.carried.isEmpty() || step.hubOpen()) {
+    if (!step.carriedMembers().isEmpty() || !machine.carriedMembers.isEmpty() || step.hubOpen()) {
       node.carry(step.carriedMembers());
     }
-    machine.carried = step.carriedMembers();
-    step.linksToClose().forEach(link -> node.detach(machine.called.remove(link).hub().hub));
-    step.linksToOpen().forEach(call -> begin(machine, call));
+    machine.carriedMembers = step.carriedMembers();
+    step.linksToClose()
+        .forEach(link -> node.detach(machine.connectionByLink.remove(link).hub().hub));
+    step.linksToOpen().forEach(call -> startCall(machine, call));
     if (step.reintroduce()) {
       for (VirtualCell cell : node.cells().stream().filter(one -> one.connected(node)).toList()) {
         node.cut(cell);
         node.heal(cell);
       }
     }
-    if (machine.called.size() > Neighbours.CONNECTIONS_MAX) {
-      violation.accept(node + " has " + machine.called.size() + " calls");
+    if (machine.connectionByLink.size() > Neighbours.CONNECTIONS_MAX) {
+      violation.accept(node + " has " + machine.connectionByLink.size() + " calls");
     }
-    for (Called call : machine.called.values()) {
+    for (HubConnection call : machine.connectionByLink.values()) {
       if (node.core().roster().member(call.hub().node.author()).isEmpty()) {
         violation.accept(node + " calls " + call.hub().node + ", which it knows to be no member");
       }
@@ -159,20 +160,21 @@ final class Site {
       close(machine);
     }
     connect(machine);
-    swarm.plan(Neighbours.POLL_MILLIS, () -> look(machine, process));
+    swarm.plan(Neighbours.POLL_MILLIS, () -> tick(machine, process));
   }
 
-  private void begin(Machine machine, Neighbours.Connection call) {
+  private void startCall(Machine machine, Neighbours.Connection call) {
     calls++;
     Machine hub = machine(call.hub().member());
     hub.wasCalled = true;
-    machine.called.put(call.link(), new Called(hub, Membership.of(machine.node.core())));
+    machine.connectionByLink.put(
+        call.link(), new HubConnection(hub, Membership.of(machine.node.core())));
     machine.node.attach(hub.hub);
   }
 
   private void announce(Machine machine, Neighbours.Step step) {
     VirtualNode node = machine.node;
-    if (machine.announced.isEmpty()) {
+    if (machine.announcement.isEmpty()) {
       node.attach(machine.hub);
     }
     HubAnnouncement notice =
@@ -185,15 +187,15 @@ final class Site {
             step.linked(),
             step.reachesOperator());
     long now = swarm.nowMillis();
-    if (machine.announced.equals(Optional.of(notice))
+    if (machine.announcement.equals(Optional.of(notice))
         && now - machine.announcedMillis < Neighbours.ANNOUNCE_INTERVAL_MILLIS) {
       return;
     }
-    machine.announced = Optional.of(notice);
+    machine.announcement = Optional.of(notice);
     machine.announcedMillis = now;
     for (Machine other : machines.values()) {
       if (areNear(machine, other)
-          && swarm.random().nextDouble() >= noticeLoss
+          && swarm.random().nextDouble() >= announcementLoss
           && other.node.core().roster().member(node.author()).isPresent()) {
         other.neighbours.onAnnouncement(
             notice, new Neighbours.HubAddress(machine.network, node.toString()), now);
@@ -205,7 +207,7 @@ final class Site {
     return !one.node.equals(other.node)
         && one.node.running()
         && other.node.running()
-        && !one.network.equals(ROAD)
+        && !one.network.equals(NO_NETWORK)
         && one.network.equals(other.network);
   }
 
@@ -218,11 +220,11 @@ final class Site {
    * connected.
    */
   private void connect(Machine machine) {
-    for (Called call : machine.called.values()) {
+    for (HubConnection call : machine.connectionByLink.values()) {
       Machine hub = call.hub();
       boolean works =
           areNear(machine, hub)
-              && hub.announced.isPresent()
+              && hub.announcement.isPresent()
               && admits(hub, machine, call.membership());
       if (works) {
         hub.node.heal(hub.hub);
@@ -231,7 +233,7 @@ final class Site {
         machine.node.cut(hub.hub);
       }
     }
-    if (machine.announced.isPresent() && machine.hub.connected().size() == 1) {
+    if (machine.announcement.isPresent() && machine.hub.connected().size() == 1) {
       machine.node.cut(machine.hub);
     }
   }

@@ -43,20 +43,20 @@ final class FloorInvariants implements SwarmWatcher {
   final List<String> violations = new ArrayList<>();
 
   /** The nodes that run a release without floors. */
-  final Set<VirtualNode> released = new TreeSet<>();
+  final Set<VirtualNode> earlierReleaseNodes = new TreeSet<>();
 
   private final VirtualSwarm swarm;
-  private final Map<TaskKey, Entry> creates = new HashMap<>();
+  private final Map<TaskKey, Entry> createByTask = new HashMap<>();
 
   /** The entries that their authors stored durably and have not lost in a restore. */
-  private final Set<Entry> acknowledged = new LinkedHashSet<>();
+  private final Set<Entry> acknowledgedEntries = new LinkedHashSet<>();
 
   /** Each retention floor as its author applies it, by its head entry. */
   private final Map<Entry, Floor> floors = new LinkedHashMap<>();
 
   private final Map<VirtualNode, Map<Run, Author>> knownDone = new HashMap<>();
   private final Map<VirtualNode, Set<TaskKey>> createdSinceStart = new HashMap<>();
-  private final Set<Author> restored = new HashSet<>();
+  private final Set<Author> restoredAuthors = new HashSet<>();
 
   FloorInvariants(VirtualSwarm swarm) {
     this.swarm = swarm;
@@ -68,7 +68,7 @@ final class FloorInvariants implements SwarmWatcher {
 
   /** Notes the first violation; later ones mostly follow from it. */
   @FormatMethod
-  void violated(@FormatString String format, Object... values) {
+  void reportViolation(@FormatString String format, Object... values) {
     if (violations.isEmpty()) {
       violations.add(Texts.format(format, values) + " at " + swarm.nowMillis() / 1_000 + " s");
     }
@@ -83,7 +83,7 @@ final class FloorInvariants implements SwarmWatcher {
   public void committed(VirtualNode node, Event event, Outcome outcome) {
     for (Write write : outcome.writes()) {
       if (write instanceof Write.Append append) {
-        appended(node, append.stored().entry());
+        onAppend(node, append.stored().entry());
       }
     }
     if (event instanceof Event.CommandReceived given
@@ -93,7 +93,7 @@ final class FloorInvariants implements SwarmWatcher {
     }
   }
 
-  private void appended(VirtualNode node, Entry entry) {
+  private void onAppend(VirtualNode node, Entry entry) {
     if (entry.body() instanceof Body.Life life && life.phase() == Phase.DONE) {
       knownDone
           .computeIfAbsent(node, any -> new HashMap<>())
@@ -102,23 +102,23 @@ final class FloorInvariants implements SwarmWatcher {
     if (entry.log().equals(new LogId(node.author(), (int) node.core().epoch()))
         && entry.key().isPresent()
         && !FloorNotes.isFloorNote(entry)) {
-      acknowledged.add(entry);
+      acknowledgedEntries.add(entry);
     }
   }
 
   @Override
   public void composed(VirtualNode node, Entry entry) {
     if (entry.body() instanceof Body.Create) {
-      creates.put(TaskKey.of(entry.id()), entry);
+      createByTask.put(TaskKey.of(entry.id()), entry);
       createdSinceStart.get(node).add(TaskKey.of(entry.id()));
     }
   }
 
   @Override
   public void restored(VirtualNode node, boolean shown) {
-    restored.add(node.author());
+    restoredAuthors.add(node.author());
     knownDone.remove(node);
-    acknowledged.removeIf(
+    acknowledgedEntries.removeIf(
         entry ->
             entry.author().equals(node.author()) && !node.store().reader().contains(entry.id()));
   }
@@ -126,10 +126,10 @@ final class FloorInvariants implements SwarmWatcher {
   @Override
   public void started(VirtualNode node, Job.RunAction job) {
     TaskKey key = job.task().key();
-    Entry create = creates.get(key);
+    Entry create = createByTask.get(key);
     Ledger ledger = node.core().ledger();
     boolean named =
-        !released.contains(node)
+        !earlierReleaseNodes.contains(node)
             && !createdSinceStart.get(node).contains(key)
             && floors.entrySet().stream()
                 .filter(
@@ -137,22 +137,22 @@ final class FloorInvariants implements SwarmWatcher {
                 .filter(floor -> ledger.reader().contains(floor.getKey().id()))
                 .anyMatch(floor -> floor.getValue().forgets(create));
     if (ledger.floor().forgets(create) || named) {
-      violated("%s starts %s, which a floor that it knows has closed", node, key.brief());
+      reportViolation("%s starts %s, which a floor that it knows has closed", node, key.brief());
     }
     // A floor may discard the DONE entry of a restored node, until that node writes it again.
     Author finisher = knownDone.getOrDefault(node, Map.of()).get(new Run(key, job.gen()));
-    if (finisher != null && !restored.contains(finisher)) {
-      violated("%s starts %s, which it knew as done", node, key.brief());
+    if (finisher != null && !restoredAuthors.contains(finisher)) {
+      reportViolation("%s starts %s, which it knew as done", node, key.brief());
     }
   }
 
   @Override
   public void fell(VirtualNode node, Event event, RuntimeException why) {
-    violated("%s failed: %s in %s", node, why, why.getStackTrace()[0]);
+    reportViolation("%s failed: %s in %s", node, why, why.getStackTrace()[0]);
   }
 
   /** Checks a swarm that has converged. */
-  void end(Set<Entry> archived) {
+  void checkConverged(Set<Entry> archived) {
     swarm.nodes().forEach(this::checkStore);
     Set<Entry> all = new HashSet<>(archived);
     swarm
@@ -161,13 +161,13 @@ final class FloorInvariants implements SwarmWatcher {
         .reader()
         .arrivals(0, Integer.MAX_VALUE)
         .forEach(one -> all.add(one.entry()));
-    acknowledged.stream()
+    acknowledgedEntries.stream()
         .filter(entry -> !all.contains(entry))
-        .filter(entry -> !restored.contains(entry.author()) || !isRescued(entry, all))
+        .filter(entry -> !restoredAuthors.contains(entry.author()) || !isRescued(entry, all))
         .limit(1)
         .forEach(
             entry ->
-                violated(
+                reportViolation(
                     "entry %d of log %s is in no ledger or archive: %s",
                     entry.seq(), entry.log(), entry.body()));
   }
@@ -195,14 +195,14 @@ final class FloorInvariants implements SwarmWatcher {
     Restored stored = node.store().restored();
     Floor floor = stored.floor().floor();
     if (!floor.equals(swarm.node(0).core().ledger().floor())) {
-      violated("%s has another floor than %s", node, swarm.node(0));
+      reportViolation("%s has another floor than %s", node, swarm.node(0));
     }
     SortedMap<LogId, LogState> counted = new TreeMap<>();
     for (StoredEntry each : node.store().reader().arrivals(0, Integer.MAX_VALUE)) {
       LogId log = each.entry().log();
       counted.put(log, counted.getOrDefault(log, floor.state(log)).plus(each.entry()));
       if (floor.forgets(each.entry())) {
-        violated("%s still has a forgotten entry of %s", node, log);
+        reportViolation("%s still has a forgotten entry of %s", node, log);
         return;
       }
     }
@@ -211,7 +211,7 @@ final class FloorInvariants implements SwarmWatcher {
       if (!log.held().equals(expected.held())
           || log.count() != expected.count()
           || !log.sum().equals(expected.sum())) {
-        violated("%s miscounts the log %s", node, log.log());
+        reportViolation("%s miscounts the log %s", node, log.log());
       }
     }
   }

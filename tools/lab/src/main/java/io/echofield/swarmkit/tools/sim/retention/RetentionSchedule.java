@@ -43,10 +43,10 @@ public final class RetentionSchedule implements Tamper {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60_000;
   private static final long YEAR = 365 * 86_400_000L;
-  private static final long KEEP = 24;
+  private static final long RETAINED_TASKS = 24;
   private static final int STEPS = 3;
   private static final int ATTACKS = 5;
-  private static final long PATIENCE_MILLIS = 30 * MINUTE;
+  private static final long SETTLE_MILLIS_MAX = 30 * MINUTE;
   private static final Bytes FLOOR_DOMAIN = Bytes.copyOf("echofield floor v1".getBytes(US_ASCII));
 
   private final long seed;
@@ -98,34 +98,34 @@ public final class RetentionSchedule implements Tamper {
           }
         };
     return new NodePartsBuilder(parts)
-        .verifier(invariants.released.contains(node) ? unaware : real)
+        .verifier(invariants.earlierReleaseNodes.contains(node) ? unaware : real)
         .build();
   }
 
   private ScenarioCampaign.Result run() {
     swarm.watch(invariants);
     swarm.tamper(this);
-    VirtualNode late = van();
-    invariants.released.add(late);
+    VirtualNode late = randomVan();
+    invariants.earlierReleaseNodes.add(late);
     swarm.startAll();
     swarm.run(5 * SECOND);
     VirtualNode base = swarm.node(0);
-    base.command(KeepPoll.setLimitCommand(base.core(), KEEP));
-    work(random.nextInt(4) == 0 ? 4 : 1);
+    base.command(KeepPoll.setLimitCommand(base.core(), RETAINED_TASKS));
+    runWorkload(random.nextInt(4) == 0 ? 4 : 1);
     if (invariants.floorsWritten() > 0) {
-      invariants.violated("a floor was written before %s had answered", late);
+      invariants.reportViolation("a floor was written before %s had answered", late);
     }
     List<List<Write>> oldRelease = late.backup();
     upgrade(late);
     int attackAt = random.nextInt(STEPS);
     for (int step = 0; step < STEPS && invariants.violations.isEmpty(); step++) {
       switch (step == attackAt ? (int) (seed % ATTACKS) : random.nextInt(16)) {
-        case 0 -> returnsAfterAYear(van());
-        case 1 -> joinsWithOldDrive(van(late));
-        case 2 -> isRestored(random.nextInt(4) == 0 ? base : van(late));
-        case 3 -> endComesFirst();
+        case 0 -> returnsAfterAYear(randomVan());
+        case 1 -> joinsWithOldDrive(randomVan(late));
+        case 2 -> restoreFromImage(random.nextInt(4) == 0 ? base : randomVan(late));
+        case 3 -> deliverResultBeforeCreate();
         case 4 -> returnsAsOldRelease(late, oldRelease);
-        default -> mishap();
+        default -> injectRandomFault();
       }
     }
     finish();
@@ -135,37 +135,37 @@ public final class RetentionSchedule implements Tamper {
 
   // Normal operation.
 
-  private VirtualNode van() {
+  private VirtualNode randomVan() {
     return swarm.node(random.nextInt(2, swarm.nodes().size()));
   }
 
-  private VirtualNode van(VirtualNode but) {
-    VirtualNode van = van();
-    return van.equals(but) ? van(but) : van;
+  private VirtualNode randomVan(VirtualNode excluded) {
+    VirtualNode van = randomVan();
+    return van.equals(excluded) ? randomVan(excluded) : van;
   }
 
   private List<VirtualNode> running() {
     return swarm.nodes().stream().filter(VirtualNode::running).toList();
   }
 
-  private VirtualNode any() {
+  private VirtualNode randomRunningNode() {
     return running().get(random.nextInt(running().size()));
   }
 
   /** Adds a dozen tasks for each round, and lets the first base write floors. */
-  private void work(int rounds) {
+  private void runWorkload(int rounds) {
     for (int round = 0; round < rounds; round++) {
       for (int i = 0; i < 12; i++) {
-        add(any());
+        addOrChangeTask(randomRunningNode());
         swarm.run(random.nextLong(100));
       }
       swarm.run(random.nextLong(SECOND, 4 * SECOND));
-      answer();
-      look(bases.get(0));
+      answerPolls();
+      writeFloorIfDue(bases.get(0));
     }
   }
 
-  private void add(VirtualNode creator) {
+  private void addOrChangeTask(VirtualNode creator) {
     int kind = random.nextInt(40);
     Optional<TaskId> earlier =
         tasks.isEmpty()
@@ -178,7 +178,7 @@ public final class RetentionSchedule implements Tamper {
     } else {
       Optional<VirtualNode> target = Optional.empty();
       if (kind % 4 != 2) {
-        target = Optional.of(kind % 2 == 0 ? creator : any());
+        target = Optional.of(kind % 2 == 0 ? creator : randomRunningNode());
       }
       Optional<TaskId> predecessor = Optional.empty();
       if (kind < 8) {
@@ -190,28 +190,29 @@ public final class RetentionSchedule implements Tamper {
     }
   }
 
-  private void answer() {
+  private void answerPolls() {
     for (VirtualNode node : running()) {
-      if (!invariants.released.contains(node) && node.core().ledger().index().advanceAll()) {
+      if (!invariants.earlierReleaseNodes.contains(node)
+          && node.core().ledger().index().advanceAll()) {
         KeepPoll.of(node.core()).dueAnswer().ifPresent(node::command);
       }
     }
   }
 
-  private void look(VirtualBase base) {
+  private void writeFloorIfDue(VirtualBase base) {
     if (base.node.running()) {
-      base.look();
+      base.writeFloorIfDue();
     }
   }
 
-  private void mishap() {
-    VirtualNode node = any();
+  private void injectRandomFault() {
+    VirtualNode node = randomRunningNode();
     switch (random.nextInt(6)) {
       case 0 -> node.clock.skewMillis = random.nextBoolean() ? 73 * YEAR : -56 * YEAR;
       case 1 -> {
         node.restartMillis = random.nextLong(3 * SECOND);
         // The next writes after a floor are mostly the removal of old entries.
-        work(1);
+        runWorkload(1);
         node.crashes.add(random.nextBoolean() ? CrashPoint.BEFORE_COMMIT : CrashPoint.AFTER_COMMIT);
         swarm.run(5 * SECOND);
         node.crashes.clear();
@@ -219,18 +220,18 @@ public final class RetentionSchedule implements Tamper {
       }
       case 2 -> {
         node.diskFull = true;
-        work(2);
+        runWorkload(2);
         node.freeDisk();
       }
       case 3 -> {
         cut(node);
-        work(random.nextInt(1, 5));
-        look(bases.get(1));
+        runWorkload(random.nextInt(1, 5));
+        writeFloorIfDue(bases.get(1));
         heal(node);
       }
-      default -> look(bases.get(1));
+      default -> writeFloorIfDue(bases.get(1));
     }
-    work(1);
+    runWorkload(1);
     node.clock.skewMillis = 0;
   }
 
@@ -244,7 +245,7 @@ public final class RetentionSchedule implements Tamper {
 
   private void upgrade(VirtualNode node) {
     node.crash();
-    invariants.released.remove(node);
+    invariants.earlierReleaseNodes.remove(node);
     node.start();
   }
 
@@ -260,15 +261,15 @@ public final class RetentionSchedule implements Tamper {
     }
     swarm.run(random.nextLong(30));
     cut(van);
-    add(van);
+    addOrChangeTask(van);
     van.add(van, "noop");
     swarm.run(SECOND);
     van.crash();
-    work(random.nextInt(4, 8));
+    runWorkload(random.nextInt(4, 8));
     swarm.leap(YEAR);
     heal(van);
     van.start();
-    work(1);
+    runWorkload(1);
   }
 
   /**
@@ -279,7 +280,7 @@ public final class RetentionSchedule implements Tamper {
     VirtualNode base = swarm.node(0);
     base.addForAny("noop", 1).ifPresent(tasks::add);
     List<Entry> drive = entries(base).filter(entry -> entry.body() instanceof Body.Create).toList();
-    work(5);
+    runWorkload(5);
     van.crash();
     van.restore(List.of());
     cut(van);
@@ -291,31 +292,31 @@ public final class RetentionSchedule implements Tamper {
     TaskId own = van.add(van, "noop").orElseThrow();
     swarm.run(SECOND);
     if (van.task(own).orElseThrow().status() != TaskStatus.DONE) {
-      invariants.violated("%s is alone, and its own task waits", van);
+      invariants.reportViolation("%s is alone, and its own task waits", van);
     }
     swarm.run(5 * MINUTE);
     heal(van);
-    work(1);
+    runWorkload(1);
   }
 
   /**
    * Restores a node from an old disk image, so that it writes new entries at sequence numbers below
    * the floor.
    */
-  private void isRestored(VirtualNode node) {
+  private void restoreFromImage(VirtualNode node) {
     List<List<Write>> image = node.backup();
-    work(random.nextInt(1, 7));
+    runWorkload(random.nextInt(1, 7));
     node.crash();
     node.restore(image);
     cut(node);
     node.clock.skewMillis = random.nextInt(3) == 0 ? -YEAR : 0;
     node.start();
     for (int i = random.nextInt(6); i > 0; i--) {
-      add(node);
+      addOrChangeTask(node);
     }
-    work(random.nextInt(2));
+    runWorkload(random.nextInt(2));
     heal(node);
-    work(1);
+    runWorkload(1);
     node.clock.skewMillis = 0;
   }
 
@@ -323,9 +324,9 @@ public final class RetentionSchedule implements Tamper {
    * Delivers a task's result to the base long before its create, while a second base also writes
    * floors.
    */
-  private void endComesFirst() {
-    VirtualNode creator = van();
-    VirtualNode runner = van(creator);
+  private void deliverResultBeforeCreate() {
+    VirtualNode creator = randomVan();
+    VirtualNode runner = randomVan(creator);
     cut(creator);
     TaskId task = creator.add(runner, "noop").orElseThrow();
     cut(runner);
@@ -339,14 +340,14 @@ public final class RetentionSchedule implements Tamper {
               entries(runner).filter(entry -> entry.log().equals(log)).toList(),
               runner.core().ledger().log(log).proof().stream().toList()));
     }
-    work(2);
+    runWorkload(2);
     cut(swarm.node(1));
     for (int i = 0; i < 4; i++) {
-      work(1);
-      look(bases.get(1));
+      runWorkload(1);
+      writeFloorIfDue(bases.get(1));
     }
     List.of(swarm.node(1), creator, runner).forEach(RetentionSchedule::heal);
-    work(1);
+    runWorkload(1);
   }
 
   /**
@@ -354,16 +355,16 @@ public final class RetentionSchedule implements Tamper {
    * must still reach it.
    */
   private void returnsAsOldRelease(VirtualNode van, List<List<Write>> image) {
-    work(4);
+    runWorkload(4);
     van.crash();
     van.restore(image);
-    invariants.released.add(van);
+    invariants.earlierReleaseNodes.add(van);
     van.start();
-    work(2);
+    runWorkload(2);
     TaskId task = swarm.node(0).add(van, "noop").orElseThrow();
     if (swarm.runUntil(() -> van.task(task).filter(TaskView::isSettled).isPresent(), 5 * MINUTE)
         < 0) {
-      invariants.violated("a new task does not reach %s, which has an earlier release", van);
+      invariants.reportViolation("a new task does not reach %s, which has an earlier release", van);
     }
     upgrade(van);
   }
@@ -378,23 +379,23 @@ public final class RetentionSchedule implements Tamper {
     swarm.nodes().stream().filter(node -> !node.running()).forEach(VirtualNode::start);
     int before = invariants.floorsWritten();
     if (settle()) {
-      answer();
+      answerPolls();
       for (int i = 0; i < 12 && invariants.floorsWritten() == before; i++) {
-        work(1);
+        runWorkload(1);
       }
       if (invariants.floorsWritten() == before) {
-        invariants.violated("the swarm forgets nothing any more");
+        invariants.reportViolation("the swarm forgets nothing any more");
       }
     }
     if (settle()) {
       Set<Entry> archived = new HashSet<>();
-      bases.forEach(base -> archived.addAll(base.archived));
-      invariants.end(archived);
+      bases.forEach(base -> archived.addAll(base.archivedEntries));
+      invariants.checkConverged(archived);
     }
   }
 
   private boolean settle() {
-    long end = swarm.nowMillis() + PATIENCE_MILLIS;
+    long end = swarm.nowMillis() + SETTLE_MILLIS_MAX;
     while (invariants.violations.isEmpty()) {
       swarm.run(10 * SECOND);
       if (swarm.converged()
@@ -402,7 +403,7 @@ public final class RetentionSchedule implements Tamper {
               .noneMatch(node -> node.core().isPruning() || node.core().hasActiveWork())) {
         return true;
       } else if (swarm.nowMillis() > end) {
-        invariants.violated("the ledgers stay different: %s", differences());
+        invariants.reportViolation("the ledgers stay different: %s", differences());
       }
     }
     return false;
@@ -410,13 +411,13 @@ public final class RetentionSchedule implements Tamper {
 
   /** Returns the lines of each node's state that the base does not have. */
   private List<String> differences() {
-    List<String> usual = swarm.node(0).state().lines().toList();
+    List<String> baseLines = swarm.node(0).state().lines().toList();
     return swarm.nodes().stream()
         .flatMap(
             node ->
                 node.state()
                     .lines()
-                    .filter(line -> !usual.contains(line))
+                    .filter(line -> !baseLines.contains(line))
                     .map(line -> node + ": " + line))
         .toList();
   }

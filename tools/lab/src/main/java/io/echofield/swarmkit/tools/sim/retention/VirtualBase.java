@@ -23,10 +23,10 @@ import java.util.function.Function;
  * writer's steps.
  */
 public final class VirtualBase implements FloorWriter.Base, Archive {
-  private static final int STEPS_A_CRASH = 400;
+  private static final int STEPS_PER_CRASH = 400;
 
   /** Thrown if the node's process ends while it is writing a floor. */
-  private static final class Ended extends RuntimeException {
+  private static final class ProcessEndedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 
@@ -35,11 +35,11 @@ public final class VirtualBase implements FloorWriter.Base, Archive {
   /**
    * The archived entries. They survive crashes and restores, like a separately backed-up folder.
    */
-  final Set<Entry> archived = new LinkedHashSet<>();
+  final Set<Entry> archivedEntries = new LinkedHashSet<>();
 
   private final SplittableRandom random;
   private FloorWriter writer;
-  private long process;
+  private long session;
 
   public VirtualBase(VirtualNode node, SplittableRandom random) {
     this.node = node;
@@ -48,47 +48,47 @@ public final class VirtualBase implements FloorWriter.Base, Archive {
   }
 
   private FloorWriter newWriter() {
-    process = node.startsAndStops();
+    session = node.startsAndStops();
     return new FloorWriter(this, node.swarm().parts().authority(), this);
   }
 
   /** Writes a floor if one is due; the node may crash at any step. */
-  public void look() {
-    if (process != node.startsAndStops()) {
+  public void writeFloorIfDue() {
+    if (session != node.startsAndStops()) {
       writer = newWriter();
     }
     try {
       FloorWriter.Result unused = writer.run();
-    } catch (Ended e) {
+    } catch (ProcessEndedException e) {
       writer = newWriter();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private void between() {
+  private void advanceAndMaybeCrash() {
     node.swarm().run(random.nextInt(4) == 0 ? random.nextLong(200) : 0);
-    if (node.running() && random.nextInt(STEPS_A_CRASH) == 0) {
+    if (node.running() && random.nextInt(STEPS_PER_CRASH) == 0) {
       node.restart();
     }
-    if (!node.running() || process != node.startsAndStops()) {
-      throw new Ended();
+    if (!node.running() || session != node.startsAndStops()) {
+      throw new ProcessEndedException();
     }
   }
 
   @Override
   public <T> T query(Function<SwarmNode, T> question) {
-    between();
+    advanceAndMaybeCrash();
     return question.apply(node.core());
   }
 
   @Override
   public void write(List<Command> commands) {
     for (Command command : commands) {
-      between();
-      if (!(node.command(command).orElseThrow(Ended::new) instanceof Reply.Accepted)
+      advanceAndMaybeCrash();
+      if (!(node.command(command).orElseThrow(ProcessEndedException::new) instanceof Reply.Accepted)
           && command instanceof Command.AddFloor) {
-        throw new Ended();
+        throw new ProcessEndedException();
       }
     }
   }
@@ -109,7 +109,7 @@ public final class VirtualBase implements FloorWriter.Base, Archive {
 
       @Override
       public void finish() {
-        archived.addAll(added);
+        archivedEntries.addAll(added);
       }
 
       @Override
@@ -121,7 +121,7 @@ public final class VirtualBase implements FloorWriter.Base, Archive {
 
   @Override
   public List<Entry> findCreateEntries(Set<TaskKey> tasks) {
-    return archived.stream()
+    return archivedEntries.stream()
         .filter(
             entry -> entry.body() instanceof Body.Create && tasks.contains(TaskKey.of(entry.id())))
         .toList();

@@ -53,7 +53,7 @@ final class AlertSwarm implements AutoCloseable {
     this.post = post;
     this.west = FieldBroker.mosquitto(lab.folder());
     this.bridge = TcpProxy.to(west.port());
-    this.east = FieldBroker.bridged(lab.folder(), bridge.port());
+    this.east = FieldBroker.startBridged(lab.folder(), bridge.port());
     ports.put(HUT, east.port());
   }
 

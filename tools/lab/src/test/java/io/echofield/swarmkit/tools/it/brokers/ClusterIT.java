@@ -28,7 +28,7 @@ class ClusterIT extends InLab {
   void theManualHasTheConfigurationThatIsTested() throws Exception {
     assertThat(lab.home().resolve("../../../docs/cluster.md"))
         .content()
-        .contains(NatsCluster.recipe());
+        .contains(NatsCluster.configTemplate());
   }
 
   @Test

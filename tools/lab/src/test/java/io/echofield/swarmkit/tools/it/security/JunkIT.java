@@ -92,7 +92,7 @@ class JunkIT extends InLab {
           client.publish(topic(), payload());
           sent++;
         }
-        client.settle();
+        client.flush();
         long due = start + TimeUnit.SECONDS.toNanos(1) * sent / A_SECOND;
         TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
       }

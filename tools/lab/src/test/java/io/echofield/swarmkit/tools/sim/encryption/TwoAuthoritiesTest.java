@@ -264,7 +264,7 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
 
   @Override
   public NodeParts parts(VirtualNode node, NodeParts parts) {
-    FrameCodec frames = keyed.get(node).begin();
+    FrameCodec frames = keyed.get(node).startSession();
     menders.put(
         node,
         new RosterMender(() -> Optional.of(composer()), keyed.get(node).keys(), random.split()));
@@ -280,7 +280,7 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
   /** Beacons cause events often enough for the mender. */
   @Override
   public void committed(VirtualNode node, Event event, Outcome outcome) {
-    keyed.get(node).attend();
+    keyed.get(node).afterCommit();
     long unused = menders.get(node).attend(keyed.get(node), node.core(), node.clock.now());
   }
 
