@@ -86,7 +86,7 @@ public final class LinkAlerts {
 
   /** Publishes a task event to other programs at all brokers. */
   public void publishTaskEvent(Bytes json) {
-    links.forEach(link -> link.tellTask(json));
+    links.forEach(link -> link.publishTaskChange(json));
   }
 
   private static Optional<String> awaitError(Future<Optional<String>> answer, long endNanos)

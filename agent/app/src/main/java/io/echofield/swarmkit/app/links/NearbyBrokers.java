@@ -152,12 +152,12 @@ public final class NearbyBrokers implements AutoCloseable {
     try {
       if (pollCount++ % POLLS_PER_REFRESH == 0
           || ownBroker.get().isPresent() != mdns.isAnnouncing()) {
-        mdns.look(ownBroker.get().map(this::announcement));
+        mdns.refresh(ownBroker.get().map(this::announcement));
       }
       if (pollCount % POLLS_PER_QUERY == 0 && hasNoPeers()) {
-        mdns.askAgain();
+        mdns.queryAgain();
       }
-      discoveredBrokers = mdns.sightings();
+      discoveredBrokers = mdns.discoveredBrokers();
       updateLinks();
     } catch (RuntimeException e) {
       LOG.warn("mdns reason=\"{}\"", e.toString(), e);
@@ -282,8 +282,8 @@ public final class NearbyBrokers implements AutoCloseable {
     boolean known = !claim.pin().isEmpty() && configuredLinks.hasPin(claim.pin());
     return known
         || ((identity.swarm().open() || !claim.pin().isEmpty())
-            && (claim.isBy(now.current(), port)
-                || now.accepted().stream().anyMatch(key -> claim.isBy(key, port))));
+            && (claim.verify(now.current(), port)
+                || now.accepted().stream().anyMatch(key -> claim.verify(key, port))));
   }
 
   /**
@@ -348,10 +348,11 @@ public final class NearbyBrokers implements AutoCloseable {
   private boolean passesProbe(Candidate candidate, HostPort endpoint) {
     if (candidate.thirdParty()) {
       String beacons = settings.topicRoot() + "/beacon/+";
-      return BeaconProbe.hears(endpoint.host(), endpoint.port(), beacons, this::isBeacon);
+      return BeaconProbe.receivesMatching(
+          endpoint.host(), endpoint.port(), beacons, this::isBeacon);
     }
     return candidate.pin().isEmpty()
-        ? BeaconProbe.answers(endpoint.host(), endpoint.port())
+        ? BeaconProbe.acceptsConnections(endpoint.host(), endpoint.port())
         : BeaconProbe.hasKey(endpoint.host(), endpoint.port(), candidate.pin());
   }
 

@@ -209,7 +209,7 @@ public final class NearbyFeature implements Feature {
   private void listen(Neighbours neighbours, Broadcasts network) throws IOException {
     long end = monoMillis() + (idle ? NETWORK_SCAN_MILLIS : Neighbours.POLL_MILLIS);
     for (long now = monoMillis(); now < end; now = monoMillis()) {
-      Optional<Broadcasts.Heard> datagram = network.receive((int) (end - now));
+      Optional<Broadcasts.Datagram> datagram = network.receive((int) (end - now));
       if (datagram.isPresent() && onDatagram(datagram.get(), neighbours)) {
         // Wait briefly for the same hub's announcements from its other addresses.
         end = Math.min(end, monoMillis() + Neighbours.POLL_MILLIS / 10);
@@ -217,7 +217,7 @@ public final class NearbyFeature implements Feature {
     }
   }
 
-  private boolean onDatagram(Broadcasts.Heard datagram, Neighbours neighbours) {
+  private boolean onDatagram(Broadcasts.Datagram datagram, Neighbours neighbours) {
     Optional<HubAnnouncement> announcement =
         HubAnnouncement.read(datagram.content())
             .filter(

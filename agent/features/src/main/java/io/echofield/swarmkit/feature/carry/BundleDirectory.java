@@ -107,7 +107,7 @@ final class BundleDirectory {
             .write(missing, volume -> folder.resolve(name(number + volume)));
     requireMounted(medium, folder);
     for (Path file : written.files()) {
-      SharedPermissions.showFile(file);
+      SharedPermissions.makeFileReadable(file);
     }
     for (FileName fileName : old) {
       Files.deleteIfExists(folder.resolve(fileName.name()));

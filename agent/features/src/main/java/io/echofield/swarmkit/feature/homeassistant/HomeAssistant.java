@@ -130,7 +130,7 @@ final class HomeAssistant implements AutoCloseable {
   }
 
   /** Handles the connection to one broker. */
-  private final class BrokerSession implements SideConnection.Talk {
+  private final class BrokerSession implements SideConnection.Handler {
     private final HomeDevices devices;
     private final ProblemSensor problems;
 
@@ -147,13 +147,13 @@ final class HomeAssistant implements AutoCloseable {
     }
 
     @Override
-    public void connected() {
+    public void onConnected() {
       devices.onConnected(monoMillis());
       problems.reset();
     }
 
     @Override
-    public void arrived(String topic, Bytes payload) {
+    public void onMessage(String topic, Bytes payload) {
       if (statusTopics().contains(topic)) {
         if (new String(payload.toArray(), StandardCharsets.UTF_8).equals(ONLINE_PAYLOAD)) {
           devices.onHomeAssistantStarted();
@@ -165,7 +165,7 @@ final class HomeAssistant implements AutoCloseable {
     }
 
     @Override
-    public List<Retained> look() {
+    public List<Retained> pollOutgoing() {
       List<Retained> messages = new ArrayList<>();
       try {
         Swarm swarm = NodeAnswers.await(context.driver().query(this::swarm));

@@ -17,7 +17,7 @@ import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.RecordingLink;
 import io.echofield.swarmkit.link.RefusedFiles;
 import io.echofield.swarmkit.link.StallTimer;
-import io.echofield.swarmkit.link.drop.FileNames.Kept;
+import io.echofield.swarmkit.link.drop.FileNames.RetainedSlot;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Each node writes its own folder and reads those of the others. The nodes need not run at the
  * same time or on the same machine: the folder may be on a USB drive. One thread writes the
- * payloads offered within {@value #GATHER_MILLIS} ms and reads the others' files once per poll
+ * payloads offered within {@value #BATCH_DELAY_MILLIS} ms and reads the others' files once per poll
  * interval, until {@link #stop}. A watchdog thread detects when that I/O hangs. The link accepts
  * retained payloads at any time, and others while it is up.
  */
@@ -51,10 +51,10 @@ public final class DropLink extends RecordingLink {
   static final int BURST_BYTES = PendingPayloads.BYTES_MAX / 4;
 
   /** Delay during which payloads offered in quick succession are batched into one file. */
-  static final long GATHER_MILLIS = 20;
+  static final long BATCH_DELAY_MILLIS = 20;
 
   /** Retry delay after the node's inbox was full. */
-  private static final long NO_ROOM_MILLIS = 200;
+  private static final long INBOX_FULL_RETRY_MILLIS = 200;
 
   private static final long STOP_MARGIN_MILLIS = 500;
 
@@ -65,11 +65,11 @@ public final class DropLink extends RecordingLink {
   private final Function<Bytes, Optional<Author>> senderOf;
   private final PendingPayloads pending = new PendingPayloads();
   private final LinkThread thread;
-  private final StallTimer silence = new StallTimer();
+  private final StallTimer stallTimer = new StallTimer();
   private final CountDownLatch stopped = new CountDownLatch(1);
 
   /** Guards transitions between up and down. Never held during file I/O. */
-  private final Object turn = new Object();
+  private final Object stateLock = new Object();
 
   // Set by start().
   private volatile LinkEvents events;
@@ -77,17 +77,17 @@ public final class DropLink extends RecordingLink {
 
   // Mutable state that is shared between threads.
   private volatile boolean up;
-  private final AtomicBoolean erasing = new AtomicBoolean();
-  private volatile List<TailFilter> tails = List.of();
+  private final AtomicBoolean eraseRequested = new AtomicBoolean();
+  private volatile List<TailFilter> tailFilters = List.of();
 
   // Guarded by this, so that only one thread at a time accesses the folder.
   private final Volume volume;
-  private FolderChoice choice;
+  private FolderChoice folderChoice;
   private Optional<NodeId> folderName = Optional.empty();
-  private OwnFolder own;
+  private OwnFolder ownFolder;
   private PeerFolders peers;
-  private List<TailFilter> tailsRead = List.of();
-  private boolean fresh; // Whether the first scan since the link came up is still incomplete.
+  private List<TailFilter> appliedTailFilters = List.of();
+  private boolean initialScan; // Whether the first scan since the link came up is still incomplete.
   private final RefusedFiles refusals = new RefusedFiles();
   private String lastRefusal = "";
   private String firstRefusal = ""; // The first file rejected since rejections were last logged.
@@ -129,7 +129,8 @@ public final class DropLink extends RecordingLink {
       Function<Bytes, Optional<Author>> senderOf)
       throws IOException {
     Path root = settings.folder().resolve(settings.root());
-    remove(settings, new FolderChoice(root, node, key, senderOf).next(System.currentTimeMillis()));
+    remove(
+        settings, new FolderChoice(root, node, key, senderOf).choose(System.currentTimeMillis()));
   }
 
   @Override
@@ -146,16 +147,16 @@ public final class DropLink extends RecordingLink {
    */
   @Override
   public void readTails(List<TailFilter> filters) {
-    tails = filters;
+    tailFilters = filters;
   }
 
   @Override
   public void start(LinkHello self, LinkEvents listener) {
     hello = self;
-    choice = new FolderChoice(root, self.node(), key, senderOf);
+    folderChoice = new FolderChoice(root, self.node(), key, senderOf);
     events = listener;
     thread.start(this::run);
-    Daemons.start("watch-" + name(), () -> StallTimer.watch(stopped, this::look));
+    Daemons.start("watch-" + name(), () -> StallTimer.watch(stopped, this::checkForStall));
   }
 
   @Override
@@ -170,7 +171,7 @@ public final class DropLink extends RecordingLink {
     }
     boolean taken =
         channel.retained()
-            ? pending.offer(new Kept(channel, outgoing.slot()), outgoing.payload())
+            ? pending.offer(new RetainedSlot(channel, outgoing.slot()), outgoing.payload())
             : pending.offer(new FrameFile.Frame(channel, outgoing.payload()));
     thread.wake();
     return taken;
@@ -179,9 +180,9 @@ public final class DropLink extends RecordingLink {
   @Override
   public void erase(Channel channel, int slot) {
     if (channel.retained()) {
-      boolean unused = pending.offer(new Kept(channel, slot), Bytes.EMPTY);
+      boolean unused = pending.offer(new RetainedSlot(channel, slot), Bytes.EMPTY);
     } else {
-      erasing.set(true);
+      eraseRequested.set(true);
     }
     thread.wake();
   }
@@ -192,7 +193,7 @@ public final class DropLink extends RecordingLink {
    * @return whether the link is up
    */
   boolean scanNow() {
-    work(true);
+    syncFolder(true);
     return up;
   }
 
@@ -227,15 +228,16 @@ public final class DropLink extends RecordingLink {
       long scanDue = LinkThread.monoMillis();
       while (!thread.isStopping()) {
         boolean scan = LinkThread.monoMillis() >= scanDue;
-        boolean room = work(scan);
+        boolean room = syncFolder(scan);
         if (scan || !room) {
-          scanDue = LinkThread.monoMillis() + (room ? settings.pollMillis() : NO_ROOM_MILLIS);
+          scanDue =
+              LinkThread.monoMillis() + (room ? settings.pollMillis() : INBOX_FULL_RETRY_MILLIS);
         }
         if (thread.sleep(Math.max(scanDue - LinkThread.monoMillis(), 0))) {
-          thread.pause(GATHER_MILLIS);
+          thread.pause(BATCH_DELAY_MILLIS);
         }
       }
-      work(false);
+      syncFolder(false);
     } finally {
       up = false;
     }
@@ -244,9 +246,9 @@ public final class DropLink extends RecordingLink {
   /**
    * Reports the link as down if I/O on the folder hangs. The blocked thread cannot do that itself.
    */
-  void look() {
-    synchronized (turn) {
-      long silentMillis = silence.look();
+  void checkForStall() {
+    synchronized (stateLock) {
+      long silentMillis = stallTimer.look();
       if (silentMillis < StallTimer.SILENT_MILLIS_MAX || thread.isStopping()) {
         return;
       }
@@ -267,21 +269,21 @@ public final class DropLink extends RecordingLink {
    * Writes pending payloads, and reads new files if {@code scan} is set. Returns false if it should
    * run again soon, as when the node's inbox is full.
    */
-  private synchronized boolean work(boolean scan) {
+  private synchronized boolean syncFolder(boolean scan) {
     boolean room = true;
-    silence.begin();
+    stallTimer.begin();
     try {
-      if (!up && !(scan && comeUp())) {
+      if (!up && !(scan && bringUp())) {
         return true;
       }
-      volume.hold(this::write);
+      volume.runWhileMounted(this::write);
       if (scan) {
-        forgetWantedTails();
-        room = peers.read(fresh);
-        fresh = fresh && !room;
-        showUp();
+        rereadRequestedTails();
+        room = peers.read(initialScan);
+        initialScan = initialScan && !room;
+        reportUp();
         logRefusals();
-        yieldName();
+        resolveNameConflict();
       }
       room &= up; // If the watchdog marked the link as down, retry soon to bring it up.
     } catch (DirectoryIteratorException e) {
@@ -289,31 +291,33 @@ public final class DropLink extends RecordingLink {
     } catch (IOException e) {
       goDown(e);
     } finally {
-      silence.end();
+      stallTimer.end();
     }
     return room;
   }
 
-  private void forgetWantedTails() {
-    List<TailFilter> wanted = tails;
-    wanted.stream().filter(filter -> !tailsRead.contains(filter)).forEach(peers::forgetTails);
-    tailsRead = wanted;
+  private void rereadRequestedTails() {
+    List<TailFilter> wanted = tailFilters;
+    wanted.stream()
+        .filter(filter -> !appliedTailFilters.contains(filter))
+        .forEach(peers::forgetTails);
+    appliedTailFilters = wanted;
   }
 
   /** Opens the folder; returns false if the link is stopping. */
-  private boolean comeUp() throws IOException {
+  private boolean bringUp() throws IOException {
     if (thread.isStopping()) {
       return false;
     }
-    volume.enter();
-    enter(choice.next(System.currentTimeMillis()));
-    own.open();
-    volume.use();
-    fresh = true;
-    synchronized (turn) {
-      silence.answered();
+    volume.prepare();
+    useFolder(folderChoice.choose(System.currentTimeMillis()));
+    ownFolder.open();
+    volume.markUsed();
+    initialScan = true;
+    synchronized (stateLock) {
+      stallTimer.answered();
       up = true;
-      showUp();
+      reportUp();
       events.up();
     }
     log.info("link={} state=up folder={}", name(), root.resolve(folderName.orElseThrow().text()));
@@ -322,10 +326,10 @@ public final class DropLink extends RecordingLink {
   }
 
   /** Uses the folder with this name as the node's own. */
-  private void enter(NodeId name) {
+  private void useFolder(NodeId name) {
     if (folderName.filter(name::equals).isEmpty()) {
       folderName = Optional.of(name);
-      own = new OwnFolder(root, name, hello.session(), System::currentTimeMillis);
+      ownFolder = new OwnFolder(root, name, hello.session(), System::currentTimeMillis);
       peers = new PeerFolders(root, name, new FolderSink(name), System::currentTimeMillis);
     }
   }
@@ -334,53 +338,53 @@ public final class DropLink extends RecordingLink {
    * Moves to another folder if a node with the same name and a lower key started to use this one at
    * the same time.
    */
-  private void yieldName() throws IOException {
+  private void resolveNameConflict() throws IOException {
     if (folderName.filter(hello.node()::equals).isPresent()
-        && choice.mustYield(System.currentTimeMillis())) {
+        && folderChoice.mustYield(System.currentTimeMillis())) {
       up = false;
       events.down("another node has the folder " + hello.node());
-      comeUp(); // The node then resends its retained payloads.
+      bringUp(); // The node then resends its retained payloads.
     }
   }
 
   private void write() throws IOException {
-    if (!own.isThere()) {
+    if (!ownFolder.exists()) {
       throw new NoSuchFileException(root.toString());
     }
-    if (erasing.get()) {
+    if (eraseRequested.get()) {
       pending.dropPlainFrames();
-      own.deleteSent();
-      erasing.set(false);
+      ownFolder.deleteSent();
+      eraseRequested.set(false);
     }
-    Map<Kept, Bytes> kept = pending.kept();
-    for (Map.Entry<Kept, Bytes> each : kept.entrySet()) {
-      own.keep(each.getKey(), each.getValue());
-      silence.answered();
+    Map<RetainedSlot, Bytes> kept = pending.retainedPayloads();
+    for (Map.Entry<RetainedSlot, Bytes> each : kept.entrySet()) {
+      ownFolder.writeRetained(each.getKey(), each.getValue());
+      stallTimer.answered();
     }
     if (!kept.isEmpty()) {
-      own.settle();
-      silence.answered();
+      ownFolder.sync();
+      stallTimer.answered();
     }
     kept.forEach(
         (place, payload) -> {
-          pending.written(place, payload);
+          pending.markWritten(place, payload);
           recorder.sent(payload.size());
         });
     for (List<FrameFile.Frame> batch = pending.nextBatch();
         !batch.isEmpty();
         batch = pending.nextBatch()) {
-      own.send(batch);
-      silence.answered();
-      pending.written(batch);
+      ownFolder.send(batch);
+      stallTimer.answered();
+      pending.markWritten(batch);
       batch.forEach(frame -> recorder.sent(frame.payload().size()));
     }
   }
 
   /** Shows the link as up, with the refused files in the folder, if any. */
-  private void showUp() {
+  private void reportUp() {
     long refused = peers.refusedEntries();
     String entries = refused == 1 ? " entry" : " entries";
-    synchronized (turn) {
+    synchronized (stateLock) {
       if (up && refused == 0) {
         recorder.enter(State.UP, "", "");
       } else if (up) {
@@ -406,21 +410,21 @@ public final class DropLink extends RecordingLink {
   }
 
   private void goDown(IOException e) {
-    boolean was;
-    synchronized (turn) {
-      silence.answered();
-      was = up;
+    boolean wasUp;
+    synchronized (stateLock) {
+      stallTimer.answered();
+      wasUp = up;
       up = false;
     }
     FolderFault fault = FolderFault.of(e, settings.folder());
     String reason = fault.reason();
-    boolean news = was || !recorder.status().reason().equals(reason);
+    boolean changed = wasUp || !recorder.status().reason().equals(reason);
     int dropped = pending.dropFrames();
-    recorder.enter(State.DOWN, reason, fault.next());
-    if (news) {
+    recorder.enter(State.DOWN, reason, fault.advice());
+    if (changed) {
       log.warn("link={} state=down dropped={} reason=\"{}\"", name(), dropped, reason);
     }
-    if (was && !thread.isStopping()) {
+    if (wasUp && !thread.isStopping()) {
       events.down(reason);
     }
   }
@@ -433,7 +437,7 @@ public final class DropLink extends RecordingLink {
     }
 
     @Override
-    public boolean take(Incoming incoming) {
+    public boolean deliver(Incoming incoming) {
       boolean taken = up && events.received(incoming);
       boolean ours = incoming.writer().filter(self::equals).isPresent();
       if (taken && (!ours || incoming.retained())) {
@@ -443,8 +447,8 @@ public final class DropLink extends RecordingLink {
     }
 
     @Override
-    public void answered() {
-      silence.answered();
+    public void onProgress() {
+      stallTimer.answered();
     }
 
     @Override

@@ -18,18 +18,18 @@ import java.util.stream.IntStream;
  * </pre>
  */
 final class FileNames {
-  static final String OUT = "out";
+  static final String OUT_FOLDER = "out";
 
   /** Prefix of temporary files. Folder synchronisation tools use it too. */
-  static final String HIDDEN = ".";
+  static final String HIDDEN_PREFIX = ".";
 
-  private static final Pattern FRAMES =
+  private static final Pattern BATCH_NAME =
       Pattern.compile("(0|[1-9][0-9]{0,17})-([1-9][0-9]{0,17})\\.frames");
 
   private FileNames() {}
 
   /** Identifies a retained payload by channel and slot. */
-  record Kept(Channel channel, int slot) {}
+  record RetainedSlot(Channel channel, int slot) {}
 
   /** Identifies a file of frames. Sorted by session and then by counter. */
   record Batch(long session, long counter) implements Comparable<Batch> {
@@ -42,14 +42,14 @@ final class FileNames {
     }
   }
 
-  static String nameOf(Kept kept) {
-    return switch (kept.channel()) {
+  static String nameOf(RetainedSlot retainedSlot) {
+    return switch (retainedSlot.channel()) {
       case BEACON -> "beacon";
       case HEAD -> "head";
-      case TAIL -> "tail-" + kept.slot();
+      case TAIL -> "tail-" + retainedSlot.slot();
       case HEALTH -> "health.json";
       case DELTA, PULSE, SYNC, FEED ->
-          throw new IllegalArgumentException(kept.channel() + " is not retained");
+          throw new IllegalArgumentException(retainedSlot.channel() + " is not retained");
     };
   }
 
@@ -58,17 +58,17 @@ final class FileNames {
   }
 
   /**
-   * Returns the retained slot for a file name; empty for a name that {@link #nameOf(Kept)} never
-   * returns. Accepts any text.
+   * Returns the retained slot for a file name; empty for a name that {@link #nameOf(RetainedSlot)}
+   * never returns. Accepts any text.
    */
-  static Optional<Kept> kept(String name) {
+  static Optional<RetainedSlot> parseRetainedSlot(String name) {
     return switch (name) {
-      case "beacon" -> Optional.of(new Kept(Channel.BEACON, 0));
-      case "head" -> Optional.of(new Kept(Channel.HEAD, 0));
-      case "health.json" -> Optional.of(new Kept(Channel.HEALTH, 0));
+      case "beacon" -> Optional.of(new RetainedSlot(Channel.BEACON, 0));
+      case "head" -> Optional.of(new RetainedSlot(Channel.HEAD, 0));
+      case "health.json" -> Optional.of(new RetainedSlot(Channel.HEALTH, 0));
       default ->
           IntStream.range(0, Channel.TAIL.slots())
-              .mapToObj(slot -> new Kept(Channel.TAIL, slot))
+              .mapToObj(slot -> new RetainedSlot(Channel.TAIL, slot))
               .filter(tail -> nameOf(tail).equals(name))
               .findFirst();
     };
@@ -78,8 +78,8 @@ final class FileNames {
    * Returns the batch for a name; empty for a name that {@link #nameOf(Batch)} never returns.
    * Accepts any text.
    */
-  static Optional<Batch> batch(String name) {
-    Matcher matcher = FRAMES.matcher(name);
+  static Optional<Batch> parseBatch(String name) {
+    Matcher matcher = BATCH_NAME.matcher(name);
     return matcher.matches()
         ? Optional.of(new Batch(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2))))
         : Optional.empty();

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.FrameCodec;
-import io.echofield.swarmkit.link.drop.FileNames.Kept;
+import io.echofield.swarmkit.link.drop.FileNames.RetainedSlot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -32,7 +32,7 @@ final class FolderChoice {
    * Set when two nodes started to use the folder at the same time and the other one has the lower
    * key.
    */
-  private boolean yielded;
+  private boolean hasYielded;
 
   FolderChoice(Path root, NodeId name, Author self, Function<Bytes, Optional<Author>> senderOf) {
     this.root = root;
@@ -42,17 +42,17 @@ final class FolderChoice {
   }
 
   /** Returns the folder to use until the link goes down. */
-  NodeId next(long nowWallMillis) {
-    return yielded || other(nowWallMillis).isPresent() ? withKey() : name;
+  NodeId choose(long nowWallMillis) {
+    return hasYielded || otherWriter(nowWallMillis).isPresent() ? nameWithKeySuffix() : name;
   }
 
   /** Whether this node has to leave the folder with its name, which it currently writes. */
   boolean mustYield(long nowWallMillis) {
-    yielded |= other(nowWallMillis).filter(other -> other.compareTo(self) < 0).isPresent();
-    return yielded;
+    hasYielded |= otherWriter(nowWallMillis).filter(other -> other.compareTo(self) < 0).isPresent();
+    return hasYielded;
   }
 
-  private NodeId withKey() {
+  private NodeId nameWithKeySuffix() {
     String suffix = "-" + self.toString().substring(0, KEY_DIGITS);
     int length = Math.min(name.text().length(), NodeId.CHARACTERS_MAX - suffix.length());
     return new NodeId(name.text().substring(0, length) + suffix);
@@ -61,8 +61,9 @@ final class FolderChoice {
   /**
    * Returns the other node that uses the folder; empty if everything from that node has expired.
    */
-  private Optional<Author> other(long nowWallMillis) {
-    Path beacon = root.resolve(name.text()).resolve(FileNames.nameOf(new Kept(Channel.BEACON, 0)));
+  private Optional<Author> otherWriter(long nowWallMillis) {
+    Path beacon =
+        root.resolve(name.text()).resolve(FileNames.nameOf(new RetainedSlot(Channel.BEACON, 0)));
     try {
       BasicFileAttributes attributes =
           Files.readAttributes(beacon, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);

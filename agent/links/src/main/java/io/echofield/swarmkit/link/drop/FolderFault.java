@@ -6,7 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Why a shared folder cannot be used and what an operator can do about it. */
-record FolderFault(String reason, String next) {
+record FolderFault(String reason, String advice) {
   static FolderFault of(IOException e, Path folder) {
     if (e instanceof NotMountedException gone) {
       return new FolderFault(

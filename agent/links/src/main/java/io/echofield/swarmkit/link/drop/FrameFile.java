@@ -35,9 +35,9 @@ public final class FrameFile {
   /**
    * The content of a file.
    *
-   * @param fault why reading stopped before the end of the file; the returned frames are intact
+   * @param error why reading stopped before the end of the file; the returned frames are intact
    */
-  record Content(List<Frame> frames, Optional<String> fault) {}
+  record Content(List<Frame> frames, Optional<String> error) {}
 
   static byte[] encode(List<Frame> frames) {
     ByteBuffer out =

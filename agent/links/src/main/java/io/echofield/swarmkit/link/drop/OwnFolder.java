@@ -3,7 +3,7 @@ package io.echofield.swarmkit.link.drop;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.link.drop.FileNames.Batch;
-import io.echofield.swarmkit.link.drop.FileNames.Kept;
+import io.echofield.swarmkit.link.drop.FileNames.RetainedSlot;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.FolderSync;
@@ -39,18 +39,18 @@ final class OwnFolder {
   private static final int PROBE_BYTES = 4_096;
 
   private final Path folder;
-  private final Path out;
+  private final Path outFolder;
   private final long session;
   private final LongSupplier wallMillis;
 
   // Persistent state, which open() rebuilds from the folder.
-  private final NavigableMap<Batch, Long> ring = new TreeMap<>();
+  private final NavigableMap<Batch, Long> sizeByBatch = new TreeMap<>();
   private long ringBytes;
   private long counter;
 
   OwnFolder(Path root, NodeId self, long session, LongSupplier wallMillis) {
     this.folder = root.resolve(self.text());
-    this.out = folder.resolve(FileNames.OUT);
+    this.outFolder = folder.resolve(FileNames.OUT_FOLDER);
     this.session = session;
     this.wallMillis = wallMillis;
   }
@@ -58,17 +58,17 @@ final class OwnFolder {
   /** Creates missing folders, deletes unfinished files, and checks that a file can be written. */
   void open() throws IOException {
     Path root = folder.getParent();
-    if (make(root)) {
+    if (createIfMissing(root)) {
       SharedPermissions.share(root);
     }
-    for (Path own : List.of(folder, out)) {
-      make(own);
-      SharedPermissions.showFolder(own);
+    for (Path own : List.of(folder, outFolder)) {
+      createIfMissing(own);
+      SharedPermissions.makeFolderReadable(own);
     }
     removeUnfinished(folder);
-    removeUnfinished(out);
-    try (AtomicFile probe = draft(folder, "probe")) {
-      SharedPermissions.showFile(probe.path());
+    removeUnfinished(outFolder);
+    try (AtomicFile probe = newTempFile(folder, "probe")) {
+      SharedPermissions.makeFileReadable(probe.path());
       probe.out().write(new byte[PROBE_BYTES]);
       probe.sync();
     }
@@ -76,31 +76,31 @@ final class OwnFolder {
   }
 
   /** Whether the opened folder still exists. */
-  boolean isThere() {
-    return Files.isDirectory(out, LinkOption.NOFOLLOW_LINKS);
+  boolean exists() {
+    return Files.isDirectory(outFolder, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /** Replaces a retained file; an empty payload deletes it. Durable only after {@link #settle}. */
-  void keep(Kept place, Bytes payload) throws IOException {
+  /** Replaces a retained file; an empty payload deletes it. Durable only after {@link #sync}. */
+  void writeRetained(RetainedSlot slot, Bytes payload) throws IOException {
     if (payload.isEmpty()) {
-      Files.deleteIfExists(folder.resolve(FileNames.nameOf(place)));
+      Files.deleteIfExists(folder.resolve(FileNames.nameOf(slot)));
     } else {
-      write(folder, FileNames.nameOf(place), payload.toArray());
+      write(folder, FileNames.nameOf(slot), payload.toArray());
     }
   }
 
   /** Deletes all files of frames. */
   void deleteSent() throws IOException {
-    for (Batch batch : ring.keySet()) {
-      Files.deleteIfExists(out.resolve(FileNames.nameOf(batch)));
+    for (Batch batch : sizeByBatch.keySet()) {
+      Files.deleteIfExists(outFolder.resolve(FileNames.nameOf(batch)));
     }
-    ring.clear();
+    sizeByBatch.clear();
     ringBytes = 0;
-    FolderSync.force(out);
+    FolderSync.force(outFolder);
   }
 
   /** Syncs the folder, so that all retained files survive removal of the disk. */
-  void settle() throws IOException {
+  void sync() throws IOException {
     FolderSync.force(folder);
   }
 
@@ -108,16 +108,16 @@ final class OwnFolder {
   void send(List<FrameFile.Frame> frames) throws IOException {
     byte[] file = FrameFile.encode(frames);
     Batch batch = new Batch(session, counter + 1);
-    write(out, FileNames.nameOf(batch), file);
-    FolderSync.force(out);
+    write(outFolder, FileNames.nameOf(batch), file);
+    FolderSync.force(outFolder);
     counter++;
-    ring.put(batch, (long) file.length);
+    sizeByBatch.put(batch, (long) file.length);
     ringBytes += file.length;
     trim();
   }
 
   /** Creates a folder if it is missing; returns whether it was created. */
-  private static boolean make(Path folder) throws IOException {
+  private static boolean createIfMissing(Path folder) throws IOException {
     boolean missing = Files.notExists(folder, LinkOption.NOFOLLOW_LINKS);
     if (missing) {
       Files.createDirectory(folder);
@@ -133,32 +133,32 @@ final class OwnFolder {
   }
 
   private static void write(Path folder, String name, byte[] content) throws IOException {
-    try (AtomicFile draft = draft(folder, name)) {
-      SharedPermissions.showFile(draft.path());
+    try (AtomicFile draft = newTempFile(folder, name)) {
+      SharedPermissions.makeFileReadable(draft.path());
       draft.out().write(content);
       draft.commitCache(folder.resolve(name)); // Callers sync the folder once for several files.
     }
   }
 
-  private static AtomicFile draft(Path folder, String name) throws IOException {
-    return new AtomicFile(folder.resolve(FileNames.HIDDEN + name + ".tmp"));
+  private static AtomicFile newTempFile(Path folder, String name) throws IOException {
+    return new AtomicFile(folder.resolve(FileNames.HIDDEN_PREFIX + name + ".tmp"));
   }
 
   private static void removeUnfinished(Path folder) throws IOException {
-    for (Path file : FolderListing.of(folder, FileNames.HIDDEN + "*.tmp")) {
+    for (Path file : FolderListing.of(folder, FileNames.HIDDEN_PREFIX + "*.tmp")) {
       Files.deleteIfExists(file);
     }
   }
 
   private void readRing() throws IOException {
-    ring.clear();
+    sizeByBatch.clear();
     ringBytes = 0;
     counter = 0;
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(out)) {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(outFolder)) {
       for (Path file : files) {
-        Optional<Batch> batch = FileNames.batch(file.getFileName().toString());
+        Optional<Batch> batch = FileNames.parseBatch(file.getFileName().toString());
         if (batch.isPresent()) {
-          ring.put(batch.get(), Files.size(file));
+          sizeByBatch.put(batch.get(), Files.size(file));
           ringBytes += Files.size(file);
           counter =
               batch.get().session() == session ? Math.max(counter, batch.get().counter()) : counter;
@@ -170,15 +170,15 @@ final class OwnFolder {
 
   private void trim() throws IOException {
     long now = wallMillis.getAsLong();
-    while (!ring.isEmpty()) {
-      Map.Entry<Batch, Long> oldest = ring.firstEntry();
-      Path file = out.resolve(FileNames.nameOf(oldest.getKey()));
-      boolean full = ring.size() > OUT_FILES_MAX || ringBytes > OUT_BYTES_MAX;
+    while (!sizeByBatch.isEmpty()) {
+      Map.Entry<Batch, Long> oldest = sizeByBatch.firstEntry();
+      Path file = outFolder.resolve(FileNames.nameOf(oldest.getKey()));
+      boolean full = sizeByBatch.size() > OUT_FILES_MAX || ringBytes > OUT_BYTES_MAX;
       if (!full && ageMillis(file, now) <= OUT_AGE_MILLIS_MAX) {
         return;
       }
       Files.deleteIfExists(file);
-      ring.remove(oldest.getKey());
+      sizeByBatch.remove(oldest.getKey());
       ringBytes -= oldest.getValue();
     }
   }

@@ -8,7 +8,7 @@ import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.TailFilter;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.drop.FileNames.Batch;
-import io.echofield.swarmkit.link.drop.FileNames.Kept;
+import io.echofield.swarmkit.link.drop.FileNames.RetainedSlot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryIteratorException;
@@ -49,17 +49,17 @@ final class PeerFolder {
   static final long SETTLE_MILLIS = 3_000;
 
   /** The name under which an error of the folder itself is recorded. */
-  private static final String WHOLE = "";
+  private static final String FOLDER_ITSELF = "";
 
   /** Receives payloads and refused files. */
   interface Sink {
     /** Delivers a payload. Returns false if the node's inbox is full. */
-    boolean take(Incoming incoming);
+    boolean deliver(Incoming incoming);
 
-    void refuse(String file, String why);
+    void refuse(String file, String reason);
 
     /** Reports that a file system call has returned, so the folder is not hung. */
-    default void answered() {}
+    default void onProgress() {}
   }
 
   /** The attributes by which a change to a file is detected. */
@@ -68,7 +68,7 @@ final class PeerFolder {
      * Returns the stamp of a retained file. The file key reveals a replacement with the same time
      * and size.
      */
-    static Stamp ofKept(BasicFileAttributes attributes) {
+    static Stamp ofRetained(BasicFileAttributes attributes) {
       return new Stamp(
           attributes.lastModifiedTime().toMillis(),
           attributes.size(),
@@ -92,10 +92,10 @@ final class PeerFolder {
   /**
    * How far a file was read.
    *
-   * @param taken number of its frames that the node accepted
+   * @param acceptedFrames number of its frames that the node accepted
    * @param done whether the file needs no further reading until it changes
    */
-  private record Progress(Stamp stamp, int taken, boolean done, Optional<String> fault) {}
+  private record Progress(Stamp stamp, int acceptedFrames, boolean done, Optional<String> error) {}
 
   private static final Stamp NO_STAMP = new Stamp(0, 0, Optional.empty());
 
@@ -105,8 +105,8 @@ final class PeerFolder {
   private final LongSupplier wallMillis;
 
   // In-memory state, only for files that are currently in the folder.
-  private final Map<String, Progress> progress = new HashMap<>();
-  private final Map<Kept, Bytes> newest =
+  private final Map<String, Progress> progressByName = new HashMap<>();
+  private final Map<RetainedSlot, Bytes> payloadHashBySlot =
       new HashMap<>(); // Hash of the last payload that the node accepted.
 
   PeerFolder(Path folder, NodeId writer, Sink sink, LongSupplier wallMillis) {
@@ -117,18 +117,20 @@ final class PeerFolder {
   }
 
   /** Reads the beacon and the HEAD again as if they were new. */
-  void forgetKept() {
-    forget(place -> place.channel() != Channel.TAIL);
+  void forgetRetained() {
+    forget(slot -> slot.channel() != Channel.TAIL);
   }
 
   /** Reads these tail segments again as if they were new. */
   void forgetTails(TailFilter filter) {
-    forget(place -> place.channel() == Channel.TAIL && filter.matches(writer, place.slot()));
+    forget(slot -> slot.channel() == Channel.TAIL && filter.matches(writer, slot.slot()));
   }
 
-  private void forget(Predicate<Kept> places) {
-    newest.keySet().removeIf(places);
-    progress.keySet().removeIf(name -> FileNames.kept(name).filter(places).isPresent());
+  private void forget(Predicate<RetainedSlot> slots) {
+    payloadHashBySlot.keySet().removeIf(slots);
+    progressByName
+        .keySet()
+        .removeIf(name -> FileNames.parseRetainedSlot(name).filter(slots).isPresent());
   }
 
   /**
@@ -138,19 +140,19 @@ final class PeerFolder {
    * @return false if the node's inbox is full; call again soon
    */
   boolean read(boolean retained) {
-    Set<String> present = new HashSet<>();
+    Set<String> presentNames = new HashSet<>();
     boolean room = true;
     try {
-      room = readKept(present, retained) && readOut(present, retained);
+      room = readRetained(presentNames, retained) && readBatches(presentNames, retained);
     } catch (NoSuchFileException e) {
       // The peer has just removed its folder; the next listing will show that.
     } catch (DirectoryIteratorException e) {
-      refuse(WHOLE, present, "cannot be listed: " + e.getCause().getMessage());
+      refuse(FOLDER_ITSELF, presentNames, "cannot be listed: " + e.getCause().getMessage());
     } catch (IOException e) {
-      refuse(WHOLE, present, "cannot be listed: " + e.getMessage());
+      refuse(FOLDER_ITSELF, presentNames, "cannot be listed: " + e.getMessage());
     }
     if (room) {
-      progress.keySet().retainAll(present);
+      progressByName.keySet().retainAll(presentNames);
     }
     return room;
   }
@@ -161,70 +163,70 @@ final class PeerFolder {
    */
   void readOwn(List<Channel> channels, boolean retained) throws IOException {
     for (Channel channel : channels) {
-      Kept place = new Kept(channel, 0);
-      Optional<BasicFileAttributes> attributes =
-          attributes(folder.resolve(FileNames.nameOf(place)));
+      RetainedSlot slot = new RetainedSlot(channel, 0);
+      Optional<BasicFileAttributes> attributes = attributes(folder.resolve(FileNames.nameOf(slot)));
       if (attributes.filter(BasicFileAttributes::isRegularFile).isPresent()) {
-        readKept(FileNames.nameOf(place), place, Stamp.ofKept(attributes.get()), retained);
+        readRetained(FileNames.nameOf(slot), slot, Stamp.ofRetained(attributes.get()), retained);
       }
     }
   }
 
   /** Returns the number of refused files that still exist. */
   long refusedFiles() {
-    return progress.values().stream().filter(each -> each.fault().isPresent()).count();
+    return progressByName.values().stream().filter(each -> each.error().isPresent()).count();
   }
 
-  private boolean readKept(Set<String> present, boolean retained) throws IOException {
+  private boolean readRetained(Set<String> presentNames, boolean retained) throws IOException {
     int entries = 0;
     boolean room = true;
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
       for (Path file : files) {
         String name = file.getFileName().toString();
         if (++entries > LIST_FILES_MAX) {
-          refuse(WHOLE, present, "more than " + LIST_FILES_MAX + " files");
+          refuse(FOLDER_ITSELF, presentNames, "more than " + LIST_FILES_MAX + " files");
           break;
         }
-        if (name.startsWith(FileNames.HIDDEN) || name.equals(FileNames.OUT)) {
+        if (name.startsWith(FileNames.HIDDEN_PREFIX) || name.equals(FileNames.OUT_FOLDER)) {
           continue;
         }
-        Optional<Kept> place = FileNames.kept(name);
-        Optional<Stamp> stamp = regular(file, name, present, place.isPresent()).map(Stamp::ofKept);
-        if (place.isPresent() && stamp.isPresent() && place.get().channel() != Channel.HEALTH) {
-          room &= readKept(name, place.get(), stamp.get(), retained);
+        Optional<RetainedSlot> slot = FileNames.parseRetainedSlot(name);
+        Optional<Stamp> stamp =
+            readableAttributes(file, name, presentNames, slot.isPresent()).map(Stamp::ofRetained);
+        if (slot.isPresent() && stamp.isPresent() && slot.get().channel() != Channel.HEALTH) {
+          room &= readRetained(name, slot.get(), stamp.get(), retained);
         }
       }
     }
     return room;
   }
 
-  private boolean readKept(String name, Kept place, Stamp stamp, boolean retained) {
-    Progress before = progress.get(name);
+  private boolean readRetained(String name, RetainedSlot slot, Stamp stamp, boolean retained) {
+    Progress before = progressByName.get(name);
     if (before != null && before.done() && before.stamp().equals(stamp)) {
       return true;
     }
-    Optional<Bytes> content = content(name, stamp, FrameCodec.FRAME_BYTES_MAX);
+    Optional<Bytes> content = readContent(name, stamp, FrameCodec.FRAME_BYTES_MAX);
     if (content.isEmpty()) {
       return true;
     }
     Bytes hash = Bytes.copyOf(SwarmHash.sha256().digest(content.get().toArray()));
-    boolean news = !hash.equals(newest.get(place));
-    if (news
-        && !sink.take(
-            new Incoming(place.channel(), Optional.of(writer), retained, content.get()))) {
+    boolean changed = !hash.equals(payloadHashBySlot.get(slot));
+    if (changed
+        && !sink.deliver(
+            new Incoming(slot.channel(), Optional.of(writer), retained, content.get()))) {
       return false;
     }
-    newest.put(place, hash);
+    payloadHashBySlot.put(slot, hash);
     boolean done = !stamp.mayChangeUnseen(wallMillis.getAsLong());
-    progress.put(name, new Progress(stamp, 0, done, Optional.empty()));
+    progressByName.put(name, new Progress(stamp, 0, done, Optional.empty()));
     return true;
   }
 
-  private boolean readOut(Set<String> present, boolean retained) throws IOException {
-    Path out = folder.resolve(FileNames.OUT);
+  private boolean readBatches(Set<String> presentNames, boolean retained) throws IOException {
+    Path out = folder.resolve(FileNames.OUT_FOLDER);
     if (!Files.isDirectory(out, LinkOption.NOFOLLOW_LINKS)) {
       if (Files.exists(out, LinkOption.NOFOLLOW_LINKS)) {
-        refuse(FileNames.OUT, present, "is not a folder");
+        refuse(FileNames.OUT_FOLDER, presentNames, "is not a folder");
       }
       return true;
     }
@@ -232,11 +234,11 @@ final class PeerFolder {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(out)) {
       for (Path file : files) {
         String name = file.getFileName().toString();
-        if (name.startsWith(FileNames.HIDDEN)) {
+        if (name.startsWith(FileNames.HIDDEN_PREFIX)) {
           continue;
         }
-        Optional<Batch> batch = FileNames.batch(name);
-        regular(file, FileNames.OUT + "/" + name, present, batch.isPresent())
+        Optional<Batch> batch = FileNames.parseBatch(name);
+        readableAttributes(file, FileNames.OUT_FOLDER + "/" + name, presentNames, batch.isPresent())
             .map(Stamp::ofBatch)
             .ifPresent(stamp -> batches.put(batch.get(), stamp));
         if (batches.size() > LIST_FILES_MAX) {
@@ -245,7 +247,7 @@ final class PeerFolder {
       }
     }
     for (Map.Entry<Batch, Stamp> batch : batches.entrySet()) {
-      String name = FileNames.OUT + "/" + FileNames.nameOf(batch.getKey());
+      String name = FileNames.OUT_FOLDER + "/" + FileNames.nameOf(batch.getKey());
       if (!readBatch(name, batch.getValue(), retained)) {
         return false; // Batches are delivered in order, so later files wait too.
       }
@@ -254,29 +256,31 @@ final class PeerFolder {
   }
 
   private boolean readBatch(String name, Stamp stamp, boolean retained) {
-    Progress before = progress.get(name);
+    Progress before = progressByName.get(name);
     boolean same = before != null && before.stamp().equals(stamp);
     if (same && before.done()) {
       return true;
     }
-    Optional<Bytes> file = content(name, stamp, FrameFile.FILE_BYTES_MAX);
+    Optional<Bytes> file = readContent(name, stamp, FrameFile.FILE_BYTES_MAX);
     if (file.isEmpty()) {
       return true;
     }
     FrameFile.Content content = FrameFile.decode(file.get().toArray());
-    int taken = same ? Math.min(before.taken(), content.frames().size()) : 0;
-    for (FrameFile.Frame frame : content.frames().subList(taken, content.frames().size())) {
-      if (!sink.take(new Incoming(frame.channel(), writerOf(frame), retained, frame.payload()))) {
-        progress.put(name, new Progress(stamp, taken, false, Optional.empty()));
+    int acceptedFrames = same ? Math.min(before.acceptedFrames(), content.frames().size()) : 0;
+    for (FrameFile.Frame frame :
+        content.frames().subList(acceptedFrames, content.frames().size())) {
+      if (!sink.deliver(
+          new Incoming(frame.channel(), writerOf(frame), retained, frame.payload()))) {
+        progressByName.put(name, new Progress(stamp, acceptedFrames, false, Optional.empty()));
         return false;
       }
-      taken++;
+      acceptedFrames++;
     }
-    if (content.fault().isPresent() && stamp.mayChangeUnseen(wallMillis.getAsLong())) {
+    if (content.error().isPresent() && stamp.mayChangeUnseen(wallMillis.getAsLong())) {
       // Another program may still be copying the file in place.
-      progress.put(name, new Progress(stamp, taken, false, Optional.empty()));
+      progressByName.put(name, new Progress(stamp, acceptedFrames, false, Optional.empty()));
     } else {
-      finish(name, stamp, taken, content.fault());
+      finish(name, stamp, acceptedFrames, content.error());
     }
     return true;
   }
@@ -290,23 +294,23 @@ final class PeerFolder {
   }
 
   /** Returns the attributes of a file that may be read; refuses any other. */
-  private Optional<BasicFileAttributes> regular(
-      Path file, String name, Set<String> present, boolean legal) throws IOException {
+  private Optional<BasicFileAttributes> readableAttributes(
+      Path file, String name, Set<String> presentNames, boolean legal) throws IOException {
     Optional<BasicFileAttributes> attributes = attributes(file);
-    sink.answered();
+    sink.onProgress();
     if (attributes.isEmpty()) {
       return Optional.empty(); // The peer has just removed the file.
     }
     if (legal && attributes.get().isRegularFile()) {
-      present.add(name);
+      presentNames.add(name);
       return attributes;
     }
-    refuse(name, present, legal ? "is not a regular file" : "has an unrecognised name");
+    refuse(name, presentNames, legal ? "is not a regular file" : "has an unrecognised name");
     return Optional.empty();
   }
 
   /** Returns the content of a file; empty if it is gone, changing or refused. */
-  private Optional<Bytes> content(String name, Stamp stamp, int bytesMax) {
+  private Optional<Bytes> readContent(String name, Stamp stamp, int bytesMax) {
     if (stamp.size() > bytesMax) {
       finish(name, stamp, 0, Optional.of("is larger than " + bytesMax + " bytes"));
       return Optional.empty();
@@ -338,23 +342,24 @@ final class PeerFolder {
   }
 
   /** Refuses an entry once, until it disappears. */
-  private void refuse(String name, Set<String> present, String why) {
-    present.add(name);
-    finish(name, NO_STAMP, 0, Optional.of(why));
+  private void refuse(String name, Set<String> presentNames, String reason) {
+    presentNames.add(name);
+    finish(name, NO_STAMP, 0, Optional.of(reason));
   }
 
-  private void finish(String name, Stamp stamp, int taken, Optional<String> fault) {
-    record(name, new Progress(stamp, taken, true, fault));
+  private void finish(String name, Stamp stamp, int acceptedFrames, Optional<String> error) {
+    record(name, new Progress(stamp, acceptedFrames, true, error));
   }
 
   /** Records the progress in a file, and reports its error unless already reported. */
   private void record(String name, Progress now) {
-    Progress before = progress.put(name, now);
+    Progress before = progressByName.put(name, now);
     boolean known =
-        before != null && before.stamp().equals(now.stamp()) && before.fault().equals(now.fault());
+        before != null && before.stamp().equals(now.stamp()) && before.error().equals(now.error());
     if (!known) {
-      now.fault()
-          .ifPresent(why -> sink.refuse(name.isEmpty() ? writer.text() : writer + "/" + name, why));
+      now.error()
+          .ifPresent(
+              reason -> sink.refuse(name.isEmpty() ? writer.text() : writer + "/" + name, reason));
     }
   }
 }

@@ -26,17 +26,17 @@ final class PeerFolders {
   private final LongSupplier wallMillis;
 
   // This node's own folder, read in the same way as a peer's.
-  private final PeerFolder own;
+  private final PeerFolder ownFolder;
   // In-memory state, only for entries that are currently in the folder.
-  private final Map<NodeId, PeerFolder> peers = new TreeMap<>();
-  private final Set<String> refused = new HashSet<>();
+  private final Map<NodeId, PeerFolder> folderByNode = new TreeMap<>();
+  private final Set<String> rejectedNames = new HashSet<>();
 
   PeerFolders(Path root, NodeId self, PeerFolder.Sink sink, LongSupplier wallMillis) {
     this.root = root;
     this.self = self;
     this.sink = sink;
     this.wallMillis = wallMillis;
-    this.own = new PeerFolder(root.resolve(self.text()), self, sink, wallMillis);
+    this.ownFolder = new PeerFolder(root.resolve(self.text()), self, sink, wallMillis);
   }
 
   /**
@@ -44,9 +44,9 @@ final class PeerFolders {
    * node's own come first.
    */
   void readOwn() throws IOException {
-    peers.values().forEach(PeerFolder::forgetKept);
-    own.forgetKept();
-    own.readOwn(List.of(Channel.BEACON, Channel.HEAD), true);
+    folderByNode.values().forEach(PeerFolder::forgetRetained);
+    ownFolder.forgetRetained();
+    ownFolder.readOwn(List.of(Channel.BEACON, Channel.HEAD), true);
   }
 
   /**
@@ -54,9 +54,9 @@ final class PeerFolders {
    * the beacon under this node's own name: only the node can tell that another process wrote it.
    */
   boolean read(boolean retained) throws IOException {
-    own.readOwn(List.of(Channel.BEACON), retained);
-    list();
-    for (PeerFolder peer : peers.values()) {
+    ownFolder.readOwn(List.of(Channel.BEACON), retained);
+    refreshPeers();
+    for (PeerFolder peer : folderByNode.values()) {
       if (!peer.read(retained)) {
         return false;
       }
@@ -66,21 +66,22 @@ final class PeerFolders {
 
   /** Delivers these tail segments with the next {@link #read}, even if they have not changed. */
   void forgetTails(TailFilter filter) {
-    peers.values().forEach(peer -> peer.forgetTails(filter));
+    folderByNode.values().forEach(peer -> peer.forgetTails(filter));
   }
 
   /** Returns the number of refused entries that still exist. */
   long refusedEntries() {
-    return refused.size() + peers.values().stream().mapToLong(PeerFolder::refusedFiles).sum();
+    return rejectedNames.size()
+        + folderByNode.values().stream().mapToLong(PeerFolder::refusedFiles).sum();
   }
 
-  private void list() throws IOException {
+  private void refreshPeers() throws IOException {
     Set<NodeId> present = new HashSet<>();
     Set<String> bad = new HashSet<>();
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(root)) {
       for (Path entry : entries) {
         String name = entry.getFileName().toString();
-        if (name.startsWith(FileNames.HIDDEN) || name.equals(self.text())) {
+        if (name.startsWith(FileNames.HIDDEN_PREFIX) || name.equals(self.text())) {
           continue;
         }
         if (present.size() + bad.size() >= NODES_MAX) {
@@ -88,7 +89,7 @@ final class PeerFolders {
           break;
         }
         boolean legal = NodeId.isLegal(name) && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS);
-        sink.answered();
+        sink.onProgress();
         if (legal) {
           present.add(new NodeId(name));
         } else {
@@ -96,16 +97,16 @@ final class PeerFolders {
         }
       }
     }
-    peers.keySet().retainAll(present);
+    folderByNode.keySet().retainAll(present);
     present.forEach(
         node ->
-            peers.computeIfAbsent(
+            folderByNode.computeIfAbsent(
                 node, any -> new PeerFolder(root.resolve(node.text()), node, sink, wallMillis)));
-    refused.retainAll(bad);
-    bad.stream().filter(refused::add).forEach(this::complain);
+    rejectedNames.retainAll(bad);
+    bad.stream().filter(rejectedNames::add).forEach(this::reportRejected);
   }
 
-  private void complain(String name) {
+  private void reportRejected(String name) {
     if (name.isEmpty()) {
       sink.refuse("the folder", "has more than " + NODES_MAX + " entries");
     } else {

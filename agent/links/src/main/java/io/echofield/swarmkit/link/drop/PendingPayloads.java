@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.link.drop;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.link.drop.FileNames.Kept;
+import io.echofield.swarmkit.link.drop.FileNames.RetainedSlot;
 import io.echofield.swarmkit.wire.FrameCipher;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,7 +18,7 @@ final class PendingPayloads {
   static final int BYTES_MAX = 2 * 1024 * 1024;
 
   private final List<FrameFile.Frame> frames = new ArrayList<>();
-  private final Map<Kept, Bytes> kept = new LinkedHashMap<>();
+  private final Map<RetainedSlot, Bytes> retainedBySlot = new LinkedHashMap<>();
   private long bytes;
 
   synchronized boolean offer(FrameFile.Frame frame) {
@@ -29,13 +29,13 @@ final class PendingPayloads {
     return frames.add(frame);
   }
 
-  synchronized boolean offer(Kept place, Bytes payload) {
-    Bytes older = kept.getOrDefault(place, Bytes.EMPTY);
+  synchronized boolean offer(RetainedSlot slot, Bytes payload) {
+    Bytes older = retainedBySlot.getOrDefault(slot, Bytes.EMPTY);
     if (!fits(payload, older.size())) {
       return false;
     }
     bytes += payload.size() - older.size();
-    kept.put(place, payload);
+    retainedBySlot.put(slot, payload);
     return true;
   }
 
@@ -54,18 +54,18 @@ final class PendingPayloads {
   }
 
   /** Removes the first frames after they were written. */
-  synchronized void written(List<FrameFile.Frame> batch) {
+  synchronized void markWritten(List<FrameFile.Frame> batch) {
     batch.forEach(frame -> bytes -= frame.payload().size());
     frames.subList(0, batch.size()).clear();
   }
 
-  synchronized Map<Kept, Bytes> kept() {
-    return new LinkedHashMap<>(kept);
+  synchronized Map<RetainedSlot, Bytes> retainedPayloads() {
+    return new LinkedHashMap<>(retainedBySlot);
   }
 
   /** Removes a payload after it was written, unless a newer one has replaced it. */
-  synchronized void written(Kept place, Bytes payload) {
-    if (kept.remove(place, payload)) {
+  synchronized void markWritten(RetainedSlot slot, Bytes payload) {
+    if (retainedBySlot.remove(slot, payload)) {
       bytes -= payload.size();
     }
   }
@@ -86,7 +86,8 @@ final class PendingPayloads {
     frames.removeAll(plain);
   }
 
-  private boolean fits(Bytes payload, int freed) {
-    return frames.size() + kept.size() < FRAMES_MAX && bytes - freed + payload.size() <= BYTES_MAX;
+  private boolean fits(Bytes payload, int freedBytes) {
+    return frames.size() + retainedBySlot.size() < FRAMES_MAX
+        && bytes - freedBytes + payload.size() <= BYTES_MAX;
   }
 }

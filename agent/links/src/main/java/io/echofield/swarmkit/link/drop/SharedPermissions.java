@@ -23,13 +23,13 @@ public final class SharedPermissions {
   private static final String UNIX = "unix:";
 
   // Bits of a mode, see inode(7).
-  private static final int PASSED_ON = 03777; // All mode bits except setuid.
+  private static final int INHERITED_BITS = 03777; // All mode bits except setuid.
   private static final int SETGID = 02000;
   private static final int OWNER_ALL = 0700;
   private static final int GROUP_ALL = 0070;
   private static final int OTHERS_ALL = 0007;
   private static final int READ = 0444;
-  private static final int READ_AND_ENTER = 0555;
+  private static final int READ_AND_EXECUTE = 0555;
 
   private SharedPermissions() {}
 
@@ -38,53 +38,54 @@ public final class SharedPermissions {
    * setgid and sticky bits of its parent.
    */
   public static void share(Path folder) {
-    passOn(folder, (own, parent) -> parent | OWNER_ALL);
+    inherit(folder, (own, parent) -> parent | OWNER_ALL);
   }
 
   /** Prepares a folder that only this node writes: everyone who may read its parent may read it. */
-  static void showFolder(Path folder) {
-    passOn(folder, (own, parent) -> own | (parent & READ_AND_ENTER));
+  static void makeFolderReadable(Path folder) {
+    inherit(folder, (own, parent) -> own | (parent & READ_AND_EXECUTE));
   }
 
   /** Prepares a file that only this node writes: everyone who may read its folder may read it. */
-  public static void showFile(Path file) {
-    passOn(file, (own, parent) -> own | (parent & READ));
+  public static void makeFileReadable(Path file) {
+    inherit(file, (own, parent) -> own | (parent & READ));
   }
 
   /**
-   * Makes a new file inherit its parent's group and mode; {@code rights} computes the new mode from
-   * the file's and the parent's.
+   * Makes a new file inherit its parent's group and mode; {@code combineModes} computes the new
+   * mode from the file's and the parent's.
    */
-  private static void passOn(Path made, IntBinaryOperator rights) {
+  private static void inherit(Path path, IntBinaryOperator combineModes) {
     try {
       Map<String, Object> parent =
-          Files.readAttributes(made.toAbsolutePath().getParent(), UNIX + "mode,gid");
+          Files.readAttributes(path.toAbsolutePath().getParent(), UNIX + "mode,gid");
       Map<String, Object> own =
-          Files.readAttributes(made, UNIX + "mode,gid", LinkOption.NOFOLLOW_LINKS);
-      int given = (Integer) parent.get(MODE) & PASSED_ON;
-      if (!own.get(GROUP).equals(parent.get(GROUP)) && !set(made, GROUP, parent.get(GROUP))) {
+          Files.readAttributes(path, UNIX + "mode,gid", LinkOption.NOFOLLOW_LINKS);
+      int inherited = (Integer) parent.get(MODE) & INHERITED_BITS;
+      if (!own.get(GROUP).equals(parent.get(GROUP))
+          && !trySetAttribute(path, GROUP, parent.get(GROUP))) {
         // The group could not be set: its members get only the permissions of all users.
-        given = (given & ~GROUP_ALL) | ((given & OTHERS_ALL) << 3);
+        inherited = (inherited & ~GROUP_ALL) | ((inherited & OTHERS_ALL) << 3);
       }
-      int before = (Integer) own.get(MODE) & PASSED_ON;
-      int after = rights.applyAsInt(before, given);
-      if (after != before && !set(made, MODE, after)) {
+      int before = (Integer) own.get(MODE) & INHERITED_BITS;
+      int after = combineModes.applyAsInt(before, inherited);
+      if (after != before && !trySetAttribute(path, MODE, after)) {
         // The service may be forbidden to set or keep the setgid bit.
-        set(made, MODE, after & ~SETGID);
+        trySetAttribute(path, MODE, after & ~SETGID);
       }
     } catch (UnsupportedOperationException | IllegalArgumentException e) {
       // The file system has no Unix permissions.
     } catch (IOException e) {
-      log.trace("file={} rights=unknown reason=\"{}\"", made, e.getMessage());
+      log.trace("file={} rights=unknown reason=\"{}\"", path, e.getMessage());
     }
   }
 
-  private static boolean set(Path made, String attribute, Object value) {
+  private static boolean trySetAttribute(Path path, String attribute, Object value) {
     try {
-      Files.setAttribute(made, UNIX + attribute, value, LinkOption.NOFOLLOW_LINKS);
+      Files.setAttribute(path, UNIX + attribute, value, LinkOption.NOFOLLOW_LINKS);
       return true;
     } catch (IOException e) {
-      log.trace("file={} {}=unchanged reason=\"{}\"", made, attribute, e.getMessage());
+      log.trace("file={} {}=unchanged reason=\"{}\"", path, attribute, e.getMessage());
       return false;
     }
   }

@@ -21,11 +21,11 @@ final class Volume {
   private final FolderDisk disk;
 
   // Set when the folder is first used.
-  private boolean used;
+  private boolean hasBeenUsed;
   private Optional<Object> device = Optional.empty();
 
   /** File key of the root folder; empty if the folder is gone or the file system has no keys. */
-  private Optional<Object> key = Optional.empty();
+  private Optional<Object> rootFileKey = Optional.empty();
 
   /** Creates the volume; {@code root} is the swarm's subfolder of the shared folder. */
   Volume(Path folder, Path root, FolderDisk disk) {
@@ -40,9 +40,9 @@ final class Volume {
    *
    * @throws NotMountedException if its disk is not mounted
    */
-  void enter() throws IOException {
+  void prepare() throws IOException {
     requireMounted();
-    if (!used) {
+    if (!hasBeenUsed) {
       Files.createDirectories(folder);
     } else if (!device(folder).equals(device) && Files.notExists(root) && !disk.isPlanned()) {
       // The USB drive may have been removed, leaving its mount point, or replaced by an unrelated
@@ -52,11 +52,11 @@ final class Volume {
   }
 
   /** Remembers the volume after the root folder was opened. */
-  void use() throws IOException {
+  void markUsed() throws IOException {
     disk.use();
     device = device(folder);
-    key = key();
-    used = true;
+    rootFileKey = readRootFileKey();
+    hasBeenUsed = true;
   }
 
   /** An operation that writes to the root folder. */
@@ -71,13 +71,13 @@ final class Volume {
    * @throws NotMountedException if its disk is not mounted
    */
   @SuppressWarnings("try") // The stream is only held open.
-  void hold(Work work) throws IOException {
+  void runWhileMounted(Work work) throws IOException {
     try (DirectoryStream<Path> held = Files.newDirectoryStream(root)) {
-      Optional<Object> now = key();
+      Optional<Object> now = readRootFileKey();
       // Some file systems change a folder's inode number over time.
-      if (now.isEmpty() || !now.equals(key)) {
+      if (now.isEmpty() || !now.equals(rootFileKey)) {
         requireMounted();
-        key = now;
+        rootFileKey = now;
       }
       work.run();
     } catch (NoSuchFileException e) {
@@ -93,7 +93,7 @@ final class Volume {
     }
   }
 
-  private Optional<Object> key() throws IOException {
+  private Optional<Object> readRootFileKey() throws IOException {
     return Optional.ofNullable(Files.readAttributes(root, BasicFileAttributes.class).fileKey());
   }
 

@@ -21,17 +21,18 @@ import javax.net.ssl.TrustManager;
  */
 final class CallMeter {
   /** Size of {@code HTTP/1.1 200 OK} and the empty line after the headers. */
-  private static final int ANSWER_BYTES = 19;
+  private static final int RESPONSE_OVERHEAD_BYTES = 19;
 
   /** Fixed size of a request line, its line breaks and the headers that the client adds. */
-  private static final int REQUEST_BYTES = "POST  HTTP/1.1Host: Content-Length: 0".length() + 8;
+  private static final int REQUEST_OVERHEAD_BYTES =
+      "POST  HTTP/1.1Host: Content-Length: 0".length() + 8;
 
   private final Traffic traffic;
   private final boolean tls;
 
   // Guarded by this. Used to estimate the number of connections without TLS.
   private int connections;
-  private int calls;
+  private int activeCalls;
 
   CallMeter(Traffic traffic, boolean tls) {
     this.traffic = traffic;
@@ -42,10 +43,10 @@ final class CallMeter {
     return traffic;
   }
 
-  void begins(HttpRequest request, int bodyBytes) {
+  void onRequest(HttpRequest request, int bodyBytes) {
     synchronized (this) {
-      if (++calls > connections) {
-        connections = calls;
+      if (++activeCalls > connections) {
+        connections = activeCalls;
         if (!tls) {
           traffic.connected(false);
         }
@@ -53,20 +54,21 @@ final class CallMeter {
     }
     String path = request.uri().getRawPath();
     String host = request.uri().getRawAuthority();
-    traffic.written(REQUEST_BYTES + path.length() + host.length() + bytes(request.headers()));
+    traffic.written(
+        REQUEST_OVERHEAD_BYTES + path.length() + host.length() + bytes(request.headers()));
     if (bodyBytes > 0) {
       traffic.written(bodyBytes);
     }
   }
 
-  void answers(ResponseInfo head) {
-    traffic.read(ANSWER_BYTES + bytes(head.headers()));
+  void onResponse(ResponseInfo head) {
+    traffic.read(RESPONSE_OVERHEAD_BYTES + bytes(head.headers()));
   }
 
-  /** Records the end of a call; {@code kept} is whether the connection can be reused. */
-  synchronized void ends(boolean kept) {
-    calls--;
-    connections -= kept ? 0 : 1;
+  /** Records the end of a call; {@code reusable} is whether the connection can be reused. */
+  synchronized void onCallEnd(boolean reusable) {
+    activeCalls--;
+    connections -= reusable ? 0 : 1;
   }
 
   private static int bytes(HttpHeaders headers) {
@@ -79,14 +81,15 @@ final class CallMeter {
   }
 
   /** Wraps an SSL context so that it counts new connections. */
-  SSLContext counting(SSLContext context) {
-    return new SSLContext(new Counting(context), context.getProvider(), context.getProtocol()) {};
+  SSLContext countingContext(SSLContext context) {
+    return new SSLContext(
+        new CountingContextSpi(context), context.getProvider(), context.getProtocol()) {};
   }
 
-  private final class Counting extends SSLContextSpi {
+  private final class CountingContextSpi extends SSLContextSpi {
     private final SSLContext context;
 
-    Counting(SSLContext context) {
+    CountingContextSpi(SSLContext context) {
       this.context = context;
     }
 

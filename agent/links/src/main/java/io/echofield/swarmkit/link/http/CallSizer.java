@@ -11,11 +11,11 @@ final class CallSizer {
   static final int BYTES_MAX = 512 * 1024;
 
   static final int BYTES_MIN = 1_024;
-  private static final int BYTES_FIRST = 64 * 1024;
+  private static final int INITIAL_BYTES = 64 * 1024;
   private static final long FAST_MILLIS = 1_000;
   private static final long SLOW_MILLIS = 4_000;
 
-  private int bytes = BYTES_FIRST;
+  private int bytes = INITIAL_BYTES;
   private int ceiling = BYTES_MAX;
 
   int bytes() {
@@ -23,10 +23,10 @@ final class CallSizer {
   }
 
   /** Reports how long a call with this many bytes took. */
-  void took(int carried, long millis) {
+  void recordDuration(int callBytes, long millis) {
     if (millis > SLOW_MILLIS) {
-      slower();
-    } else if (millis < FAST_MILLIS && carried > bytes / 2) {
+      halve();
+    } else if (millis < FAST_MILLIS && callBytes > bytes / 2) {
       bytes = Math.min(ceiling, bytes * 2);
     }
   }
@@ -37,13 +37,13 @@ final class CallSizer {
   }
 
   /** Halves the call size after a slow or timed-out call. */
-  void slower() {
+  void halve() {
     bytes = Math.max(BYTES_MIN, bytes / 2);
   }
 
   /** Reports that a proxy refuses calls of this size. */
-  void refused(int carried) {
-    ceiling = Math.max(BYTES_MIN, carried / 2);
+  void onTooLarge(int callBytes) {
+    ceiling = Math.max(BYTES_MIN, callBytes / 2);
     bytes = Math.min(bytes, ceiling);
   }
 }

@@ -33,30 +33,30 @@ final class Caller {
    * Held while a frame of this caller is delivered, which wakes other callers. Always taken before
    * the monitor of this object, to avoid a deadlock.
    */
-  private final Object intake = new Object();
+  private final Object receiveLock = new Object();
 
   /** Number of the last accepted frame; written only while holding {@code intake}. */
-  private volatile long taken;
+  private volatile long lastAccepted;
 
   // Guarded by this.
-  private int calls;
+  private int activeCalls;
   private long silentSinceMillis;
-  private Optional<Held> held = Optional.empty();
-  private boolean planned;
-  private boolean missed;
-  private long pulsedMillis;
+  private Optional<LongPoll> longPoll = Optional.empty();
+  private boolean responseScheduled;
+  private boolean timedOut;
+  private long lastKeepAliveMillis;
   private long slowTimeoutMillis;
 
   /** What a metered caller wants to receive; empty if the caller is not metered. */
-  private volatile Optional<Listening> listening;
+  private volatile Optional<Listening> subscription;
 
   /** A long poll: a call that is held open until there are frames to return. */
-  record Held(HubExchange reply, int room, long pulseMillis, long untilMillis) {}
+  record LongPoll(HubExchange reply, int capacityBytes, long pulseMillis, long untilMillis) {}
 
   /** Receives the frames of one call. */
-  interface Taker {
+  interface FrameConsumer {
     /** Delivers a frame. Returns false if there is no capacity for it or for later frames. */
-    boolean take(HttpFrame frame);
+    boolean accept(HttpFrame frame);
   }
 
   Caller(
@@ -64,13 +64,13 @@ final class Caller {
       Opening opening,
       Author author,
       Rank rank,
-      Optional<Listening> listening,
+      Optional<Listening> subscription,
       long nowMillis) {
     this.id = id;
     this.opening = opening;
     this.author = author;
     this.rank = rank;
-    this.listening = listening;
+    this.subscription = subscription;
     this.silentSinceMillis = nowMillis;
   }
 
@@ -79,19 +79,19 @@ final class Caller {
   }
 
   boolean isMetered() {
-    return listening.isPresent();
+    return subscription.isPresent();
   }
 
   /** Whether the caller is subscribed to this channel. */
-  boolean hears(Channel channel) {
-    return hears(listening, channel);
+  boolean isSubscribedTo(Channel channel) {
+    return isSubscribedTo(subscription, channel);
   }
 
-  private static boolean hears(Optional<Listening> listening, Channel channel) {
-    return listening
+  private static boolean isSubscribedTo(Optional<Listening> subscription, Channel channel) {
+    return subscription
         .map(
-            wish ->
-                switch (wish) {
+            requested ->
+                switch (requested) {
                   case FEED -> channel == Channel.FEED;
                   case TAILS -> channel == Channel.FEED || channel == Channel.TAIL;
                   case ALL -> true;
@@ -104,15 +104,15 @@ final class Caller {
    *
    * @return the channels that it did not receive before
    */
-  synchronized Set<Channel> listens(Listening wish) {
-    Optional<Listening> before = listening;
-    if (before.isEmpty() || before.get() == wish) {
+  synchronized Set<Channel> subscribe(Listening requested) {
+    Optional<Listening> before = subscription;
+    if (before.isEmpty() || before.get() == requested) {
       return Set.of();
     }
-    listening = Optional.of(wish);
-    outbound.keepOnly(this::hears);
+    subscription = Optional.of(requested);
+    outbound.keepOnly(this::isSubscribedTo);
     return Arrays.stream(Channel.values())
-        .filter(channel -> hears(channel) && !hears(before, channel))
+        .filter(channel -> isSubscribedTo(channel) && !isSubscribedTo(before, channel))
         .collect(Collectors.toSet());
   }
 
@@ -127,58 +127,58 @@ final class Caller {
    * Records the round-trip time of the login. A metered caller on a slow link gets a longer idle
    * timeout.
    */
-  synchronized void measured(long roundTripMillis) {
+  synchronized void recordRoundTrip(long roundTripMillis) {
     if (isMetered() && roundTripMillis >= LineSpeed.LATE_MILLIS) {
       slowTimeoutMillis = LineSpeed.slowTimeoutMillis(roundTripMillis);
     }
   }
 
   /** Counts a new call; returns false if there are too many. */
-  synchronized boolean begins() {
-    return ++calls <= CALLS_MAX;
+  synchronized boolean tryBeginCall() {
+    return ++activeCalls <= CALLS_MAX;
   }
 
-  synchronized void ends(long nowMillis) {
-    calls--;
+  synchronized void endCall(long nowMillis) {
+    activeCalls--;
     silentSinceMillis = nowMillis;
   }
 
   /**
    * Whether the caller has just exceeded the idle timeout. Returns true only once per idle period.
    */
-  synchronized boolean isMissed(long silentMillisMax, long nowMillis) {
-    boolean before = missed;
-    missed = silentMillis(nowMillis) > silentMillisMax + slowTimeoutMillis;
-    return missed && !before;
+  synchronized boolean checkTimeout(long silentMillisMax, long nowMillis) {
+    boolean before = timedOut;
+    timedOut = silentMillis(nowMillis) > silentMillisMax + slowTimeoutMillis;
+    return timedOut && !before;
   }
 
   /** Returns how long the caller has had no call in progress. */
   synchronized long silentMillis(long nowMillis) {
-    return calls > 0 || held.isPresent() ? 0 : nowMillis - silentSinceMillis;
+    return activeCalls > 0 || longPoll.isPresent() ? 0 : nowMillis - silentSinceMillis;
   }
 
   /**
    * Accepts a frame unless it was accepted before.
    *
-   * @return false to ignore the rest of the call: an earlier frame is missing, or {@code taker} has
-   *     no room
+   * @return false to ignore the rest of the call: an earlier frame is missing, or {@code consumer}
+   *     has no room
    */
-  boolean take(long number, HttpFrame frame, Taker taker) {
-    synchronized (intake) {
-      if (number <= taken) {
+  boolean accept(long number, HttpFrame frame, FrameConsumer consumer) {
+    synchronized (receiveLock) {
+      if (number <= lastAccepted) {
         return true;
       }
-      if (number > taken + 1 || !taker.take(frame)) {
+      if (number > lastAccepted + 1 || !consumer.accept(frame)) {
         return false;
       }
-      taken = number;
+      lastAccepted = number;
       return true;
     }
   }
 
   /** Returns the number of the last accepted frame. */
-  long taken() {
-    return taken;
+  long lastAccepted() {
+    return lastAccepted;
   }
 
   /**
@@ -187,23 +187,25 @@ final class Caller {
    *
    * @return the previous call, which has to be ended without frames
    */
-  synchronized Optional<Held> hold(HubExchange reply, Call call, long nowMillis, long untilMillis) {
-    Optional<Held> before = held;
+  synchronized Optional<LongPoll> hold(
+      HubExchange reply, Call call, long nowMillis, long untilMillis) {
+    Optional<LongPoll> before = longPoll;
     // Subtract a second, because the hub checks only once a second.
     long pulseMillis =
-        call.pulseSeconds() > 0 ? (call.pulseSeconds() - 1) * 1_000L : Long.MAX_VALUE;
-    held = Optional.of(new Held(reply, call.room(), pulseMillis, untilMillis));
-    pulsedMillis = nowMillis;
+        call.keepAliveSeconds() > 0 ? (call.keepAliveSeconds() - 1) * 1_000L : Long.MAX_VALUE;
+    longPoll = Optional.of(new LongPoll(reply, call.capacityBytes(), pulseMillis, untilMillis));
+    lastKeepAliveMillis = nowMillis;
     outbound.rewind();
     return before;
   }
 
   /** Returns the waiting call if it is time to answer it, and removes it. */
-  synchronized Optional<Held> release(long nowMillis) {
-    planned = false;
-    Optional<Held> due = held.filter(call -> outbound.hasMore() || nowMillis >= call.untilMillis());
+  synchronized Optional<LongPoll> releaseIfDue(long nowMillis) {
+    responseScheduled = false;
+    Optional<LongPoll> due =
+        longPoll.filter(call -> outbound.hasMore() || nowMillis >= call.untilMillis());
     if (due.isPresent()) {
-      held = Optional.empty();
+      longPoll = Optional.empty();
       silentSinceMillis = nowMillis;
     }
     return due;
@@ -213,27 +215,28 @@ final class Caller {
    * Whether to schedule an answer: a call waits, there are frames for it, and no answer is
    * scheduled.
    */
-  synchronized boolean wakes() {
-    boolean due = held.isPresent() && !planned && outbound.hasMore();
-    planned |= due;
+  synchronized boolean tryScheduleResponse() {
+    boolean due = longPoll.isPresent() && !responseScheduled && outbound.hasMore();
+    responseScheduled |= due;
     return due;
   }
 
   /** Returns the pending long poll if a keep-alive is due on it. */
-  synchronized Optional<Held> pulse(long nowMillis) {
-    Optional<Held> due = held.filter(call -> nowMillis - pulsedMillis >= call.pulseMillis());
-    pulsedMillis = due.isPresent() ? nowMillis : pulsedMillis;
+  synchronized Optional<LongPoll> pollKeepAlive(long nowMillis) {
+    Optional<LongPoll> due =
+        longPoll.filter(call -> nowMillis - lastKeepAliveMillis >= call.pulseMillis());
+    lastKeepAliveMillis = due.isPresent() ? nowMillis : lastKeepAliveMillis;
     return due;
   }
 
   /** Removes and returns the pending long poll, whether or not it is due. */
-  synchronized Optional<Held> leave() {
-    Optional<Held> last = held;
-    held = Optional.empty();
+  synchronized Optional<LongPoll> removeLongPoll() {
+    Optional<LongPoll> last = longPoll;
+    longPoll = Optional.empty();
     return last;
   }
 
-  Batch next(int room) {
-    return outbound.next(Math.min(Math.max(room, 0), CallSizer.BYTES_MAX));
+  Batch nextBatch(int capacityBytes) {
+    return outbound.next(Math.min(Math.max(capacityBytes, 0), CallSizer.BYTES_MAX));
   }
 }

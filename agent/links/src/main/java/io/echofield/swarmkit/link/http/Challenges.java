@@ -15,14 +15,14 @@ import java.util.Set;
  * requests from strangers fill no memory. Thread-safe.
  */
 final class Challenges {
-  private static final long LIFE_MILLIS = 60_000;
+  private static final long LIFETIME_MILLIS = 60_000;
   private static final int USED_MAX = 4_096;
   private static final int RANDOM_BYTES = 8;
   private static final int MAC_BYTES = HttpWire.CHALLENGE_BYTES - Long.BYTES - RANDOM_BYTES;
 
   private final SecureRandom random = new SecureRandom();
   private final Bytes key;
-  private final Set<Bytes> used = Collections.newSetFromMap(BoundedMap.fifo(USED_MAX));
+  private final Set<Bytes> usedChallenges = Collections.newSetFromMap(BoundedMap.fifo(USED_MAX));
 
   Challenges() {
     byte[] secret = new byte[32];
@@ -30,24 +30,24 @@ final class Challenges {
     key = Bytes.copyOf(secret);
   }
 
-  Bytes next() {
-    byte[] fresh = new byte[RANDOM_BYTES];
-    random.nextBytes(fresh);
-    return made(LinkThread.monoMillis(), fresh);
+  Bytes issue() {
+    byte[] nonce = new byte[RANDOM_BYTES];
+    random.nextBytes(nonce);
+    return create(LinkThread.monoMillis(), nonce);
   }
 
   /**
    * Whether this hub issued the challenge less than a minute ago and it has not been used. Marks it
    * as used.
    */
-  synchronized boolean isGood(Bytes challenge) {
+  synchronized boolean tryRedeem(Bytes challenge) {
     ByteBuffer in = ByteBuffer.wrap(challenge.toArray());
     long at = in.getLong();
-    byte[] fresh = new byte[RANDOM_BYTES];
-    in.get(fresh);
+    byte[] nonce = new byte[RANDOM_BYTES];
+    in.get(nonce);
     long age = ageMillis(challenge);
-    boolean ours = MessageDigest.isEqual(made(at, fresh).toArray(), challenge.toArray());
-    return ours && age >= 0 && age <= LIFE_MILLIS && used.add(challenge);
+    boolean ours = MessageDigest.isEqual(create(at, nonce).toArray(), challenge.toArray());
+    return ours && age >= 0 && age <= LIFETIME_MILLIS && usedChallenges.add(challenge);
   }
 
   /** Returns how long ago a valid challenge was issued, which is its caller's round trip. */
@@ -55,9 +55,9 @@ final class Challenges {
     return LinkThread.monoMillis() - ByteBuffer.wrap(challenge.toArray()).getLong();
   }
 
-  private Bytes made(long atMillis, byte[] fresh) {
+  private Bytes create(long atMillis, byte[] nonce) {
     byte[] covered =
-        ByteBuffer.allocate(Long.BYTES + RANDOM_BYTES).putLong(atMillis).put(fresh).array();
+        ByteBuffer.allocate(Long.BYTES + RANDOM_BYTES).putLong(atMillis).put(nonce).array();
     return Bytes.copyOf(covered).concat(Hashes.hmac(key, covered).slice(0, MAC_BYTES));
   }
 }

@@ -35,7 +35,7 @@ import javax.net.ssl.SSLContext;
 /** Makes the HTTP calls of one link. Thread-safe. */
 final class HttpClientCalls {
   /** The timeout for a connection and its TLS handshake on a fast link. */
-  private static final Duration DIAL_MAX = Duration.ofSeconds(5);
+  private static final Duration DEFAULT_DIAL_TIMEOUT = Duration.ofSeconds(5);
 
   /** Time allowed per response byte on a slow link, which corresponds to 800 bit/s. */
   private static final long SLOW_MILLIS_PER_BYTE = 10;
@@ -49,7 +49,7 @@ final class HttpClientCalls {
   private static final int OK = 200;
 
   /** Longest answer that is read from a server that is not a hub. */
-  private static final int STRANGE_BYTES_MAX = 4_096;
+  private static final int ERROR_BODY_BYTES_MAX = 4_096;
 
   static {
     // A metered link alternates between two connections, each idle for minutes. Newer JDKs would
@@ -65,19 +65,19 @@ final class HttpClientCalls {
   private final ClientProxies proxies;
 
   // Each client starts threads, so clients are replaced only when one of these fields changes.
-  private Optional<SSLContext> trusted = Optional.empty();
+  private Optional<SSLContext> sslContext = Optional.empty();
   private volatile Optional<ProxyServer> proxy = Optional.empty();
   private final Map<Duration, HttpClient> clientsByDialTimeout = new HashMap<>();
-  private Duration dialTimeout = DIAL_MAX;
+  private Duration dialTimeout = DEFAULT_DIAL_TIMEOUT;
 
-  private volatile Socket probe;
+  private volatile Socket probeSocket;
 
   /**
    * Whether short calls are sent in a header, which the hub must support and proxies must forward.
    */
-  private volatile Headers headers = Headers.UNKNOWN;
+  private volatile HeaderSupport headerSupport = HeaderSupport.UNKNOWN;
 
-  private enum Headers {
+  private enum HeaderSupport {
     UNKNOWN,
     USED,
     REMOVED
@@ -95,17 +95,17 @@ final class HttpClientCalls {
    * Replaces the client if the trusted certificates or the proxy have changed. Called before each
    * connection.
    */
-  synchronized void renew() throws CallException {
+  synchronized void refreshClients() throws CallException {
     try {
-      Optional<ProxyServer> by = findProxy();
+      Optional<ProxyServer> currentProxy = findProxy();
       Optional<SSLContext> now = Optional.empty();
       if (settings.tls().isPresent()) {
         now = Optional.of(settings.tls().get().context());
       }
-      if (!now.equals(trusted) || !by.equals(proxy)) {
+      if (!now.equals(sslContext) || !currentProxy.equals(proxy)) {
         clientsByDialTimeout.clear();
-        trusted = now;
-        proxy = by;
+        sslContext = now;
+        proxy = currentProxy;
       }
     } catch (ProxyException e) {
       throw new CallException(fault(e), 0);
@@ -122,21 +122,23 @@ final class HttpClientCalls {
             .connectTimeout(connectTimeout)
             .proxy(HttpClient.Builder.NO_PROXY);
     proxy.ifPresent(any -> ClientProxies.use(any, builder));
-    trusted.map(meter::counting).ifPresent(builder::sslContext);
+    sslContext.map(meter::countingContext).ifPresent(builder::sslContext);
     return builder.build();
   }
 
-  /** Sets whether new connections may take longer than {@link #DIAL_MAX}. */
+  /** Sets whether new connections may take longer than {@link #DEFAULT_DIAL_TIMEOUT}. */
   synchronized void allowSlowDial(boolean allowed) {
-    dialTimeout = allowed ? Duration.ofMillis(LineSpeed.LOGIN_MILLIS_MAX) : DIAL_MAX;
+    dialTimeout = allowed ? Duration.ofMillis(LineSpeed.LOGIN_MILLIS_MAX) : DEFAULT_DIAL_TIMEOUT;
   }
 
   /**
-   * Gives new connections twice the time that the first one took, but at least {@link #DIAL_MAX}.
+   * Gives new connections twice the time that the first one took, but at least {@link
+   * #DEFAULT_DIAL_TIMEOUT}.
    */
-  synchronized void expectDial(long firstMillis) {
+  synchronized void adaptDialTimeout(long firstMillis) {
     // Round up coarsely, because each distinct timeout needs its own client.
-    dialTimeout = DIAL_MAX.multipliedBy(1 + 2 * firstMillis / DIAL_MAX.toMillis());
+    dialTimeout =
+        DEFAULT_DIAL_TIMEOUT.multipliedBy(1 + 2 * firstMillis / DEFAULT_DIAL_TIMEOUT.toMillis());
   }
 
   /**
@@ -146,17 +148,17 @@ final class HttpClientCalls {
    * @return whether the connection succeeded
    */
   boolean probe() {
-    int usualPort = settings.tls().isPresent() ? 443 : 80;
+    int defaultPort = settings.tls().isPresent() ? 443 : 80;
     InetSocketAddress address =
         new InetSocketAddress(
             proxy.map(ProxyServer::host).orElse(target.getHost()),
             proxy
                 .map(ProxyServer::port)
-                .orElse(target.getPort() < 0 ? usualPort : target.getPort()));
+                .orElse(target.getPort() < 0 ? defaultPort : target.getPort()));
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-      probe = socket;
+      probeSocket = socket;
       long startMillis = LinkThread.monoMillis();
-      socket.connect(address, speed.dialTimeoutMillis(DIAL_MAX.toMillis()));
+      socket.connect(address, speed.dialTimeoutMillis(DEFAULT_DIAL_TIMEOUT.toMillis()));
       speed.dialled(LinkThread.monoMillis() - startMillis);
       return true;
     } catch (IOException e) {
@@ -164,14 +166,14 @@ final class HttpClientCalls {
     }
   }
 
-  /** Ends a running {@link #probe}. */
+  /** Ends a running {@link #probeSocket}. */
   void abortProbe() {
-    Sockets.close(probe);
+    Sockets.close(probeSocket);
   }
 
   /** Reports that the hub also reads short calls in a header, which saves a packet each. */
-  void hubReadsHeaders() {
-    headers = headers == Headers.UNKNOWN ? Headers.USED : headers;
+  void enableHeaderCalls() {
+    headerSupport = headerSupport == HeaderSupport.UNKNOWN ? HeaderSupport.USED : headerSupport;
   }
 
   /**
@@ -181,8 +183,9 @@ final class HttpClientCalls {
    * @return a call whose answer is the part after the code, or fails with a {@link CallException}.
    *     Cancelling it ends the call
    */
-  Running call(byte[] body, Duration timeout, int answerBytesMax) {
-    boolean inHeader = headers == Headers.USED && body.length <= HttpWire.HEADER_BYTES_MAX;
+  PendingCall call(byte[] body, Duration timeout, int answerBytesMax) {
+    boolean inHeader =
+        headerSupport == HeaderSupport.USED && body.length <= HttpWire.HEADER_BYTES_MAX;
     HttpRequest.Builder request = HttpRequest.newBuilder(target).timeout(timeout);
     if (inHeader) {
       request
@@ -197,25 +200,27 @@ final class HttpClientCalls {
       // This saves bytes over the JDK's default User-Agent.
       request.header("User-Agent", "echofield");
     }
-    settings.account().ifPresent(account -> request.header("Authorization", basic(account)));
+    settings
+        .account()
+        .ifPresent(account -> request.header("Authorization", basicAuthorization(account)));
     proxy.ifPresent(any -> ClientProxies.login(any, request));
-    CompletableFuture<HttpResponse<byte[]>> sent;
+    CompletableFuture<HttpResponse<byte[]>> responseFuture;
     AtomicLong headNanos = new AtomicLong();
     AtomicInteger status = new AtomicInteger();
     HttpRequest built = request.build();
-    meter.begins(built, inHeader ? 0 : body.length);
+    meter.onRequest(built, inHeader ? 0 : body.length);
     synchronized (this) {
-      sent =
+      responseFuture =
           clientsByDialTimeout
               .computeIfAbsent(dialTimeout, this::newClient)
               .sendAsync(
                   built,
                   head -> {
-                    meter.answers(head);
+                    meter.onResponse(head);
                     status.set(head.statusCode());
                     headNanos.set(System.nanoTime());
                     return new LimitedBody(
-                        head.statusCode() == OK ? answerBytesMax : STRANGE_BYTES_MAX,
+                        head.statusCode() == OK ? answerBytesMax : ERROR_BODY_BYTES_MAX,
                         meter.traffic(),
                         () -> headNanos.set(System.nanoTime()));
                   });
@@ -223,18 +228,19 @@ final class HttpClientCalls {
     long bodyMillis =
         speed.isSlow() ? SLOW_MILLIS_PER_BYTE * Math.min(answerBytesMax, HttpFrame.BYTES_MAX) : 0;
     CompletableFuture<byte[]> answer =
-        sent.orTimeout(timeout.toMillis() + 1_000 + bodyMillis, TimeUnit.MILLISECONDS)
+        responseFuture
+            .orTimeout(timeout.toMillis() + 1_000 + bodyMillis, TimeUnit.MILLISECONDS)
             .handle(
                 (response, failure) -> {
-                  meter.ends(failure == null);
+                  meter.onCallEnd(failure == null);
                   if (failure != null) {
-                    boolean unused = sent.cancel(true);
-                    throw new CompletionException(failed(failure, status.get()));
+                    boolean unused = responseFuture.cancel(true);
+                    throw new CompletionException(toCallException(failure, status.get()));
                   }
                   headNanos.set(System.nanoTime() - headNanos.get());
                   return read(response, inHeader);
                 });
-    return new Running(sent, answer, headNanos);
+    return new PendingCall(responseFuture, answer, headNanos);
   }
 
   /**
@@ -242,8 +248,8 @@ final class HttpClientCalls {
    *
    * @param bodyNanos time between the first and the last byte of the answer, once it is complete
    */
-  record Running(
-      CompletableFuture<HttpResponse<byte[]>> sent,
+  record PendingCall(
+      CompletableFuture<HttpResponse<byte[]>> responseFuture,
       CompletableFuture<byte[]> answer,
       AtomicLong bodyNanos) {
     boolean isDone() {
@@ -258,12 +264,12 @@ final class HttpClientCalls {
         if (e.getCause() instanceof CallException known) {
           throw known;
         }
-        throw new CallException(HttpFault.passing("the call failed: " + e.getCause(), ""), 0);
+        throw new CallException(HttpFault.temporary("the call failed: " + e.getCause(), ""), 0);
       }
     }
 
     void cancel() {
-      boolean unused = sent.cancel(true);
+      boolean unused = responseFuture.cancel(true);
     }
   }
 
@@ -297,7 +303,8 @@ final class HttpClientCalls {
       return in.readAllBytes();
     } catch (IOException e) {
       if (inHeader) {
-        headers = Headers.REMOVED; // A proxy stripped the header, or the hub was downgraded.
+        headerSupport =
+            HeaderSupport.REMOVED; // A proxy stripped the header, or the hub was downgraded.
         throw new CompletionException(new CallException(HttpFault.ofCall(e, address, ""), 0, e));
       }
       throw new CompletionException(
@@ -310,7 +317,7 @@ final class HttpClientCalls {
    * Converts a failure to a CallException; {@code status} is that of a partly received response, or
    * 0.
    */
-  private CallException failed(Throwable failure, int status) {
+  private CallException toCallException(Throwable failure, int status) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
@@ -320,7 +327,8 @@ final class HttpClientCalls {
             .refusal(target, cause)
             .or(() -> proxies.refusalBy(target, status))
             .map(HttpClientCalls::fault)
-            .orElseGet(() -> HttpFault.ofCall(cause, settings.address().toString(), through())),
+            .orElseGet(
+                () -> HttpFault.ofCall(cause, settings.address().toString(), proxyAddress())),
         0,
         cause);
   }
@@ -341,7 +349,7 @@ final class HttpClientCalls {
   }
 
   /** Returns the proxy in use; empty if there is none. */
-  private String through() {
+  private String proxyAddress() {
     try {
       return proxies.find(target).map(ProxyServer::address).orElse("");
     } catch (ProxyException e) {
@@ -353,7 +361,7 @@ final class HttpClientCalls {
     return new HttpFault(e.getMessage(), e.next(), e.isLasting());
   }
 
-  private static String basic(HttpLinkSettings.Account account) {
+  private static String basicAuthorization(HttpLinkSettings.Account account) {
     return HttpText.basicLogin(account.userName(), new String(account.password().get()));
   }
 }

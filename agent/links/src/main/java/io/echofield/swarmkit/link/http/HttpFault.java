@@ -23,40 +23,41 @@ import java.util.concurrent.TimeoutException;
 /**
  * The reason why an HTTP call failed, with advice for the operator.
  *
- * @param next advice for the operator; empty if waiting is enough
- * @param slow whether a quick retry is pointless because someone has to change something first
+ * @param advice advice for the operator; empty if waiting is enough
+ * @param isPersistent whether a quick retry is pointless because someone has to change something
+ *     first
  * @param denial see {@code Link.denial}
  */
-record HttpFault(String reason, String next, boolean slow, Optional<String> denial) {
+record HttpFault(String reason, String advice, boolean isPersistent, Optional<String> denial) {
   /** HTTP status for a body that is too long for a server or proxy. */
   static final int TOO_LARGE = 413;
 
-  HttpFault(String reason, String next, boolean slow) {
-    this(reason, next, slow, Optional.empty());
+  HttpFault(String reason, String advice, boolean isPersistent) {
+    this(reason, advice, isPersistent, Optional.empty());
   }
 
   /** Returns a persistent failure: it needs intervention, so a quick retry is pointless. */
-  static HttpFault lasting(String reason, String next) {
-    return new HttpFault(reason, next, true);
+  static HttpFault persistent(String reason, String advice) {
+    return new HttpFault(reason, advice, true);
   }
 
   /** Returns a temporary failure, after which a quick retry may succeed. */
-  static HttpFault passing(String reason, String next) {
-    return new HttpFault(reason, next, false);
+  static HttpFault temporary(String reason, String advice) {
+    return new HttpFault(reason, advice, false);
   }
 
   /** Names a slow link as the likely cause of a failed attempt, unless the cause is known. */
-  HttpFault on(LineSpeed speed) {
+  HttpFault withSlowLinkHint(LineSpeed speed) {
     Optional<RoundTrip> trip = speed.slowRoundTrip();
-    return slow || trip.isEmpty()
+    return isPersistent || trip.isEmpty()
         ? this
-        : passing(LineMode.explain(reason, trip.get()), LineMode.ADVICE);
+        : temporary(LineMode.explain(reason, trip.get()), LineMode.ADVICE);
   }
 
   private static final int OK = 200;
-  private static final int SAID_MAX = 200;
+  private static final int MESSAGE_CHARACTERS_MAX = 200;
 
-  static final HttpFault STOPPED = passing("stopped", "");
+  static final HttpFault STOPPED = temporary("stopped", "");
 
   private static final String CHECK_ADDRESS =
       "check the address; the other node needs http.links, see docs/links.md";
@@ -97,7 +98,7 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
     }
 
     /** Whether no connection could be made. */
-    boolean isUnreached() {
+    boolean isUnreachable() {
       // ConnectException also covers an unknown host name.
       return getCause() instanceof ConnectException
           || getCause() instanceof HttpConnectTimeoutException
@@ -108,25 +109,25 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
   /**
    * Describes a call that received no valid response.
    *
-   * @param through the proxy in use; empty if there is none
+   * @param proxy the proxy in use; empty if there is none
    */
-  static HttpFault ofCall(Throwable e, String address, String through) {
+  static HttpFault ofCall(Throwable e, String address, String proxy) {
     if (e instanceof MalformedException) {
-      return lasting(
-          address + " does not answer as a node: " + said(e),
+      return persistent(
+          address + " does not answer as a node: " + safeMessage(e),
           CHECK_ADDRESS
               + (address.startsWith("http:")
                   ? "; if a browser shows a login page there, log in first"
                   : ""));
     }
-    if (!through.isEmpty() && String.valueOf(e.getMessage()).contains("authentication")) {
-      return lasting(
-          "the proxy " + through + " does not accept this node's user name and password",
+    if (!proxy.isEmpty() && String.valueOf(e.getMessage()).contains("authentication")) {
+      return persistent(
+          "the proxy " + proxy + " does not accept this node's user name and password",
           "correct them in the variable that names the proxy");
     }
-    if (!through.isEmpty() && String.valueOf(e.getMessage()).contains("tunnel")) {
-      return lasting(
-          "the proxy " + through + " does not let this node through: " + said(e),
+    if (!proxy.isEmpty() && String.valueOf(e.getMessage()).contains("tunnel")) {
+      return persistent(
+          "the proxy " + proxy + " does not let this node through: " + safeMessage(e),
           "have it allow " + address + ", or name the host in NO_PROXY");
     }
     Optional<TlsFault> tls =
@@ -137,27 +138,28 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
       return new HttpFault(
           tls.get().reason(), tls.get().next() + login, !TlsFault.mayOfferAnotherKey(e));
     }
-    String place = through.isEmpty() ? address : "the proxy " + through;
+    String endpoint = proxy.isEmpty() ? address : "the proxy " + proxy;
     if (has(e, UnresolvedAddressException.class) || has(e, UnknownHostException.class)) {
-      return passing(
-          "the host name of " + place + " is not known",
+      return temporary(
+          "the host name of " + endpoint + " is not known",
           "check the name, or the name service of this machine");
     }
     if (e instanceof HttpConnectTimeoutException || e instanceof HttpTimeoutException) {
-      return passing(
-          "no answer from " + place + " in time",
+      return temporary(
+          "no answer from " + endpoint + " in time",
           "check the network between this node and the other one, and the address");
     }
     if (e instanceof NoRouteToHostException) {
-      return passing("no route to " + place, "check that it is on, the network, and the address");
+      return temporary(
+          "no route to " + endpoint, "check that it is on, the network, and the address");
     }
     if (e instanceof ConnectException) {
-      return passing(
-          "nothing listens on " + place,
+      return temporary(
+          "nothing listens on " + endpoint,
           "start the other node with http.links, or correct the address");
     }
-    return passing(
-        "the call to " + place + " was interrupted: " + said(e),
+    return temporary(
+        "the call to " + endpoint + " was interrupted: " + safeMessage(e),
         address.startsWith("http:")
             ? "check that the other node is running; this port may require https://"
             : "check that the other node is running");
@@ -167,41 +169,41 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
   static HttpFault ofStatus(int status, Optional<String> location, String address) {
     Optional<LoginPage> login = LoginPage.of(status, location, address);
     if (login.isPresent()) {
-      return passing(
+      return temporary(
           LoginPage.REASON + " and does not let this node through to " + address,
           login.get().next("the link"));
     }
-    String says = address + " answers with HTTP status " + status;
+    String statusMessage = address + " answers with HTTP status " + status;
     return switch (status) {
       case 301, 302, 303, 307, 308 ->
-          lasting(
+          persistent(
               address
                   + " redirects"
                   + location.map(to -> ": " + LoginPage.printable(to)).orElse(""),
               "give the link that address");
       case 400 ->
-          lasting(
-              says,
+          persistent(
+              statusMessage,
               "see the log of the server there; it may require a client certificate: give the link"
                   + " client_cert and client_key");
       case 401 ->
-          lasting(
+          persistent(
               address + " requires a user name and a password",
               "check username and password_file of this link");
       case 407 ->
-          lasting(
+          persistent(
               "the proxy on the way to " + address + " requires a password",
               "write it into the variable that names the proxy: http://USER:PASSWORD@PROXY:PORT");
-      case 403, 404, 405 -> lasting(says, CHECK_ADDRESS);
+      case 403, 404, 405 -> persistent(statusMessage, CHECK_ADDRESS);
       case TOO_LARGE ->
-          passing(
+          temporary(
               address + " rejects requests of this size",
               "let the proxy there accept bodies of 64 kB or more");
       case 502, 503, 504 ->
-          passing(
-              says + ": the proxy cannot reach the node",
+          temporary(
+              statusMessage + ": the proxy cannot reach the node",
               "check that the node behind it is running");
-      default -> passing(says, "see the log of the server there");
+      default -> temporary(statusMessage, "see the log of the server there");
     };
   }
 
@@ -214,10 +216,10 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
               "check that both belong to one swarm: echofield swarm members",
               true,
               Optional.of(""));
-      case UNKNOWN -> passing("the node at " + address + " restarted", "");
-      case FULL -> passing("the node at " + address + " has too many connections", "");
+      case UNKNOWN -> temporary("the node at " + address + " restarted", "");
+      case FULL -> temporary("the node at " + address + " has too many connections", "");
       case MALFORMED ->
-          lasting(
+          persistent(
               "the node at " + address + " has another version of this link",
               "update the older one of the two");
       case DONE -> throw new IllegalArgumentException("no fault");
@@ -228,8 +230,10 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
    * Returns the exception's message, sanitised and truncated, because it may contain untrusted
    * input such as a malformed header.
    */
-  private static String said(Throwable e) {
+  private static String safeMessage(Throwable e) {
     String text = String.valueOf(e.getMessage()).replaceAll("[^ -~]", "?");
-    return text.length() <= SAID_MAX ? text : text.substring(0, SAID_MAX) + "...";
+    return text.length() <= MESSAGE_CHARACTERS_MAX
+        ? text
+        : text.substring(0, MESSAGE_CHARACTERS_MAX) + "...";
   }
 }

@@ -15,26 +15,28 @@ import java.util.Optional;
  * A payload as it is sent over HTTP.
  *
  * @param slot 0 to {@link Channel#slots} - 1
- * @param kept whether the frame is retained, that is, stored by the hub before the reader connected
+ * @param retained whether the frame is retained, that is, stored by the hub before the reader
+ *     connected
  * @param writer in a frame from the hub, the original sender; in a frame to the hub, the recipient
  *     of a transfer packet, or empty
  */
-record HttpFrame(Channel channel, int slot, boolean kept, Optional<NodeId> writer, Bytes payload) {
+record HttpFrame(
+    Channel channel, int slot, boolean retained, Optional<NodeId> writer, Bytes payload) {
   /** Size of the largest frame with its header. */
   static final int BYTES_MAX = FrameCodec.FRAME_BYTES_MAX + 64;
 
   /**
    * Size of the frame header: length, channel, slot, retained flag and length of the writer's name.
    */
-  private static final int HEAD_BYTES = 8;
+  private static final int HEADER_BYTES = 8;
 
   /** Returns the encoded size of the frame in bytes. */
   int size() {
-    return HEAD_BYTES + writer.map(node -> node.text().length()).orElse(0) + payload.size();
+    return HEADER_BYTES + writer.map(node -> node.text().length()).orElse(0) + payload.size();
   }
 
   /** Returns a copy that is marked as retained. */
-  HttpFrame asKept() {
+  HttpFrame asRetained() {
     return new HttpFrame(channel, slot, true, writer, payload);
   }
 
@@ -43,7 +45,7 @@ record HttpFrame(Channel channel, int slot, boolean kept, Optional<NodeId> write
     out.writeInt(payload.size());
     out.writeByte(code(channel));
     out.writeByte(slot);
-    out.writeByte(kept ? 1 : 0);
+    out.writeByte(retained ? 1 : 0);
     out.writeByte(name.length);
     out.write(name);
     out.write(payload.toArray());
@@ -68,17 +70,17 @@ record HttpFrame(Channel channel, int slot, boolean kept, Optional<NodeId> write
     if (slot >= channel.slots()) {
       throw new MalformedException("slot " + slot);
     }
-    boolean kept = in.readUnsignedByte() != 0;
+    boolean retained = in.readUnsignedByte() != 0;
     Optional<NodeId> writer = writer(in);
     byte[] payload = in.readNBytes(length);
     if (payload.length < length) {
       throw new EOFException("truncated frame");
     }
-    return Optional.of(new HttpFrame(channel, slot, kept, writer, Bytes.copyOf(payload)));
+    return Optional.of(new HttpFrame(channel, slot, retained, writer, Bytes.copyOf(payload)));
   }
 
   private static Optional<NodeId> writer(DataInputStream in) throws IOException {
-    String name = HttpWire.text(in);
+    String name = HttpWire.readText(in);
     try {
       return name.isEmpty() ? Optional.empty() : Optional.of(new NodeId(name));
     } catch (IllegalArgumentException e) {
@@ -115,8 +117,8 @@ record HttpFrame(Channel channel, int slot, boolean kept, Optional<NodeId> write
   static final class MalformedException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    MalformedException(String what) {
-      super(what);
+    MalformedException(String message) {
+      super(message);
     }
   }
 }

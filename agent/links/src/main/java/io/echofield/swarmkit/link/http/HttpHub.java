@@ -42,7 +42,7 @@ public final class HttpHub extends RecordingLink {
 
   private static final String NO_CALLER = "no neighbour is calling";
 
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long POLL_MILLIS = 1_000;
 
   /** Pause before the next attempt to listen. */
   private static final long LISTEN_PAUSE_MILLIS = 5_000;
@@ -51,12 +51,12 @@ public final class HttpHub extends RecordingLink {
    * How long callers are held back while the node's inbox is full. After that, the hub drops their
    * frames locally, but still forwards them to other callers.
    */
-  private static final long NODE_PATIENCE_MILLIS = 5_000;
+  private static final long INBOX_FULL_TIMEOUT_MILLIS = 5_000;
 
   /** Maximum time at shutdown for delivering the remaining frames to callers. */
-  private static final long LAST_WORDS_MILLIS_MAX = 500;
+  private static final long DRAIN_MILLIS_MAX = 500;
 
-  private static final long LAST_LOOK_NANOS = 10_000_000;
+  private static final long DRAIN_POLL_NANOS = 10_000_000;
   private static final long STOP_MARGIN_MILLIS = 1_000;
 
   // Set at construction.
@@ -64,7 +64,7 @@ public final class HttpHub extends RecordingLink {
   private final Author self;
   private final Callers callers;
   private final HubHttpHandler handler;
-  private final RetainedFrames kept = new RetainedFrames();
+  private final RetainedFrames retainedFrames = new RetainedFrames();
   private final LinkThread thread;
 
   // Set by start().
@@ -72,12 +72,12 @@ public final class HttpHub extends RecordingLink {
   private volatile LinkEvents events;
 
   // Mutable state that is shared between threads.
-  private volatile boolean renew;
+  private volatile boolean restartRequested;
   private volatile int port;
   private volatile long refusedSinceMillis;
 
   // Guarded by this.
-  private boolean called;
+  private boolean hasCaller;
 
   /** Creates a hub; {@code self} is this node's key. */
   public HttpHub(HubSettings settings, Author self, HubAuthenticator authenticator) {
@@ -85,10 +85,15 @@ public final class HttpHub extends RecordingLink {
     this.settings = settings;
     this.self = self;
     this.port = settings.port();
-    this.callers = new Callers(authenticator, this::missed);
+    this.callers = new Callers(authenticator, this::onCallerTimeout);
     this.handler =
         new HubHttpHandler(
-            callers, authenticator, this::welcome, this::offerKept, this::acknowledged, this::take);
+            callers,
+            authenticator,
+            this::onConnect,
+            this::offerRetained,
+            this::onAcknowledge,
+            this::onFrame);
 
     this.thread = new LinkThread(recorder);
   }
@@ -128,9 +133,9 @@ public final class HttpHub extends RecordingLink {
     HttpFrame frame =
         new HttpFrame(channel, outgoing.slot(), false, Optional.of(node), outgoing.payload());
     if (channel.retained()) {
-      kept.put(self, frame);
+      retainedFrames.put(self, frame);
     }
-    boolean taken = callers.tell(frame, self, settings.cell());
+    boolean taken = callers.broadcast(frame, self, settings.cell());
     if (taken) {
       recorder.sent(outgoing.payload().size());
     }
@@ -144,7 +149,7 @@ public final class HttpHub extends RecordingLink {
 
   @Override
   public boolean offerPacket(NodeId to, Bytes packet) {
-    boolean taken = node != null && callers.pass(node, to, packet);
+    boolean taken = node != null && callers.sendPacket(node, to, packet);
     if (taken) {
       recorder.sent(packet.size());
     }
@@ -153,7 +158,7 @@ public final class HttpHub extends RecordingLink {
 
   @Override
   public void clear(NodeId gone) {
-    kept.clear(gone);
+    retainedFrames.clear(gone);
   }
 
   /**
@@ -162,12 +167,12 @@ public final class HttpHub extends RecordingLink {
    */
   @Override
   public void erase(Channel channel, int slot) {
-    kept.keepOnlyEncrypted();
+    retainedFrames.keepOnlyEncrypted();
   }
 
   /** Restarts the server with a new certificate. Callers lose no more than one answer. */
   public void renewTls() {
-    renew = true;
+    restartRequested = true;
     thread.wake();
   }
 
@@ -187,16 +192,16 @@ public final class HttpHub extends RecordingLink {
     boolean wasUp = false;
     try {
       while (!thread.isStopping()) {
-        renew = false;
+        restartRequested = false;
         Optional<HttpPort> server = listen();
         if (server.isPresent() && !wasUp && settings.neighbours().isEmpty()) {
           wasUp = true;
           events.up();
         }
-        while (server.isPresent() && !thread.isStopping() && !renew) {
-          callers.look(LinkThread.monoMillis());
-          followCallers();
-          thread.sleep(LOOK_MILLIS);
+        while (server.isPresent() && !thread.isStopping() && !restartRequested) {
+          callers.checkTimeouts(LinkThread.monoMillis());
+          updateLinkState();
+          thread.sleep(POLL_MILLIS);
         }
         server.ifPresent(this::close);
         if (server.isEmpty()) {
@@ -205,7 +210,7 @@ public final class HttpHub extends RecordingLink {
       }
     } finally {
       callers.close();
-      handler.end();
+      handler.shutdown();
     }
   }
 
@@ -213,11 +218,11 @@ public final class HttpHub extends RecordingLink {
    * Keeps a hub for nearby nodes up only while a member is connected, so that the node does not
    * assume that it has a fast link (C-16).
    */
-  private synchronized void followCallers() {
-    if (settings.neighbours().isPresent() && called != callers.anyMember()) {
-      called = !called;
-      show(called);
-      if (called) {
+  private synchronized void updateLinkState() {
+    if (settings.neighbours().isPresent() && hasCaller != callers.hasActiveMember()) {
+      hasCaller = !hasCaller;
+      reportState(hasCaller);
+      if (hasCaller) {
         events.up();
       } else {
         events.down(NO_CALLER);
@@ -225,7 +230,7 @@ public final class HttpHub extends RecordingLink {
     }
   }
 
-  private void show(boolean up) {
+  private void reportState(boolean up) {
     recorder.enter(up ? State.UP : State.AWAY, up ? "" : NO_CALLER, "");
   }
 
@@ -233,10 +238,12 @@ public final class HttpHub extends RecordingLink {
    * Closes the server. At shutdown, first waits briefly for the remaining frames to be delivered.
    */
   private void close(HttpPort server) {
-    long endMillis = LinkThread.monoMillis() + LAST_WORDS_MILLIS_MAX;
-    while (thread.isStopping() && callers.anybodyWaits() && LinkThread.monoMillis() < endMillis) {
-      callers.look(LinkThread.monoMillis());
-      LockSupport.parkNanos(LAST_LOOK_NANOS);
+    long endMillis = LinkThread.monoMillis() + DRAIN_MILLIS_MAX;
+    while (thread.isStopping()
+        && callers.hasUndeliveredFrames()
+        && LinkThread.monoMillis() < endMillis) {
+      callers.checkTimeouts(LinkThread.monoMillis());
+      LockSupport.parkNanos(DRAIN_POLL_NANOS);
     }
     server.close(); // Closing aborts all calls immediately.
   }
@@ -245,7 +252,7 @@ public final class HttpHub extends RecordingLink {
     try {
       HttpPort server = handler.open(settings, port);
       port = server.port();
-      show(settings.neighbours().isEmpty());
+      reportState(settings.neighbours().isEmpty());
       log.info("link={} state=up address={} port={}", name(), settings.host(), port);
       return Optional.of(server);
     } catch (IOException | RuntimeException e) {
@@ -258,17 +265,18 @@ public final class HttpHub extends RecordingLink {
   }
 
   /** Gives a new caller the retained frames of the others. */
-  private void welcome(Caller caller) {
+  private void onConnect(Caller caller) {
     if (caller.isMember()) {
-      offerKept(caller, EnumSet.allOf(Channel.class));
+      offerRetained(caller, EnumSet.allOf(Channel.class));
     }
     log.info("link={} caller={} rank={}", name(), caller.opening.node(), caller.rank);
   }
 
   /** Gives a caller the retained frames of these channels, if it wants them. */
-  private void offerKept(Caller caller, Set<Channel> channels) {
-    kept.forReader(caller.author).stream()
-        .filter(frame -> channels.contains(frame.channel()) && caller.hears(frame.channel()))
+  private void offerRetained(Caller caller, Set<Channel> channels) {
+    retainedFrames.forReader(caller.author).stream()
+        .filter(
+            frame -> channels.contains(frame.channel()) && caller.isSubscribedTo(frame.channel()))
         .forEach(caller.outbound::offer);
   }
 
@@ -276,23 +284,23 @@ public final class HttpHub extends RecordingLink {
    * Records that a caller has received all tail segments. Applies only within this node's cell,
    * where the caller can request the entries again if it loses them.
    */
-  private void acknowledged(Caller caller) {
-    followCallers();
-    boolean answered = caller.isMember() && caller.opening.cell().equals(settings.cell());
-    if (answered && caller.hears(Channel.TAIL) && caller.outbound.isEmpty()) {
-      kept.receivedBy(caller.author);
+  private void onAcknowledge(Caller caller) {
+    updateLinkState();
+    boolean isCellMember = caller.isMember() && caller.opening.cell().equals(settings.cell());
+    if (isCellMember && caller.isSubscribedTo(Channel.TAIL) && caller.outbound.isEmpty()) {
+      retainedFrames.markReceived(caller.author);
     }
   }
 
   /** Reports a silent member as gone, as an MQTT last will would. */
-  private void missed(Caller caller) {
+  private void onCallerTimeout(Caller caller) {
     events.vanished(caller.opening.node(), caller.opening.process());
   }
 
   /** Passes a frame of a caller to the node and then to all other callers. */
-  private boolean take(Caller caller, HttpFrame received) {
+  private boolean onFrame(Caller caller, HttpFrame received) {
     if (caller.isMember() && FrameCipher.isTransfer(received.payload())) {
-      received.writer().ifPresent(to -> takePacket(caller.opening.node(), to, received.payload()));
+      received.writer().ifPresent(to -> routePacket(caller.opening.node(), to, received.payload()));
       return true;
     }
     boolean allowed =
@@ -312,9 +320,9 @@ public final class HttpHub extends RecordingLink {
     }
     if (caller.rank == Rank.MEMBER) {
       if (frame.channel().retained()) {
-        kept.put(caller.author, frame);
+        retainedFrames.put(caller.author, frame);
       }
-      callers.tell(frame, caller.author, caller.opening.cell());
+      callers.broadcast(frame, caller.author, caller.opening.cell());
     }
     return true;
   }
@@ -323,11 +331,11 @@ public final class HttpHub extends RecordingLink {
    * Delivers or forwards a transfer packet. If a queue is full, the packet is dropped and will be
    * requested again.
    */
-  private void takePacket(NodeId from, NodeId to, Bytes packet) {
+  private void routePacket(NodeId from, NodeId to, Bytes packet) {
     boolean unused =
         to.equals(node)
             ? deliver(new HttpFrame(Channel.FEED, 0, false, Optional.of(from), packet))
-            : callers.pass(from, to, packet);
+            : callers.sendPacket(from, to, packet);
   }
 
   /**
@@ -350,7 +358,7 @@ public final class HttpHub extends RecordingLink {
     if (refusedSinceMillis == 0) {
       refusedSinceMillis = now;
     }
-    boolean hangs = now - refusedSinceMillis > NODE_PATIENCE_MILLIS;
+    boolean hangs = now - refusedSinceMillis > INBOX_FULL_TIMEOUT_MILLIS;
     if (hangs) {
       recorder.refused(1);
     }

@@ -45,7 +45,7 @@ public final class HttpLink extends RecordingLink {
   private static final long BACKOFF_MILLIS_MAX = 4_000;
 
   /** Reconnect delay after a failure that needs an operator's intervention. */
-  private static final long SLOW_MILLIS = 15_000;
+  private static final long PERSISTENT_RETRY_MILLIS = 15_000;
 
   /**
    * Maximum reconnect delay on a metered link. Each attempt costs up to 0.2 kB if the server is
@@ -53,10 +53,10 @@ public final class HttpLink extends RecordingLink {
    */
   private static final long METERED_BACKOFF_MILLIS_MAX = 60_000;
 
-  private static final long METERED_SLOW_MILLIS_MAX = 600_000;
+  private static final long METERED_PERSISTENT_RETRY_MILLIS_MAX = 600_000;
 
   /** Minimum lifetime of a metered connection for the backoff to be reset. */
-  private static final long STEADY_MILLIS = 60_000;
+  private static final long STABLE_MILLIS = 60_000;
 
   private static final long STOP_MARGIN_MILLIS = HttpSession.LEAVE_MILLIS_MAX + 500;
 
@@ -70,20 +70,20 @@ public final class HttpLink extends RecordingLink {
   final OutboundFrames outbound = new OutboundFrames();
   final LinkThread thread;
   final LineSpeed speed = recorder.speed();
-  final LineMode line = new LineMode(speed);
+  final LineMode lineMode = new LineMode(speed);
 
   /** Size limit for uploads. It is kept across sessions, because it describes the network. */
-  final CallSizer upload = new CallSizer();
+  final CallSizer uploadSizer = new CallSizer();
 
-  final CallSizer download = new CallSizer();
-  final LongPollTimeout waits = new LongPollTimeout(HttpSession.WAIT_SECONDS_MAX);
+  final CallSizer downloadSizer = new CallSizer();
+  final LongPollTimeout pollTimeout = new LongPollTimeout(HttpSession.WAIT_SECONDS_MAX);
 
   // Set by start().
   private volatile LinkHello hello;
   private volatile LinkEvents events;
 
   // Whether the last connection attempt reached a server. Confined to the link's thread.
-  private boolean reached;
+  private boolean serverReached;
 
   // Mutable state that is shared between threads.
   private volatile boolean up;
@@ -106,7 +106,7 @@ public final class HttpLink extends RecordingLink {
   @Override
   public LinkLimits limits() {
     LinkLimits limits = new LinkLimits(frameBytesMax, true, BURST_BYTES, LinkLimits.Medium.LAN, 0);
-    return line.apply(metered() ? limits.asMetered() : limits);
+    return lineMode.apply(isMetered() ? limits.asMetered() : limits);
   }
 
   @Override
@@ -160,14 +160,14 @@ public final class HttpLink extends RecordingLink {
   }
 
   @Override
-  public void listen(Listening wish) {
-    listening = wish;
+  public void listen(Listening requested) {
+    listening = requested;
     thread.wake();
   }
 
   @Override
   public void stop(long fastGraceMillis) {
-    long graceMillis = up ? line.graceMillis(fastGraceMillis) : fastGraceMillis;
+    long graceMillis = up ? lineMode.graceMillis(fastGraceMillis) : fastGraceMillis;
     thread.requestStop(graceMillis);
     calls.abortProbe();
     thread.awaitEnd(graceMillis + STOP_MARGIN_MILLIS);
@@ -183,47 +183,48 @@ public final class HttpLink extends RecordingLink {
       if (thread.isStopping()) {
         break;
       }
-      boolean steady = !metered() || LinkThread.monoMillis() - startMillis > STEADY_MILLIS;
+      boolean steady = !isMetered() || LinkThread.monoMillis() - startMillis > STABLE_MILLIS;
       failures = session.wasUp() && steady ? 1 : failures + 1;
       int dropped =
           outbound.connectionLost(
               speed.isSlow() ? Math.min(frameBytesMax, SlowLine.FRAME_BYTES) : frameBytesMax);
-      if (recorder.down(fault.reason(), fault.next(), fault.denial())) {
+      if (recorder.down(fault.reason(), fault.advice(), fault.denial())) {
         log.warn("link={} state=down dropped={} reason=\"{}\"", name(), dropped, fault.reason());
       }
-      long first = fault.slow() ? SLOW_MILLIS : BACKOFF_MILLIS_MIN;
-      thread.pause(Backoff.delayMillis(failures, first, longest(fault), random.nextDouble()));
+      long first = fault.isPersistent() ? PERSISTENT_RETRY_MILLIS : BACKOFF_MILLIS_MIN;
+      thread.pause(
+          Backoff.delayMillis(failures, first, maxBackoffMillis(fault), random.nextDouble()));
     }
   }
 
-  private long longest(HttpFault fault) {
-    if (metered()) {
-      return reached ? METERED_SLOW_MILLIS_MAX : METERED_BACKOFF_MILLIS_MAX;
+  private long maxBackoffMillis(HttpFault fault) {
+    if (isMetered()) {
+      return serverReached ? METERED_PERSISTENT_RETRY_MILLIS_MAX : METERED_BACKOFF_MILLIS_MAX;
     }
-    return fault.slow() ? SLOW_MILLIS : BACKOFF_MILLIS_MAX;
+    return fault.isPersistent() ? PERSISTENT_RETRY_MILLIS : BACKOFF_MILLIS_MAX;
   }
 
-  private boolean metered() {
+  private boolean isMetered() {
     return settings.tariff().isPresent();
   }
 
   private HttpFault connect(HttpSession session) throws InterruptedException {
     listening = Listening.FEED;
-    reached = true;
+    serverReached = true;
     try {
-      calls.renew();
+      calls.refreshClients();
       speed.dialling();
       calls.allowSlowDial((speed.isSlow() || speed.hasTimedOut()) && calls.probe());
       session.open();
       speed.worked();
     } catch (CallException e) {
-      reached = !e.isUnreached();
+      serverReached = !e.isUnreachable();
       if (e.isTimeout()) {
         speed.timedOut();
       }
-      return e.fault().on(speed);
+      return e.fault().withSlowLinkHint(speed);
     } catch (RuntimeException e) { // The password file, which is read for each call, is unreadable.
-      return HttpFault.lasting(e.getMessage(), "make the file readable");
+      return HttpFault.persistent(e.getMessage(), "make the file readable");
     }
     up = true;
     recorder.enter(State.UP, "", "");
@@ -253,20 +254,20 @@ public final class HttpLink extends RecordingLink {
 
   /** Notifies the node when a slow link becomes congested or recovers. */
   void reportQueue() {
-    line.queued(outbound.bytes(), events);
+    lineMode.queued(outbound.bytes(), events);
   }
 
   /** Returns the subscription of a metered or slow link; empty for other links. */
   Optional<Listening> listening() {
-    return metered() || line.isSlow() ? Optional.of(listening) : Optional.empty();
+    return isMetered() || lineMode.isSlow() ? Optional.of(listening) : Optional.empty();
   }
 
   /** Halves the frame size: a proxy on the way refused even a call with a single frame. */
-  void refusedFrame(int bytes) {
+  void onFrameTooLarge(int bytes) {
     frameBytesMax = Math.max(FRAME_BYTES_MIN, Math.min(bytes, frameBytesMax) / 2);
   }
 
-  void sent(HttpFrame frame) {
+  void recordSent(HttpFrame frame) {
     recorder.sent(frame.payload().size());
   }
 
@@ -274,7 +275,7 @@ public final class HttpLink extends RecordingLink {
   boolean deliver(HttpFrame frame) {
     boolean taken =
         events.received(
-            new Incoming(frame.channel(), frame.writer(), frame.kept(), frame.payload()));
+            new Incoming(frame.channel(), frame.writer(), frame.retained(), frame.payload()));
     if (taken) {
       recorder.received(frame.payload().size());
     }

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.RoundTrip;
-import io.echofield.swarmkit.link.http.HttpClientCalls.Running;
+import io.echofield.swarmkit.link.http.HttpClientCalls.PendingCall;
 import io.echofield.swarmkit.link.http.HttpFault.CallException;
 import io.echofield.swarmkit.link.http.HttpWire.Call;
 import io.echofield.swarmkit.link.http.HttpWire.Kind;
@@ -43,7 +43,7 @@ final class HttpSession {
    * Maximum duration of a long poll at a hub of an earlier release, which does not support metered
    * callers.
    */
-  private static final int RELEASED_WAIT_SECONDS = 60;
+  private static final int LEGACY_WAIT_SECONDS = 60;
 
   /** Timeout for the final call that closes the session. */
   static final long LEAVE_MILLIS_MAX = 500;
@@ -52,31 +52,31 @@ final class HttpSession {
   private static final long ANSWER_MILLIS_MAX = 15_000;
 
   /** How long calls may fail and be repeated before the link counts as down. */
-  private static final long PATIENCE_MILLIS = 3_000;
+  private static final long RETRY_WINDOW_MILLIS = 3_000;
 
   /** Retry delay after a failed call, or while the node's inbox is full. */
-  private static final long REST_MILLIS = 200;
+  private static final long RETRY_DELAY_MILLIS = 200;
 
   /** Pause after a failed call on a metered link. */
-  private static final long METERED_REST_MILLIS = 1_000;
+  private static final long METERED_RETRY_DELAY_MILLIS = 1_000;
 
   /** Delay before the next long poll, so that it can carry the node's replies. */
-  private static final long GATHER_MILLIS = 10;
+  private static final long BATCH_DELAY_MILLIS = 10;
 
   /** Batching delay on a metered link, where each extra call costs money. */
-  private static final long METERED_GATHER_MILLIS = 50;
+  private static final long METERED_BATCH_DELAY_MILLIS = 50;
 
   /**
    * Maximum size of the frames piggybacked on a long poll. More are sent in separate calls, which
    * the hub acknowledges immediately.
    */
-  private static final int RIDE_BYTES_MAX = 16_384;
+  private static final int PIGGYBACK_BYTES_MAX = 16_384;
 
   /**
    * Head start for a long poll with frames, so that it arrives before a call with later frame
    * numbers.
    */
-  private static final long RIDE_MILLIS = 100;
+  private static final long PIGGYBACK_DELAY_MILLIS = 100;
 
   private static final long IDLE_MILLIS = 60_000;
 
@@ -84,31 +84,31 @@ final class HttpSession {
   private static final int HEADER_BYTES = 256;
 
   /** How often to check whether the hub ended a replaced call. */
-  private static final long LATE_MILLIS = 1_000;
+  private static final long REPLACED_CHECK_MILLIS = 1_000;
 
   // Set at construction.
   private final HttpLink link;
   private final OutboundFrames outbound;
-  private final LongPollTimeout waits;
+  private final LongPollTimeout pollTimeout;
 
   // State of the open session.
   private final Deque<HttpFrame> inbound = new ArrayDeque<>();
   private Bytes id = Bytes.EMPTY;
   private byte[] challenge;
-  private long received;
+  private long lastReceived;
   private Exchange poll;
   private Exchange push;
   private long deliveredBytes;
-  private long restUntil;
-  private long pushFrom;
-  private long troubleSince;
+  private long nextCallMillis;
+  private long nextPushMillis;
+  private long failingSinceMillis;
   private HttpFault fault;
 
   /** Whether the hub sends only what a metered caller wants. */
-  private boolean feeds;
+  private boolean hubSupportsFeeds;
 
   /** The subscription that the last long poll requested. */
-  private Optional<Listening> asked = Optional.empty();
+  private Optional<Listening> requestedSubscription = Optional.empty();
 
   /**
    * An HTTP call in progress.
@@ -117,28 +117,28 @@ final class HttpSession {
    * @param replaced whether a later call took its place, so that the hub ends it
    */
   private record Exchange(
-      Running running,
-      long last,
+      PendingCall pendingCall,
+      long lastFrame,
       int frames,
       int bytes,
       int waitSeconds,
       boolean replaced,
       long startedMillis) {
     boolean isDone() {
-      return running.isDone();
+      return pendingCall.isDone();
     }
 
     /** Returns this call after {@code later} replaced it: its answer acknowledges those frames. */
     Exchange replacedBy(Exchange later) {
       return new Exchange(
-          running, later.last, later.frames, later.bytes, 0, true, later.startedMillis);
+          pendingCall, later.lastFrame, later.frames, later.bytes, 0, true, later.startedMillis);
     }
   }
 
   HttpSession(HttpLink link) {
     this.link = link;
     this.outbound = link.outbound;
-    this.waits = link.waits;
+    this.pollTimeout = link.pollTimeout;
   }
 
   /** Whether the hub accepted this node. */
@@ -149,15 +149,15 @@ final class HttpSession {
   /** Proves this node's identity to the hub. */
   void open() throws CallException, InterruptedException {
     // This time includes the TCP and TLS handshakes, so it is more than one round trip.
-    long firstMillis = askChallenge();
+    long firstMillis = requestChallenge();
     link.speed.judge(firstMillis, this::probe, LinkThread.monoMillis());
     if (link.speed.isSlow() && firstMillis < LineSpeed.LATE_MILLIS) {
       long unused = probe(); // Measure again, because the link may have become fast.
     }
-    link.line.begin(link.speed.isSlow());
-    if (link.line.isSlow()) {
-      link.upload.startSmall();
-      link.download.startSmall();
+    link.lineMode.begin(link.speed.isSlow());
+    if (link.lineMode.isSlow()) {
+      link.uploadSizer.startSmall();
+      link.downloadSizer.startSmall();
     }
     long startMillis = LinkThread.monoMillis();
     Opening opening =
@@ -170,51 +170,51 @@ final class HttpSession {
             link.credentials.publicKey());
     Proof proof = link.credentials.prove(opening.statement());
     byte[] answer =
-        ask(
+        callAndWait(
             HttpWire.message(
                 Kind.OPEN,
                 out -> {
                   opening.write(out);
                   out.write(proof.mac().toArray());
                   out.write(proof.signature().toArray());
-                  if (metered()) {
+                  if (isMetered()) {
                     out.writeByte(HttpWire.code(Listening.FEED));
                   } else if (!proof.membership().isEmpty()) {
                     out.writeByte(0);
                   }
                   out.write(proof.membership().toArray());
                 }));
-    answered(LinkThread.monoMillis() - startMillis, 0);
-    if (link.line.isSlow()) {
+    recordRoundTrip(LinkThread.monoMillis() - startMillis, 0);
+    if (link.lineMode.isSlow()) {
       link.calls.allowSlowDial(true);
     } else {
-      link.calls.expectDial(firstMillis);
+      link.calls.adaptDialTimeout(firstMillis);
     }
-    feeds = answer.length > HttpWire.SESSION_BYTES;
-    if (feeds) {
-      link.calls.hubReadsHeaders();
-      waits.hubAllows(Byte.toUnsignedInt(answer[HttpWire.SESSION_BYTES]), true);
+    hubSupportsFeeds = answer.length > HttpWire.SESSION_BYTES;
+    if (hubSupportsFeeds) {
+      link.calls.enableHeaderCalls();
+      pollTimeout.setHubLimits(Byte.toUnsignedInt(answer[HttpWire.SESSION_BYTES]), true);
     } else {
-      waits.hubAllows(metered() ? RELEASED_WAIT_SECONDS : WAIT_SECONDS_MAX, false);
+      pollTimeout.setHubLimits(isMetered() ? LEGACY_WAIT_SECONDS : WAIT_SECONDS_MAX, false);
     }
     id = Bytes.copyOf(answer, 0, Math.min(answer.length, HttpWire.SESSION_BYTES));
   }
 
   /** Gets a new challenge, and returns how many milliseconds that took. */
-  private long askChallenge() throws CallException, InterruptedException {
+  private long requestChallenge() throws CallException, InterruptedException {
     long startMillis = LinkThread.monoMillis();
-    challenge = ask(HttpWire.message(Kind.ASK, out -> {}));
+    challenge = callAndWait(HttpWire.message(Kind.ASK, out -> {}));
     return LinkThread.monoMillis() - startMillis;
   }
 
   private long probe() throws CallException, InterruptedException {
-    long millis = askChallenge();
-    answered(millis, 0);
+    long millis = requestChallenge();
+    recordRoundTrip(millis, 0);
     return millis;
   }
 
   /** Reports a call that the hub answered immediately. */
-  private void answered(long millis, int bodyBytes) {
+  private void recordRoundTrip(long millis, int bodyBytes) {
     int bytes = HEADER_BYTES + bodyBytes;
     link.speed.answered(millis, bytes, bytes + deliveredBytes, LinkThread.monoMillis());
     deliveredBytes = 0;
@@ -229,26 +229,26 @@ final class HttpSession {
     return millis - link.speed.slowRoundTrip().map(RoundTrip::millis).orElse(0L);
   }
 
-  private boolean metered() {
+  private boolean isMetered() {
     return link.listening().isPresent();
   }
 
-  private byte[] ask(byte[] body) throws CallException, InterruptedException {
-    Running running = call(body, timeoutMillis(), HttpWire.HEAD_BYTES_MAX);
-    while (!running.isDone()) {
+  private byte[] callAndWait(byte[] body) throws CallException, InterruptedException {
+    PendingCall pendingCall = call(body, timeoutMillis(), HttpWire.HEAD_BYTES_MAX);
+    while (!pendingCall.isDone()) {
       if (link.thread.isStopping()) {
-        running.cancel();
+        pendingCall.cancel();
         throw new CallException(HttpFault.STOPPED, 0);
       }
       link.thread.sleep(IDLE_MILLIS);
     }
-    return running.result();
+    return pendingCall.result();
   }
 
-  private Running call(byte[] body, long millisMax, int answerBytesMax) {
-    Running running = link.calls.call(body, Duration.ofMillis(millisMax), answerBytesMax);
-    var unused = running.answer().whenComplete((answer, failure) -> link.thread.wake());
-    return running;
+  private PendingCall call(byte[] body, long millisMax, int answerBytesMax) {
+    PendingCall pendingCall = link.calls.call(body, Duration.ofMillis(millisMax), answerBytesMax);
+    var unused = pendingCall.answer().whenComplete((answer, failure) -> link.thread.wake());
+    return pendingCall;
   }
 
   /** Exchanges frames until the link stops or the hub is gone; returns the reason. */
@@ -257,83 +257,94 @@ final class HttpSession {
       if (poll != null && poll.isDone()) {
         Exchange ended = poll;
         poll = null;
-        ended(ended, true);
+        onCallEnded(ended, true);
       }
       if (push != null && push.isDone()) {
         Exchange ended = push;
         push = null;
-        ended(ended, false);
+        onCallEnded(ended, false);
       }
       if (push != null && push.replaced() && isLate(push)) {
-        notEnded();
+        onReplacedCallTimeout();
       }
       boolean room = deliver();
       link.reportQueue();
       boolean over = link.thread.isStopping() && (outbound.isEmpty() || link.thread.isGraceOver());
-      if (over || fault != null || link.line.isOutdated()) {
+      if (over || fault != null || link.lineMode.isOutdated()) {
         return end();
       }
       long now = LinkThread.monoMillis();
-      if (now >= restUntil) {
-        begin(room, now);
+      if (now >= nextCallMillis) {
+        startDueCalls(room, now);
       }
-      long next = Math.max(restUntil, push == null && outbound.hasMore() ? pushFrom : 0);
-      long longest = room && !link.thread.isStopping() ? IDLE_MILLIS : REST_MILLIS;
-      longest = push != null && push.replaced() ? Math.min(longest, LATE_MILLIS) : longest;
+      long next = Math.max(nextCallMillis, push == null && outbound.hasMore() ? nextPushMillis : 0);
+      long longest = room && !link.thread.isStopping() ? IDLE_MILLIS : RETRY_DELAY_MILLIS;
+      longest =
+          push != null && push.replaced() ? Math.min(longest, REPLACED_CHECK_MILLIS) : longest;
       link.thread.sleep(next > now ? Math.min(next - now, longest) : longest);
     }
   }
 
   /** Starts the calls that are due. */
-  private void begin(boolean room, long now) {
+  private void startDueCalls(boolean room, long now) {
     boolean mayPoll = room && !link.thread.isStopping();
     if (poll == null && mayPoll) {
-      beginWait(now);
-    } else if (mayPoll && feeds && push == null && isOutdated(now)) {
+      startLongPoll(now);
+    } else if (mayPoll && hubSupportsFeeds && push == null && shouldReplacePoll(now)) {
       Exchange earlier = poll;
-      beginWait(now);
+      startLongPoll(now);
       push = earlier.replacedBy(poll);
     }
-    boolean unsure = link.thread.isStopping() && !outbound.isEmpty();
-    if (push == null && (unsure || (outbound.hasMore() && now >= pushFrom))) {
-      push = exchange(outbound.next(link.upload.bytes()), 0, now);
+    boolean mustFlush = link.thread.isStopping() && !outbound.isEmpty();
+    if (push == null && (mustFlush || (outbound.hasMore() && now >= nextPushMillis))) {
+      push = exchange(outbound.next(link.uploadSizer.bytes()), 0, now);
     }
   }
 
   /** Whether the current long poll should be replaced by a new one. */
-  private boolean isOutdated(long now) {
-    boolean news = !link.line.isSlow() && outbound.hasMore() && now >= pushFrom;
-    return !link.listening().equals(asked) || (news && outbound.waitingBytes() <= RIDE_BYTES_MAX);
+  private boolean shouldReplacePoll(long now) {
+    boolean hasNewFrames = !link.lineMode.isSlow() && outbound.hasMore() && now >= nextPushMillis;
+    return !link.listening().equals(requestedSubscription)
+        || (hasNewFrames && outbound.waitingBytes() <= PIGGYBACK_BYTES_MAX);
   }
 
   /** Starts a long poll. */
-  private void beginWait(long now) {
+  private void startLongPoll(long now) {
     // Do not piggyback on a slow link: the frames are acknowledged only when the poll ends, which
     // looks like congestion.
-    boolean rides =
-        !link.line.isSlow()
+    boolean piggyback =
+        !link.lineMode.isSlow()
             && push == null
             && outbound.hasMore()
-            && outbound.waitingBytes() <= RIDE_BYTES_MAX;
-    Batch batch = rides ? outbound.next(RIDE_BYTES_MAX) : outbound.none();
-    pushFrom = rides ? now + RIDE_MILLIS : pushFrom;
-    asked = link.listening();
+            && outbound.waitingBytes() <= PIGGYBACK_BYTES_MAX;
+    Batch batch = piggyback ? outbound.next(PIGGYBACK_BYTES_MAX) : outbound.emptyBatch();
+    nextPushMillis = piggyback ? now + PIGGYBACK_DELAY_MILLIS : nextPushMillis;
+    requestedSubscription = link.listening();
     // After a failure on a metered link, request an immediate response to test the connection.
-    poll = exchange(batch, metered() && troubleSince > 0 ? 0 : waits.seconds(), now);
+    poll = exchange(batch, isMetered() && failingSinceMillis > 0 ? 0 : pollTimeout.seconds(), now);
   }
 
   private Exchange exchange(Batch batch, int waitSeconds, long now) {
-    int room = waitSeconds > 0 ? link.download.bytes() : 0;
-    int pulse = waitSeconds > 0 ? waits.pulseSeconds() : 0;
-    Call call = new Call(id, false, asked, waitSeconds, pulse, room, received, batch.first());
+    int room = waitSeconds > 0 ? link.downloadSizer.bytes() : 0;
+    int pulse = waitSeconds > 0 ? pollTimeout.keepAliveSeconds() : 0;
+    Call call =
+        new Call(
+            id,
+            false,
+            requestedSubscription,
+            waitSeconds,
+            pulse,
+            room,
+            lastReceived,
+            batch.first());
     byte[] body = body(call, batch);
     // A frame above the current call size is sent alone, and gets extra time.
-    long slow = body.length > link.upload.bytes() + HttpWire.HEAD_BYTES_MAX ? body.length : 0;
+    long slow = body.length > link.uploadSizer.bytes() + HttpWire.HEAD_BYTES_MAX ? body.length : 0;
     long millisMax = waitSeconds * 1_000L + timeoutMillis() + slow;
     int answerBytesMax = HttpWire.HEAD_BYTES_MAX + Math.max(room, HttpFrame.BYTES_MAX);
-    Running running = call(body, millisMax, answerBytesMax);
+    PendingCall pendingCall = call(body, millisMax, answerBytesMax);
     int frames = batch.frames().size();
-    return new Exchange(running, batch.last(), frames, body.length, waitSeconds, false, now);
+    return new Exchange(pendingCall, batch.last(), frames, body.length, waitSeconds, false, now);
   }
 
   private static byte[] body(Call call, Batch batch) {
@@ -347,11 +358,11 @@ final class HttpSession {
         });
   }
 
-  private void ended(Exchange exchange, boolean waited) {
+  private void onCallEnded(Exchange exchange, boolean isLongPoll) {
     long now = LinkThread.monoMillis();
-    long gather = metered() ? METERED_GATHER_MILLIS : GATHER_MILLIS;
+    long gather = isMetered() ? METERED_BATCH_DELAY_MILLIS : BATCH_DELAY_MILLIS;
     try (DataInputStream in =
-        new DataInputStream(new ByteArrayInputStream(exchange.running().result()))) {
+        new DataInputStream(new ByteArrayInputStream(exchange.pendingCall().result()))) {
       long taken = in.readLong();
       long number = in.readLong();
       int bytes = in.available();
@@ -359,66 +370,69 @@ final class HttpSession {
       for (Optional<HttpFrame> frame = HttpFrame.read(in);
           frame.isPresent();
           frame = HttpFrame.read(in), number++) {
-        if (number == received + inbound.size() + 1) {
+        if (number == lastReceived + inbound.size() + 1) {
           inbound.add(frame.get());
         }
       }
-      outbound.acknowledged(taken).forEach(link::sent);
-      if (taken < exchange.last()) { // The hub's inbox is full, or an earlier call was lost.
+      outbound.acknowledge(taken).forEach(link::recordSent);
+      if (taken < exchange.lastFrame()) { // The hub's inbox is full, or an earlier call was lost.
         outbound.rewind();
-        restUntil = now + REST_MILLIS;
+        nextCallMillis = now + RETRY_DELAY_MILLIS;
       }
-      if (waited) {
+      if (isLongPoll) {
         if (exchange.waitSeconds() > 0) {
-          waits.answered(now - exchange.startedMillis());
+          pollTimeout.recordSuccess(now - exchange.startedMillis());
         }
-        link.download.took(bytes, exchange.running().bodyNanos().get() / 1_000_000);
-        restUntil = inbound.isEmpty() ? restUntil : Math.max(restUntil, now + gather);
+        link.downloadSizer.recordDuration(
+            bytes, exchange.pendingCall().bodyNanos().get() / 1_000_000);
+        nextCallMillis =
+            inbound.isEmpty() ? nextCallMillis : Math.max(nextCallMillis, now + gather);
       } else {
-        link.upload.took(exchange.bytes(), transferMillis(now - exchange.startedMillis()));
+        link.uploadSizer.recordDuration(
+            exchange.bytes(), transferMillis(now - exchange.startedMillis()));
         // A replaced call may have ended by itself, before the later one arrived.
-        if (!exchange.replaced() || (exchange.frames() > 0 && taken >= exchange.last())) {
-          answered(now - exchange.startedMillis(), exchange.bytes());
+        if (!exchange.replaced() || (exchange.frames() > 0 && taken >= exchange.lastFrame())) {
+          recordRoundTrip(now - exchange.startedMillis(), exchange.bytes());
         }
       }
-      troubleSince = 0;
+      failingSinceMillis = 0;
     } catch (CallException e) {
-      failed(e, exchange, waited, now);
+      onCallFailed(e, exchange, isLongPoll, now);
     } catch (IOException e) {
       fault = HttpFault.ofCall(e, link.address(), "");
     }
   }
 
-  private void failed(CallException e, Exchange exchange, boolean waited, long now) {
+  private void onCallFailed(CallException e, Exchange exchange, boolean isLongPoll, long now) {
     outbound.rewind();
-    restUntil = now + (metered() ? METERED_REST_MILLIS : REST_MILLIS);
+    nextCallMillis = now + (isMetered() ? METERED_RETRY_DELAY_MILLIS : RETRY_DELAY_MILLIS);
     long lasted = now - exchange.startedMillis();
     if (e.isRefusal()) {
       fault = e.fault();
     } else if (e.status() == HttpFault.TOO_LARGE) {
-      refusedSize(e, exchange);
-    } else if (isCut(e, exchange, lasted)) {
-      waits.broke(lasted);
+      onTooLarge(e, exchange);
+    } else if (wasCutOff(e, exchange, lasted)) {
+      pollTimeout.recordFailure(lasted);
     } else {
       if (lasted >= exchange.waitSeconds() * 1_000L && exchange.waitSeconds() > 0) {
-        waits.broke(lasted); // The long poll was never answered.
+        pollTimeout.recordFailure(lasted); // The long poll was never answered.
       }
-      link.upload.slower();
-      if (waited && lasted > ANSWER_MILLIS_MAX) {
-        link.download.slower();
+      link.uploadSizer.halve();
+      if (isLongPoll && lasted > ANSWER_MILLIS_MAX) {
+        link.downloadSizer.halve();
       }
-      if (troubleSince == 0) {
-        troubleSince = now;
-      } else if (now - troubleSince > PATIENCE_MILLIS) {
+      if (failingSinceMillis == 0) {
+        failingSinceMillis = now;
+      } else if (now - failingSinceMillis > RETRY_WINDOW_MILLIS) {
         fault = e.fault();
       }
-      hangUp(); // Cancel all calls, because a stale connection may never respond.
+      cancelCalls(); // Cancel all calls, because a stale connection may never respond.
     }
   }
 
   /** Whether a call was interrupted while it waited, as by a proxy that ends silent calls. */
-  private static boolean isCut(CallException e, Exchange exchange, long lastedMillis) {
-    return !e.isUnreached()
+  private static boolean wasCutOff(CallException e, Exchange exchange, long lastedMillis) {
+    return !e.isUnreachable()
         && lastedMillis > LongPollTimeout.SECONDS_MIN * 1_000L
         && lastedMillis < exchange.waitSeconds() * 1_000L;
   }
@@ -431,16 +445,16 @@ final class HttpSession {
    * Cancels both calls after the hub failed to end a replaced one: either that connection is dead,
    * or the replacement never arrived. The next call shows whether the hub is reachable.
    */
-  private void notEnded() {
-    hangUp();
-    troubleSince = troubleSince == 0 ? LinkThread.monoMillis() : troubleSince;
+  private void onReplacedCallTimeout() {
+    cancelCalls();
+    failingSinceMillis = failingSinceMillis == 0 ? LinkThread.monoMillis() : failingSinceMillis;
   }
 
-  private void refusedSize(CallException e, Exchange exchange) {
+  private void onTooLarge(CallException e, Exchange exchange) {
     if (exchange.frames() > 1) {
-      link.upload.refused(exchange.bytes());
+      link.uploadSizer.onTooLarge(exchange.bytes());
     } else {
-      link.refusedFrame(exchange.bytes());
+      link.onFrameTooLarge(exchange.bytes());
       fault = e.fault();
     }
   }
@@ -452,15 +466,15 @@ final class HttpSession {
         return false;
       }
       inbound.removeFirst();
-      received++;
+      lastReceived++;
     }
     return true;
   }
 
-  private void hangUp() {
+  private void cancelCalls() {
     for (Exchange exchange : new Exchange[] {poll, push}) {
       if (exchange != null) {
-        exchange.running().cancel();
+        exchange.pendingCall().cancel();
       }
     }
     poll = null;
@@ -469,17 +483,21 @@ final class HttpSession {
   }
 
   private HttpFault end() throws InterruptedException {
-    hangUp();
+    cancelCalls();
     if (fault != null) {
       return fault;
     }
-    Call last = new Call(id, true, Optional.empty(), 0, 0, 0, received, outbound.none().first());
-    Running running = call(body(last, outbound.none()), LEAVE_MILLIS_MAX, HttpWire.HEAD_BYTES_MAX);
+    Call last =
+        new Call(id, true, Optional.empty(), 0, 0, 0, lastReceived, outbound.emptyBatch().first());
+    PendingCall pendingCall =
+        call(body(last, outbound.emptyBatch()), LEAVE_MILLIS_MAX, HttpWire.HEAD_BYTES_MAX);
     long endMillis = LinkThread.monoMillis() + LEAVE_MILLIS_MAX;
-    while (!running.isDone() && LinkThread.monoMillis() < endMillis) {
+    while (!pendingCall.isDone() && LinkThread.monoMillis() < endMillis) {
       link.thread.sleep(LEAVE_MILLIS_MAX);
     }
-    running.cancel();
-    return link.thread.isStopping() ? HttpFault.STOPPED : HttpFault.passing(link.line.change(), "");
+    pendingCall.cancel();
+    return link.thread.isStopping()
+        ? HttpFault.STOPPED
+        : HttpFault.temporary(link.lineMode.change(), "");
   }
 }

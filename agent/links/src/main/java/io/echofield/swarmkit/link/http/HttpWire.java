@@ -31,7 +31,7 @@ final class HttpWire {
   static final int HEAD_BYTES_MAX = 64;
 
   /** Largest response size that the 3-byte field can express. */
-  private static final int ROOM_MAX = 0xFF_FFFF;
+  private static final int CAPACITY_BYTES_MAX = 0xFF_FFFF;
 
   /** Name of the HTTP header that carries a short message instead of the body. */
   static final String HEADER = "EF";
@@ -46,12 +46,12 @@ final class HttpWire {
   private static final byte[] MAGIC = "EFH1".getBytes(StandardCharsets.US_ASCII);
 
   /** The type byte that follows the magic bytes. */
-  interface Word {
+  interface MessageType {
     int code();
   }
 
   /** What a caller requests. */
-  enum Kind implements Word {
+  enum Kind implements MessageType {
     /** Requests a challenge. */
     ASK(0),
     /** Authenticates and opens a session. */
@@ -72,7 +72,7 @@ final class HttpWire {
   }
 
   /** The result, at the start of an answer. */
-  enum Code implements Word {
+  enum Code implements MessageType {
     DONE(0),
     /** The caller did not prove that it is a member. */
     STRANGER(1),
@@ -121,13 +121,14 @@ final class HttpWire {
     }
 
     static Opening read(DataInputStream in) throws IOException {
-      Bytes challenge = fixed(in, CHALLENGE_BYTES);
+      Bytes challenge = readBytes(in, CHALLENGE_BYTES);
       long process = in.readLong();
-      String node = text(in);
-      String link = text(in);
-      String cell = text(in);
+      String node = readText(in);
+      String link = readText(in);
+      String cell = readText(in);
       try {
-        return new Opening(challenge, process, new NodeId(node), link, cell, fixed(in, KEY_BYTES));
+        return new Opening(
+            challenge, process, new NodeId(node), link, cell, readBytes(in, KEY_BYTES));
       } catch (IllegalArgumentException e) {
         throw new MalformedException("invalid node name");
       }
@@ -137,45 +138,45 @@ final class HttpWire {
   /**
    * The header of a call that exchanges frames.
    *
-   * @param leaves whether this call closes the session
+   * @param isLast whether this call closes the session
    * @param listening what a metered caller wants to receive; empty if it is not metered, or this is
    *     its last call
    * @param waitSeconds how long the answer may wait for frames; 0: answer immediately, without any
-   * @param pulseSeconds interval of the hub's keep-alive bytes during the wait; 0 for none
-   * @param room bytes of frames that the answer may contain; one frame is always allowed
-   * @param received number of the last frame that the caller received
-   * @param first number of the first frame in this call
+   * @param keepAliveSeconds interval of the hub's keep-alive bytes during the wait; 0 for none
+   * @param capacityBytes bytes of frames that the answer may contain; one frame is always allowed
+   * @param lastReceived number of the last frame that the caller received
+   * @param firstFrame number of the first frame in this call
    */
   record Call(
       Bytes session,
-      boolean leaves,
+      boolean isLast,
       Optional<Listening> listening,
       int waitSeconds,
-      int pulseSeconds,
-      int room,
-      long received,
-      long first) {
+      int keepAliveSeconds,
+      int capacityBytes,
+      long lastReceived,
+      long firstFrame) {
     void write(DataOutputStream out) throws IOException {
       out.write(session.toArray());
-      out.writeByte(leaves ? 1 : listening.map(HttpWire::code).orElse(0));
+      out.writeByte(isLast ? 1 : listening.map(HttpWire::code).orElse(0));
       out.writeByte(waitSeconds);
-      out.writeInt(pulseSeconds << 24 | Math.min(room, ROOM_MAX));
-      out.writeLong(received);
-      out.writeLong(first);
+      out.writeInt(keepAliveSeconds << 24 | Math.min(capacityBytes, CAPACITY_BYTES_MAX));
+      out.writeLong(lastReceived);
+      out.writeLong(firstFrame);
     }
 
     static Call read(DataInputStream in) throws IOException {
-      Bytes session = fixed(in, SESSION_BYTES);
+      Bytes session = readBytes(in, SESSION_BYTES);
       int intent = in.readUnsignedByte();
       int waitSeconds = in.readUnsignedByte();
-      int room = in.readInt();
+      int capacityBytes = in.readInt();
       return new Call(
           session,
           intent == 1,
           HttpWire.listening(intent),
           waitSeconds,
-          room >>> 24,
-          room & ROOM_MAX,
+          capacityBytes >>> 24,
+          capacityBytes & CAPACITY_BYTES_MAX,
           in.readLong(),
           in.readLong());
     }
@@ -215,36 +216,37 @@ final class HttpWire {
   }
 
   /** Returns a call of a {@link Kind}, or an answer with a {@link Code}. */
-  static byte[] message(Word word, Content content) {
+  static byte[] message(MessageType type, Content content) {
     return bytes(
             out -> {
               out.write(MAGIC);
-              out.writeByte(word.code());
+              out.writeByte(type.code());
               content.write(out);
             })
         .toArray();
   }
 
-  static Kind kind(DataInputStream in) throws IOException {
-    return word(in, Kind.values());
+  static Kind readKind(DataInputStream in) throws IOException {
+    return readType(in, Kind.values());
   }
 
   static Code code(DataInputStream in) throws IOException {
-    return word(in, Code.values());
+    return readType(in, Code.values());
   }
 
-  private static <T extends Word> T word(DataInputStream in, T[] words) throws IOException {
+  private static <T extends MessageType> T readType(DataInputStream in, T[] types)
+      throws IOException {
     byte[] magic = in.readNBytes(MAGIC.length);
     int code = in.read();
-    for (T word : words) {
-      if (Arrays.equals(magic, MAGIC) && word.code() == code) {
-        return word;
+    for (T type : types) {
+      if (Arrays.equals(magic, MAGIC) && type.code() == code) {
+        return type;
       }
     }
     throw new MalformedException("not a message of this protocol");
   }
 
-  static Bytes fixed(DataInputStream in, int length) throws IOException {
+  static Bytes readBytes(DataInputStream in, int length) throws IOException {
     byte[] bytes = in.readNBytes(length);
     if (bytes.length < length) {
       throw new EOFException("truncated message");
@@ -253,8 +255,8 @@ final class HttpWire {
   }
 
   /** Reads an ASCII string with a one-byte length prefix. */
-  static String text(DataInputStream in) throws IOException {
-    return new String(fixed(in, in.readUnsignedByte()).toArray(), StandardCharsets.US_ASCII);
+  static String readText(DataInputStream in) throws IOException {
+    return new String(readBytes(in, in.readUnsignedByte()).toArray(), StandardCharsets.US_ASCII);
   }
 
   private static void writeText(DataOutputStream out, String text) throws IOException {

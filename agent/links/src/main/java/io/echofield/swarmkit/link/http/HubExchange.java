@@ -20,8 +20,8 @@ final class HubExchange {
   private final Optional<String> header;
 
   // Guarded by this.
-  private boolean begun;
-  private boolean ended;
+  private boolean headersSent;
+  private boolean closed;
 
   HubExchange(HttpExchange exchange) {
     this.exchange = exchange;
@@ -32,7 +32,7 @@ final class HubExchange {
    * Returns the request, from the header if the caller sent it there to save traffic, otherwise
    * from the body.
    */
-  DataInputStream call() throws IOException {
+  DataInputStream requestStream() throws IOException {
     return header.isPresent()
         ? HttpWire.ofHeader(header.get())
         : new DataInputStream(new BufferedInputStream(exchange.getRequestBody(), BUFFER_BYTES));
@@ -42,37 +42,37 @@ final class HubExchange {
    * Sends a zero byte, which callers skip before the answer. It shows proxies on the way that the
    * connection is alive.
    */
-  synchronized void pulse() {
-    if (ended) {
+  synchronized void sendKeepAlive() {
+    if (closed) {
       return;
     }
     try {
-      if (!begun) {
-        begun = true;
+      if (!headersSent) {
+        headersSent = true;
         exchange.sendResponseHeaders(OK, 0); // Length 0 selects chunked encoding.
       }
       OutputStream body = exchange.getResponseBody();
       body.write(0);
       body.flush();
     } catch (IOException e) {
-      ended = true; // The caller has disconnected and will retry.
+      closed = true; // The caller has disconnected and will retry.
       exchange.close();
     }
   }
 
   /** Sends the answer, which has this size, and ends the call. */
   synchronized void send(int size, Content answer) throws IOException {
-    if (ended) {
+    if (closed) {
       return;
     }
-    ended = true;
+    closed = true;
     try {
-      if (!begun && header.isPresent() && size <= HttpWire.HEADER_BYTES_MAX) {
+      if (!headersSent && header.isPresent() && size <= HttpWire.HEADER_BYTES_MAX) {
         exchange.getResponseHeaders().set(HttpWire.HEADER, HttpWire.toHeader(answer));
         exchange.sendResponseHeaders(OK, -1); // Length -1 means that there is no body.
         return;
       }
-      if (!begun) {
+      if (!headersSent) {
         exchange.sendResponseHeaders(OK, size);
       }
       DataOutputStream out =

@@ -8,7 +8,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.link.LinkThread;
-import io.echofield.swarmkit.link.http.Caller.Held;
+import io.echofield.swarmkit.link.http.Caller.LongPoll;
 import io.echofield.swarmkit.link.http.HttpFrame.MalformedException;
 import io.echofield.swarmkit.link.http.HttpWire.Call;
 import io.echofield.swarmkit.link.http.HttpWire.Code;
@@ -51,9 +51,9 @@ final class HubHttpHandler {
   /** Base timeout for sending a response. One second per kB is added. */
   private static final long ANSWER_MILLIS_MAX = 15_000;
 
-  private static final Batch NOTHING = new Batch(0, List.of());
+  private static final Batch EMPTY_BATCH = new Batch(0, List.of());
 
-  private static final String FOR_PEOPLE =
+  private static final String BROWSER_MESSAGE =
       """
       This is a node of an EchoField swarm. Other nodes reach it by this address as a link:
       echofield agent run --link THIS-ADDRESS
@@ -62,41 +62,43 @@ final class HubHttpHandler {
   // Set at construction.
   private final Callers callers;
   private final HubAuthenticator authenticator;
-  private final Consumer<Caller> welcome;
-  private final BiConsumer<Caller, Set<Channel>> catchUp;
-  private final Consumer<Caller> acknowledged;
-  private final BiPredicate<Caller, HttpFrame> take;
+  private final Consumer<Caller> connectListener;
+  private final BiConsumer<Caller, Set<Channel>> subscribeListener;
+  private final Consumer<Caller> ackListener;
+  private final BiPredicate<Caller, HttpFrame> frameConsumer;
   private final Challenges challenges = new Challenges();
   private final SecureRandom random = new SecureRandom();
   private final CallThreads threads = new CallThreads("http-hub");
-  private final ScheduledExecutorService watch = Daemons.timer("http-hub");
+  private final ScheduledExecutorService timeoutScheduler = Daemons.timer("http-hub");
 
   /**
    * Creates a handler without a server.
    *
-   * @param welcome receives each new caller
-   * @param catchUp called with the channels that a caller has newly subscribed to
-   * @param acknowledged receives a caller after each of its acknowledgements
-   * @param take receives the frames of callers; returns false if a frame cannot be accepted now
+   * @param connectListener receives each new caller
+   * @param subscribeListener called with the channels that a caller has newly subscribed to
+   * @param ackListener receives a caller after each of its acknowledgements
+   * @param frameConsumer receives the frames of callers; returns false if a frame cannot be
+   *     accepted now
    */
   HubHttpHandler(
       Callers callers,
       HubAuthenticator authenticator,
-      Consumer<Caller> welcome,
-      BiConsumer<Caller, Set<Channel>> catchUp,
-      Consumer<Caller> acknowledged,
-      BiPredicate<Caller, HttpFrame> take) {
+      Consumer<Caller> connectListener,
+      BiConsumer<Caller, Set<Channel>> subscribeListener,
+      Consumer<Caller> ackListener,
+      BiPredicate<Caller, HttpFrame> frameConsumer) {
     // Set the JVM-wide limits now, because the node's other servers may start before this one.
     HttpPort.limitServers();
     this.callers = callers;
     this.authenticator = authenticator;
-    this.welcome = welcome;
-    this.catchUp = catchUp;
-    this.acknowledged = acknowledged;
-    this.take = (caller, frame) -> CallThreads.work(() -> take.test(caller, frame));
-    callers.serveBy(
-        (caller, held) -> threads.execute(() -> answer(caller, held)),
-        held -> threads.execute(held.reply()::pulse));
+    this.connectListener = connectListener;
+    this.subscribeListener = subscribeListener;
+    this.ackListener = ackListener;
+    this.frameConsumer =
+        (caller, frame) -> CallThreads.work(() -> frameConsumer.test(caller, frame));
+    callers.setHandlers(
+        (caller, longPoll) -> threads.execute(() -> answer(caller, longPoll)),
+        longPoll -> threads.execute(longPoll.reply()::sendKeepAlive));
   }
 
   /** Starts to listen. */
@@ -113,9 +115,9 @@ final class HubHttpHandler {
   }
 
   /** Ends the threads, after the server was closed. */
-  void end() {
+  void shutdown() {
     threads.close();
-    watch.shutdownNow();
+    timeoutScheduler.shutdownNow();
   }
 
   private void handle(HttpExchange exchange) {
@@ -126,9 +128,9 @@ final class HubHttpHandler {
         refuse(exchange);
         return;
       }
-      DataInputStream in = reply.call();
-      switch (HttpWire.kind(in)) {
-        case ASK -> answer(reply, Code.DONE, challenges.next());
+      DataInputStream in = reply.requestStream();
+      switch (HttpWire.readKind(in)) {
+        case ASK -> answer(reply, Code.DONE, challenges.issue());
         case OPEN -> open(reply, in);
         case CALL -> call(reply, in);
       }
@@ -141,7 +143,7 @@ final class HubHttpHandler {
 
   /** Answers a browser, or a link with a wrong path. */
   private static void refuse(HttpExchange exchange) throws IOException {
-    byte[] text = FOR_PEOPLE.getBytes(StandardCharsets.US_ASCII);
+    byte[] text = BROWSER_MESSAGE.getBytes(StandardCharsets.US_ASCII);
     exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=us-ascii");
     HttpPort.send(exchange, 404, text);
     exchange.close();
@@ -149,12 +151,12 @@ final class HubHttpHandler {
 
   private void open(HubExchange reply, DataInputStream in) throws IOException {
     Opening opening = Opening.read(in);
-    Bytes mac = HttpWire.fixed(in, HttpWire.MAC_BYTES);
-    Bytes signature = HttpWire.fixed(in, HttpWire.SIGNATURE_BYTES);
+    Bytes mac = HttpWire.readBytes(in, HttpWire.MAC_BYTES);
+    Bytes signature = HttpWire.readBytes(in, HttpWire.SIGNATURE_BYTES);
     Optional<Listening> listening = HttpWire.listening(in.read());
     Proof proof = new Proof(mac, signature, Bytes.copyOf(in.readNBytes(Entry.BYTES_MAX)));
     Optional<Rank> rank =
-        challenges.isGood(opening.challenge())
+        challenges.tryRedeem(opening.challenge())
             ? authenticator.admit(opening.publicKey(), opening.statement(), proof)
             : Optional.empty();
     if (rank.isEmpty()) {
@@ -172,8 +174,8 @@ final class HubHttpHandler {
             rank.get(),
             listening,
             LinkThread.monoMillis());
-    caller.measured(Challenges.ageMillis(opening.challenge()));
-    welcome.accept(caller);
+    caller.recordRoundTrip(Challenges.ageMillis(opening.challenge()));
+    connectListener.accept(caller);
     if (callers.add(caller)) {
       Bytes wait = Bytes.copyOf(new byte[] {(byte) WAIT_SECONDS_MAX});
       answer(reply, Code.DONE, caller.isMetered() ? caller.id.concat(wait) : caller.id);
@@ -192,36 +194,36 @@ final class HubHttpHandler {
     }
     Caller caller = known.get();
     try {
-      if (!caller.begins()) {
+      if (!caller.tryBeginCall()) {
         reply.close();
         return;
       }
-      call.listening().ifPresent(wish -> listens(caller, wish));
-      caller.outbound.acknowledged(call.received());
-      acknowledged.accept(caller);
-      readFrames(caller, call.first(), in);
-      if (call.leaves()) {
+      call.listening().ifPresent(requested -> updateSubscription(caller, requested));
+      caller.outbound.acknowledge(call.lastReceived());
+      ackListener.accept(caller);
+      readFrames(caller, call.firstFrame(), in);
+      if (call.isLast()) {
         callers.remove(caller);
       }
-      if (call.waitSeconds() == 0 || call.leaves()) {
-        write(reply, caller, NOTHING);
+      if (call.waitSeconds() == 0 || call.isLast()) {
+        write(reply, caller, EMPTY_BATCH);
         return;
       }
       long now = LinkThread.monoMillis();
       long until = now + Math.min(call.waitSeconds(), WAIT_SECONDS_MAX) * 1_000L;
       caller
           .hold(reply, call, now, until)
-          .ifPresent(before -> threads.execute(() -> write(before.reply(), caller, NOTHING)));
+          .ifPresent(before -> threads.execute(() -> write(before.reply(), caller, EMPTY_BATCH)));
       callers.wake(caller);
     } finally {
-      caller.ends(LinkThread.monoMillis());
+      caller.endCall(LinkThread.monoMillis());
     }
   }
 
-  private void listens(Caller caller, Listening wish) {
-    Set<Channel> added = caller.listens(wish);
+  private void updateSubscription(Caller caller, Listening requested) {
+    Set<Channel> added = caller.subscribe(requested);
     if (!added.isEmpty() && caller.isMember()) {
-      catchUp.accept(caller, added);
+      subscribeListener.accept(caller, added);
     }
   }
 
@@ -230,7 +232,7 @@ final class HubHttpHandler {
     for (Optional<HttpFrame> frame = HttpFrame.read(in);
         frame.isPresent();
         frame = HttpFrame.read(in), number++) {
-      if (!caller.take(number, frame.get(), said -> take.test(caller, said))) {
+      if (!caller.accept(number, frame.get(), incoming -> frameConsumer.test(caller, incoming))) {
         drain(in);
         return;
       }
@@ -250,8 +252,8 @@ final class HubHttpHandler {
   }
 
   /** Completes a long poll. */
-  private void answer(Caller caller, Held held) {
-    write(held.reply(), caller, caller.next(held.room()));
+  private void answer(Caller caller, LongPoll longPoll) {
+    write(longPoll.reply(), caller, caller.nextBatch(longPoll.capacityBytes()));
   }
 
   /** Sends frames. A caller that reads too slowly loses the connection, but not the frames. */
@@ -260,12 +262,12 @@ final class HubHttpHandler {
         HttpWire.message(
             Code.DONE,
             out -> {
-              out.writeLong(caller.taken());
+              out.writeLong(caller.lastAccepted());
               out.writeLong(batch.first());
             });
     int size = head.length + batch.size();
     ScheduledFuture<?> end =
-        watch.schedule(
+        timeoutScheduler.schedule(
             () -> threads.execute(reply::close), ANSWER_MILLIS_MAX + size, TimeUnit.MILLISECONDS);
     try {
       reply.send(

@@ -16,19 +16,19 @@ final class LimitedBody implements BodySubscriber<byte[]> {
   private final CompletableFuture<byte[]> body = new CompletableFuture<>();
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final Traffic traffic;
-  private final Runnable begins;
+  private final Runnable onFirstByte;
   private Subscription subscription;
 
   /**
    * Creates the reader of one body.
    *
    * @param traffic counts what is read
-   * @param begins runs before the first byte that is not skipped
+   * @param onFirstByte runs before the first byte that is not skipped
    */
-  LimitedBody(int bytesMax, Traffic traffic, Runnable begins) {
+  LimitedBody(int bytesMax, Traffic traffic, Runnable onFirstByte) {
     this.bytesMax = bytesMax;
     this.traffic = traffic;
-    this.begins = begins;
+    this.onFirstByte = onFirstByte;
   }
 
   @Override
@@ -37,9 +37,9 @@ final class LimitedBody implements BodySubscriber<byte[]> {
   }
 
   @Override
-  public void onSubscribe(Subscription given) {
-    subscription = given;
-    given.request(Long.MAX_VALUE);
+  public void onSubscribe(Subscription newSubscription) {
+    subscription = newSubscription;
+    newSubscription.request(Long.MAX_VALUE);
   }
 
   @Override
@@ -50,7 +50,7 @@ final class LimitedBody implements BodySubscriber<byte[]> {
         part.get();
       }
       if (bytes.size() == 0 && part.hasRemaining()) {
-        begins.run();
+        onFirstByte.run();
       }
       if (bytes.size() + part.remaining() > bytesMax) {
         subscription.cancel();

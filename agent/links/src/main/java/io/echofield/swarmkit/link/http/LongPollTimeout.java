@@ -23,68 +23,74 @@ final class LongPollTimeout {
 
   // Limits set by the hub.
   private int hubSeconds;
-  private boolean hubPulses;
+  private boolean hubSendsKeepAlives;
 
   // Limits learnt from the network's behaviour.
   private Limits limits = Limits.NONE;
 
   /** The limits before the current trial; null if there is none. */
-  private Limits tried;
+  private Limits limitsBeforeTrial;
 
   /** How long the last interrupted call had lasted; 0 if a later one lasted longer. */
-  private long suspectMillis;
+  private long suspectedLimitMillis;
 
-  private long calmMillis;
+  private long stableMillis;
   private long trialMillis = TRIAL_MILLIS_MIN;
 
   /**
    * How long a call may last.
    *
-   * @param silent maximum idle time in seconds
-   * @param whole maximum total duration in seconds
+   * @param idleSeconds maximum idle time in seconds
+   * @param totalSeconds maximum total duration in seconds
    */
-  private record Limits(int silent, int whole) {
+  private record Limits(int idleSeconds, int totalSeconds) {
     static final Limits NONE = new Limits(UNLIMITED, UNLIMITED);
   }
 
   LongPollTimeout(int hubSeconds) {
-    hubAllows(hubSeconds, false);
+    setHubLimits(hubSeconds, false);
   }
 
   /**
    * Sets the capabilities of the current hub.
    *
    * @param seconds the hub's maximum long-poll duration, up to 255
-   * @param pulses whether the hub can send keep-alive bytes
+   * @param sendsKeepAlives whether the hub can send keep-alive bytes
    */
-  void hubAllows(int seconds, boolean pulses) {
+  void setHubLimits(int seconds, boolean sendsKeepAlives) {
     hubSeconds = seconds;
-    hubPulses = pulses;
+    hubSendsKeepAlives = sendsKeepAlives;
   }
 
   /** Returns how long the next call should wait. */
   int seconds() {
-    int network = hubPulses ? limits.whole() : Math.min(limits.whole(), limits.silent());
+    int network =
+        hubSendsKeepAlives
+            ? limits.totalSeconds()
+            : Math.min(limits.totalSeconds(), limits.idleSeconds());
     return Math.min(hubSeconds, network);
   }
 
   /** Returns the keep-alive interval to request for the next long poll; 0 for none. */
-  int pulseSeconds() {
-    return seconds() > limits.silent() ? limits.silent() : 0;
+  int keepAliveSeconds() {
+    return seconds() > limits.idleSeconds() ? limits.idleSeconds() : 0;
   }
 
   /** Records a long poll that the hub answered after {@code millis}. */
-  void answered(long millis) {
-    suspectMillis = millis >= suspectMillis ? 0 : suspectMillis;
-    if (tried != null && millis > Math.min(tried.silent(), tried.whole()) * 1_500L) {
-      tried = null; // The trial succeeded: the network now allows longer polls.
+  void recordSuccess(long millis) {
+    suspectedLimitMillis = millis >= suspectedLimitMillis ? 0 : suspectedLimitMillis;
+    if (limitsBeforeTrial != null
+        && millis
+            > Math.min(limitsBeforeTrial.idleSeconds(), limitsBeforeTrial.totalSeconds())
+                * 1_500L) {
+      limitsBeforeTrial = null; // The trial succeeded: the network now allows longer polls.
       trialMillis = TRIAL_MILLIS_MIN;
     }
-    calmMillis += millis;
-    if (calmMillis >= trialMillis && tried == null && !limits.equals(Limits.NONE)) {
-      tried = limits;
+    stableMillis += millis;
+    if (stableMillis >= trialMillis && limitsBeforeTrial == null && !limits.equals(Limits.NONE)) {
+      limitsBeforeTrial = limits;
       limits = Limits.NONE;
-      calmMillis = 0;
+      stableMillis = 0;
     }
   }
 
@@ -92,28 +98,28 @@ final class LongPollTimeout {
    * Records a long poll that was interrupted or never answered. Once may be chance; twice after
    * about the same time is a limit of the network.
    */
-  void broke(long millis) {
-    if (tried != null) {
-      limits = tried;
-      tried = null;
+  void recordFailure(long millis) {
+    if (limitsBeforeTrial != null) {
+      limits = limitsBeforeTrial;
+      limitsBeforeTrial = null;
       trialMillis = Math.min(TRIAL_MILLIS_MAX, trialMillis * 2);
       return;
     }
-    boolean again = Math.abs(millis - suspectMillis) <= millis / 5;
-    suspectMillis = again ? 0 : millis;
-    if (again) {
+    boolean repeated = Math.abs(millis - suspectedLimitMillis) <= millis / 5;
+    suspectedLimitMillis = repeated ? 0 : millis;
+    if (repeated) {
       // A call that was never answered does not tell when the network dropped it, and trying that
       // again would delay what the hub has to send by minutes.
-      boolean forgotten = millis >= seconds() * 1_000L;
-      trialMillis = forgotten ? TRIAL_MILLIS_MAX : trialMillis;
+      boolean unanswered = millis >= seconds() * 1_000L;
+      trialMillis = unanswered ? TRIAL_MILLIS_MAX : trialMillis;
       long safe =
-          forgotten ? seconds() / 4 : (millis - Math.max(millis / 10, MARGIN_MILLIS_MIN)) / 1_000;
+          unanswered ? seconds() / 4 : (millis - Math.max(millis / 10, MARGIN_MILLIS_MIN)) / 1_000;
       int limit = (int) Math.max(SECONDS_MIN, safe);
       limits =
-          pulseSeconds() == 0
-              ? new Limits(limit, limits.whole())
-              : new Limits(Math.min(limit, limits.silent()), limit);
-      calmMillis = 0;
+          keepAliveSeconds() == 0
+              ? new Limits(limit, limits.totalSeconds())
+              : new Limits(Math.min(limit, limits.idleSeconds()), limit);
+      stableMillis = 0;
     }
   }
 }

@@ -24,21 +24,21 @@ final class OutboundFrames {
   static final int FRAMES_MAX = 8_192;
   static final int BYTES_MAX = 4 * 1024 * 1024;
 
-  private final Deque<HttpFrame> underWay = new ArrayDeque<>();
+  private final Deque<HttpFrame> inFlight = new ArrayDeque<>();
 
   /** Frames that already have numbers and must be sent again before the waiting ones. */
-  private final Deque<HttpFrame> again = new ArrayDeque<>();
+  private final Deque<HttpFrame> resendQueue = new ArrayDeque<>();
 
   /**
    * Unsent frames in order. A retained frame is keyed by its slot, any other by a unique object.
    */
-  private final Map<Object, HttpFrame> waiting = new LinkedHashMap<>();
+  private final Map<Object, HttpFrame> unsent = new LinkedHashMap<>();
 
-  private long acknowledged;
+  private long lastAcknowledged;
   private long bytes;
 
   /** The slot of a retained payload, in which a newer one replaces an older one. */
-  private record Place(Optional<NodeId> writer, Channel channel, int slot) {}
+  private record SlotKey(Optional<NodeId> writer, Channel channel, int slot) {}
 
   /** Frames for one call. */
   record Batch(long first, List<HttpFrame> frames) {
@@ -60,24 +60,24 @@ final class OutboundFrames {
   synchronized boolean offer(HttpFrame frame, int bytesMax) {
     Object key =
         frame.channel().retained()
-            ? new Place(frame.writer(), frame.channel(), frame.slot())
+            ? new SlotKey(frame.writer(), frame.channel(), frame.slot())
             : new Object();
-    HttpFrame older = waiting.get(key);
+    HttpFrame older = unsent.get(key);
     long freed = older == null ? 0 : older.size();
-    int count = underWay.size() + again.size() + waiting.size();
+    int count = inFlight.size() + resendQueue.size() + unsent.size();
     if (count >= FRAMES_MAX || bytes - freed + frame.size() > bytesMax) {
       return false;
     }
     bytes += frame.size() - freed;
-    waiting.put(key, frame);
+    unsent.put(key, frame);
     return true;
   }
 
   /** Drops the unsent frames of unwanted channels. Frames in flight keep their numbers. */
   synchronized void keepOnly(Predicate<Channel> wanted) {
-    waiting.values().removeIf(frame -> !wanted.test(frame.channel()));
+    unsent.values().removeIf(frame -> !wanted.test(frame.channel()));
     bytes =
-        Stream.of(underWay, again, waiting.values())
+        Stream.of(inFlight, resendQueue, unsent.values())
             .flatMap(Collection::stream)
             .mapToLong(HttpFrame::size)
             .sum();
@@ -85,16 +85,16 @@ final class OutboundFrames {
 
   /** Whether {@link #next} would return frames. */
   synchronized boolean hasMore() {
-    return !again.isEmpty() || !waiting.isEmpty();
+    return !resendQueue.isEmpty() || !unsent.isEmpty();
   }
 
   synchronized boolean isEmpty() {
-    return underWay.isEmpty() && !hasMore();
+    return inFlight.isEmpty() && !hasMore();
   }
 
   /** Returns the size of all frames that {@link #next} could return. */
   synchronized long waitingBytes() {
-    return bytes - underWay.stream().mapToLong(HttpFrame::size).sum();
+    return bytes - inFlight.stream().mapToLong(HttpFrame::size).sum();
   }
 
   /** Returns the size of all frames that are not acknowledged. */
@@ -103,28 +103,28 @@ final class OutboundFrames {
   }
 
   /** Returns an empty batch, for a call without frames. */
-  synchronized Batch none() {
-    return new Batch(acknowledged + underWay.size() + 1, List.of());
+  synchronized Batch emptyBatch() {
+    return new Batch(lastAcknowledged + inFlight.size() + 1, List.of());
   }
 
   /** Returns the next frames and marks them as in flight: at least one, and more while they fit. */
   synchronized Batch next(int bytesMax) {
-    long first = acknowledged + underWay.size() + 1;
+    long first = lastAcknowledged + inFlight.size() + 1;
     List<HttpFrame> batch = new ArrayList<>();
     int size = 0;
     while (hasMore()) {
-      boolean repeated = !again.isEmpty();
-      HttpFrame frame = repeated ? again.getFirst() : waiting.values().iterator().next();
+      boolean repeated = !resendQueue.isEmpty();
+      HttpFrame frame = repeated ? resendQueue.getFirst() : unsent.values().iterator().next();
       size += frame.size();
       if (!batch.isEmpty() && size > bytesMax) {
         break;
       }
       batch.add(frame);
-      underWay.add(frame);
+      inFlight.add(frame);
       if (repeated) {
-        again.removeFirst();
+        resendQueue.removeFirst();
       } else {
-        waiting.remove(waiting.keySet().iterator().next());
+        unsent.remove(unsent.keySet().iterator().next());
       }
     }
     return new Batch(first, batch);
@@ -134,21 +134,21 @@ final class OutboundFrames {
    * Reports that the other side has all frames up to this number; returns those that it confirms
    * for the first time.
    */
-  synchronized List<HttpFrame> acknowledged(long number) {
-    List<HttpFrame> there = new ArrayList<>();
-    while (acknowledged < number && !(underWay.isEmpty() && again.isEmpty())) {
-      HttpFrame frame = underWay.isEmpty() ? again.removeFirst() : underWay.removeFirst();
+  synchronized List<HttpFrame> acknowledge(long number) {
+    List<HttpFrame> confirmed = new ArrayList<>();
+    while (lastAcknowledged < number && !(inFlight.isEmpty() && resendQueue.isEmpty())) {
+      HttpFrame frame = inFlight.isEmpty() ? resendQueue.removeFirst() : inFlight.removeFirst();
       bytes -= frame.size();
-      acknowledged++;
-      there.add(frame);
+      lastAcknowledged++;
+      confirmed.add(frame);
     }
-    return there;
+    return confirmed;
   }
 
   /** Schedules all unacknowledged frames to be sent again. */
   synchronized void rewind() {
-    while (!underWay.isEmpty()) {
-      again.addFirst(underWay.removeLast());
+    while (!inFlight.isEmpty()) {
+      resendQueue.addFirst(inFlight.removeLast());
     }
   }
 
@@ -159,13 +159,13 @@ final class OutboundFrames {
    * @return how many were dropped
    */
   synchronized int connectionLost(int payloadBytesMax) {
-    List<HttpFrame> all = new ArrayList<>(underWay);
-    all.addAll(again);
-    all.addAll(waiting.values());
-    underWay.clear();
-    again.clear();
-    waiting.clear();
-    acknowledged = 0;
+    List<HttpFrame> all = new ArrayList<>(inFlight);
+    all.addAll(resendQueue);
+    all.addAll(unsent.values());
+    inFlight.clear();
+    resendQueue.clear();
+    unsent.clear();
+    lastAcknowledged = 0;
     bytes = 0;
     List<HttpFrame> kept =
         all.stream()

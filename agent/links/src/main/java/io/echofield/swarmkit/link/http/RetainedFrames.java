@@ -26,34 +26,34 @@ final class RetainedFrames {
    */
   private static final int READERS_MAX = 4 * Callers.MEMBERS_MAX;
 
-  private final Map<Place, Numbered> frames = new LinkedHashMap<>();
+  private final Map<SlotKey, NumberedFrame> frames = new LinkedHashMap<>();
   private long bytes;
-  private long newest;
+  private long lastNumber;
   private boolean onlyEncrypted;
 
   /** The number up to which each caller has received all frames; the latest caller is last. */
-  private final Map<Author, Long> received = BoundedMap.fifo(READERS_MAX);
+  private final Map<Author, Long> lastReceivedByReader = BoundedMap.fifo(READERS_MAX);
 
-  private record Numbered(long number, HttpFrame frame) {}
+  private record NumberedFrame(long number, HttpFrame frame) {}
 
-  private record Place(Author author, Channel channel, int slot) {}
+  private record SlotKey(Author author, Channel channel, int slot) {}
 
   synchronized void put(Author author, HttpFrame frame) {
     if (onlyEncrypted && !FrameCipher.isEncrypted(frame.payload())) {
       return;
     }
-    Place place = new Place(author, frame.channel(), frame.slot());
-    Numbered older = frames.remove(place);
+    SlotKey key = new SlotKey(author, frame.channel(), frame.slot());
+    NumberedFrame older = frames.remove(key);
     bytes += frame.size() - (older == null ? 0 : older.frame().size());
-    frames.put(place, new Numbered(++newest, frame.asKept()));
-    drop(true);
-    drop(false);
+    frames.put(key, new NumberedFrame(++lastNumber, frame.asRetained()));
+    evict(true);
+    evict(false);
   }
 
-  private void drop(boolean onlyTails) {
-    Iterator<Map.Entry<Place, Numbered>> oldest = frames.entrySet().iterator();
+  private void evict(boolean onlyTails) {
+    Iterator<Map.Entry<SlotKey, NumberedFrame>> oldest = frames.entrySet().iterator();
     while (bytes > BYTES_MAX && oldest.hasNext()) {
-      Map.Entry<Place, Numbered> each = oldest.next();
+      Map.Entry<SlotKey, NumberedFrame> each = oldest.next();
       if (!onlyTails || each.getKey().channel() == Channel.TAIL) {
         bytes -= each.getValue().frame().size();
         oldest.remove();
@@ -62,24 +62,24 @@ final class RetainedFrames {
   }
 
   /** Notes that a caller has received all frames so far. */
-  synchronized void receivedBy(Author reader) {
-    received.remove(reader);
-    received.put(reader, newest);
+  synchronized void markReceived(Author reader) {
+    lastReceivedByReader.remove(reader);
+    lastReceivedByReader.put(reader, lastNumber);
   }
 
   /** Returns all frames except those of the reader itself and the tail segments that it has. */
   synchronized List<HttpFrame> forReader(Author reader) {
-    long known = received.getOrDefault(reader, 0L);
+    long known = lastReceivedByReader.getOrDefault(reader, 0L);
     return frames.entrySet().stream()
         .filter(each -> !each.getKey().author().equals(reader))
         .map(Map.Entry::getValue)
         .filter(each -> each.frame().channel() != Channel.TAIL || each.number() > known)
-        .map(Numbered::frame)
+        .map(NumberedFrame::frame)
         .toList();
   }
 
-  synchronized void clear(NodeId gone) {
-    remove(frame -> frame.writer().filter(gone::equals).isPresent());
+  synchronized void clear(NodeId node) {
+    remove(frame -> frame.writer().filter(node::equals).isPresent());
   }
 
   synchronized void keepOnlyEncrypted() {

@@ -11,9 +11,9 @@ import java.util.OptionalInt;
  *     transmit; 100 if unlimited
  * @param sharePercent the percentage of airtime that the node uses while the channel is not
  *     congested
- * @param slower the factor by which sending is currently slowed down
+ * @param slowdown the factor by which sending is currently slowed down
  */
-public record AirtimeThrottle(Modem modem, double dutyPercent, double sharePercent, int slower) {
+public record AirtimeThrottle(Modem modem, double dutyPercent, double sharePercent, int slowdown) {
   /**
    * Channel utilisation at which the channel is congested, and radios hold back their own
    * telemetry.
@@ -26,7 +26,7 @@ public record AirtimeThrottle(Modem modem, double dutyPercent, double sharePerce
    * Default fraction of the duty cycle to use. The radio needs the rest for relaying and its own
    * reports.
    */
-  private static final double OF_DUTY_CYCLE = 0.25;
+  private static final double DUTY_CYCLE_FRACTION = 0.25;
 
   private static final double NEAR_DUTY_CYCLE = 0.8;
 
@@ -36,18 +36,18 @@ public record AirtimeThrottle(Modem modem, double dutyPercent, double sharePerce
    */
   private static final double PEAK_PERCENT = 10;
 
-  private static final int SLOWER_MAX = 8;
-  private static final int MICROS_A_PERCENT = 10_000;
+  private static final int SLOWDOWN_MAX = 8;
+  private static final int MICROS_PER_PERCENT = 10_000;
 
   /**
    * Returns the throttle before the first report; the configured share never exceeds half of the
    * duty cycle.
    */
-  public static AirtimeThrottle of(Modem modem, double dutyPercent, OptionalInt wishedPercent) {
+  public static AirtimeThrottle of(Modem modem, double dutyPercent, OptionalInt configuredPercent) {
     double share =
-        wishedPercent.isPresent()
-            ? Math.min(wishedPercent.getAsInt(), dutyPercent / 2)
-            : Math.min(SHARE_PERCENT, dutyPercent * OF_DUTY_CYCLE);
+        configuredPercent.isPresent()
+            ? Math.min(configuredPercent.getAsInt(), dutyPercent / 2)
+            : Math.min(SHARE_PERCENT, dutyPercent * DUTY_CYCLE_FRACTION);
     return new AirtimeThrottle(modem, dutyPercent, share, 1);
   }
 
@@ -57,9 +57,9 @@ public record AirtimeThrottle(Modem modem, double dutyPercent, double sharePerce
    * @param busyPercent the channel utilisation in the last minute
    * @param sentPercent the percentage of the last hour in which this radio transmitted
    */
-  public AirtimeThrottle after(double busyPercent, double sentPercent) {
+  public AirtimeThrottle adjust(double busyPercent, double sentPercent) {
     boolean crowded = busyPercent >= BUSY_PERCENT || isNearDutyCycle(sentPercent);
-    int next = crowded ? Math.min(SLOWER_MAX, 2 * slower) : Math.max(1, slower / 2);
+    int next = crowded ? Math.min(SLOWDOWN_MAX, 2 * slowdown) : Math.max(1, slowdown / 2);
     return new AirtimeThrottle(modem, dutyPercent, sharePercent, next);
   }
 
@@ -73,6 +73,6 @@ public record AirtimeThrottle(Modem modem, double dutyPercent, double sharePerce
   }
 
   private int micros(double percent) {
-    return (int) (percent * MICROS_A_PERCENT / slower);
+    return (int) (percent * MICROS_PER_PERCENT / slowdown);
   }
 }

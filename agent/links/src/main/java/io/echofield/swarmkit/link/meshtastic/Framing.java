@@ -24,39 +24,44 @@ final class Framing {
    */
   static final long GAP_MILLIS_MAX = 2_000;
 
-  private static final byte FIRST = (byte) 0x94;
-  private static final byte SECOND = (byte) 0xc3;
+  private static final byte START_BYTE_1 = (byte) 0x94;
+  private static final byte START_BYTE_2 = (byte) 0xc3;
   private static final int HEAD_BYTES = 4;
 
   final LongAdder skippedBytes = new LongAdder();
   final LongAdder brokenReports = new LongAdder();
 
   /** The buffered bytes of an incomplete report. */
-  private Bytes rest = Bytes.EMPTY;
+  private Bytes buffered = Bytes.EMPTY;
 
-  private long restMono;
+  private long lastReadMono;
 
   static byte[] frame(Request request) {
     byte[] message = request.toByteArray();
     ByteBuffer frame = ByteBuffer.allocate(HEAD_BYTES + message.length);
-    return frame.put(FIRST).put(SECOND).putShort((short) message.length).put(message).array();
+    return frame
+        .put(START_BYTE_1)
+        .put(START_BYTE_2)
+        .putShort((short) message.length)
+        .put(message)
+        .array();
   }
 
   /** Returns bytes that wake a radio, and help to complete a request that was cut off. */
   static byte[] filler(int count) {
     byte[] filler = new byte[count];
-    Arrays.fill(filler, SECOND);
+    Arrays.fill(filler, START_BYTE_2);
     return filler;
   }
 
   /** Returns the reports that these bytes complete. */
-  List<Report> take(Bytes more, long nowMono) {
+  List<Report> decode(Bytes bytes, long nowMono) {
     List<Report> reports = new ArrayList<>();
-    if (nowMono - restMono > GAP_MILLIS_MAX) {
+    if (nowMono - lastReadMono > GAP_MILLIS_MAX) {
       scan(true, reports);
     }
-    rest = rest.concat(more);
-    restMono = nowMono;
+    buffered = buffered.concat(bytes);
+    lastReadMono = nowMono;
     scan(false, reports);
     return reports;
   }
@@ -65,17 +70,17 @@ final class Framing {
    * Extracts complete reports from the buffer. Also searches within a truncated report, because
    * intact ones may follow the cut.
    */
-  private void scan(boolean ended, List<Report> reports) {
+  private void scan(boolean timedOut, List<Report> reports) {
     int at = 0;
-    while (at < rest.size()) {
-      int left = rest.size() - at;
-      if (rest.at(at) == FIRST && (left == 1 || rest.at(at + 1) == SECOND)) {
-        int length = left < HEAD_BYTES ? 0 : rest.intAt(at) & 0xffff;
+    while (at < buffered.size()) {
+      int left = buffered.size() - at;
+      if (buffered.at(at) == START_BYTE_1 && (left == 1 || buffered.at(at + 1) == START_BYTE_2)) {
+        int length = left < HEAD_BYTES ? 0 : buffered.intAt(at) & 0xffff;
         int end = at + HEAD_BYTES + length;
         boolean possible = length <= MESSAGE_BYTES_MAX;
-        if (possible && end > rest.size() && !ended) {
+        if (possible && end > buffered.size() && !timedOut) {
           break;
-        } else if (possible && end <= rest.size() && read(at + HEAD_BYTES, end, reports)) {
+        } else if (possible && end <= buffered.size() && read(at + HEAD_BYTES, end, reports)) {
           at = end;
           continue;
         }
@@ -84,12 +89,12 @@ final class Framing {
       skippedBytes.increment();
       at++;
     }
-    rest = rest.slice(at, rest.size());
+    buffered = buffered.slice(at, buffered.size());
   }
 
   private boolean read(int from, int to, List<Report> reports) {
     try {
-      return reports.add(Report.parseFrom(rest.slice(from, to).toArray()));
+      return reports.add(Report.parseFrom(buffered.slice(from, to).toArray()));
     } catch (InvalidProtocolBufferException e) {
       return false;
     }

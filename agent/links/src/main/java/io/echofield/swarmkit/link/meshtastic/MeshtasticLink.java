@@ -89,29 +89,29 @@ public final class MeshtasticLink extends RecordingLink {
           client.close();
         }
       } catch (RadioFault e) {
-        down(e);
+        onFailure(e);
       } catch (IOException | RuntimeException e) {
-        down(new RadioFault("the radio cannot be used: " + e, "plug it in again"));
+        onFailure(new RadioFault("the radio cannot be used: " + e, "plug it in again"));
       }
     }
     session = Optional.empty();
   }
 
-  private void down(RadioFault fault) throws InterruptedException {
-    boolean worked =
+  private void onFailure(RadioFault fault) throws InterruptedException {
+    boolean wasStable =
         session.isPresent()
             && System.currentTimeMillis() - status().sinceWallMillis() > RETRY_MILLIS_MAX;
-    leave(fault.getMessage());
-    if (recorder.down(fault.getMessage(), fault.next)) {
+    endSession(fault.getMessage());
+    if (recorder.down(fault.getMessage(), fault.advice)) {
       LOG.warn(
-          "link={} state=down reason=\"{}\" next=\"{}\"", name(), fault.getMessage(), fault.next);
+          "link={} state=down reason=\"{}\" next=\"{}\"", name(), fault.getMessage(), fault.advice);
     }
-    retryMillis = fault.absent || worked ? RETRY_MILLIS_MIN : retryMillis;
+    retryMillis = fault.absent || wasStable ? RETRY_MILLIS_MIN : retryMillis;
     thread.pause(retryMillis);
     retryMillis = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
   }
 
-  private void leave(String reason) {
+  private void endSession(String reason) {
     if (session.isPresent()) {
       session = Optional.empty();
 
@@ -125,20 +125,20 @@ public final class MeshtasticLink extends RecordingLink {
    */
   private void serve(RadioClient client) throws RadioFault, InterruptedException {
     recorder.at(client.port.name());
-    for (var radio = client.settings(); radio.isPresent(); radio = client.settings()) {
+    for (var radio = client.readSettings(); radio.isPresent(); radio = client.readSettings()) {
       Bytes key = settings.key().get();
       Optional<RadioSetup> setup = RadioSetup.of(client, radio.get(), settings, key);
       if (setup.isEmpty()) {
         return;
       } else if (!setup.equals(session.map(up -> up.watch.setup))) {
-        leave("the radio's settings changed");
+        endSession("the radio's settings changed");
         RadioWatch watch =
             new RadioWatch(setup.get(), settings, radio.get().load(), LinkThread.monoMillis());
         session = Optional.of(new RadioSession(client, watch, recorder, events));
         LOG.info("link={} state=up air=\"{}\"", name(), radio().orElseThrow().air());
         events.up();
       }
-      session.orElseThrow().carry(() -> key.equals(settings.key().get()));
+      session.orElseThrow().exchangeFrames(() -> key.equals(settings.key().get()));
     }
   }
 }

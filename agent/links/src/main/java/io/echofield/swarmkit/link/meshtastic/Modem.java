@@ -8,9 +8,10 @@ import io.echofield.swarmkit.core.sync.AirShare;
  * preamble.
  *
  * @param codingRate 5 to 8, for 4/5 to 4/8
- * @param signs whether the radio signs each packet that has room for it, as firmware 2.8 does
+ * @param signsPackets whether the radio signs each packet that has room for it, as firmware 2.8
+ *     does
  */
-public record Modem(int bandwidthHz, int spreadFactor, int codingRate, boolean signs)
+public record Modem(int bandwidthHz, int spreadFactor, int codingRate, boolean signsPackets)
     implements AirShare.Cost {
   /** Maximum size of a frame in a 255-byte LoRa packet. */
   public static final int FRAME_BYTES_MAX = 231;
@@ -33,7 +34,7 @@ public record Modem(int bandwidthHz, int spreadFactor, int codingRate, boolean s
   @Override
   public int micros(int frameBytes) {
     int bytes = frameBytes + ENVELOPE_BYTES + (frameBytes < 128 ? 0 : 1);
-    bytes += signs && frameBytes <= SIGNED_BYTES_MAX ? SIGNATURE_BYTES : 0;
+    bytes += signsPackets && frameBytes <= SIGNED_BYTES_MAX ? SIGNATURE_BYTES : 0;
     double blocks = Math.ceil((8.0 * bytes - 4 * spreadFactor + 44) / (4 * symbolBits()));
     return (int) ((PREAMBLE_SYMBOLS + 8 + blocks * codingRate) * symbolMicros());
   }

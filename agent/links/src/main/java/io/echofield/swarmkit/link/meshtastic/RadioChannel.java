@@ -61,7 +61,7 @@ record RadioChannel(String text, String preset, Modem modem, double dutyPercent)
       Map.of(31, 31_250, 62, 62_500, 200, 203_125, 400, 406_250, 800, 812_500, 1_600, 1_625_000);
 
   /** At 2.4 GHz each preset is this many times as wide. */
-  private static final double WIDE = 3.25;
+  private static final double WIDE_BANDWIDTH_FACTOR = 3.25;
 
   private static final double ROUTER_DUTY_PERCENT = 10;
 
@@ -69,38 +69,46 @@ record RadioChannel(String text, String preset, Modem modem, double dutyPercent)
    * Derives the channel from a radio's LoRa settings. Assumes conservative values for an unknown
    * region or preset.
    *
-   * @param from28 whether the firmware is 2.8 or later, which signs packets and rounds the number
-   *     of slots to the nearest; older firmware rounds it down
+   * @param isFirmware28OrLater whether the firmware is 2.8 or later, which signs packets and rounds
+   *     the number of slots to the nearest; older firmware rounds it down
    */
   static RadioChannel of(
-      Settings.Lora lora, ByteString primaryName, boolean router, boolean from28) {
+      Settings.Lora lora, ByteString primaryName, boolean router, boolean isFirmware28OrLater) {
     String[] region = row(REGIONS, lora.getRegion(), "region-%s 2.5 0");
     String[] preset = row(PRESETS, lora.getPreset(), "preset-%s 125000 12 8");
-    int hertz = (int) (Integer.parseInt(preset[1]) * (region[0].equals("LORA_24") ? WIDE : 1));
+    int hertz =
+        (int)
+            (Integer.parseInt(preset[1])
+                * (region[0].equals("LORA_24") ? WIDE_BANDWIDTH_FACTOR : 1));
     int spread = Integer.parseInt(preset[2]);
     int coding = Integer.parseInt(preset[3]);
     if (!lora.getUsesPreset()) {
-      int khz = within(lora.getBandwidthKhz(), 7, 1_625, 250);
+      int khz = inRangeOrElse(lora.getBandwidthKhz(), 7, 1_625, 250);
       hertz = BANDWIDTHS.getOrDefault(khz, 1_000 * khz);
-      spread = within(lora.getSpreadFactor(), 5, 12, 11);
+      spread = inRangeOrElse(lora.getSpreadFactor(), 5, 12, 11);
       coding = 5;
     }
-    Modem modem = new Modem(hertz, spread, within(lora.getCodingRate(), coding, 8, coding), from28);
+    Modem modem =
+        new Modem(
+            hertz,
+            spread,
+            inRangeOrElse(lora.getCodingRate(), coding, 8, coding),
+            isFirmware28OrLater);
     String name = lora.getUsesPreset() ? preset[0] : "Custom";
-    String how = lora.getUsesPreset() ? name : hertz / 1_000 + " kHz SF" + spread;
+    String modulation = lora.getUsesPreset() ? name : hertz / 1_000 + " kHz SF" + spread;
     double fitting = 1_000.0 * Integer.parseInt(region[2]) / hertz;
-    long slots = from28 ? Math.round(fitting) : (long) fitting;
+    long slots = isFirmware28OrLater ? Math.round(fitting) : (long) fitting;
     // Firmware before 2.8 wraps slot numbers around.
-    String where =
-        chosen(lora, from28 ? 0 : slots)
+    String frequency =
+        configuredFrequency(lora, isFirmware28OrLater ? 0 : slots)
             .orElseGet(() -> defaultSlot(region[0], slots, primaryName, name));
     double duty =
         router && region[0].equals("EU_866") ? ROUTER_DUTY_PERCENT : Double.parseDouble(region[1]);
-    return new RadioChannel(region[0] + " " + how + " " + where, name, modem, duty);
+    return new RadioChannel(region[0] + " " + modulation + " " + frequency, name, modem, duty);
   }
 
   /** Returns the frequency or slot that is set; {@code wrap} is the last slot, or 0. */
-  private static Optional<String> chosen(Settings.Lora lora, long wrap) {
+  private static Optional<String> configuredFrequency(Settings.Lora lora, long wrap) {
     long slot = Integer.toUnsignedLong(lora.getSlot());
     if (lora.getFrequencyMhz() > 0) {
       return Optional.of(lora.getFrequencyMhz() + " MHz");
@@ -134,7 +142,7 @@ record RadioChannel(String text, String preset, Modem modem, double dutyPercent)
         .split(" ", -1);
   }
 
-  private static int within(int value, int min, int max, int otherwise) {
+  private static int inRangeOrElse(int value, int min, int max, int otherwise) {
     return value >= min && value <= max ? value : otherwise;
   }
 }

@@ -20,13 +20,13 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 final class RadioClient {
   /** Timeout for a response from the radio. An ESP32-S3 on USB pauses for up to 20 s at times. */
-  static final long ANSWER_MILLIS = 25_000;
+  static final long RESPONSE_TIMEOUT_MILLIS = 25_000;
 
   /** Special request ID that asks for the settings without the list of known radios. */
   private static final int ONLY_SETTINGS = 69_420;
 
   /** Retry interval of the settings request, which a radio that has just booted misses. */
-  private static final long ASK_AGAIN_MILLIS = 2_500;
+  private static final long RETRY_MILLIS = 2_500;
 
   /**
    * Overall timeout for reading the settings. Old firmware also lists up to 250 radios; a device
@@ -45,10 +45,10 @@ final class RadioClient {
   final LinkThread thread;
   private final BlockingQueue<Report> reports = new ArrayBlockingQueue<>(REPORTS_MAX);
   private final Thread reader;
-  private volatile boolean ended;
+  private volatile boolean readerStopped;
 
   /** Packets that arrived while the settings were read. */
-  private final Queue<Report> held = new ArrayBlockingQueue<>(REPORTS_MAX);
+  private final Queue<Report> deferredPackets = new ArrayBlockingQueue<>(REPORTS_MAX);
 
   RadioClient(RadioPort port, Framing framing, LinkThread thread) {
     this.port = port;
@@ -62,7 +62,7 @@ final class RadioClient {
     try {
       for (int count = 0; count >= 0; count = port.in().read(buffer)) {
         for (Report report :
-            framing.take(Bytes.copyOf(buffer, 0, count), LinkThread.monoMillis())) {
+            framing.decode(Bytes.copyOf(buffer, 0, count), LinkThread.monoMillis())) {
           reports.put(report);
           thread.wake();
         }
@@ -70,47 +70,47 @@ final class RadioClient {
     } catch (IOException | InterruptedException e) {
       // The port was closed; the flag below informs the link's thread.
     } finally {
-      ended = true;
+      readerStopped = true;
       thread.wake();
     }
   }
 
   /** Returns the next report; empty after this time, or earlier if the thread was woken. */
   Optional<Report> next(long millis) throws RadioFault, InterruptedException {
-    return held.isEmpty() ? poll(millis) : Optional.of(held.remove());
+    return deferredPackets.isEmpty() ? poll(millis) : Optional.of(deferredPackets.remove());
   }
 
   private Optional<Report> poll(long millis) throws RadioFault, InterruptedException {
-    if (reports.isEmpty() && !ended) {
+    if (reports.isEmpty() && !readerStopped) {
       thread.sleep(millis);
     }
-    if (ended && reports.isEmpty()) {
-      throw gone();
+    if (readerStopped && reports.isEmpty()) {
+      throw disconnectedError();
     }
     return Optional.ofNullable(reports.poll());
   }
 
   /** Returns the radio's settings; empty if the link is being stopped. */
-  Optional<RadioSettings> settings() throws RadioFault, InterruptedException {
+  Optional<RadioSettings> readSettings() throws RadioFault, InterruptedException {
     RadioSettings settings = new RadioSettings();
     long begin = LinkThread.monoMillis();
-    long heard = begin;
-    long askMono = begin;
+    long lastReportMono = begin;
+    long nextRequestMono = begin;
     for (long now = begin; !thread.isStopping(); now = LinkThread.monoMillis()) {
-      if (now - heard > ANSWER_MILLIS || now - begin > SETTINGS_MILLIS_MAX) {
+      if (now - lastReportMono > RESPONSE_TIMEOUT_MILLIS || now - begin > SETTINGS_MILLIS_MAX) {
         throw new RadioFault(
             "the radio at " + port.name() + " does not answer",
             "plug it in again; in its app, switch on \"serial console\"");
-      } else if (now >= askMono) {
+      } else if (now >= nextRequestMono) {
         write(Framing.filler(now == begin ? WAKE_BYTES : WAKE_AGAIN_BYTES));
         send(Request.newBuilder().setWantSettings(ONLY_SETTINGS));
-        askMono = now + ASK_AGAIN_MILLIS;
+        nextRequestMono = now + RETRY_MILLIS;
       }
-      Optional<Report> report = poll(askMono - now);
-      report.filter(Report::hasPacket).ifPresent(held::offer);
-      if (report.isPresent() && settings.take(report.get())) {
-        heard = LinkThread.monoMillis();
-        askMono = heard + ASK_AGAIN_MILLIS;
+      Optional<Report> report = poll(nextRequestMono - now);
+      report.filter(Report::hasPacket).ifPresent(deferredPackets::offer);
+      if (report.isPresent() && settings.merge(report.get())) {
+        lastReportMono = LinkThread.monoMillis();
+        nextRequestMono = lastReportMono + RETRY_MILLIS;
       } else if (report.filter(Report::hasSettingsSent).isPresent() && settings.isComplete()) {
         return Optional.of(settings);
       }
@@ -140,11 +140,11 @@ final class RadioClient {
       port.out().write(bytes);
       port.out().flush();
     } catch (IOException e) {
-      throw gone();
+      throw disconnectedError();
     }
   }
 
-  private RadioFault gone() {
+  private RadioFault disconnectedError() {
     return new RadioFault(
         "the connection to the radio at " + port.name() + " ended",
         "check its cable and power; a radio serves one program at a time");
@@ -161,7 +161,7 @@ final class RadioClient {
       // The radio is already disconnected.
     }
     reader.interrupt();
-    port.closing().close();
-    reader.join(ANSWER_MILLIS);
+    port.closer().close();
+    reader.join(RESPONSE_TIMEOUT_MILLIS);
   }
 }

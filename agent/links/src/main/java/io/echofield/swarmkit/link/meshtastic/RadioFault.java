@@ -6,22 +6,22 @@ import java.io.IOException;
 final class RadioFault extends IOException {
   private static final long serialVersionUID = 1;
 
-  final String next;
+  final String advice;
 
   /** Whether no radio was found, so that frequent retries cannot disturb other programs. */
   final boolean absent;
 
-  RadioFault(String reason, String next) {
-    this(reason, next, false);
+  RadioFault(String reason, String advice) {
+    this(reason, advice, false);
   }
 
-  private RadioFault(String reason, String next, boolean absent) {
+  private RadioFault(String reason, String advice, boolean absent) {
     super(reason);
-    this.next = next;
+    this.advice = advice;
     this.absent = absent;
   }
 
-  static RadioFault absent(String reason, String next) {
-    return new RadioFault(reason, next, true);
+  static RadioFault absent(String reason, String advice) {
+    return new RadioFault(reason, advice, true);
   }
 }

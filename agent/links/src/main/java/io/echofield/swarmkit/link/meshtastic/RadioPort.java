@@ -15,32 +15,32 @@ final class RadioPort {
   private static final int CONNECT_MILLIS = 5_000;
 
   private final String name;
-  private final String option;
+  private final String cliOption;
   private final InputStream in;
   private final OutputStream out;
-  private final Closeable closing;
+  private final Closeable closer;
 
   /**
    * Creates an instance.
    *
    * @param name the device path or network address
-   * @param option the option that selects this radio in the {@code meshtastic} command
-   * @param closing closes the connection, which also aborts a blocked read or write
+   * @param cliOption the option that selects this radio in the {@code meshtastic} command
+   * @param closer closes the connection, which also aborts a blocked read or write
    */
-  RadioPort(String name, String option, InputStream in, OutputStream out, Closeable closing) {
+  RadioPort(String name, String cliOption, InputStream in, OutputStream out, Closeable closer) {
     this.name = name;
-    this.option = option;
+    this.cliOption = cliOption;
     this.in = in;
     this.out = out;
-    this.closing = closing;
+    this.closer = closer;
   }
 
   String name() {
     return name;
   }
 
-  String option() {
-    return option;
+  String cliOption() {
+    return cliOption;
   }
 
   InputStream in() {
@@ -51,8 +51,8 @@ final class RadioPort {
     return out;
   }
 
-  Closeable closing() {
-    return closing;
+  Closeable closer() {
+    return closer;
   }
 
   static RadioPort open(RadioAddress address) throws IOException, InterruptedException {
@@ -60,7 +60,7 @@ final class RadioPort {
       return connect(network);
     }
     return SerialPort.open(
-        address instanceof RadioAddress.Device device ? device.path() : UsbRadios.only());
+        address instanceof RadioAddress.Device device ? device.path() : UsbRadios.findSingle());
   }
 
   private static RadioPort connect(RadioAddress.Network radio) throws IOException {

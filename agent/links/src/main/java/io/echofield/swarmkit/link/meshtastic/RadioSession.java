@@ -29,11 +29,11 @@ final class RadioSession {
   static final int PORT = 357;
 
   private static final int TELEMETRY_PORT = 67;
-  private static final int EVERYONE = 0xffffffff;
+  private static final int BROADCAST_ADDRESS = 0xffffffff;
 
   // Result codes of the radio's send queue. Some firmware returns 35 for success.
-  private static final Set<Integer> TAKEN = Set.of(0, 35);
-  private static final int DUTY_CYCLE = 9;
+  private static final Set<Integer> SUCCESS_CODES = Set.of(0, 35);
+  private static final int DUTY_CYCLE_EXCEEDED = 9;
   private static final int QUEUE_FULL = 32;
 
   private static final int FRAMES_MAX = 64;
@@ -43,16 +43,16 @@ final class RadioSession {
    * Interval at which the settings are reread. That keeps the radio's API session alive and renews
    * it after a restart, whereas a heartbeat is answered even without a session.
    */
-  private static final long SETTINGS_MILLIS = 5 * MINUTE_MILLIS;
+  private static final long SETTINGS_REFRESH_MILLIS = 5 * MINUTE_MILLIS;
 
   /**
    * Maximum age of the settings when a frame is sent. Another client may reorder the radio's
    * channels, and a packet names only the index, so it could go out on a public channel.
    */
-  private static final long FRESH_MILLIS = 30_000;
+  private static final long SETTINGS_AGE_MILLIS_MAX = 30_000;
 
   /** Interval at which the session checks for a new swarm key. */
-  private static final long LOOK_MILLIS = 5_000;
+  private static final long KEY_CHECK_MILLIS = 5_000;
 
   // Set at construction.
   final RadioWatch watch;
@@ -61,14 +61,14 @@ final class RadioSession {
   private final LinkEvents events;
   private final BlockingDeque<Outgoing> frames = new LinkedBlockingDeque<>(FRAMES_MAX);
 
-  private long sendMono = LinkThread.monoMillis();
+  private long earliestSendMono = LinkThread.monoMillis();
 
   // When the radio's settings were last read, and when they must be read again.
-  private long readMono;
-  private long doubtMono;
+  private long settingsReadMono;
+  private long settingsExpiryMono;
 
   /** ID of the packet that the radio has not yet acknowledged, or 0. */
-  private int unanswered;
+  private int pendingPacketId;
 
   /** Creates a session and reports the link as up. */
   RadioSession(
@@ -77,11 +77,11 @@ final class RadioSession {
     this.watch = watch;
     this.recorder = recorder;
     this.events = events;
-    show(LinkThread.monoMillis());
+    reportStatus(LinkThread.monoMillis());
   }
 
   boolean offer(Outgoing frame) {
-    boolean accepted = !watch.isRefused() && frames.offer(frame);
+    boolean accepted = !watch.isDutyCycleExceeded() && frames.offer(frame);
     client.thread.wake();
     return accepted;
   }
@@ -100,105 +100,106 @@ final class RadioSession {
   /**
    * Exchanges frames until the link stops, the swarm key changes, or the settings must be reread.
    */
-  void carry(BooleanSupplier sameKey) throws RadioFault, InterruptedException {
+  void exchangeFrames(BooleanSupplier sameKey) throws RadioFault, InterruptedException {
     long now = LinkThread.monoMillis();
-    readMono = now;
-    doubtMono = now + SETTINGS_MILLIS;
-    while (now < doubtMono && !isFinished(now) && sameKey.getAsBoolean()) {
-      if (now >= nextMono()) {
-        if (now - readMono > FRESH_MILLIS) {
+    settingsReadMono = now;
+    settingsExpiryMono = now + SETTINGS_REFRESH_MILLIS;
+    while (now < settingsExpiryMono && !isFinished(now) && sameKey.getAsBoolean()) {
+      if (now >= nextSendMono()) {
+        if (now - settingsReadMono > SETTINGS_AGE_MILLIS_MAX) {
           return;
         }
         send(frames.element().payload(), now);
       }
-      Optional<Report> report = client.next(Math.min(now + LOOK_MILLIS, nextMono()) - now);
+      Optional<Report> report = client.next(Math.min(now + KEY_CHECK_MILLIS, nextSendMono()) - now);
       now = LinkThread.monoMillis();
       if (report.isPresent()) {
-        take(report.get(), now);
+        handle(report.get(), now);
       }
-      show(now);
+      reportStatus(now);
     }
-    if (unanswered != 0) {
-      unanswered = 0;
+    if (pendingPacketId != 0) {
+      pendingPacketId = 0;
       // Do not resend the unacknowledged frame, because it may have been transmitted.
       frames.remove();
-      watch.refused(false);
+      watch.setDutyCycleExceeded(false);
     }
   }
 
   private boolean isFinished(long now) {
     return client.thread.isGraceOver()
-        || (client.thread.isStopping() && unanswered == 0 && now < nextMono());
+        || (client.thread.isStopping() && pendingPacketId == 0 && now < nextSendMono());
   }
 
   /** Returns when the next frame goes to the radio. */
-  private long nextMono() {
-    return unanswered == 0 && !frames.isEmpty() ? sendMono : Long.MAX_VALUE;
+  private long nextSendMono() {
+    return pendingPacketId == 0 && !frames.isEmpty() ? earliestSendMono : Long.MAX_VALUE;
   }
 
   private void send(Bytes frame, long now) throws RadioFault {
     // Without an explicit hop limit, a client's packets are not relayed.
     Packet.Builder packet =
         Packet.newBuilder()
-            .setTo(EVERYONE)
+            .setTo(BROADCAST_ADDRESS)
             .setPlace(watch.setup.channel().index())
             .setHopsLeft(watch.setup.hops());
-    unanswered = client.send(packet, PORT, ByteString.copyFrom(frame.toArray()));
-    sendMono = now + watch.share().pauseMillis(frame.size());
-    doubtMono = now + RadioClient.ANSWER_MILLIS;
+    pendingPacketId = client.send(packet, PORT, ByteString.copyFrom(frame.toArray()));
+    earliestSendMono = now + watch.share().pauseMillis(frame.size());
+    settingsExpiryMono = now + RadioClient.RESPONSE_TIMEOUT_MILLIS;
   }
 
-  private void take(Report report, long now) {
+  private void handle(Report report, long now) {
     if (report.hasRestarted()) {
-      doubtMono = now;
+      settingsExpiryMono = now;
     } else if (report.hasPacket()) {
 
-      take(report.getPacket(), now);
-    } else if (unanswered != 0 && report.getQueue().getPacketId() == unanswered) {
-      unanswered = 0;
-      doubtMono = readMono + SETTINGS_MILLIS;
-      answered(report.getQueue(), now);
+      handle(report.getPacket(), now);
+    } else if (pendingPacketId != 0 && report.getQueue().getPacketId() == pendingPacketId) {
+      pendingPacketId = 0;
+      settingsExpiryMono = settingsReadMono + SETTINGS_REFRESH_MILLIS;
+      onQueueStatus(report.getQueue(), now);
     }
   }
 
   /** Handles the radio's answer to the oldest frame. */
-  private void answered(Report.Queue queue, long now) {
+  private void onQueueStatus(Report.Queue queue, long now) {
     int refusal = queue.getRefusal();
-    watch.refused(refusal == DUTY_CYCLE);
-    if (TAKEN.contains(refusal)) {
+    watch.setDutyCycleExceeded(refusal == DUTY_CYCLE_EXCEEDED);
+    if (SUCCESS_CODES.contains(refusal)) {
       int bytes = frames.remove().payload().size();
       recorder.sent(bytes);
       // A queue that is half full needs time to empty.
-      sendMono += queue.getFree() < queue.getSize() / 2 ? 4 * watch.share().pauseMillis(bytes) : 0;
+      earliestSendMono +=
+          queue.getFree() < queue.getSize() / 2 ? 4 * watch.share().pauseMillis(bytes) : 0;
       return;
     }
     recorder.refused(1);
-    if (refusal == DUTY_CYCLE || refusal == QUEUE_FULL) {
-      sendMono = Math.max(sendMono, now + MINUTE_MILLIS);
+    if (refusal == DUTY_CYCLE_EXCEEDED || refusal == QUEUE_FULL) {
+      earliestSendMono = Math.max(earliestSendMono, now + MINUTE_MILLIS);
     } else {
       frames.remove();
-      doubtMono = now;
+      settingsExpiryMono = now;
     }
   }
 
-  private void take(Packet packet, long now) {
+  private void handle(Packet packet, long now) {
     Packet.Content content = packet.getContent();
     if (packet.getFrom() != watch.setup.number()) {
-      boolean ofSwarm =
+      boolean fromSwarm =
           content.getPort() == PORT && packet.getPlace() == watch.setup.channel().index();
-      watch.heard(packet.getFrom(), ofSwarm, now);
-      if (ofSwarm) {
+      watch.recordPacket(packet.getFrom(), fromSwarm, now);
+      if (fromSwarm) {
         Bytes frame = Bytes.copyOf(content.getPayload().toByteArray());
         recorder.received(frame.size());
         recorder.refused(
             events.received(new Incoming(Channel.DELTA, Optional.empty(), false, frame)) ? 0 : 1);
-      } else if (content.getPort() == PORT && now - readMono > FRESH_MILLIS) {
-        doubtMono = now;
+      } else if (content.getPort() == PORT && now - settingsReadMono > SETTINGS_AGE_MILLIS_MAX) {
+        settingsExpiryMono = now;
       }
     } else if (content.getPort() == TELEMETRY_PORT) {
       try {
         Telemetry telemetry = Telemetry.parseFrom(content.getPayload());
-        if (telemetry.hasLoad() && watch.measured(telemetry.getLoad())) {
+        if (telemetry.hasLoad() && watch.recordLoad(telemetry.getLoad())) {
           events.paced();
         }
       } catch (InvalidProtocolBufferException e) {
@@ -207,8 +208,8 @@ final class RadioSession {
     }
   }
 
-  private void show(long now) {
-    Map<String, String> notes = watch.notes(now);
+  private void reportStatus(long now) {
+    Map<String, String> notes = watch.warnings(now);
     recorder.enter(
         LinkStatus.State.UP, String.join("; ", notes.keySet()), String.join("; ", notes.values()));
   }

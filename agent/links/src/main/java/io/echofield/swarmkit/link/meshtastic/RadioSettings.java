@@ -16,35 +16,36 @@ import java.util.regex.Pattern;
 
 /** Collects the settings that a radio reports, and checks whether the link can use it. */
 final class RadioSettings {
-  private static final int PLACES = 8;
+  private static final int CHANNEL_SLOTS = 8;
   private static final Pattern VERSION =
       Pattern.compile("([0-9]{1,3})\\.([0-9]{1,3})\\.[0-9]{1,4}");
-  private static final int OLDEST = 2_005;
+  private static final int VERSION_MIN = 2_005;
   private static final int VERSION_2_8 = 2_008;
   private static final int ONLY_KNOWN_RADIOS = 3;
   private static final int ONLY_CORE_PORTS = 5;
   private static final String RELAY_ALL = "device.rebroadcast_mode ALL";
-  private static final int STRICT = 2;
-  private static final Set<Integer> ROUTERS = Set.of(2, 11);
+  private static final int STRICT_SIGNATURE_POLICY = 2;
+  private static final Set<Integer> ROUTER_ROLES = Set.of(2, 11);
 
-  final SortedMap<Integer, Place> places = new TreeMap<>();
+  final SortedMap<Integer, Place> slotByIndex = new TreeMap<>();
   private final Settings.Builder settings = Settings.newBuilder();
   private OptionalInt number = OptionalInt.empty();
   private Optional<Report.Device> device = Optional.empty();
-  private Report.Radio own = Report.Radio.getDefaultInstance();
+  private Report.Radio localRadio = Report.Radio.getDefaultInstance();
 
   /** Merges a report into the settings. Returns whether it was a settings report. */
-  boolean take(Report report) {
+  boolean merge(Report report) {
     switch (report.getKindCase()) {
       case SELF -> number = OptionalInt.of(report.getSelf().getNumber());
       case DEVICE -> device = Optional.of(report.getDevice());
       case SETTINGS -> settings.mergeFrom(report.getSettings());
       case PLACE -> {
-        if (Integer.compareUnsigned(report.getPlace().getIndex(), PLACES) < 0) {
-          places.put(report.getPlace().getIndex(), report.getPlace());
+        if (Integer.compareUnsigned(report.getPlace().getIndex(), CHANNEL_SLOTS) < 0) {
+          slotByIndex.put(report.getPlace().getIndex(), report.getPlace());
         }
       }
-      case RADIO -> own = report.getRadio().getNumber() == number() ? report.getRadio() : own;
+      case RADIO ->
+          localRadio = report.getRadio().getNumber() == number() ? report.getRadio() : localRadio;
       default -> {
         return false;
       }
@@ -54,7 +55,8 @@ final class RadioSettings {
 
   /** Whether all settings were received. A channel slot whose report was lost might be in use. */
   boolean isComplete() {
-    boolean all = places.size() == PLACES && settings.hasLora() && settings.hasRelaying();
+    boolean all =
+        slotByIndex.size() == CHANNEL_SLOTS && settings.hasLora() && settings.hasRelaying();
     return number.isPresent() && device.isPresent() && (all || isLocked());
   }
 
@@ -72,7 +74,7 @@ final class RadioSettings {
   void check(String command) throws RadioFault {
     if (isLocked()) {
       throw new RadioFault("the radio is locked", "unlock it in its app");
-    } else if (version() < OLDEST) {
+    } else if (version() < VERSION_MIN) {
       throw new RadioFault(
           "firmware " + firmware() + " is too old", "update the radio to 2.5 or later");
     } else if (lora().getRegion() == 0) {
@@ -99,7 +101,7 @@ final class RadioSettings {
 
   /** Returns the load that the radio last measured. */
   Load load() {
-    return own.getLoad();
+    return localRadio.getLoad();
   }
 
   boolean isManaged() {
@@ -108,31 +110,31 @@ final class RadioSettings {
 
   /** Whether the radio is in licensed (ham) mode, which disables encryption. */
   boolean isLicensed() {
-    return own.getOwner().getLicensed();
+    return localRadio.getOwner().getLicensed();
   }
 
   /**
    * Returns warnings about settings that impair the link, each with advice. {@code command} is the
    * {@code meshtastic} command line to suggest.
    */
-  Map<String, String> notes(String command) {
-    Map<String, String> notes = new LinkedHashMap<>();
+  Map<String, String> warnings(String command) {
+    Map<String, String> adviceByWarning = new LinkedHashMap<>();
     String set = "stop the agent, then: " + command + " --set ";
-    if (settings.getSecurity().getSignaturePolicy() == STRICT) {
-      notes.put(
+    if (settings.getSecurity().getSignaturePolicy() == STRICT_SIGNATURE_POLICY) {
+      adviceByWarning.put(
           "the radio ignores frames above " + Modem.SIGNED_BYTES_MAX + " bytes",
           set + "security.packet_signature_policy PACKET_SIGNATURE_POLICY_BALANCED");
     }
     if (settings.getRelaying().getMode() == ONLY_KNOWN_RADIOS) {
-      notes.put("the radio ignores radios that it does not know yet", set + RELAY_ALL);
+      adviceByWarning.put("the radio ignores radios that it does not know yet", set + RELAY_ALL);
     }
-    return notes;
+    return adviceByWarning;
   }
 
-  RadioChannel air() {
-    boolean router = ROUTERS.contains(settings.getRelaying().getRole());
+  RadioChannel radioChannel() {
+    boolean router = ROUTER_ROLES.contains(settings.getRelaying().getRole());
     return RadioChannel.of(
-        lora(), places.get(0).getChannel().getName(), router, version() >= VERSION_2_8);
+        lora(), slotByIndex.get(0).getChannel().getName(), router, version() >= VERSION_2_8);
   }
 
   String device() {

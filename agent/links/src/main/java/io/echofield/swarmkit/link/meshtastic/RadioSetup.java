@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 record RadioSetup(
     int number,
     String device,
-    RadioChannel air,
+    RadioChannel radioChannel,
     SwarmChannel channel,
     int hops,
     Map<String, String> notes,
@@ -34,9 +34,9 @@ record RadioSetup(
    * Delay before a change is verified. A radio reports its old settings until it has stored the new
    * ones.
    */
-  private static final long CHANGE_MILLIS = 500;
+  private static final long VERIFY_DELAY_MILLIS = 500;
 
-  private static final int LOOKS = 8;
+  private static final int VERIFY_ATTEMPTS = 8;
 
   /**
    * Checks a radio, and adds the swarm's channel unless the configuration names another one.
@@ -50,27 +50,27 @@ record RadioSetup(
       throws RadioFault, InterruptedException {
     String command =
         "meshtastic"
-            + (link.address() instanceof RadioAddress.Usb ? "" : " " + client.port.option());
+            + (link.address() instanceof RadioAddress.Usb ? "" : " " + client.port.cliOption());
     radio.check(command);
     Optional<SwarmChannel> channel =
         link.channel().isPresent()
-            ? Optional.of(SwarmChannel.named(link.channel().get(), radio))
-            : SwarmChannel.own(key, radio);
+            ? Optional.of(SwarmChannel.findByName(link.channel().get(), radio))
+            : SwarmChannel.findOwn(key, radio);
     if (channel.isEmpty()) {
-      Place place = SwarmChannel.addition(key, radio);
-      channel = add(client, radio, place, key);
+      Place place = SwarmChannel.slotToAdd(key, radio);
+      channel = addChannel(client, radio, place, key);
       LOG.info(
           "link={} radio=changed channel={} remove=\"{}\"",
           link.name(),
           SwarmChannel.NAME,
-          removal(command, place.getIndex()));
+          removalCommand(command, place.getIndex()));
     }
     return channel.map(
         found ->
             new RadioSetup(
                 radio.number(),
                 radio.device(),
-                radio.air(),
+                radio.radioChannel(),
                 found,
                 radio.lora().getHops(),
                 notes(radio, found, link.openSwarm(), command),
@@ -79,16 +79,16 @@ record RadioSetup(
 
   private static Map<String, String> notes(
       RadioSettings radio, SwarmChannel channel, boolean openSwarm, String command) {
-    Map<String, String> notes = radio.notes(command);
-    if (channel.readable()) {
-      String next = radio.isLicensed() ? "switch off the radio's ham mode" : "remove `channel:`";
-      notes.put("everyone in range can read the tasks", next);
-    } else if (openSwarm && channel.added()) {
+    Map<String, String> notes = radio.warnings(command);
+    if (channel.publiclyReadable()) {
+      String advice = radio.isLicensed() ? "switch off the radio's ham mode" : "remove `channel:`";
+      notes.put("everyone in range can read the tasks", advice);
+    } else if (openSwarm && channel.addedByLink()) {
       notes.put(
           "the swarm is open, so other nodes in range can read the tasks",
           "echofield swarm create NAME");
     }
-    if (channel.published()) {
+    if (channel.uplinkEnabled()) {
       notes.put("the radio may pass the tasks on to MQTT", "switch off the channel's uplink");
     }
     return Collections.unmodifiableMap(notes);
@@ -98,17 +98,17 @@ record RadioSetup(
    * Adds the swarm's channel and verifies it by rereading the settings, because a radio
    * acknowledges even a change that it ignores.
    */
-  private static Optional<SwarmChannel> add(
+  private static Optional<SwarmChannel> addChannel(
       RadioClient client, RadioSettings radio, Place place, Bytes key)
       throws RadioFault, InterruptedException {
     if (!radio.isManaged()) {
       Admin change = Admin.newBuilder().setSetPlace(place).build();
       int unused =
           client.send(Packet.newBuilder().setTo(radio.number()), ADMIN_PORT, change.toByteString());
-      for (int look = 0; look < LOOKS; look++) {
-        client.thread.pause(CHANGE_MILLIS);
-        Optional<RadioSettings> changed = client.settings();
-        Optional<SwarmChannel> channel = changed.flatMap(now -> SwarmChannel.own(key, now));
+      for (int attempt = 0; attempt < VERIFY_ATTEMPTS; attempt++) {
+        client.thread.pause(VERIFY_DELAY_MILLIS);
+        Optional<RadioSettings> changed = client.readSettings();
+        Optional<SwarmChannel> channel = changed.flatMap(now -> SwarmChannel.findOwn(key, now));
         if (changed.isEmpty() || channel.isPresent()) {
           return channel;
         }
@@ -122,11 +122,11 @@ record RadioSetup(
   }
 
   /** Returns the command that undoes what the link changed; empty if it changed nothing. */
-  String removal() {
-    return channel.added() ? removal(command, channel.index()) : "";
+  String removalCommand() {
+    return channel.addedByLink() ? removalCommand(command, channel.index()) : "";
   }
 
-  private static String removal(String command, int index) {
+  private static String removalCommand(String command, int index) {
     return command + " --ch-index " + index + " --ch-del";
   }
 }

@@ -18,42 +18,45 @@ final class RadioWatch {
    * Time without a packet from a member after which a warning is shown. Members report four times
    * in this period.
    */
-  static final long ALONE_MILLIS = 3_600_000;
+  static final long NO_MEMBER_MILLIS = 3_600_000;
 
-  private static final int STRANGERS_MAX = 1_000;
-  private static final String FASTER = "choose a faster preset on all radios";
-  private static final Map<Integer, String> PARTS =
+  private static final int FOREIGN_RADIOS_MAX = 1_000;
+  private static final String FASTER_PRESET_ADVICE = "choose a faster preset on all radios";
+  private static final Map<Integer, String> FRACTION_NAMES =
       Map.of(2, "half", 4, "a quarter", 8, "an eighth");
 
   final RadioSetup setup;
   private final MeshtasticSettings link;
 
   // Guarded by this.
-  private AirtimeThrottle pace;
+  private AirtimeThrottle throttle;
   private Load load;
-  private boolean refused;
-  private long memberMono;
-  private final Set<Integer> strangers = new HashSet<>();
+  private boolean dutyCycleExceeded;
+  private long lastMemberPacketMono;
+  private final Set<Integer> foreignRadios = new HashSet<>();
 
   RadioWatch(RadioSetup setup, MeshtasticSettings link, Load load, long nowMono) {
     this.setup = setup;
     this.link = link;
-    this.pace =
-        AirtimeThrottle.of(setup.air().modem(), setup.air().dutyPercent(), link.airtimePercent());
-    this.memberMono = nowMono;
-    boolean unused = measured(load);
+    this.throttle =
+        AirtimeThrottle.of(
+            setup.radioChannel().modem(),
+            setup.radioChannel().dutyPercent(),
+            link.airtimePercent());
+    this.lastMemberPacketMono = nowMono;
+    boolean unused = recordLoad(load);
   }
 
   /** Applies the radio's per-minute load report. Returns whether the send rate changed. */
-  synchronized boolean measured(Load reported) {
-    AirtimeThrottle before = pace;
+  synchronized boolean recordLoad(Load reported) {
+    AirtimeThrottle before = throttle;
     load =
         Load.newBuilder()
             .setBusy(percent(reported.getBusy()))
             .setSent(percent(reported.getSent()))
             .build();
-    pace = pace.after(load.getBusy(), load.getSent());
-    return !pace.equals(before);
+    throttle = throttle.adjust(load.getBusy(), load.getSent());
+    return !throttle.equals(before);
   }
 
   private static float percent(float reported) {
@@ -61,48 +64,51 @@ final class RadioWatch {
   }
 
   synchronized AirShare share() {
-    return pace.share();
+    return throttle.share();
   }
 
   /** Records whether the radio rejected the last frame because of its duty cycle. */
-  synchronized void refused(boolean now) {
-    refused = now;
+  synchronized void setDutyCycleExceeded(boolean exceeded) {
+    dutyCycleExceeded = exceeded;
   }
 
-  synchronized boolean isRefused() {
-    return refused;
+  synchronized boolean isDutyCycleExceeded() {
+    return dutyCycleExceeded;
   }
 
   /** Records a packet received from another radio. */
-  synchronized void heard(int radio, boolean ofSwarm, long nowMono) {
-    if (ofSwarm) {
-      memberMono = nowMono;
-      strangers.clear();
-    } else if (strangers.size() < STRANGERS_MAX) {
-      strangers.add(radio);
+  synchronized void recordPacket(int radio, boolean fromSwarm, long nowMono) {
+    if (fromSwarm) {
+      lastMemberPacketMono = nowMono;
+      foreignRadios.clear();
+    } else if (foreignRadios.size() < FOREIGN_RADIOS_MAX) {
+      foreignRadios.add(radio);
     }
   }
 
   /** Returns the warnings for the operator, each with advice. */
-  synchronized Map<String, String> notes(long nowMono) {
+  synchronized Map<String, String> warnings(long nowMono) {
     Map<String, String> notes = new LinkedHashMap<>();
     String slower =
-        pace.slower() == 1
+        throttle.slowdown() == 1
             ? ""
-            : "; this node sends at " + PARTS.get(pace.slower()) + " of its pace";
-    String duty = Reading.decimal(Math.round(1_000 * pace.dutyPercent())) + " %";
-    if (refused) {
-      notes.put("the radio has used its " + duty + " of this hour", "wait, or " + FASTER);
-    } else if (pace.isNearDutyCycle(load.getSent())) {
+            : "; this node sends at " + FRACTION_NAMES.get(throttle.slowdown()) + " of its pace";
+    String duty = Reading.decimal(Math.round(1_000 * throttle.dutyPercent())) + " %";
+    if (dutyCycleExceeded) {
+      notes.put(
+          "the radio has used its " + duty + " of this hour", "wait, or " + FASTER_PRESET_ADVICE);
+    } else if (throttle.isNearDutyCycle(load.getSent())) {
       notes.put(
           "the radio has used most of its " + duty + " of this hour" + slower,
-          "wait, or " + FASTER);
+          "wait, or " + FASTER_PRESET_ADVICE);
     } else if (load.getBusy() >= AirtimeThrottle.BUSY_PERCENT) {
-      notes.put("the channel is " + Math.round(load.getBusy()) + " % busy" + slower, FASTER);
+      notes.put(
+          "the channel is " + Math.round(load.getBusy()) + " % busy" + slower,
+          FASTER_PRESET_ADVICE);
     }
     notes.putAll(setup.notes());
-    if (nowMono - memberMono >= ALONE_MILLIS && !strangers.isEmpty()) {
-      String radios = strangers.size() + (strangers.size() == 1 ? " radio" : " radios");
+    if (nowMono - lastMemberPacketMono >= NO_MEMBER_MILLIS && !foreignRadios.isEmpty()) {
+      String radios = foreignRadios.size() + (foreignRadios.size() == 1 ? " radio" : " radios");
       notes.put(
           "hears " + radios + ", none of this swarm",
           "compare the line `air` of echofield link show on both machines");
@@ -111,17 +117,17 @@ final class RadioWatch {
   }
 
   synchronized RadioState state(Framing framing) {
-    AirShare share = pace.share();
+    AirShare share = throttle.share();
     SwarmChannel channel = setup.channel();
     return new RadioState(
         setup.device(),
-        setup.air().text() + ", channel " + channel.name() + " " + channel.mark(),
+        setup.radioChannel().text() + ", channel " + channel.name() + " " + channel.keyChecksum(),
         channel.index(),
-        setup.removal(),
+        setup.removalCommand(),
         load.getBusy(),
         load.getSent(),
-        pace.dutyPercent(),
-        pace.sharePercent() / pace.slower(),
+        throttle.dutyPercent(),
+        throttle.sharePercent() / throttle.slowdown(),
         3_600.0 * share.microsPerSecond() / share.cost().micros(link.frameBytes()),
         framing.skippedBytes.sum(),
         framing.brokenReports.sum());

@@ -17,12 +17,12 @@ import java.util.concurrent.TimeUnit;
  * of a service, and unplugging the radio would end the node by SIGHUP.
  */
 final class SerialPort {
-  private static final int LOCKED = 11;
-  private static final int NO_TERMINAL = 12;
-  private static final int NO_PROGRAM = 13;
-  private static final long OPEN_MILLIS = 10_000;
-  private static final long LOOK_MILLIS = 20;
-  private static final long END_MILLIS = 500;
+  private static final int EXIT_LOCKED = 11;
+  private static final int EXIT_NO_TERMINAL = 12;
+  private static final int EXIT_NO_PROGRAM = 13;
+  private static final long OPEN_TIMEOUT_MILLIS = 10_000;
+  private static final long POLL_MILLIS = 20;
+  private static final long STOP_TIMEOUT_MILLIS = 500;
 
   /**
    * The shell script that opens the port and relays its data. The port is opened for reading first,
@@ -56,14 +56,14 @@ final class SerialPort {
         .environment()
         .put("PATH", "/usr/bin:/bin:" + System.getenv().getOrDefault("PATH", "/usr/sbin"));
     Process shell = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
-    long endMono = LinkThread.monoMillis() + OPEN_MILLIS;
-    boolean waits = true;
-    while (waits && shell.getInputStream().available() == 0) {
-      waits =
-          !shell.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS) && LinkThread.monoMillis() < endMono;
+    long endMono = LinkThread.monoMillis() + OPEN_TIMEOUT_MILLIS;
+    boolean waiting = true;
+    while (waiting && shell.getInputStream().available() == 0) {
+      waiting =
+          !shell.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) && LinkThread.monoMillis() < endMono;
     }
-    if (!waits || shell.getInputStream().read() < 0) {
-      end(shell);
+    if (!waiting || shell.getInputStream().read() < 0) {
+      stop(shell);
       throw fault(device, shell.isAlive() ? 1 : shell.exitValue());
     }
     return new RadioPort(
@@ -71,7 +71,7 @@ final class SerialPort {
         "--port " + device,
         shell.getInputStream(),
         shell.getOutputStream(),
-        () -> end(shell));
+        () -> stop(shell));
   }
 
   private static void check(Path device) throws IOException {
@@ -80,7 +80,7 @@ final class SerialPort {
     }
     PosixFileAttributes file = Files.readAttributes(device, PosixFileAttributes.class);
     if (!file.isOther()) {
-      throw fault(device, NO_TERMINAL);
+      throw fault(device, EXIT_NO_TERMINAL);
     } else if (!Files.isReadable(device) || !Files.isWritable(device)) {
       String user = ThisUser.name();
       String group = file.group().getName();
@@ -98,11 +98,11 @@ final class SerialPort {
 
   private static RadioFault fault(Path device, int exit) {
     return switch (exit) {
-      case LOCKED ->
+      case EXIT_LOCKED ->
           new RadioFault("another program uses the radio at " + device, "stop that program");
-      case NO_TERMINAL ->
+      case EXIT_NO_TERMINAL ->
           new RadioFault(device + " is not a serial port", "name one like /dev/ttyACM0");
-      case NO_PROGRAM ->
+      case EXIT_NO_PROGRAM ->
           new RadioFault("flock, stty or cat is missing", "install util-linux and coreutils");
       default ->
           new RadioFault(
@@ -112,11 +112,11 @@ final class SerialPort {
   }
 
   /** Stops the shell, after a short wait for the last bytes to reach the radio. */
-  private static void end(Process shell) {
+  private static void stop(Process shell) {
     List<ProcessHandle> cats = shell.descendants().toList();
     try {
       shell.getOutputStream().close();
-      boolean unused = shell.waitFor(END_MILLIS, TimeUnit.MILLISECONDS);
+      boolean unused = shell.waitFor(STOP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (IOException e) {
       // The shell has already exited.
     } catch (InterruptedException e) {

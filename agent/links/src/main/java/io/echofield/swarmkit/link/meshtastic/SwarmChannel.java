@@ -12,33 +12,40 @@ import java.util.zip.CRC32;
 /**
  * The Meshtastic channel that the swarm uses.
  *
- * @param mark a checksum of the key, for comparing radios without revealing it
- * @param readable whether anyone can read the channel, because it has no key or a well-known one
- * @param published whether the radio passes its packets on to an MQTT broker
- * @param added whether the link created the channel
+ * @param keyChecksum a checksum of the key, for comparing radios without revealing it
+ * @param publiclyReadable whether anyone can read the channel, because it has no key or a
+ *     well-known one
+ * @param uplinkEnabled whether the radio passes its packets on to an MQTT broker
+ * @param addedByLink whether the link created the channel
  */
 record SwarmChannel(
-    int index, String name, String mark, boolean readable, boolean published, boolean added) {
+    int index,
+    String name,
+    String keyChecksum,
+    boolean publiclyReadable,
+    boolean uplinkEnabled,
+    boolean addedByLink) {
   static final String NAME = "echofield";
 
   private static final int UNUSED = 0;
   private static final int SECONDARY = 2;
 
   /** Common prefix of Meshtastic's well-known keys in their expanded form. */
-  private static final ByteString PUBLIC = ByteString.fromHex("d4f1bb3a20290759f0bcffabcf4e69");
+  private static final ByteString PUBLIC_KEY_PREFIX =
+      ByteString.fromHex("d4f1bb3a20290759f0bcffabcf4e69");
 
   /**
    * Returns the radio's channel with the configured name. An unnamed channel has the name of the
    * preset.
    */
-  static SwarmChannel named(String name, RadioSettings radio) throws RadioFault {
+  static SwarmChannel findByName(String name, RadioSettings radio) throws RadioFault {
     List<String> names = new ArrayList<>();
-    for (Place place : radio.places.values()) {
-      String own = place.getChannel().getName().toStringUtf8();
-      own = own.isEmpty() ? radio.air().preset() : own;
-      if (place.getRole() != UNUSED && own.equals(name)) {
-        return of(place, name, radio, false);
-      } else if (place.getRole() != UNUSED) {
+    for (Place slot : radio.slotByIndex.values()) {
+      String own = slot.getChannel().getName().toStringUtf8();
+      own = own.isEmpty() ? radio.radioChannel().preset() : own;
+      if (slot.getRole() != UNUSED && own.equals(name)) {
+        return of(slot, name, radio, false);
+      } else if (slot.getRole() != UNUSED) {
         names.add(own.replaceAll("\\p{C}", "?"));
       }
     }
@@ -48,28 +55,28 @@ record SwarmChannel(
   }
 
   /** Returns the link's own channel, if the radio has it with this key. */
-  static Optional<SwarmChannel> own(Bytes key, RadioSettings radio) {
-    return placeOf(radio)
-        .filter(place -> place.getChannel().getKey().equals(key(key, radio)))
-        .map(place -> of(place, NAME, radio, true));
+  static Optional<SwarmChannel> findOwn(Bytes key, RadioSettings radio) {
+    return findOwnSlot(radio)
+        .filter(slot -> slot.getChannel().getKey().equals(key(key, radio)))
+        .map(slot -> of(slot, NAME, radio, true));
   }
 
   /**
    * Returns the slot settings that add the link's own channel: in its existing slot if only the key
    * differs, otherwise in the first free one. A disabled channel's slot is not free.
    */
-  static Place addition(Bytes key, RadioSettings radio) throws RadioFault {
+  static Place slotToAdd(Bytes key, RadioSettings radio) throws RadioFault {
 
-    Place place =
-        placeOf(radio)
-            .or(() -> radio.places.values().stream().filter(SwarmChannel::isFree).findFirst())
+    Place slot =
+        findOwnSlot(radio)
+            .or(() -> radio.slotByIndex.values().stream().filter(SwarmChannel::isFree).findFirst())
             .orElseThrow(
                 () ->
                     new RadioFault(
                         "the radio has no free slot for the channel " + NAME,
                         "delete one of its channels, or name one by `channel:`"));
     return Place.newBuilder()
-        .setIndex(place.getIndex())
+        .setIndex(slot.getIndex())
         .setRole(SECONDARY)
         .setChannel(
             Place.Channel.newBuilder()
@@ -79,18 +86,18 @@ record SwarmChannel(
         .build();
   }
 
-  private static boolean isFree(Place place) {
-    Place.Channel channel = place.getChannel();
-    return place.getIndex() > 0
-        && place.getRole() == UNUSED
+  private static boolean isFree(Place slot) {
+    Place.Channel channel = slot.getChannel();
+    return slot.getIndex() > 0
+        && slot.getRole() == UNUSED
         && channel.getName().isEmpty()
         && channel.getKey().isEmpty();
   }
 
-  private static Optional<Place> placeOf(RadioSettings radio) {
-    return radio.places.values().stream()
-        .filter(place -> place.getRole() == SECONDARY)
-        .filter(place -> place.getChannel().getName().toStringUtf8().equals(NAME))
+  private static Optional<Place> findOwnSlot(RadioSettings radio) {
+    return radio.slotByIndex.values().stream()
+        .filter(slot -> slot.getRole() == SECONDARY)
+        .filter(slot -> slot.getChannel().getName().toStringUtf8().equals(NAME))
         .findFirst();
   }
 
@@ -113,14 +120,23 @@ record SwarmChannel(
    * Describes the channel in a slot. A channel without a key uses the primary channel's; a one-byte
    * key selects a well-known key.
    */
-  private static SwarmChannel of(Place place, String name, RadioSettings radio, boolean added) {
+  private static SwarmChannel of(
+      Place slot, String name, RadioSettings radio, boolean addedByLink) {
     ByteString key =
-        (place.getChannel().getKey().isEmpty() ? radio.places.get(0) : place).getChannel().getKey();
+        (slot.getChannel().getKey().isEmpty() ? radio.slotByIndex.get(0) : slot)
+            .getChannel()
+            .getKey();
     CRC32 sum = new CRC32();
     sum.update(key.toByteArray());
-    String mark = HexFormat.of().toHexDigits((short) sum.getValue());
-    boolean readable = key.size() <= 1 || key.startsWith(PUBLIC) || radio.isLicensed();
+    String keyChecksum = HexFormat.of().toHexDigits((short) sum.getValue());
+    boolean publiclyReadable =
+        key.size() <= 1 || key.startsWith(PUBLIC_KEY_PREFIX) || radio.isLicensed();
     return new SwarmChannel(
-        place.getIndex(), name, mark, readable, place.getChannel().getToMqtt(), added);
+        slot.getIndex(),
+        name,
+        keyChecksum,
+        publiclyReadable,
+        slot.getChannel().getToMqtt(),
+        addedByLink);
   }
 }

@@ -17,22 +17,22 @@ final class UsbRadios {
   /**
    * USB vendor IDs of board makers: Adafruit and RAK, Espressif, Seeed, Raspberry Pi and Nordic.
    */
-  private static final Set<String> BOARDS = Set.of("239a", "303a", "2886", "2e8a", "1915");
+  private static final Set<String> BOARD_VENDORS = Set.of("239a", "303a", "2886", "2e8a", "1915");
 
   /**
    * USB vendor IDs of Silicon Labs and WCH, whose serial converters are in older boards and in many
    * other devices.
    */
-  private static final Set<String> CONVERTERS = Set.of("10c4", "1a86");
+  private static final Set<String> CONVERTER_VENDORS = Set.of("10c4", "1a86");
 
   private UsbRadios() {}
 
-  static Path only() throws IOException {
-    return only(Path.of("/sys/class/tty"));
+  static Path findSingle() throws IOException {
+    return findSingle(Path.of("/sys/class/tty"));
   }
 
   /** Returns the port of the only device that may be a radio. */
-  static Path only(Path terminals) throws IOException {
+  static Path findSingle(Path terminals) throws IOException {
     List<Path> radios = new ArrayList<>();
     for (Path port : KernelFiles.list(terminals, "tty{ACM,USB}*")) {
       // The USB device is one folder above the interface of ttyACM, and two above ttyUSB.
@@ -40,8 +40,8 @@ final class UsbRadios {
           .flatMap(file -> KernelFiles.text(port.resolve(file)).stream())
           .findFirst()
           .map(String::strip)
-          .filter(maker -> BOARDS.contains(maker) || CONVERTERS.contains(maker))
-          .ifPresent(maker -> radios.add(Path.of("/dev").resolve(port.getFileName())));
+          .filter(vendor -> BOARD_VENDORS.contains(vendor) || CONVERTER_VENDORS.contains(vendor))
+          .ifPresent(vendor -> radios.add(Path.of("/dev").resolve(port.getFileName())));
     }
     if (radios.isEmpty()) {
       throw RadioFault.absent(

@@ -13,22 +13,22 @@ final class AnswerTimer {
   private static final long NONE = 0;
 
   private final LineSpeed speed;
-  private final ConnectionActivity line;
+  private final ConnectionActivity activity;
 
   // Guarded by this.
-  private long timed = NONE;
+  private long timedRequest = NONE;
   private int requestBytes;
   private long startMillis;
   private long startBytes;
   private long lastMillis;
 
-  AnswerTimer(LineSpeed speed, ConnectionActivity line) {
+  AnswerTimer(LineSpeed speed, ConnectionActivity activity) {
     this.speed = speed;
-    this.line = line;
+    this.activity = activity;
   }
 
   synchronized boolean isIdle() {
-    return timed == NONE;
+    return timedRequest == NONE;
   }
 
   /**
@@ -36,21 +36,21 @@ final class AnswerTimer {
    *
    * @param bytesAhead the size of earlier requests that are still in flight
    */
-  synchronized void sent(long request, int bytes, long bytesAhead) {
-    if (timed == NONE) {
-      timed = request;
+  synchronized void onRequest(long request, int bytes, long bytesAhead) {
+    if (timedRequest == NONE) {
+      timedRequest = request;
       requestBytes = bytes;
       startMillis = LinkThread.monoMillis();
-      startBytes = line.bytes() - bytesAhead;
+      startBytes = activity.bytes() - bytesAhead;
     }
   }
 
-  synchronized void answered(long request) {
-    if (timed == request) {
-      timed = NONE;
+  synchronized void onResponse(long request) {
+    if (timedRequest == request) {
+      timedRequest = NONE;
       long now = LinkThread.monoMillis();
       lastMillis = now - startMillis;
-      speed.answered(lastMillis, requestBytes, line.bytes() - startBytes, now);
+      speed.answered(lastMillis, requestBytes, activity.bytes() - startBytes, now);
     }
   }
 

@@ -17,7 +17,7 @@ interface BrokerConnection {
   long ANSWER_MILLIS_MAX = 10_000;
 
   /** Timeout for sending the final DISCONNECT. */
-  long GOODBYE_MILLIS_MAX = 1_000;
+  long DISCONNECT_TIMEOUT_MILLIS = 1_000;
 
   /**
    * Lowest MQTT reason code of a refusal. Lower ones, such as 16 "no matching subscribers", mean
@@ -34,7 +34,7 @@ interface BrokerConnection {
    * @param answerMillisMax also the timeout for later answers, if it exceeds {@link
    *     #ANSWER_MILLIS_MAX}
    */
-  void open(DialledSocket socket, Hello hello, Listener listener, long answerMillisMax)
+  void open(DialledSocket socket, ConnectOptions hello, Listener listener, long answerMillisMax)
       throws ConnectException;
 
   /** Subscribes and waits. Returns one reason code for each filter, in order. */
@@ -48,7 +48,7 @@ interface BrokerConnection {
       throws ConnectException, InterruptedException {
     List<Integer> codes = new ArrayList<>(subscribe(filters));
     for (int i = 0; i < Math.min(codes.size(), filters.size()); i++) {
-      for (int retry = 0; filters.get(i).needed() && ReasonCodes.isLimit(codes.get(i)); retry++) {
+      for (int retry = 0; filters.get(i).required() && ReasonCodes.isLimit(codes.get(i)); retry++) {
         if (retry == SUBSCRIBE_PAUSES_MILLIS.size()) {
           return codes;
         }
@@ -71,17 +71,20 @@ interface BrokerConnection {
    * Unsubscribes from some filters and subscribes to others, without waiting; either list may be
    * empty. Paho's thread passes the reason code of each added one to {@code answers}.
    */
-  void resubscribe(List<Filter> ended, List<Filter> added, ObjIntConsumer<Filter> answers)
+  void resubscribe(List<Filter> removed, List<Filter> added, ObjIntConsumer<Filter> answers)
       throws ConnectException;
 
-  /** Sends a ping without waiting. Only with {@link Hello#ownPings}; otherwise Paho sends them. */
+  /**
+   * Sends a ping without waiting. Only with {@link ConnectOptions#ownPings}; otherwise Paho sends
+   * them.
+   */
   void ping() throws ConnectException;
 
   /** Sends a ping and waits for the answer. */
   void pingAndWait() throws ConnectException;
 
   /** Whether {@link #publish} may be called now. If not, it may be a moment later. */
-  boolean hasRoom();
+  boolean canPublish();
 
   /**
    * Sends a payload without waiting; the listener receives the answer.
@@ -94,7 +97,7 @@ interface BrokerConnection {
   boolean isOpen();
 
   /** Sends DISCONNECT, so that the broker does not publish the will, and closes. */
-  void leave();
+  void disconnect();
 
   /**
    * Closes without DISCONNECT, so that the broker publishes the will. May be called again and after
@@ -108,7 +111,7 @@ interface BrokerConnection {
    * @param password empty without a user name
    * @param ownPings whether the link sends the pings, not Paho
    */
-  record Hello(
+  record ConnectOptions(
       String clientId,
       Optional<String> userName,
       Optional<char[]> password,
@@ -116,9 +119,9 @@ interface BrokerConnection {
       boolean ownPings,
       Optional<Will> will) {
     /** Returns a copy whose keep-alive is at least {@code millis}. */
-    Hello withKeepAliveOfAtLeast(long millis) {
+    ConnectOptions withKeepAliveOfAtLeast(long millis) {
       int seconds = Math.max(keepAliveSeconds, (int) (millis / 1_000));
-      return new Hello(clientId, userName, password, seconds, ownPings, will);
+      return new ConnectOptions(clientId, userName, password, seconds, ownPings, will);
     }
   }
 
@@ -134,31 +137,31 @@ interface BrokerConnection {
    * A subscription.
    *
    * @param noLocal asks the broker not to return the link's own messages, if it supports that
-   * @param needed whether the link is useless without it
+   * @param required whether the link is useless without it
    * @param qos the maximum QoS of delivered messages, 0 or 1
    */
-  record Filter(String topic, boolean noLocal, boolean needed, int qos) {
+  record Filter(String topic, boolean noLocal, boolean required, int qos) {
     /**
      * Subscribes at QoS 0. If a message is lost, the next digests show it. QoS 1 would cost an
      * answer to each message, and a cluster such as NATS would replicate each answer.
      */
-    Filter(String topic, boolean noLocal, boolean needed) {
-      this(topic, noLocal, needed, 0);
+    Filter(String topic, boolean noLocal, boolean required) {
+      this(topic, noLocal, required, 0);
     }
   }
 
   /** Receives events from Paho's threads. Never blocks for long and never throws. */
   interface Listener {
-    void arrived(String topic, byte[] payload, boolean retained);
+    void onMessage(String topic, byte[] payload, boolean retained);
 
     /** Reports the broker's answer to a publish. */
-    void answered(long itemId, int reasonCode);
+    void onPublishAck(long itemId, int reasonCode);
 
     /**
-     * Reports that the connection ended without {@link #leave} or {@link #abandon}. {@code
+     * Reports that the connection ended without {@link #disconnect} or {@link #abandon}. {@code
      * reasonCode} is that of a DISCONNECT, or -1.
      */
-    void lost(int reasonCode, String why);
+    void onConnectionLost(int reasonCode, String reason);
   }
 
   /** The connection could not be made or used. {@code code} is the reason code of Paho or MQTT. */

@@ -15,38 +15,38 @@ final class BrokerLiveness {
    * Factor between the slowest answer so far and the timeout: on a link that lost packets, one
    * answer took a quarter of the longest wait.
    */
-  private static final int SLOWEST_TIMES = 4;
+  private static final int SLOWEST_FACTOR = 4;
 
   /**
    * Maximum waiting time that one check may add. A longer gap means that the node itself was
    * stalled and could not receive.
    */
-  private static final long LOOK_MILLIS_MAX = 2_000;
+  private static final long CHECK_GAP_MILLIS_MAX = 2_000;
 
-  private boolean asked;
-  private long lookedMillis;
+  private boolean awaitingResponse;
+  private long lastCheckMillis;
   private long waitedMillis;
   private long slowestMillis;
 
   BrokerLiveness(long monoMillis) {
-    this.lookedMillis = monoMillis;
+    this.lastCheckMillis = monoMillis;
   }
 
   /** Returns the keep-alive that gives this timeout on a link that answers quickly. */
-  static long keepAliveMillis(long patienceMillis) {
-    return patienceMillis * 5 / 4;
+  static long keepAliveMillis(long timeoutMillis) {
+    return timeoutMillis * 5 / 4;
   }
 
   /** Reports that the link sent something that any broker answers immediately. */
-  synchronized void asked() {
-    asked = true;
+  synchronized void onRequest() {
+    awaitingResponse = true;
   }
 
   /** Reports that the broker sent something. */
-  synchronized void heard() {
+  synchronized void onReceive() {
     slowestMillis = Math.max(slowestMillis, waitedMillis);
     waitedMillis = 0;
-    asked = false;
+    awaitingResponse = false;
   }
 
   /**
@@ -56,13 +56,13 @@ final class BrokerLiveness {
    * @param bytesInFlight size of the publishes without an answer
    * @param keepAliveMillis the timeout is 0.8 times this, and up to twice this on slow links
    */
-  synchronized boolean isGone(long bytesInFlight, long keepAliveMillis, long monoMillis) {
-    long passed = Math.min(monoMillis - lookedMillis, LOOK_MILLIS_MAX);
-    lookedMillis = monoMillis;
-    waitedMillis = asked || bytesInFlight > 0 ? waitedMillis + passed : 0;
-    long patience =
-        Math.max(keepAliveMillis * 4 / 5, slowestMillis * SLOWEST_TIMES)
+  synchronized boolean isUnresponsive(long bytesInFlight, long keepAliveMillis, long monoMillis) {
+    long passed = Math.min(monoMillis - lastCheckMillis, CHECK_GAP_MILLIS_MAX);
+    lastCheckMillis = monoMillis;
+    waitedMillis = awaitingResponse || bytesInFlight > 0 ? waitedMillis + passed : 0;
+    long timeout =
+        Math.max(keepAliveMillis * 4 / 5, slowestMillis * SLOWEST_FACTOR)
             + bytesInFlight / BYTES_PER_MILLI;
-    return waitedMillis >= Math.min(patience, 2 * keepAliveMillis);
+    return waitedMillis >= Math.min(timeout, 2 * keepAliveMillis);
   }
 }

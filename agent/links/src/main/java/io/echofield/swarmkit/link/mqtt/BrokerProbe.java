@@ -10,7 +10,7 @@ import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Listener;
-import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.Admitted;
+import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.AcceptedConnection;
 import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.RefusedException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  */
 public final class BrokerProbe {
   /** Timeout for a test message to come back, on a fast link. */
-  private static final long RETURN_MILLIS_MAX = 5_000;
+  private static final long ECHO_TIMEOUT_MILLIS = 5_000;
 
   /** Maximum time within which a closed connection is attributed to an unsupported MQTT version. */
   private static final long CLOSE_MILLIS_MAX = 3_000;
@@ -41,7 +41,7 @@ public final class BrokerProbe {
   private static final long PAUSED_MILLIS_MAX = 20_000;
 
   /** Prefix of test messages. No message of a node begins with it. */
-  private static final Bytes TEST = payload(16);
+  private static final Bytes TEST_PREFIX = payload(16);
 
   // Set at construction.
   private final MqttLinkSettings settings;
@@ -54,7 +54,7 @@ public final class BrokerProbe {
   // State of the running test.
   private final List<Finding> findings = new ArrayList<>();
   private final LineSpeed speed = new LineSpeed();
-  private Admitted<Mailbox> in;
+  private AcceptedConnection<Mailbox> session;
   private ConnectionLimits limits = ConnectionLimits.defaults();
   private long lastItem;
   private long pausedMillis;
@@ -93,7 +93,7 @@ public final class BrokerProbe {
       throws InterruptedException {
     BrokerProbe probe = new BrokerProbe(settings, self, false);
     List<Finding> findings = probe.run();
-    if (probe.in == null || !probe.in.listener().closedAtLimit) {
+    if (probe.session == null || !probe.session.listener().closedAtLimit) {
       return findings;
     }
     Thread.sleep(PAUSE_MILLIS);
@@ -109,41 +109,41 @@ public final class BrokerProbe {
             new Traffic(),
             speed);
     long begin = 0;
-    for (int attempt = 1; in == null; attempt++) {
+    for (int attempt = 1; session == null; attempt++) {
       begin = System.nanoTime();
       try {
-        in = negotiator.enter(connection -> new Mailbox());
+        session = negotiator.connect(connection -> new Mailbox());
       } catch (RefusedException e) {
         // A slow link may need a second attempt, which waits longer.
         boolean timedOut = attempt == 1 && speed.hasTimedOut();
-        if (!e.again()
+        if (!e.shouldRetryNow()
             && !timedOut
-            && !mayKnowOtherVersion(negotiator, e.fault(), attempt, millisSince(begin))) {
-          add("connection", e.fault().reason(), Verdict.BAD, e.fault().next());
+            && !shouldTryOtherVersion(negotiator, e.fault(), attempt, millisSince(begin))) {
+          add("connection", e.fault().reason(), Verdict.BAD, e.fault().advice());
           return findings;
         }
       }
     }
     try {
-      connection(negotiator, millisSince(begin));
-      exchange(negotiator.parties());
+      reportConnection(negotiator, millisSince(begin));
+      testExchange(negotiator.parties());
       if (pausedMillis > 0) {
         add("rate limit", MqttFault.ofRateLimit("delays messages", negotiator.parties()));
       }
     } catch (ConnectException e) {
-      if (!in.connection().isOpen()) {
+      if (!session.connection().isOpen()) {
         // Wait for the disconnect reason, which Paho reports last.
-        int unused = in.listener().answer(0);
+        int unused = session.listener().awaitReasonCode(0);
       }
-      if (atLimit || in.listener().closedAtLimit) {
+      if (atLimit || session.listener().closedAtLimit) {
         add("rate limit", MqttFault.ofRateLimit("refuses messages", negotiator.parties()));
       } else {
         MqttFault fault = MqttFault.ofConnect(e, negotiator.parties());
-        add("exchange", fault.reason(), Verdict.BAD, fault.next());
+        add("exchange", fault.reason(), Verdict.BAD, fault.advice());
       }
     } finally {
-      in.connection().leave();
-      negotiator.leave();
+      session.connection().disconnect();
+      negotiator.releaseConnection();
     }
     return findings;
   }
@@ -152,10 +152,10 @@ public final class BrokerProbe {
    * Whether to connect again as a link does: some brokers close the connection at the first packet
    * of a version that they do not know, and {@link ProtocolChoice} then changes to the other one.
    */
-  private static boolean mayKnowOtherVersion(
+  private static boolean shouldTryOtherVersion(
       ConnectNegotiator negotiator, MqttFault fault, int attempt, long millis) {
-    return negotiator.reached()
-        && !fault.slow()
+    return negotiator.wasServerReached()
+        && !fault.isPersistent()
         && attempt <= ProtocolChoice.SILENT_CLOSES_MAX
         && millis < CLOSE_MILLIS_MAX;
   }
@@ -164,18 +164,19 @@ public final class BrokerProbe {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
   }
 
-  private void connection(ConnectNegotiator negotiator, long millis) {
-    limits = ConnectionLimits.of(in.answer(), negotiator.concessions(), topics.bytesMax());
-    String way = settings.broker().tls().isPresent() ? ", encrypted" : "";
+  private void reportConnection(ConnectNegotiator negotiator, long millis) {
+    limits =
+        ConnectionLimits.of(session.connack(), negotiator.disabledFeatures(), topics.bytesMax());
+    String encryption = settings.broker().tls().isPresent() ? ", encrypted" : "";
     add(
         "connection",
-        Texts.format("MQTT %s%s, in %d ms", negotiator.version(), way, millis),
+        Texts.format("MQTT %s%s, in %d ms", negotiator.version(), encryption, millis),
         Verdict.GOOD,
         "");
     int frame = limits.frameBytesMax();
     if (frame < LinkLimits.FRAME_BYTES_MIN) {
       MqttFault fault = MqttFault.ofSmallPackets(topics, negotiator.parties());
-      add("message size", fault.reason(), Verdict.BAD, fault.next());
+      add("message size", fault.reason(), Verdict.BAD, fault.advice());
     } else if (frame < LinkLimits.LAN_FRAME_BYTES) {
       add(
           "message size",
@@ -189,17 +190,18 @@ public final class BrokerProbe {
   }
 
   /** Checks that messages return on each topic of a node. */
-  private void exchange(MqttFault.Parties parties) throws ConnectException, InterruptedException {
+  private void testExchange(MqttFault.Parties parties)
+      throws ConnectException, InterruptedException {
     if (findings.stream().anyMatch(finding -> finding.verdict() == Verdict.BAD)) {
       return;
     }
-    Map<String, String> places = new LinkedHashMap<>();
+    Map<String, String> filterByTopic = new LinkedHashMap<>();
     for (Channel channel :
         List.of(Channel.BEACON, Channel.HEAD, Channel.TAIL, Channel.DELTA, Channel.SYNC)) {
       String topic = topics.topic(channel, 0, self);
-      places.put(topic, channel == Channel.SYNC ? topic : filter(topic));
+      filterByTopic.put(topic, channel == Channel.SYNC ? topic : filter(topic));
     }
-    List<String> filters = List.copyOf(places.values());
+    List<String> filters = List.copyOf(filterByTopic.values());
     List<Integer> granted = subscribe(filters);
     int limited = granted.indexOf(ReasonCodes.QUOTA_EXCEEDED);
     if (limited >= 0) {
@@ -211,70 +213,70 @@ public final class BrokerProbe {
     if (granted.stream().anyMatch(code -> code >= BrokerConnection.REASON_REFUSED_MIN)) {
       add(
           "rights",
-          "does not let this client read " + topics.own("#"),
+          "does not let this client read " + topics.qualify("#"),
           Verdict.BAD,
           "allow reading there");
       return;
     }
     long begin = System.nanoTime();
     Bytes greeting = payload(64);
-    List<String> mute = new ArrayList<>();
-    for (String topic : places.keySet()) {
+    List<String> silentTopics = new ArrayList<>();
+    for (String topic : filterByTopic.keySet()) {
       publish(topic, greeting, false);
     }
-    for (String topic : places.keySet()) {
-      if (!in.listener().awaits(topic, greeting, false)) {
-        mute.add(topic);
+    for (String topic : filterByTopic.keySet()) {
+      if (!session.listener().awaitMessage(topic, greeting, false)) {
+        silentTopics.add(topic);
       }
     }
-    if (!mute.isEmpty()) {
+    if (!silentTopics.isEmpty()) {
       add(
           "rights",
-          mute.size() == places.size()
-              ? "nothing that is published below " + topics.own("") + " comes back"
-              : "what is published on " + String.join(", ", mute) + " does not come back",
+          silentTopics.size() == filterByTopic.size()
+              ? "nothing that is published below " + topics.qualify("") + " comes back"
+              : "what is published on " + String.join(", ", silentTopics) + " does not come back",
           Verdict.BAD,
           "allow "
-              + topics.own("#")
+              + topics.qualify("#")
               + " for writing and reading; if the broker requires a prefix, set topic_prefix");
       return;
     }
     usable = true;
-    String speed = (millisSince(begin) - pausedMillis) / places.size() + " ms per message";
+    String speed = (millisSince(begin) - pausedMillis) / filterByTopic.size() + " ms per message";
     int row = findings.size();
     add("exchange", "the topics of tasks work, " + speed, Verdict.GOOD, "");
     testRetained(topics.topic(Channel.TAIL, 0, self));
     int rows = findings.size();
     String feed = topics.topic(Channel.FEED, 0, self);
-    optional(
+    testOptional(
         "file transfers",
         topics.packetsFor(self).topic(),
         Optional.of(topics.packets(self, self)),
         parties);
-    optional("metered links", filter(feed), Optional.of(feed), parties);
+    testOptional("metered links", filter(feed), Optional.of(feed), parties);
     // These bring the number of subscriptions up to what a node needs. Nothing is published to
     // health topics, because other programs read them.
-    optional("subscriptions", topics.own("health/+"), Optional.empty(), parties);
-    optional("subscriptions", topics.topic(Channel.BEACON, 0, self), Optional.empty(), parties);
-    if (findings.size() == rows && in.connection().isOpen()) {
+    testOptional("subscriptions", topics.qualify("health/+"), Optional.empty(), parties);
+    testOptional("subscriptions", topics.topic(Channel.BEACON, 0, self), Optional.empty(), parties);
+    if (findings.size() == rows && session.connection().isOpen()) {
       findings.set(row, new Finding("exchange", "every topic works, " + speed, Verdict.GOOD, ""));
     }
-    if (in.connection().isOpen()) {
+    if (session.connection().isOpen()) {
       // Test this last, because some brokers disconnect after an oversized message.
-      large(topics.topic(Channel.DELTA, 0, self));
+      testLargeMessage(topics.topic(Channel.DELTA, 0, self));
     }
   }
 
   /**
    * Tests a subscription, and a topic for it, that tasks do not depend on. Reports only a failure.
    */
-  private void optional(
+  private void testOptional(
       String subject, String filter, Optional<String> topic, MqttFault.Parties parties)
       throws ConnectException, InterruptedException {
-    if (!in.connection().isOpen()) {
+    if (!session.connection().isOpen()) {
       return; // An earlier finding already explains the disconnect.
     }
-    String next = "allow " + topics.own("#") + " for writing and reading";
+    String next = "allow " + topics.qualify("#") + " for writing and reading";
     int code;
     try {
       code = subscribe(List.of(filter)).stream().findFirst().orElse(0);
@@ -288,7 +290,7 @@ public final class BrokerProbe {
     }
     if (code >= BrokerConnection.REASON_REFUSED_MIN) {
       add(subject, MqttFault.ofDeniedSubscription(filter, code, parties));
-    } else if (topic.isPresent() && !returns(topic.get(), payload(64), false)) {
+    } else if (topic.isPresent() && !isEchoed(topic.get(), payload(64), false)) {
       add(
           subject,
           "what is published on " + topic.get() + " does not come back",
@@ -297,9 +299,9 @@ public final class BrokerProbe {
     }
   }
 
-  private void large(String topic) throws ConnectException, InterruptedException {
+  private void testLargeMessage(String topic) throws ConnectException, InterruptedException {
     int bytes = limits.frameBytesMax();
-    if (!returns(topic, payload(bytes), false)) {
+    if (!isEchoed(topic, payload(bytes), false)) {
       add(
           "message size",
           "a message of " + bytes + " bytes does not come back",
@@ -317,11 +319,11 @@ public final class BrokerProbe {
   private void testRetained(String topic) throws ConnectException, InterruptedException {
     boolean byName = false;
     boolean byWildcard = false;
-    if (limits.retains() && returns(topic, payload(65), true)) {
-      byName = delivers(topic, topic);
-      byWildcard = byName && delivers(filter(topic), topic);
+    if (limits.retainAvailable() && isEchoed(topic, payload(65), true)) {
+      byName = deliversRetained(topic, topic);
+      byWildcard = byName && deliversRetained(filter(topic), topic);
       // A missing retained message does not mean that live delivery has failed.
-      in.listener().failed = false;
+      session.listener().failed = false;
       publish(topic, Bytes.EMPTY, true);
     }
     if (byWildcard) {
@@ -336,27 +338,28 @@ public final class BrokerProbe {
   }
 
   /** Whether a new subscription brings the retained message of this topic. */
-  private boolean delivers(String filter, String topic)
+  private boolean deliversRetained(String filter, String topic)
       throws ConnectException, InterruptedException {
-    in.listener().arrived.clear();
-    in.listener().seen.clear();
+    session.listener().inbox.clear();
+    session.listener().unmatched.clear();
     List<Integer> unused = subscribe(List.of(filter));
-    return in.listener().awaits(topic, payload(65), true);
+    return session.listener().awaitMessage(topic, payload(65), true);
   }
 
   private List<Integer> subscribe(List<String> filters)
       throws ConnectException, InterruptedException {
-    return in.connection()
+    return session
+        .connection()
         .subscribeWithRetries(
             filters.stream().map(filter -> new Filter(filter, false, true, 1)).toList(),
             Thread::sleep);
   }
 
-  private boolean returns(String topic, Bytes payload, boolean retained)
+  private boolean isEchoed(String topic, Bytes payload, boolean retained)
       throws ConnectException, InterruptedException {
-    in.listener().failed = false;
+    session.listener().failed = false;
     publish(topic, payload, retained);
-    return in.listener().awaits(topic, payload, false);
+    return session.listener().awaitMessage(topic, payload, false);
   }
 
   /** Publishes and waits for the answer; retries while the broker is at a rate limit. */
@@ -367,27 +370,27 @@ public final class BrokerProbe {
       Thread.sleep(pauseMillis);
       pausedMillis += pauseMillis;
       pauseMillis = PAUSE_MILLIS;
-      int code = in.listener().failed ? -1 : send(topic, payload, retained);
-      atLimit = ReasonCodes.isLimit(code) || (atLimit && in.listener().failed);
+      int code = session.listener().failed ? -1 : send(topic, payload, retained);
+      atLimit = ReasonCodes.isLimit(code) || (atLimit && session.listener().failed);
       if (!atLimit) {
         return;
       }
-    } while (pausedMillis < PAUSED_MILLIS_MAX && !in.listener().failed);
+    } while (pausedMillis < PAUSED_MILLIS_MAX && !session.listener().failed);
     throw new ConnectException(ReasonCodes.QUOTA_EXCEEDED, "quota exceeded", null);
   }
 
   private int send(String topic, Bytes payload, boolean retained)
       throws ConnectException, InterruptedException {
     long begin = System.nanoTime();
-    while (!in.connection().hasRoom()
-        && millisSince(begin) < speed.timeoutMillis(RETURN_MILLIS_MAX)) {
+    while (!session.connection().canPublish()
+        && millisSince(begin) < speed.timeoutMillis(ECHO_TIMEOUT_MILLIS)) {
       Thread.sleep(1);
     }
     lastItem++;
     SendQueue.Item item =
-        new SendQueue.Item(lastItem, topic, retained, false, payload, nobodyWaits -> {});
-    in.connection().publish(item, retained, limits.qosMax());
-    return in.listener().answer(lastItem);
+        new SendQueue.Item(lastItem, topic, retained, false, payload, ignored -> {});
+    session.connection().publish(item, retained, limits.qosMax());
+    return session.listener().awaitReasonCode(lastItem);
   }
 
   /**
@@ -402,7 +405,7 @@ public final class BrokerProbe {
 
   /** Whether a message belongs to any client's broker test. Nodes ignore such messages. */
   static boolean isTest(Bytes payload) {
-    return payload.startsWith(TEST);
+    return payload.startsWith(TEST_PREFIX);
   }
 
   private static Bytes payload(int bytes) {
@@ -416,68 +419,68 @@ public final class BrokerProbe {
   }
 
   private void add(String subject, MqttFault fault) {
-    add(subject, fault.reason(), usable ? Verdict.LIMITED : Verdict.BAD, fault.next());
+    add(subject, fault.reason(), usable ? Verdict.LIMITED : Verdict.BAD, fault.advice());
   }
 
   /** Collects the test messages and acknowledgements from the broker. */
   private final class Mailbox implements Listener {
-    private record Letter(String topic, Bytes payload, boolean retained) {}
+    private record Message(String topic, Bytes payload, boolean retained) {}
 
     /** A PUBACK, or with ID 0 the end of the connection. */
     private record Answer(long itemId, int code) {}
 
-    private final BlockingQueue<Letter> arrived = new LinkedBlockingQueue<>(4_096);
-    private final BlockingQueue<Answer> answered = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Message> inbox = new LinkedBlockingQueue<>(4_096);
+    private final BlockingQueue<Answer> acks = new LinkedBlockingQueue<>();
     private volatile boolean closedAtLimit;
 
     // used only by the thread that waits
-    private final List<Letter> seen = new ArrayList<>();
+    private final List<Message> unmatched = new ArrayList<>();
     private boolean failed;
 
     @Override
-    public void arrived(String topic, byte[] payload, boolean retained) {
+    public void onMessage(String topic, byte[] payload, boolean retained) {
       // Keep only test messages, because those of a busy swarm would fill the queue.
       Bytes bytes = Bytes.copyOf(payload);
-      boolean unused = isTest(bytes) && arrived.offer(new Letter(topic, bytes, retained));
+      boolean unused = isTest(bytes) && inbox.offer(new Message(topic, bytes, retained));
     }
 
     @Override
-    public void answered(long itemId, int reasonCode) {
-      answered.add(new Answer(itemId, reasonCode));
+    public void onPublishAck(long itemId, int reasonCode) {
+      acks.add(new Answer(itemId, reasonCode));
     }
 
     @Override
-    public void lost(int reasonCode, String why) {
+    public void onConnectionLost(int reasonCode, String why) {
       closedAtLimit = ReasonCodes.isLimit(reasonCode);
-      answered.add(new Answer(0, reasonCode));
+      acks.add(new Answer(0, reasonCode));
     }
 
     /**
      * Waits for a message and keeps others for later calls. After one message failed to arrive,
      * does not wait any more.
      */
-    boolean awaits(String topic, Bytes payload, boolean retained) throws InterruptedException {
-      Letter wanted = new Letter(topic, payload, retained);
-      long millis = failed ? 0 : speed.timeoutMillis(RETURN_MILLIS_MAX);
+    boolean awaitMessage(String topic, Bytes payload, boolean retained)
+        throws InterruptedException {
+      Message wanted = new Message(topic, payload, retained);
+      long millis = failed ? 0 : speed.timeoutMillis(ECHO_TIMEOUT_MILLIS);
       long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-      while (!seen.remove(wanted)) {
-        Letter letter = arrived.poll(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
-        if (letter == null) {
+      while (!unmatched.remove(wanted)) {
+        Message message = inbox.poll(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+        if (message == null) {
           failed = true;
           return false;
         }
-        seen.add(letter);
+        unmatched.add(message);
       }
       return true;
     }
 
     /** Waits for the reason code of a publish, or of the connection's end; -1 if there is none. */
-    int answer(long itemId) throws InterruptedException {
+    int awaitReasonCode(long itemId) throws InterruptedException {
       Answer next;
       do {
         next =
-            answered.poll(
-                failed ? 0 : speed.timeoutMillis(RETURN_MILLIS_MAX), TimeUnit.MILLISECONDS);
+            acks.poll(failed ? 0 : speed.timeoutMillis(ECHO_TIMEOUT_MILLIS), TimeUnit.MILLISECONDS);
       } while (next != null && next.itemId() != itemId && next.itemId() != 0);
       failed |= next == null || next.itemId() == 0;
       return next == null ? -1 : next.code();

@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.link.mqtt;
 
-import io.echofield.swarmkit.link.mqtt.BrokerConnection.Hello;
+import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectOptions;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Account;
 import java.util.Optional;
 
 /** Client ID and account of a connection that is not a link, so it has no will. */
-final class ClientIdentity implements ConnectNegotiator.Guest {
+final class ClientIdentity implements ConnectNegotiator.Client {
   private final MqttLinkSettings settings;
   private final String clientId;
 
@@ -15,8 +15,8 @@ final class ClientIdentity implements ConnectNegotiator.Guest {
   }
 
   @Override
-  public Hello hello(DisabledFeatures made, boolean slowLine) {
-    return new Hello(
+  public ConnectOptions connectOptions(DisabledFeatures disabledFeatures, boolean slowLine) {
+    return new ConnectOptions(
         clientId,
         settings.account().map(Account::userName),
         settings.account().map(account -> account.password().get()),
@@ -32,7 +32,7 @@ final class ClientIdentity implements ConnectNegotiator.Guest {
         address,
         clientId,
         user.orElse("a client without a user name"),
-        user.isPresent() ? MqttFault.Login.USER : MqttFault.Login.NOBODY,
+        user.isPresent() ? MqttFault.Login.USER : MqttFault.Login.ANONYMOUS,
         settings.broker().tls().map(tls -> tls::client));
   }
 }

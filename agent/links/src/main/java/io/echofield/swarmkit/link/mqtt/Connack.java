@@ -16,10 +16,11 @@ import java.util.Optional;
  * @param receiveMaximum maximum number of unacknowledged publishes
  * @param packetBytesMax largest packet that it accepts; {@link Integer#MAX_VALUE} if it gives none
  * @param qosMax the highest QoS that the broker supports
- * @param retains whether it stores retained messages
+ * @param retainAvailable whether it stores retained messages
  * @param reason the broker's reason string; may be empty
- * @param otherServer address that the broker gives instead of its own; may be empty
- * @param gateways whether members may publish the health of other nodes ({@link GatewayRight})
+ * @param serverReference address that the broker gives instead of its own; may be empty
+ * @param allowsGateways whether members may publish the health of other nodes ({@link
+ *     GatewayRight})
  * @param keepAliveSeconds the broker closes the connection if it receives nothing for 1.5 times as
  *     long; {@link Integer#MAX_VALUE} if it gives no time of its own
  */
@@ -28,10 +29,10 @@ record Connack(
     int receiveMaximum,
     int packetBytesMax,
     int qosMax,
-    boolean retains,
+    boolean retainAvailable,
     String reason,
-    String otherServer,
-    boolean gateways,
+    String serverReference,
+    boolean allowsGateways,
     int keepAliveSeconds) {
   /** Maximum number of bytes parsed from a CONNACK. Properties beyond it are ignored. */
   static final int BYTES_MAX = 1_024;
@@ -46,13 +47,13 @@ record Connack(
   private static final int KEEP_ALIVE = 0x13;
   private static final int RECEIVE_MAXIMUM = 0x21;
   private static final int QOS_MAX = 0x24;
-  private static final int RETAINS = 0x25;
+  private static final int RETAIN_AVAILABLE = 0x25;
   private static final int USER_PROPERTY = 0x26;
   private static final int PACKET_BYTES_MAX = 0x27;
 
   /** Returns an answer of which only the code is known. */
   static Connack of(int code) {
-    return new Reading(code).answer();
+    return new Parser(code).build();
   }
 
   /**
@@ -64,34 +65,34 @@ record Connack(
       return Optional.empty();
     }
     ByteBuffer in = ByteBuffer.wrap(body.toArray(), 1, body.size() - 1);
-    Reading reading = new Reading(in.get() & 0xff);
+    Parser parser = new Parser(in.get() & 0xff);
     try {
       if (in.hasRemaining()) { // Only MQTT 5 has properties.
-        int length = number(in);
+        int length = readVarInt(in);
         int end = Math.min(in.limit(), in.position() + length);
-        while (in.position() < end && reading.take(in)) {
+        while (in.position() < end && parser.readProperty(in)) {
           // The loop condition reads one property at a time.
         }
       }
     } catch (BufferUnderflowException e) {
       // The packet is truncated; keep the properties read so far.
     }
-    return Optional.of(reading.answer());
+    return Optional.of(parser.build());
   }
 
   /** Collects the properties of a CONNACK. Absent ones keep their defaults. */
-  private static final class Reading {
+  private static final class Parser {
     private final int code;
     private int receiveMaximum = RECEIVE_MAXIMUM_DEFAULT;
     private int packetBytesMax = Integer.MAX_VALUE;
     private int qosMax = 2;
-    private boolean retains = true;
+    private boolean retainAvailable = true;
     private String reason = "";
-    private String otherServer = "";
-    private boolean gateways;
+    private String serverReference = "";
+    private boolean allowsGateways;
     private int keepAliveSeconds = Integer.MAX_VALUE;
 
-    Reading(int code) {
+    Parser(int code) {
       this.code = code;
     }
 
@@ -99,15 +100,15 @@ record Connack(
      * Reads one property. Returns false if its identifier is unknown, so that the rest cannot be
      * read.
      */
-    boolean take(ByteBuffer in) {
+    boolean readProperty(ByteBuffer in) {
       switch (in.get() & 0xff) {
         case RECEIVE_MAXIMUM -> receiveMaximum = in.getShort() & 0xffff;
         case PACKET_BYTES_MAX ->
             packetBytesMax = (int) Math.min(in.getInt() & 0xffff_ffffL, Integer.MAX_VALUE);
         case QOS_MAX -> qosMax = in.get();
-        case RETAINS -> retains = in.get() != 0;
-        case REASON -> reason = text(in);
-        case SERVER_REFERENCE -> otherServer = text(in);
+        case RETAIN_AVAILABLE -> retainAvailable = in.get() != 0;
+        case REASON -> reason = readString(in);
+        case SERVER_REFERENCE -> serverReference = readString(in);
         case 0x28, 0x29, 0x2a -> in.get();
         case KEEP_ALIVE -> {
           int seconds = in.getShort() & 0xffff;
@@ -115,11 +116,11 @@ record Connack(
         }
         case 0x22 -> in.getShort();
         case 0x11 -> in.getInt();
-        case 0x12, 0x15, 0x16, 0x1a -> text(in);
+        case 0x12, 0x15, 0x16, 0x1a -> readString(in);
         case USER_PROPERTY -> {
-          boolean gateway = text(in).equals(GatewayRight.PROPERTY);
-          text(in);
-          gateways |= gateway;
+          boolean gateway = readString(in).equals(GatewayRight.PROPERTY);
+          readString(in);
+          allowsGateways |= gateway;
         }
         default -> {
           return false;
@@ -128,21 +129,21 @@ record Connack(
       return true;
     }
 
-    Connack answer() {
+    Connack build() {
       return new Connack(
           code,
           receiveMaximum,
           packetBytesMax,
           qosMax,
-          retains,
+          retainAvailable,
           reason,
-          otherServer,
-          gateways,
+          serverReference,
+          allowsGateways,
           keepAliveSeconds);
     }
   }
 
-  private static int number(ByteBuffer in) {
+  private static int readVarInt(ByteBuffer in) {
     int value = 0;
     for (int shift = 0; shift < 28; shift += 7) {
       int next = in.get();
@@ -155,7 +156,7 @@ record Connack(
   }
 
   /** Reads a string. It is untrusted, so control characters are removed before it is shown. */
-  private static String text(ByteBuffer in) {
+  private static String readString(ByteBuffer in) {
     byte[] bytes = new byte[in.getShort() & 0xffff];
     in.get(bytes);
     String text = new String(bytes, StandardCharsets.UTF_8).replaceAll("\\p{C}", " ").strip();

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
-import io.echofield.swarmkit.link.mqtt.BrokerConnection.Hello;
+import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectOptions;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Listener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,22 +25,22 @@ final class ConnectNegotiator {
   // Set at construction.
   private final String name;
   private final Dialler dialler;
-  private final Guest guest;
+  private final Client client;
   private final LineSpeed speed;
 
   private final ProtocolChoice protocol = new ProtocolChoice();
-  private final DisabledFeatures concessions = new DisabledFeatures();
-  private boolean reached;
+  private final DisabledFeatures disabledFeatures = new DisabledFeatures();
+  private boolean serverReached;
   private volatile boolean aborted;
 
   /** The client that wants to connect. */
-  interface Guest {
+  interface Client {
     /**
      * Returns what the next CONNECT sends.
      *
-     * @param made features that the broker refused before, so that CONNECT does without them
+     * @param disabled features that the broker refused before, so that CONNECT does without them
      */
-    Hello hello(DisabledFeatures made, boolean slowLine);
+    ConnectOptions connectOptions(DisabledFeatures disabled, boolean slowLine);
 
     MqttFault.Parties parties(String address);
   }
@@ -48,18 +48,18 @@ final class ConnectNegotiator {
   /**
    * A connection that the broker accepted.
    *
-   * @param answer the broker's CONNACK, if it could be parsed
+   * @param connack the broker's CONNACK, if it could be parsed
    * @param liveness tells whether the broker still answers
-   * @param line measures for how long the connection is idle
+   * @param activity measures for how long the connection is idle
    * @param slowLine whether its keep-alive and timeouts are those of a slow link
    */
-  record Admitted<L>(
+  record AcceptedConnection<L>(
       BrokerConnection connection,
-      Optional<Connack> answer,
+      Optional<Connack> connack,
       BrokerLiveness liveness,
-      ConnectionActivity line,
+      ConnectionActivity activity,
       AnswerTimer timer,
-      Hello hello,
+      ConnectOptions options,
       boolean slowLine,
       L listener) {}
 
@@ -67,12 +67,12 @@ final class ConnectNegotiator {
   static final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
     private final transient MqttFault fault;
-    private final boolean again;
+    private final boolean retryNow;
 
-    RefusedException(MqttFault fault, boolean again) {
+    RefusedException(MqttFault fault, boolean retryNow) {
       super(fault.reason());
       this.fault = fault;
-      this.again = again;
+      this.retryNow = retryNow;
     }
 
     MqttFault fault() {
@@ -80,8 +80,8 @@ final class ConnectNegotiator {
     }
 
     /** Whether to try another address immediately. */
-    boolean again() {
-      return again;
+    boolean shouldRetryNow() {
+      return retryNow;
     }
   }
 
@@ -92,29 +92,33 @@ final class ConnectNegotiator {
    * @param traffic counts the connections' bytes
    */
   ConnectNegotiator(
-      String name, MqttLinkSettings.Broker broker, Guest guest, Traffic traffic, LineSpeed speed) {
+      String name,
+      MqttLinkSettings.Broker broker,
+      Client client,
+      Traffic traffic,
+      LineSpeed speed) {
     this.speed = speed;
     this.name = name;
     this.dialler = new Dialler(broker, traffic, speed);
-    this.guest = guest;
+    this.client = client;
   }
 
-  DisabledFeatures concessions() {
-    return concessions;
+  DisabledFeatures disabledFeatures() {
+    return disabledFeatures;
   }
 
-  /** Moves on to the broker's next address; see {@link Dialler#avoid}. */
-  boolean avoid() {
-    return dialler.avoid();
+  /** Moves on to the broker's next address; see {@link Dialler#skipAddress}. */
+  boolean skipAddress() {
+    return dialler.skipAddress();
   }
 
   /** Records that the broker serves this node over the current connection. */
-  void worked() {
-    dialler.worked();
+  void recordSuccess() {
+    dialler.recordSuccess();
   }
 
   MqttFault.Parties parties() {
-    return guest.parties(dialler.current().text());
+    return client.parties(dialler.current().text());
   }
 
   /** Returns the MQTT version of the last connection. */
@@ -123,8 +127,8 @@ final class ConnectNegotiator {
   }
 
   /** Whether the last attempt reached a server, so that it cost more than a few packets. */
-  boolean reached() {
-    return reached;
+  boolean wasServerReached() {
+    return serverReached;
   }
 
   /** Ends the current attempt and all later ones. Thread-safe. */
@@ -134,9 +138,9 @@ final class ConnectNegotiator {
   }
 
   /** Closes what is left of the last connection. */
-  void leave() throws InterruptedException {
-    dialler.hangUp();
-    PahoThreads.endSenders();
+  void releaseConnection() throws InterruptedException {
+    dialler.closeSocket();
+    PahoThreads.stopSenders();
   }
 
   /**
@@ -145,68 +149,70 @@ final class ConnectNegotiator {
    * @param listeners creates a listener for each connection
    * @throws RefusedException if the broker refused or did not answer; the connection is closed then
    */
-  <L extends Listener> Admitted<L> enter(Function<BrokerConnection, L> listeners)
+  <L extends Listener> AcceptedConnection<L> connect(Function<BrokerConnection, L> listeners)
       throws RefusedException, InterruptedException {
-    concessions.reconnects(LinkThread.monoMillis());
+    disabledFeatures.onReconnect(LinkThread.monoMillis());
     boolean measured = false;
     while (true) {
-      BrokerConnection connection = protocol.next();
+      BrokerConnection connection = protocol.newConnection();
       L listener = listeners.apply(connection);
-      Supplier<Optional<Connack>> answer = Optional::empty;
+      Supplier<Optional<Connack>> connack = Optional::empty;
       try {
-        reached = false;
+        serverReached = false;
         DialledSocket socket = dialler.dial();
-        reached = true;
-        answer = socket::connack;
+        serverReached = true;
+        connack = socket::connack;
         if (aborted) {
           throw new IOException("stopped");
         }
         // The keep-alive is fixed by CONNECT, so reconnect once if the link speed was misjudged.
         boolean slowLine = measured ? speed.isSlow() : speed.seemsSlow();
-        Hello hello =
-            guest
-                .hello(concessions, slowLine)
+        ConnectOptions options =
+            client
+                .connectOptions(disabledFeatures, slowLine)
                 .withKeepAliveOfAtLeast(slowLine ? speed.timeoutMillis(0) : 0);
-        connection.open(socket, hello, listener, dialler.answerMillisMax());
+        connection.open(socket, options, listener, dialler.answerMillisMax());
         measure(connection, socket.timer());
         boolean misjudged = !measured && slowLine != speed.isSlow();
         measured = true;
-        if (!protocol.connected() || misjudged) {
-          connection.leave(); // Send DISCONNECT, so that the broker does not publish the will.
+        if (!protocol.onConnected() || misjudged) {
+          connection.disconnect(); // Send DISCONNECT, so that the broker does not publish the will.
           close(connection);
           continue;
         }
-        dialler.welcomed();
-        return new Admitted<>(
+        dialler.recordAccepted();
+        return new AcceptedConnection<>(
             connection,
-            answer.get(),
+            connack.get(),
             socket.liveness(),
-            socket.line(),
+            socket.activity(),
             socket.timer(),
-            hello,
+            options,
             slowLine,
             listener);
       } catch (IOException e) {
-        throw refused(connection, MqttFault.ofDial(e, parties()).on(speed), false);
+        throw closeAndRefuse(
+            connection, MqttFault.ofDial(e, parties()).withSlowLinkHint(speed), false);
         // The password file, which is read for each attempt, is unreadable.
       } catch (UncheckedIOException e) {
-        throw refused(
-            connection, MqttFault.lasting(e.getMessage(), "make the file readable"), false);
+        throw closeAndRefuse(
+            connection, MqttFault.persistent(e.getMessage(), "make the file readable"), false);
       } catch (RuntimeException e) { // Paho throws unchecked exceptions with some broken brokers.
         log.warn("link={} failure=\"{}\"", name, e.toString(), e);
-        throw refused(connection, MqttFault.passing("the MQTT client failed: " + e, ""), false);
+        throw closeAndRefuse(
+            connection, MqttFault.temporary("the MQTT client failed: " + e, ""), false);
       } catch (ConnectException e) {
-        int code = code(e, answer.get());
-        failed(code);
+        int code = code(e, connack.get());
+        recordFailure(code);
         if (aborted || !mayTryAgain(code)) {
           MqttFault fault =
               dialler.isKnown() || speed.seemsSlow()
-                  ? MqttFault.ofReturn(code, e, answer.get(), parties())
-                  : MqttFault.ofConnect(code, e, answer.get(), parties());
-          throw refused(
+                  ? MqttFault.ofKnownBroker(code, e, connack.get(), parties())
+                  : MqttFault.ofConnect(code, e, connack.get(), parties());
+          throw closeAndRefuse(
               connection,
-              answer.get().isEmpty() ? fault.on(speed) : fault,
-              !aborted && dialler.avoid());
+              connack.get().isEmpty() ? fault.withSlowLinkHint(speed) : fault,
+              !aborted && dialler.skipAddress());
         }
         close(connection);
       }
@@ -227,36 +233,36 @@ final class ConnectNegotiator {
    * Records the code of a failed CONNECT or first SUBSCRIBE. After a timeout, the next attempt
    * waits longer.
    */
-  void failed(int code) {
+  void recordFailure(int code) {
     if (code == MqttFault.NO_ANSWER) {
       speed.timedOut();
     }
   }
 
   /** Returns the code of the CONNACK, because Paho does not know all codes of brokers. */
-  private static int code(ConnectException e, Optional<Connack> answer) {
-    return answer
+  private static int code(ConnectException e, Optional<Connack> connack) {
+    return connack
         .map(Connack::code)
-        .filter(said -> said >= BrokerConnection.REASON_REFUSED_MIN)
+        .filter(connackCode -> connackCode >= BrokerConnection.REASON_REFUSED_MIN)
         .orElse(e.code());
   }
 
   private boolean mayTryAgain(int code) {
-    if (protocol.failed(code)) {
+    if (protocol.onFailure(code)) {
       log.info("link={} reason=\"refused; trying the other version of MQTT\"", name);
       return true;
     }
-    return concessions.refused(code);
+    return disabledFeatures.onConnectRefused(code);
   }
 
-  private RefusedException refused(BrokerConnection connection, MqttFault fault, boolean again)
-      throws InterruptedException {
+  private RefusedException closeAndRefuse(
+      BrokerConnection connection, MqttFault fault, boolean retryNow) throws InterruptedException {
     close(connection);
-    return new RefusedException(aborted ? MqttFault.STOPPED : fault, again);
+    return new RefusedException(aborted ? MqttFault.STOPPED : fault, retryNow);
   }
 
   private void close(BrokerConnection connection) throws InterruptedException {
     connection.abandon();
-    leave();
+    releaseConnection();
   }
 }

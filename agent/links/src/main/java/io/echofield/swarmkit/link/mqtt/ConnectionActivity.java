@@ -18,48 +18,50 @@ final class ConnectionActivity {
   private final AtomicLong bytes = new AtomicLong();
 
   // Guarded by this.
-  private long movedMillis;
-  private long sentMillis;
-  private boolean asked;
-  private long unprovenMillis;
-  private long survivedMillis;
+  private long lastActivityMillis;
+  private long lastSentMillis;
+  private boolean awaitingResponse;
+  private long unconfirmedIdleMillis;
+  private long survivedIdleMillis;
 
   ConnectionActivity(Traffic traffic, long monoMillis) {
     this.traffic = traffic;
-    this.movedMillis = monoMillis;
-    this.sentMillis = monoMillis;
+    this.lastActivityMillis = monoMillis;
+    this.lastSentMillis = monoMillis;
   }
 
   /** Reports that something was sent. */
-  synchronized void sent(long monoMillis) {
-    unprovenMillis = Math.max(unprovenMillis, monoMillis - movedMillis);
-    movedMillis = monoMillis;
-    sentMillis = monoMillis;
-    asked = true;
+  synchronized void onSend(long monoMillis) {
+    unconfirmedIdleMillis = Math.max(unconfirmedIdleMillis, monoMillis - lastActivityMillis);
+    lastActivityMillis = monoMillis;
+    lastSentMillis = monoMillis;
+    awaitingResponse = true;
   }
 
   /** Reports that something arrived, so the connection survived its idle times until now. */
-  synchronized void heard(long monoMillis) {
-    survivedMillis = Math.max(survivedMillis, Math.max(unprovenMillis, monoMillis - movedMillis));
-    movedMillis = monoMillis;
-    unprovenMillis = 0;
-    asked = false;
+  synchronized void onReceive(long monoMillis) {
+    survivedIdleMillis =
+        Math.max(
+            survivedIdleMillis, Math.max(unconfirmedIdleMillis, monoMillis - lastActivityMillis));
+    lastActivityMillis = monoMillis;
+    unconfirmedIdleMillis = 0;
+    awaitingResponse = false;
   }
 
   /** Returns for how long nothing was sent or received. */
   synchronized long idleMillis(long monoMillis) {
-    return monoMillis - movedMillis;
+    return monoMillis - lastActivityMillis;
   }
 
   /** Returns for how long nothing was sent. */
-  synchronized long unsentMillis(long monoMillis) {
-    return monoMillis - sentMillis;
+  synchronized long millisSinceLastSend(long monoMillis) {
+    return monoMillis - lastSentMillis;
   }
 
   /** Returns the longest idle time that the connection survived since the last call; 0: none. */
   synchronized long takeSurvivedMillis() {
-    long survived = survivedMillis;
-    survivedMillis = 0;
+    long survived = survivedIdleMillis;
+    survivedIdleMillis = 0;
     return survived;
   }
 
@@ -67,8 +69,8 @@ final class ConnectionActivity {
    * Returns the longest idle period since data was last received, which the connection is not yet
    * known to have survived. Time spent waiting for a response is excluded.
    */
-  synchronized long unprovenMillis(long monoMillis) {
-    return asked ? unprovenMillis : monoMillis - movedMillis;
+  synchronized long unconfirmedIdleMillis(long monoMillis) {
+    return awaitingResponse ? unconfirmedIdleMillis : monoMillis - lastActivityMillis;
   }
 
   /** Returns the bytes sent and received so far. */
@@ -76,7 +78,7 @@ final class ConnectionActivity {
     return bytes.get();
   }
 
-  InputStream counting(InputStream input) {
+  InputStream countingStream(InputStream input) {
     return new FilterInputStream(input) {
       @Override
       public int read() throws IOException {
@@ -90,14 +92,14 @@ final class ConnectionActivity {
         if (read > 0) {
           traffic.read(read);
           bytes.addAndGet(read);
-          heard(LinkThread.monoMillis());
+          onReceive(LinkThread.monoMillis());
         }
         return read;
       }
     };
   }
 
-  OutputStream counting(OutputStream output) {
+  OutputStream countingStream(OutputStream output) {
     return new FilterOutputStream(output) {
       @Override
       public void write(int one) throws IOException {
@@ -107,7 +109,7 @@ final class ConnectionActivity {
       @Override
       public void write(byte[] source, int offset, int length) throws IOException {
         // Record the write before making it, so that a response is never timed before its request.
-        sent(LinkThread.monoMillis());
+        onSend(LinkThread.monoMillis());
         traffic.written(length);
         bytes.addAndGet(length);
         out.write(source, offset, length);

@@ -8,12 +8,12 @@ import java.util.Optional;
  *
  * @param window maximum number of publishes in flight
  * @param frameBytesMax largest payload
- * @param retains whether the broker stores retained messages
+ * @param retainAvailable whether the broker stores retained messages
  * @param qosMax 0 or 1
- * @param gateways whether the swarm's broker lets this node publish the health of others
+ * @param allowsGateways whether the swarm's broker lets this node publish the health of others
  */
 record ConnectionLimits(
-    int window, int frameBytesMax, boolean retains, int qosMax, boolean gateways) {
+    int window, int frameBytesMax, boolean retainAvailable, int qosMax, boolean allowsGateways) {
   /**
    * Maximum number of publishes in flight. More gain nothing on a LAN and would fill a slow link
    * with payloads that may be stale by then.
@@ -39,15 +39,15 @@ record ConnectionLimits(
    * @param topicBytesMax length of the longest topic
    */
   static ConnectionLimits of(
-      Optional<Connack> connack, DisabledFeatures concessions, int topicBytesMax) {
-    Connack said = connack.orElseGet(() -> Connack.of(0));
-    int packet = Math.min(said.packetBytesMax(), concessions.packetBytesMax());
+      Optional<Connack> connack, DisabledFeatures disabledFeatures, int topicBytesMax) {
+    Connack announced = connack.orElseGet(() -> Connack.of(0));
+    int packet = Math.min(announced.packetBytesMax(), disabledFeatures.packetBytesMax());
     return new ConnectionLimits(
-        window(connack.isPresent() ? said.receiveMaximum() : 1),
+        window(connack.isPresent() ? announced.receiveMaximum() : 1),
         Math.min(LinkLimits.LAN_FRAME_BYTES, packet - ENVELOPE_BYTES - topicBytesMax),
-        said.retains() && concessions.retains(),
-        Math.min(said.qosMax(), concessions.qosMax()),
-        said.gateways());
+        announced.retainAvailable() && disabledFeatures.isRetainEnabled(),
+        Math.min(announced.qosMax(), disabledFeatures.qosMax()),
+        announced.allowsGateways());
   }
 
   /**

@@ -15,28 +15,28 @@ final class DeliveryGate {
   static final int EARLY_BYTES_MAX = 4 * 1024 * 1024;
 
   private enum State {
-    EARLY,
+    BUFFERING,
     OPEN,
     CLOSED
   }
 
-  private final Deque<Runnable> early = new ArrayDeque<>();
-  private State state = State.EARLY;
-  private long earlyBytes;
+  private final Deque<Runnable> buffered = new ArrayDeque<>();
+  private State state = State.BUFFERING;
+  private long bufferedBytes;
 
   /**
    * Runs the delivery now, or when the gate opens, but never after it has closed. Returns false if
    * the buffer is full.
    */
-  synchronized boolean pass(Runnable delivery, int bytes) {
+  synchronized boolean deliver(Runnable delivery, int bytes) {
     switch (state) {
       case OPEN -> delivery.run();
-      case EARLY -> {
-        if (early.size() >= EARLY_FRAMES_MAX || earlyBytes + bytes > EARLY_BYTES_MAX) {
+      case BUFFERING -> {
+        if (buffered.size() >= EARLY_FRAMES_MAX || bufferedBytes + bytes > EARLY_BYTES_MAX) {
           return false;
         }
-        early.add(delivery);
-        earlyBytes += bytes;
+        buffered.add(delivery);
+        bufferedBytes += bytes;
       }
       case CLOSED -> {
         // Drop the delivery, because the node was told that the link is down.
@@ -45,19 +45,19 @@ final class DeliveryGate {
     return true;
   }
 
-  /** Runs {@code first}, then the waiting deliveries, and lets later ones pass. */
-  synchronized void open(Runnable first) {
-    first.run();
+  /** Runs {@code onOpen}, then the waiting deliveries, and lets later ones pass. */
+  synchronized void open(Runnable onOpen) {
+    onOpen.run();
     state = State.OPEN;
-    early.forEach(Runnable::run);
-    early.clear();
+    buffered.forEach(Runnable::run);
+    buffered.clear();
   }
 
   /** Closes the gate; returns whether it was open. */
   synchronized boolean close() {
     boolean wasOpen = state == State.OPEN;
     state = State.CLOSED;
-    early.clear();
+    buffered.clear();
     return wasOpen;
   }
 }

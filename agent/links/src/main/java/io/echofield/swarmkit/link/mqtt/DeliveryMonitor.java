@@ -13,7 +13,7 @@ final class DeliveryMonitor {
    * node's own beacon immediately. A broker that is busy with a backlog has delivered something
    * else by then.
    */
-  static final long RETURN_MILLIS_MAX = 10_000;
+  static final long ECHO_TIMEOUT_MILLIS = 10_000;
 
   /**
    * Longest wait for the answer to any publish while some are in flight. The link notices a broker
@@ -31,13 +31,13 @@ final class DeliveryMonitor {
   private static final long BACKLOG_GAP_MILLIS = 10_000;
 
   private long slowTimeoutMillis;
-  private boolean taken;
-  private boolean heard;
-  private long heardMillis;
-  private long beaconMillis = Long.MAX_VALUE;
+  private boolean anyAccepted;
+  private boolean anyReceived;
+  private long lastReceivedMillis;
+  private long firstBeaconMillis = Long.MAX_VALUE;
 
   /** Extends the timeouts for a slow link. */
-  synchronized void allow(long timeoutMillis) {
+  synchronized void setSlowTimeout(long timeoutMillis) {
     slowTimeoutMillis = timeoutMillis;
   }
 
@@ -46,15 +46,15 @@ final class DeliveryMonitor {
    *
    * @param beacon whether it was this node's beacon, to which it has subscribed itself
    */
-  synchronized void taken(boolean beacon, long monoMillis) {
-    taken = true;
-    beaconMillis = beacon ? Math.min(beaconMillis, monoMillis) : beaconMillis;
+  synchronized void onAccepted(boolean beacon, long monoMillis) {
+    anyAccepted = true;
+    firstBeaconMillis = beacon ? Math.min(firstBeaconMillis, monoMillis) : firstBeaconMillis;
   }
 
   /** Reports that the broker delivered a message. */
-  synchronized void heard(long monoMillis) {
-    heard = true;
-    heardMillis = monoMillis;
+  synchronized void onReceive(long monoMillis) {
+    anyReceived = true;
+    lastReceivedMillis = monoMillis;
   }
 
   /**
@@ -69,7 +69,7 @@ final class DeliveryMonitor {
       // One large message takes minutes on a slow link. BrokerLiveness notices if no bytes arrive.
       return monoMillis - sinceMillis > SLOW_BACKLOG_MILLIS_MAX;
     }
-    boolean backlog = heard && monoMillis - heardMillis < BACKLOG_GAP_MILLIS;
+    boolean backlog = anyReceived && monoMillis - lastReceivedMillis < BACKLOG_GAP_MILLIS;
     return monoMillis - sinceMillis > (backlog ? BACKLOG_MILLIS_MAX : ANSWER_MILLIS_MAX);
   }
 
@@ -79,7 +79,7 @@ final class DeliveryMonitor {
    * @param denied whether the broker refused a topic that has not worked since
    */
   synchronized State state(boolean denied, long monoMillis) {
-    if (taken) {
+    if (anyAccepted) {
       return isSilent(monoMillis) ? State.DOWN : State.UP;
     }
     return denied ? State.DOWN : State.CONNECTING;
@@ -87,8 +87,8 @@ final class DeliveryMonitor {
 
   /** Whether the broker accepts messages but delivers none. */
   synchronized boolean isSilent(long monoMillis) {
-    return !heard
-        && beaconMillis != Long.MAX_VALUE
-        && monoMillis - beaconMillis > RETURN_MILLIS_MAX + slowTimeoutMillis;
+    return !anyReceived
+        && firstBeaconMillis != Long.MAX_VALUE
+        && monoMillis - firstBeaconMillis > ECHO_TIMEOUT_MILLIS + slowTimeoutMillis;
   }
 }

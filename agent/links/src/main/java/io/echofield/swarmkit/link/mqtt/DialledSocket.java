@@ -49,22 +49,22 @@ final class DialledSocket extends Socket {
   private final Socket socket;
   private final PacketLimiter input;
   private final OutputStream output;
-  private final CountDownLatch clientSpoke = new CountDownLatch(1);
+  private final CountDownLatch firstWrite = new CountDownLatch(1);
   private final BrokerLiveness liveness = new BrokerLiveness(LinkThread.monoMillis());
-  private final ConnectionActivity line;
+  private final ConnectionActivity activity;
   private final AnswerTimer timer;
 
   private DialledSocket(
       Socket socket,
       InputStream input,
       OutputStream output,
-      ConnectionActivity line,
+      ConnectionActivity activity,
       LineSpeed speed) {
     this.socket = socket;
-    this.line = line;
-    this.timer = new AnswerTimer(speed, line);
-    this.input = new PacketLimiter(new HearingInput(input), () -> timer.answered(AnswerTimer.PING));
-    this.output = new SpeakingOutput(output);
+    this.activity = activity;
+    this.timer = new AnswerTimer(speed, activity);
+    this.input = new PacketLimiter(new GatedInput(input), () -> timer.onResponse(AnswerTimer.PING));
+    this.output = new MonitoredOutput(output);
   }
 
   /**
@@ -112,31 +112,31 @@ final class DialledSocket extends Socket {
     }
     speed.dialled(LinkThread.monoMillis() - startMillis);
     int millisMax = (int) speed.timeoutMillis(handshakeMillis);
-    Socket socket = endpoint.proxy().isPresent() ? throughProxy(raw, millisMax, endpoint) : raw;
+    Socket socket = endpoint.proxy().isPresent() ? openTunnel(raw, millisMax, endpoint) : raw;
     traffic.connected(socket instanceof SSLSocket);
     if (socket instanceof SSLSocket tls) {
       SSLParameters parameters = tls.getSSLParameters();
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
       tls.setSSLParameters(parameters);
       tls.setSoTimeout(millisMax);
-      shakeHands(tls);
+      handshake(tls);
     }
-    ConnectionActivity line = new ConnectionActivity(traffic, LinkThread.monoMillis());
-    InputStream input = line.counting(socket.getInputStream());
-    OutputStream output = line.counting(socket.getOutputStream());
+    ConnectionActivity activity = new ConnectionActivity(traffic, LinkThread.monoMillis());
+    InputStream input = activity.countingStream(socket.getInputStream());
+    OutputStream output = activity.countingStream(socket.getOutputStream());
     if (endpoint.webSocket().isEmpty()) {
-      return new DialledSocket(socket, input, output, line, speed);
+      return new DialledSocket(socket, input, output, activity, speed);
     }
     socket.setSoTimeout(millisMax);
     WebSocketStreams streams = WebSocketStreams.open(input, output, endpoint.webSocket().get());
-    return new DialledSocket(socket, streams.input(), streams.output(), line, speed);
+    return new DialledSocket(socket, streams.input(), streams.output(), activity, speed);
   }
 
   /**
    * Opens a tunnel through the proxy and layers TLS on it if configured, without starting the
    * handshake.
    */
-  private static Socket throughProxy(Socket raw, int millisMax, Endpoint endpoint)
+  private static Socket openTunnel(Socket raw, int millisMax, Endpoint endpoint)
       throws IOException {
     ProxyServer proxy = endpoint.proxy().orElseThrow();
     Address server = endpoint.server();
@@ -162,7 +162,7 @@ final class DialledSocket extends Socket {
    * take long to start, and a client that is abandoned meanwhile leaves them running for ever.
    */
   void awaitClientStart() {
-    Daemons.await(clientSpoke, CLIENT_START_MILLIS_MAX);
+    Daemons.await(firstWrite, CLIENT_START_MILLIS_MAX);
   }
 
   /** Returns the detector for an unresponsive broker. */
@@ -175,15 +175,15 @@ final class DialledSocket extends Socket {
   }
 
   /** Returns the tracker of the connection's traffic and idle time. */
-  ConnectionActivity line() {
-    return line;
+  ConnectionActivity activity() {
+    return activity;
   }
 
   /**
    * Completes the TLS handshake. A server that closes the connection or stays silent does not speak
    * TLS; the network to it works.
    */
-  private static void shakeHands(SSLSocket tls) throws IOException {
+  private static void handshake(SSLSocket tls) throws IOException {
     try {
       tls.startHandshake();
     } catch (SocketTimeoutException | SocketException | EOFException e) {
@@ -268,7 +268,7 @@ final class DialledSocket extends Socket {
    */
   @Override
   public synchronized void close() throws IOException {
-    clientSpoke.countDown();
+    firstWrite.countDown();
     socket.close();
   }
 
@@ -286,8 +286,8 @@ final class DialledSocket extends Socket {
    * Blocks reads, even of the end of the stream, until the client has sent something. Reports each
    * read to {@link BrokerLiveness}.
    */
-  private final class HearingInput extends FilterInputStream {
-    HearingInput(InputStream input) {
+  private final class GatedInput extends FilterInputStream {
+    GatedInput(InputStream input) {
       super(input);
     }
 
@@ -300,30 +300,30 @@ final class DialledSocket extends Socket {
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
       try {
-        clientSpoke.await();
+        firstWrite.await();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new IOException("interrupted while waiting for the client to send CONNECT", e);
       }
       int count = in.read(target, offset, length);
-      liveness.heard();
+      liveness.onReceive();
       if (count > 0) {
-        timer.answered(AnswerTimer.CONNECT);
+        timer.onResponse(AnswerTimer.CONNECT);
       }
       return count;
     }
 
     @Override
     public int available() throws IOException {
-      return clientSpoke.getCount() == 0 ? in.available() : 0;
+      return firstWrite.getCount() == 0 ? in.available() : 0;
     }
   }
 
-  private final class SpeakingOutput extends FilterOutputStream {
+  private final class MonitoredOutput extends FilterOutputStream {
     /** First of the two bytes of a PINGREQ, which Paho writes in one call. */
     private static final byte PINGREQ = (byte) 0xc0;
 
-    SpeakingOutput(OutputStream output) {
+    MonitoredOutput(OutputStream output) {
       super(output);
     }
 
@@ -335,16 +335,16 @@ final class DialledSocket extends Socket {
     @Override
     public void write(byte[] source, int offset, int length) throws IOException {
       if (length == 2 && source[offset] == PINGREQ) {
-        liveness.asked();
-        timer.sent(AnswerTimer.PING, length, 0);
-      } else if (clientSpoke.getCount() > 0) {
-        timer.sent(AnswerTimer.CONNECT, length, 0);
+        liveness.onRequest();
+        timer.onRequest(AnswerTimer.PING, length, 0);
+      } else if (firstWrite.getCount() > 0) {
+        timer.onRequest(AnswerTimer.CONNECT, length, 0);
       }
       try {
         out.write(source, offset, length);
       } finally {
         // Release the reader even if the write failed, so that it sees the end of the stream.
-        clientSpoke.countDown();
+        firstWrite.countDown();
       }
     }
   }

@@ -32,28 +32,28 @@ import java.util.stream.Stream;
  * connection, the node tries a direct one.
  *
  * <p>The next search starts with the address that answered last, or after one that was reported to
- * {@link #avoid}. While there are other addresses to try, each gets only a short time; a slow link
- * gets its longer time after all of them have failed. Not thread-safe, except for {@link #abort}
- * and {@link #worked}.
+ * {@link #skipAddress}. While there are other addresses to try, each gets only a short time; a slow
+ * link gets its longer time after all of them have failed. Not thread-safe, except for {@link
+ * #abort} and {@link #recordSuccess}.
  */
 final class Dialler {
   /**
    * Connect timeout for each of several addresses; a single one gets {@link
    * DialledSocket#DIAL_MILLIS_MAX}.
    */
-  private static final int ONE_OF_MANY_MILLIS_MAX = 2_000;
+  private static final int FAILOVER_DIAL_MILLIS = 2_000;
 
   /**
    * Timeout for CONNACK at one of several addresses. A broker that hangs still accepts connections,
    * because its kernel does.
    */
-  private static final long ONE_OF_MANY_ANSWER_MILLIS_MAX = 4_000;
+  private static final long FAILOVER_CONNACK_MILLIS = 4_000;
 
   /**
    * Maximum number of IP addresses tried for one name; a name with more belongs to a service in
    * which any of them answers.
    */
-  private static final int ADDRESSES_OF_NAME_MAX = 8;
+  private static final int ADDRESSES_PER_NAME_MAX = 8;
 
   /**
    * Maximum number of failed IP addresses to remember. A name may resolve to different machines
@@ -66,12 +66,12 @@ final class Dialler {
   private final Traffic traffic;
   private final LineSpeed speed;
 
-  private final Set<Address> brokers = new HashSet<>();
-  private final Set<InetAddress> avoided = new LinkedHashSet<>();
-  private InetAddress answering;
-  private int first;
+  private final Set<Address> knownBrokers = new HashSet<>();
+  private final Set<InetAddress> failedAddresses = new LinkedHashSet<>();
+  private InetAddress connectedAddress;
+  private int currentIndex;
   private volatile int refusals;
-  private volatile boolean patient;
+  private volatile boolean useFullTimeouts;
   private volatile Socket socket;
   private volatile boolean aborted;
 
@@ -99,23 +99,23 @@ final class Dialler {
 
   /** Returns the address that answered last, or the first one. */
   Address current() {
-    return broker.addresses().get(first);
+    return broker.addresses().get(currentIndex);
   }
 
   DialledSocket dial() throws IOException {
     List<Address> addresses = broker.addresses();
     Map<Address, IOException> failures = new LinkedHashMap<>();
     for (int i = 0; i < addresses.size(); i++) {
-      int index = (first + i) % addresses.size();
+      int index = (currentIndex + i) % addresses.size();
       try {
         DialledSocket dialled = dial(addresses.get(index));
-        first = index;
+        currentIndex = index;
         return dialled;
       } catch (IOException e) {
-        failures.put(addresses.get(index), explained(addresses.get(index), e));
+        failures.put(addresses.get(index), reclassify(addresses.get(index), e));
       }
     }
-    patient = true;
+    useFullTimeouts = true;
     if (failures.values().stream().anyMatch(Dialler::isTimeout)) {
       speed.timedOut();
     }
@@ -125,19 +125,19 @@ final class Dialler {
   /** Returns how long to wait for the answer to CONNECT. */
   long answerMillisMax() {
     return speed.timeoutMillis(
-        patient || broker.addresses().size() == 1
+        useFullTimeouts || broker.addresses().size() == 1
             ? speed.retryTimeoutMillis(BrokerConnection.ANSWER_MILLIS_MAX)
-            : ONE_OF_MANY_ANSWER_MILLIS_MAX);
+            : FAILOVER_CONNACK_MILLIS);
   }
 
   /** Reports that the broker at the current address accepted this node. */
-  void welcomed() {
-    brokers.add(current());
+  void recordAccepted() {
+    knownBrokers.add(current());
   }
 
   /** Whether the broker at the current address ever accepted this node. */
   boolean isKnown() {
-    return brokers.contains(current());
+    return knownBrokers.contains(current());
   }
 
   /**
@@ -146,24 +146,24 @@ final class Dialler {
    *
    * @return whether an address is left that was not tried since the last working connection
    */
-  boolean avoid() {
-    if (avoided.size() >= AVOIDED_MAX) {
-      avoided.clear();
+  boolean skipAddress() {
+    if (failedAddresses.size() >= AVOIDED_MAX) {
+      failedAddresses.clear();
     }
     // Remove and re-add the address, so that the latest failure sorts last.
-    avoided.remove(answering);
-    avoided.add(answering);
+    failedAddresses.remove(connectedAddress);
+    failedAddresses.add(connectedAddress);
     int count = broker.addresses().size();
-    first = (first + 1) % count;
+    currentIndex = (currentIndex + 1) % count;
     refusals = (refusals + 1) % count;
-    patient |= refusals == 0 && count > 1;
+    useFullTimeouts |= refusals == 0 && count > 1;
     return refusals != 0;
   }
 
   /** Reports that the broker at the current address serves this node. */
-  void worked() {
+  void recordSuccess() {
     refusals = 0;
-    patient = false;
+    useFullTimeouts = false;
     speed.worked();
   }
 
@@ -174,7 +174,7 @@ final class Dialler {
   }
 
   /** Closes the last connection. */
-  void hangUp() {
+  void closeSocket() {
     Sockets.close(socket);
   }
 
@@ -195,15 +195,19 @@ final class Dialler {
   }
 
   private DialledSocket dial(Address address, Optional<ProxyServer> proxy) throws IOException {
-    List<InetAddress> all = inOrder(resolved(address, proxy), avoided);
+    List<InetAddress> all = sortFailedLast(resolve(address, proxy), failedAddresses);
     int port = proxy.map(ProxyServer::port).orElse(address.port());
-    int count = Math.min(all.size(), ADDRESSES_OF_NAME_MAX);
+    int count = Math.min(all.size(), ADDRESSES_PER_NAME_MAX);
     boolean single = count == 1 && broker.addresses().size() == 1;
-    boolean hurries = !single && !patient && !speed.isSlow();
+    boolean useShortTimeouts = !single && !useFullTimeouts && !speed.isSlow();
     int dialMillis =
-        hurries ? ONE_OF_MANY_MILLIS_MAX : speed.dialTimeoutMillis(DialledSocket.DIAL_MILLIS_MAX);
+        useShortTimeouts
+            ? FAILOVER_DIAL_MILLIS
+            : speed.dialTimeoutMillis(DialledSocket.DIAL_MILLIS_MAX);
     long handshakeMillis =
-        hurries ? ONE_OF_MANY_MILLIS_MAX : speed.retryTimeoutMillis(DialledSocket.DIAL_MILLIS_MAX);
+        useShortTimeouts
+            ? FAILOVER_DIAL_MILLIS
+            : speed.retryTimeoutMillis(DialledSocket.DIAL_MILLIS_MAX);
     DialledSocket.Endpoint endpoint =
         new DialledSocket.Endpoint(
             address,
@@ -228,11 +232,11 @@ final class Dialler {
                   endpoint,
                   traffic,
                   speed);
-          answering = all.get(i);
+          connectedAddress = all.get(i);
           return dialled;
         }
       } catch (IOException e) {
-        reason = reason == null || isSilence(reason) ? e : reason;
+        reason = reason == null || isUnreachable(reason) ? e : reason;
       }
       Sockets.close(raw);
       if (reason instanceof ProxyException refused && refused.isLasting()) {
@@ -243,7 +247,7 @@ final class Dialler {
   }
 
   /** Returns the IP addresses of the broker, or of the proxy, which then resolves the broker's. */
-  private static List<InetAddress> resolved(Address address, Optional<ProxyServer> proxy)
+  private static List<InetAddress> resolve(Address address, Optional<ProxyServer> proxy)
       throws IOException {
     if (proxy.isEmpty()) {
       return List.of(InetAddress.getAllByName(address.host()));
@@ -259,10 +263,11 @@ final class Dialler {
    * Returns all IP addresses of a name, those to avoid last: the kernel of a broker that hangs
    * still answers.
    */
-  static List<InetAddress> inOrder(List<InetAddress> all, Collection<InetAddress> avoided) {
+  static List<InetAddress> sortFailedLast(
+      List<InetAddress> all, Collection<InetAddress> failedAddresses) {
     return Stream.concat(
-            all.stream().filter(any -> !avoided.contains(any)),
-            avoided.stream().filter(all::contains))
+            all.stream().filter(any -> !failedAddresses.contains(any)),
+            failedAddresses.stream().filter(all::contains))
         .toList();
   }
 
@@ -270,9 +275,9 @@ final class Dialler {
    * Treats a missing TLS answer as a timeout if the link is slow, or if TLS worked at this address
    * before: then the broker hangs.
    */
-  private IOException explained(Address address, IOException e) {
+  private IOException reclassify(Address address, IOException e) {
     return e instanceof DialledSocket.NoTlsException
-            && (brokers.contains(address) || speed.seemsSlow())
+            && (knownBrokers.contains(address) || speed.seemsSlow())
         ? new SocketTimeoutException(e.getMessage())
         : e;
   }
@@ -286,7 +291,7 @@ final class Dialler {
   /**
    * Whether the address did not answer at all. A wrong answer is the more useful reason to report.
    */
-  private static boolean isSilence(IOException e) {
+  private static boolean isUnreachable(IOException e) {
     return e instanceof ConnectException
         || e instanceof SocketTimeoutException
         || e instanceof NoRouteToHostException;

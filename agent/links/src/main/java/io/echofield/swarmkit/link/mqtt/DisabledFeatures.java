@@ -7,7 +7,7 @@ package io.echofield.swarmkit.link.mqtt;
  */
 final class DisabledFeatures {
   /** An implementation specific error, with which Azure Event Grid refuses a last will. */
-  static final int RULE_OF_ITS_OWN = 131;
+  static final int IMPLEMENTATION_SPECIFIC_ERROR = 131;
 
   static final int PACKET_TOO_LARGE = 149;
   static final int PAYLOAD_FORMAT_REFUSED = 153;
@@ -23,27 +23,27 @@ final class DisabledFeatures {
   static final int SUSPECT_BYTES_MIN = 1_024;
 
   /** Lifetime of a guessed size limit. It expires because a bad network also closes connections. */
-  static final long GUESS_MILLIS = 86_400_000;
+  static final long GUESS_LIFETIME_MILLIS = 86_400_000;
 
-  private static final long NOT_YET = Long.MAX_VALUE;
+  private static final long NO_EXPIRY = Long.MAX_VALUE;
 
-  private volatile boolean wills = true;
-  private volatile boolean retains = true;
+  private volatile boolean willEnabled = true;
+  private volatile boolean retainEnabled = true;
   private volatile int qosMax = 1;
   private volatile int packetBytesMax = Integer.MAX_VALUE;
   private volatile int guessedBytesMax = Integer.MAX_VALUE;
-  private long guessEndMillis = NOT_YET;
-  private int closes;
+  private long guessEndMillis = NO_EXPIRY;
+  private int consecutiveCloses;
 
   /**
    * Whether CONNECT names a last will. Without one, others notice later that this node vanished.
    */
-  boolean wills() {
-    return wills;
+  boolean isWillEnabled() {
+    return willEnabled;
   }
 
-  boolean retains() {
-    return retains;
+  boolean isRetainEnabled() {
+    return retainEnabled;
   }
 
   /** Returns the highest QoS to use, 0 or 1. */
@@ -56,12 +56,12 @@ final class DisabledFeatures {
   }
 
   /** Called before each new connection, to expire an old guessed size limit. */
-  void reconnects(long monoMillis) {
+  void onReconnect(long monoMillis) {
     if (monoMillis >= guessEndMillis) {
       guessedBytesMax = Integer.MAX_VALUE;
-      guessEndMillis = NOT_YET;
-    } else if (guessedBytesMax < Integer.MAX_VALUE && guessEndMillis == NOT_YET) {
-      guessEndMillis = monoMillis + GUESS_MILLIS;
+      guessEndMillis = NO_EXPIRY;
+    } else if (guessedBytesMax < Integer.MAX_VALUE && guessEndMillis == NO_EXPIRY) {
+      guessEndMillis = monoMillis + GUESS_LIFETIME_MILLIS;
     }
   }
 
@@ -69,14 +69,14 @@ final class DisabledFeatures {
    * Reports that the broker refused CONNECT with this code. Returns whether the next CONNECT can do
    * without the refused feature.
    */
-  boolean refused(int code) {
-    if (code == RULE_OF_ITS_OWN || code == PAYLOAD_FORMAT_REFUSED) {
+  boolean onConnectRefused(int code) {
+    if (code == IMPLEMENTATION_SPECIFIC_ERROR || code == PAYLOAD_FORMAT_REFUSED) {
       // Toggle: if CONNECT is also refused without a will, the will was not the cause.
-      wills = !wills;
-      return !wills;
+      willEnabled = !willEnabled;
+      return !willEnabled;
     }
-    if (code == RETAIN_REFUSED && retains) {
-      retains = false;
+    if (code == RETAIN_REFUSED && retainEnabled) {
+      retainEnabled = false;
       return true;
     }
     if (code == QOS_REFUSED && qosMax > 0) {
@@ -87,11 +87,11 @@ final class DisabledFeatures {
   }
 
   /** Reports that the broker refused a packet of about this size as too large. */
-  void tooLarge(int bytes) {
-    packetBytesMax = Math.min(packetBytesMax, below(bytes));
+  void onPacketTooLarge(int bytes) {
+    packetBytesMax = Math.min(packetBytesMax, reducedLimit(bytes));
   }
 
-  private static int below(int refusedBytes) {
+  private static int reducedLimit(int refusedBytes) {
     return Math.max(refusedBytes / 4, SUSPECT_BYTES_MIN);
   }
 
@@ -100,18 +100,18 @@ final class DisabledFeatures {
    * flight: brokers of MQTT 3.1.1 have no other way to refuse a large one. Returns whether the link
    * now sends smaller packets.
    */
-  boolean closed(int bytes) {
-    closes = bytes > SUSPECT_BYTES_MIN ? closes + 1 : 0;
-    if (closes < CLOSES_MAX) {
+  boolean onClosed(int bytes) {
+    consecutiveCloses = bytes > SUSPECT_BYTES_MIN ? consecutiveCloses + 1 : 0;
+    if (consecutiveCloses < CLOSES_MAX) {
       return false;
     }
-    closes = 0;
-    guessedBytesMax = Math.min(guessedBytesMax, below(bytes));
+    consecutiveCloses = 0;
+    guessedBytesMax = Math.min(guessedBytesMax, reducedLimit(bytes));
     return true;
   }
 
   /** Reports that the broker accepted a packet of this size. */
-  void taken(int bytes) {
-    closes = bytes > SUSPECT_BYTES_MIN ? 0 : closes;
+  void onAccepted(int bytes) {
+    consecutiveCloses = bytes > SUSPECT_BYTES_MIN ? 0 : consecutiveCloses;
   }
 }

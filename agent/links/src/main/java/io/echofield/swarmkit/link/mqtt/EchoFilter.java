@@ -16,13 +16,13 @@ final class EchoFilter {
   static final int PAYLOADS_MAX = 1_024;
 
   // Guarded by this. Holds only hash codes: a rare collision drops one frame, which peers resend.
-  private final Set<Integer> sent = BoundedMap.recentSet(PAYLOADS_MAX);
+  private final Set<Integer> sentHashes = BoundedMap.recentSet(PAYLOADS_MAX);
 
-  synchronized void sent(Bytes payload) {
-    sent.add(payload.hashCode());
+  synchronized void add(Bytes payload) {
+    sentHashes.add(payload.hashCode());
   }
 
   synchronized boolean contains(Bytes payload) {
-    return sent.contains(payload.hashCode());
+    return sentHashes.contains(payload.hashCode());
   }
 }

@@ -17,44 +17,44 @@ final class IdleLimit {
   /** Response timeout after which the connection is considered dead. */
   private static final long ANSWER_MILLIS_MAX = 20_000;
 
-  private static final long FORGET_MILLIS = TimeUnit.DAYS.toMillis(1);
+  private static final long LIMIT_LIFETIME_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   /**
    * The idle times to try: just below whole minutes, which are common network timeouts. Longer ones
    * would save little and delay the last will of a vanished node.
    */
-  private static final List<Long> USUAL_MILLIS =
+  private static final List<Long> DEFAULT_STEPS_MILLIS =
       List.of(25_000L, 55_000L, 115_000L, 175_000L, 235_000L, 290_000L);
 
-  private static final int USUAL_FIRST = 2;
+  private static final int DEFAULT_INITIAL_STEP = 2;
 
   private static final int MARGIN_SECONDS = 10;
-  private static final int DEATHS_MIN = 2;
+  private static final int FAILURES_MIN = 2;
   private static final int NONE = -1;
 
   // Set at construction.
   private final List<Long> steps;
-  private final int first;
+  private final int initialStep;
   private final long answerMillisMax;
 
   private int step;
-  private int proven = NONE;
-  private int deaths;
+  private int confirmedStep = NONE;
+  private int failures;
   private long limitedUntilMillis = Long.MIN_VALUE;
 
   /**
    * @param steps the idle times to try, ascending
-   * @param first the index of the initial idle time
+   * @param initialStep the index of the initial idle time
    */
-  IdleLimit(List<Long> steps, int first, long answerMillisMax) {
+  IdleLimit(List<Long> steps, int initialStep, long answerMillisMax) {
     this.steps = List.copyOf(steps);
-    this.first = first;
+    this.initialStep = initialStep;
     this.answerMillisMax = answerMillisMax;
-    this.step = first;
+    this.step = initialStep;
   }
 
   static IdleLimit defaults() {
-    return new IdleLimit(USUAL_MILLIS, USUAL_FIRST, ANSWER_MILLIS_MAX);
+    return new IdleLimit(DEFAULT_STEPS_MILLIS, DEFAULT_INITIAL_STEP, ANSWER_MILLIS_MAX);
   }
 
   /** Returns the idle time after which a ping is sent. */
@@ -81,10 +81,10 @@ final class IdleLimit {
   }
 
   /** Reports that a connection still worked after this idle time. */
-  void survived(long idleMillis, long monoMillis) {
+  void recordSuccess(long idleMillis, long monoMillis) {
     if (idleMillis >= millis()) {
-      proven = Math.max(proven, step);
-      deaths = 0;
+      confirmedStep = Math.max(confirmedStep, step);
+      failures = 0;
       if (monoMillis >= limitedUntilMillis) {
         step = Math.min(step + 1, steps.size() - 1);
       }
@@ -92,19 +92,19 @@ final class IdleLimit {
   }
 
   /** Reports that a connection was dead after this idle time. */
-  void died(long idleMillis, long monoMillis) {
+  void recordFailure(long idleMillis, long monoMillis) {
     if (idleMillis < steps.get(0)) {
       return; // No network drops an idle connection this soon, so the cause was something else.
     }
-    boolean tried = step > proven && idleMillis >= millis();
-    deaths++;
-    if (!tried && deaths < DEATHS_MIN) {
+    boolean wasTrial = step > confirmedStep && idleMillis >= millis();
+    failures++;
+    if (!wasTrial && failures < FAILURES_MIN) {
       return;
     }
     // If an idle time that worked before now fails, the node may be on another network.
-    step = Math.max(0, tried ? step - 1 : Math.min(step - 1, first));
-    proven = tried ? proven : NONE;
-    deaths = 0;
-    limitedUntilMillis = monoMillis + FORGET_MILLIS;
+    step = Math.max(0, wasTrial ? step - 1 : Math.min(step - 1, initialStep));
+    confirmedStep = wasTrial ? confirmedStep : NONE;
+    failures = 0;
+    limitedUntilMillis = monoMillis + LIMIT_LIFETIME_MILLIS;
   }
 }

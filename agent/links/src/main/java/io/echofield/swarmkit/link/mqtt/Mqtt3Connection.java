@@ -35,15 +35,18 @@ final class Mqtt3Connection implements BrokerConnection {
   private long timeoutMillis;
 
   @Override
-  public void open(DialledSocket socket, Hello hello, Listener told, long answerMillisMax)
+  public void open(
+      DialledSocket socket, ConnectOptions hello, Listener eventListener, long answerMillisMax)
       throws ConnectException {
-    Paho.silence();
-    listener = told;
+    Paho.disableLogging();
+    listener = eventListener;
     timeoutMillis = Math.max(ANSWER_MILLIS_MAX, answerMillisMax);
     try {
       // Rule 6: use a new asynchronous client without stored state for each connection.
       pinger = new Pinger(!hello.ownPings());
-      client = new MqttAsyncClient(Paho.NOWHERE, hello.clientId(), new MemoryPersistence(), pinger);
+      client =
+          new MqttAsyncClient(
+              Paho.PLACEHOLDER_URI, hello.clientId(), new MemoryPersistence(), pinger);
       client.setCallback(new Callback(listener, socket));
       IMqttToken token = client.connect(options(socket, hello));
       PahoThreads.hurryConnector(token::isComplete);
@@ -54,7 +57,7 @@ final class Mqtt3Connection implements BrokerConnection {
     }
   }
 
-  private static MqttConnectOptions options(DialledSocket socket, Hello hello) {
+  private static MqttConnectOptions options(DialledSocket socket, ConnectOptions hello) {
     MqttConnectOptions options = new MqttConnectOptions();
     options.setMqttVersion(MqttConnectOptions.MQTT_VERSION_3_1_1);
     options.setSocketFactory(socket.asFactory());
@@ -94,9 +97,9 @@ final class Mqtt3Connection implements BrokerConnection {
   }
 
   @Override
-  public void resubscribe(List<Filter> ended, List<Filter> added, ObjIntConsumer<Filter> answers)
+  public void resubscribe(List<Filter> removed, List<Filter> added, ObjIntConsumer<Filter> answers)
       throws ConnectException {
-    for (Filter filter : ended) {
+    for (Filter filter : removed) {
       Paho.run(() -> client.unsubscribe(filter.topic()));
     }
     for (Filter filter : added) {
@@ -122,7 +125,7 @@ final class Mqtt3Connection implements BrokerConnection {
    * window.
    */
   @Override
-  public boolean hasRoom() {
+  public boolean canPublish() {
     return true;
   }
 
@@ -131,7 +134,7 @@ final class Mqtt3Connection implements BrokerConnection {
     MqttMessage message = new MqttMessage(item.payload().toArray());
     message.setQos(qos);
     message.setRetained(retained);
-    Ack ack = new Ack(code -> listener.answered(item.id(), code));
+    Ack ack = new Ack(code -> listener.onPublishAck(item.id(), code));
     Paho.run(() -> client.publish(item.topic(), message, null, ack));
   }
 
@@ -141,8 +144,8 @@ final class Mqtt3Connection implements BrokerConnection {
   }
 
   @Override
-  public void leave() {
-    Paho.runAll(() -> client.disconnect(0).waitForCompletion(GOODBYE_MILLIS_MAX));
+  public void disconnect() {
+    Paho.runAll(() -> client.disconnect(0).waitForCompletion(DISCONNECT_TIMEOUT_MILLIS));
     abandon();
   }
 
@@ -160,11 +163,11 @@ final class Mqtt3Connection implements BrokerConnection {
    * Sends pings on demand. Paho's ping timer supports only a fixed interval, so it can be disabled.
    */
   private static final class Pinger extends TimerPingSender {
-    private final boolean timed;
+    private final boolean timerEnabled;
     private volatile ClientComms comms;
 
-    Pinger(boolean timed) {
-      this.timed = timed;
+    Pinger(boolean timerEnabled) {
+      this.timerEnabled = timerEnabled;
     }
 
     MqttToken ping() throws MqttException {
@@ -181,23 +184,23 @@ final class Mqtt3Connection implements BrokerConnection {
 
     @Override
     public void start() {
-      if (timed) {
+      if (timerEnabled) {
         super.start();
       }
     }
   }
 
   private static final class Ack implements IMqttActionListener {
-    private final IntConsumer answer;
+    private final IntConsumer reasonCodeConsumer;
 
-    Ack(IntConsumer answer) {
-      this.answer = answer;
+    Ack(IntConsumer reasonCodeConsumer) {
+      this.reasonCodeConsumer = reasonCodeConsumer;
     }
 
     @Override
     public void onSuccess(IMqttToken token) {
       int[] codes = token.getGrantedQos(); // The array is empty for a publish.
-      answer.accept(codes.length == 0 ? 0 : codes[0]);
+      reasonCodeConsumer.accept(codes.length == 0 ? 0 : codes[0]);
     }
 
     @Override
@@ -219,12 +222,12 @@ final class Mqtt3Connection implements BrokerConnection {
     @Override
     public void connectionLost(Throwable cause) {
       boolean known = cause instanceof MqttException;
-      listener.lost(-1, known ? Paho.describe(cause) : String.valueOf(cause));
+      listener.onConnectionLost(-1, known ? Paho.describe(cause) : String.valueOf(cause));
     }
 
     @Override
     public void messageArrived(String topic, MqttMessage message) {
-      listener.arrived(topic, socket.restore(message.getPayload()), message.isRetained());
+      listener.onMessage(topic, socket.restore(message.getPayload()), message.isRetained());
     }
 
     @Override

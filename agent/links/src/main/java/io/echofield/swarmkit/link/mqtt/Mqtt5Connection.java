@@ -41,20 +41,21 @@ final class Mqtt5Connection implements BrokerConnection {
   private int receiveMaximum;
 
   // Whether the broker has reported a rate limit. Set by Paho's thread.
-  private volatile boolean limited;
+  private volatile boolean rateLimited;
 
   @Override
-  public void open(DialledSocket socket, Hello hello, Listener told, long answerMillisMax)
+  public void open(
+      DialledSocket socket, ConnectOptions hello, Listener eventListener, long answerMillisMax)
       throws ConnectException {
-    Paho.silence();
-    listener = told;
+    Paho.disableLogging();
+    listener = eventListener;
     timeoutMillis = Math.max(ANSWER_MILLIS_MAX, answerMillisMax);
     try {
       // Rule 6: use a new asynchronous client without stored state for each connection.
       pinger = new Pinger(!hello.ownPings());
       client =
           new MqttAsyncClient(
-              Paho.NOWHERE, hello.clientId(), new MemoryPersistence(), pinger, null);
+              Paho.PLACEHOLDER_URI, hello.clientId(), new MemoryPersistence(), pinger, null);
       client.setCallback(new Callback(listener, socket));
       IMqttToken token = client.connect(options(socket, hello));
       PahoThreads.hurryConnector(token::isComplete);
@@ -66,7 +67,7 @@ final class Mqtt5Connection implements BrokerConnection {
     }
   }
 
-  private static MqttConnectionOptions options(DialledSocket socket, Hello hello) {
+  private static MqttConnectionOptions options(DialledSocket socket, ConnectOptions hello) {
     MqttConnectionOptions options = new MqttConnectionOptions();
     options.setSocketFactory(socket.asFactory());
     options.setAutomaticReconnect(false); // Rule 6: the link reconnects, not Paho.
@@ -82,9 +83,9 @@ final class Mqtt5Connection implements BrokerConnection {
 
   private static void setWill(MqttConnectionOptions options, Will will) {
     byte[] json = will.json().toArray();
-    MqttProperties properties = describe(true, will.retained());
+    MqttProperties properties = messageProperties(true, will.retained());
     options.setWill(will.topic(), new MqttMessage(json, will.qos(), will.retained(), properties));
-    options.setWillMessageProperties(describe(true, will.retained()));
+    options.setWillMessageProperties(messageProperties(true, will.retained()));
   }
 
   @Override
@@ -108,9 +109,9 @@ final class Mqtt5Connection implements BrokerConnection {
   }
 
   @Override
-  public void resubscribe(List<Filter> ended, List<Filter> added, ObjIntConsumer<Filter> answers)
+  public void resubscribe(List<Filter> removed, List<Filter> added, ObjIntConsumer<Filter> answers)
       throws ConnectException {
-    for (Filter filter : ended) {
+    for (Filter filter : removed) {
       Paho.run(() -> client.unsubscribe(filter.topic()));
     }
     for (Filter filter : added) {
@@ -150,7 +151,7 @@ final class Mqtt5Connection implements BrokerConnection {
    * topic aliases are wrong after it refused one.
    */
   @Override
-  public boolean hasRoom() {
+  public boolean canPublish() {
     return client.getInFlightMessageCount() < receiveMaximum;
   }
 
@@ -159,19 +160,20 @@ final class Mqtt5Connection implements BrokerConnection {
     // Rule 1: new properties for each publish. Paho writes topic aliases into them, so shared ones
     // would send messages to wrong topics.
     MqttMessage message =
-        new MqttMessage(item.payload().toArray(), qos, retained, describe(item.json(), retained));
-    if (limited) {
+        new MqttMessage(
+            item.payload().toArray(), qos, retained, messageProperties(item.json(), retained));
+    if (rateLimited) {
       stopTopicAliases();
     }
-    Ack ack = new Ack(code -> answered(item.id(), code));
+    Ack ack = new Ack(code -> onPublishAck(item.id(), code));
     Paho.run(() -> client.publish(item.topic(), message, null, ack));
   }
 
-  private void answered(long itemId, int code) {
+  private void onPublishAck(long itemId, int code) {
     if (ReasonCodes.isLimit(code)) {
-      limited = true;
+      rateLimited = true;
     }
-    listener.answered(itemId, code);
+    listener.onPublishAck(itemId, code);
   }
 
   /**
@@ -195,12 +197,12 @@ final class Mqtt5Connection implements BrokerConnection {
   }
 
   @Override
-  public void leave() {
+  public void disconnect() {
     Paho.runAll(
         () ->
             client
                 .disconnect(0, null, null, MqttReturnCode.RETURN_CODE_SUCCESS, new MqttProperties())
-                .waitForCompletion(GOODBYE_MILLIS_MAX));
+                .waitForCompletion(DISCONNECT_TIMEOUT_MILLIS));
     abandon();
   }
 
@@ -214,7 +216,7 @@ final class Mqtt5Connection implements BrokerConnection {
     }
   }
 
-  private static MqttProperties describe(boolean json, boolean retained) {
+  private static MqttProperties messageProperties(boolean json, boolean retained) {
     MqttProperties properties = new MqttProperties();
     if (json) {
       properties.setContentType("application/json");
@@ -238,12 +240,12 @@ final class Mqtt5Connection implements BrokerConnection {
    * Sends pings on demand. Paho's ping timer supports only a fixed interval, so it can be disabled.
    */
   private static final class Pinger extends TimerPingSender {
-    private final boolean timed;
+    private final boolean timerEnabled;
     private volatile ClientComms comms;
 
-    Pinger(boolean timed) {
+    Pinger(boolean timerEnabled) {
       super(null);
-      this.timed = timed;
+      this.timerEnabled = timerEnabled;
     }
 
     MqttToken ping() throws MqttException {
@@ -260,7 +262,7 @@ final class Mqtt5Connection implements BrokerConnection {
 
     @Override
     public void start() {
-      if (timed) {
+      if (timerEnabled) {
         super.start();
       }
     }
@@ -271,16 +273,16 @@ final class Mqtt5Connection implements BrokerConnection {
    * success; only the reason code shows it.
    */
   private static final class Ack implements MqttActionListener {
-    private final IntConsumer answer;
+    private final IntConsumer reasonCodeConsumer;
 
-    Ack(IntConsumer answer) {
-      this.answer = answer;
+    Ack(IntConsumer reasonCodeConsumer) {
+      this.reasonCodeConsumer = reasonCodeConsumer;
     }
 
     @Override
     public void onSuccess(IMqttToken token) {
       int[] codes = token.getReasonCodes();
-      answer.accept(codes == null || codes.length == 0 ? 0 : codes[0]);
+      reasonCodeConsumer.accept(codes == null || codes.length == 0 ? 0 : codes[0]);
     }
 
     @Override
@@ -301,16 +303,16 @@ final class Mqtt5Connection implements BrokerConnection {
 
     @Override
     public void messageArrived(String topic, MqttMessage message) {
-      listener.arrived(topic, socket.restore(message.getPayload()), message.isRetained());
+      listener.onMessage(topic, socket.restore(message.getPayload()), message.isRetained());
     }
 
     @Override
     public void disconnected(MqttDisconnectResponse response) {
       MqttException exception = response.getException();
       if (exception == null) {
-        listener.lost(response.getReturnCode(), "closed by the broker");
+        listener.onConnectionLost(response.getReturnCode(), "closed by the broker");
       } else {
-        listener.lost(-1, Paho.describe(exception));
+        listener.onConnectionLost(-1, Paho.describe(exception));
       }
     }
 

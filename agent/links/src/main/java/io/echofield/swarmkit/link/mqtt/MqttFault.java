@@ -26,11 +26,12 @@ import javax.net.ssl.SSLException;
 /**
  * The reason why an MQTT link has no working connection, with advice for the operator.
  *
- * @param next advice for the operator; empty if waiting is enough
- * @param slow whether a quick retry is pointless because someone has to change something first
+ * @param advice advice for the operator; empty if waiting is enough
+ * @param isPersistent whether a quick retry is pointless because someone has to change something
+ *     first
  * @param denial see {@code Link.denial}
  */
-record MqttFault(String reason, String next, boolean slow, Optional<String> denial) {
+record MqttFault(String reason, String advice, boolean isPersistent, Optional<String> denial) {
   // Reason codes of MQTT 5 (section 2.4).
   static final int NOT_AUTHORIZED = 135;
   static final int TAKEN_OVER = 142;
@@ -41,30 +42,30 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
   /** Paho's code for a timeout. */
   static final int NO_ANSWER = 32_000;
 
-  static final MqttFault STOPPED = passing("stopped", "");
+  static final MqttFault STOPPED = temporary("stopped", "");
   static final MqttFault DROPPED =
-      passing("the connection was lost before the broker answered", "");
+      temporary("the connection was lost before the broker answered", "");
   static final MqttFault TOO_LARGE =
-      passing("the broker accepts only smaller messages; the node now sends those", "");
-  static final MqttFault SUSPENDED = passing("this node hangs", "check its disk");
+      temporary("the broker accepts only smaller messages; the node now sends those", "");
+  static final MqttFault SUSPENDED = temporary("this node hangs", "check its disk");
 
-  MqttFault(String reason, String next, boolean slow) {
-    this(reason, next, slow, Optional.empty());
+  MqttFault(String reason, String advice, boolean isPersistent) {
+    this(reason, advice, isPersistent, Optional.empty());
   }
 
   /** Returns a persistent failure: it needs intervention, so a quick retry is pointless. */
-  static MqttFault lasting(String reason, String next) {
-    return new MqttFault(reason, next, true);
+  static MqttFault persistent(String reason, String advice) {
+    return new MqttFault(reason, advice, true);
   }
 
   /** Returns a temporary failure, after which a quick retry may succeed. */
-  static MqttFault passing(String reason, String next) {
-    return new MqttFault(reason, next, false);
+  static MqttFault temporary(String reason, String advice) {
+    return new MqttFault(reason, advice, false);
   }
 
   /** Returns the reason and the advice in one line. */
   String text() {
-    return next.isEmpty() ? reason : reason + "; " + next;
+    return advice.isEmpty() ? reason : reason + "; " + advice;
   }
 
   /**
@@ -72,10 +73,10 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
    *
    * @param addresses all addresses of the link
    */
-  MqttFault among(List<MqttLinkSettings.Address> addresses) {
+  MqttFault withFailoverHint(List<MqttLinkSettings.Address> addresses) {
     long named = addresses.stream().filter(address -> reason.contains(address.text())).count();
     return named > 0 && named < addresses.size()
-        ? new MqttFault(reason + "; trying the other addresses", next, slow, denial)
+        ? new MqttFault(reason + "; trying the other addresses", advice, isPersistent, denial)
         : this;
   }
 
@@ -85,35 +86,35 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
    *
    * @param clientId the configured client ID, if any
    */
-  MqttFault orSharedClientId(Optional<String> clientId) {
-    return next.isEmpty() && clientId.isPresent()
+  MqttFault withClientIdHint(Optional<String> clientId) {
+    return advice.isEmpty() && clientId.isPresent()
         ? new MqttFault(
             reason,
             "does another node use the client id " + clientId.get() + "? give each its own",
-            slow)
+            isPersistent)
         : this;
   }
 
   /** Names a slow link as the likely cause of a failed attempt, unless the cause is known. */
-  MqttFault on(LineSpeed speed) {
+  MqttFault withSlowLinkHint(LineSpeed speed) {
     Optional<RoundTrip> trip = speed.slowRoundTrip();
-    if (slow || trip.isEmpty()) {
+    if (isPersistent || trip.isEmpty()) {
       return this;
     }
-    return passing(
+    return temporary(
         LineMode.explain(reason, trip.get()),
         LineMode.ADVICE + "; otherwise check the port, and the broker's login timeout");
   }
 
   /** How a link logs in. */
   enum Login {
-    NOBODY,
+    ANONYMOUS,
     /** Logs in with a user name and a password file. */
     USER,
     /** Logs in with credentials derived from the swarm's keys. */
     MEMBER,
     /** Like {@link #USER}, but the password has leading or trailing whitespace. */
-    USER_WITH_BLANKS
+    USER_WITH_WHITESPACE
   }
 
   /**
@@ -127,14 +128,14 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
       String user,
       Login login,
       Optional<Supplier<TlsClient>> client) {
-    Parties at(String other) {
+    Parties withAddress(String other) {
       return new Parties(other, clientId, user, login, client);
     }
 
     /** Returns who logs in, as the subject of a sentence. */
     @Override
     public String user() {
-      return login == Login.NOBODY && hasCertificate() ? "this link's certificate" : user;
+      return login == Login.ANONYMOUS && hasCertificate() ? "this link's certificate" : user;
     }
 
     boolean tls() {
@@ -159,11 +160,13 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
     if (e instanceof NoAnswerException none) {
       List<MqttFault> faults = new ArrayList<>();
       none.failures()
-          .forEach((address, failure) -> faults.add(ofDial(failure, parties.at(address.text()))));
+          .forEach(
+              (address, failure) ->
+                  faults.add(ofDial(failure, parties.withAddress(address.text()))));
       return new MqttFault(
           faults.stream().map(MqttFault::reason).distinct().collect(Collectors.joining("; ")),
-          faults.get(0).next(),
-          faults.stream().allMatch(MqttFault::slow));
+          faults.get(0).advice(),
+          faults.stream().allMatch(MqttFault::isPersistent));
     }
     String address = parties.address();
     if (e instanceof NoWebSocketException none) {
@@ -175,7 +178,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
     boolean answered =
         client.filter(TlsClient::asked).isPresent() || BROKEN_PIPE.equals(e.getMessage());
     if (e instanceof NoTlsException && answered && client.isPresent()) {
-      return lasting(TlsFault.ofBreak(parties.broker(), client.get()));
+      return persistent(TlsFault.ofBreak(parties.broker(), client.get()));
     }
     if (e instanceof NoTlsException) {
       // Behind a proxy, a slow link looks like a silent server. The next attempt waits longer.
@@ -190,42 +193,42 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
       return new MqttFault(tls.get().reason(), tls.get().next(), !TlsFault.mayOfferAnotherKey(e));
     }
     if (e instanceof UnknownHostException) {
-      return passing(
+      return temporary(
           "the host name of " + address + " is not known",
           "check the name, or the name service of this machine");
     }
     if (e instanceof ConnectException) {
-      return passing(
+      return temporary(
           "nothing listens on " + address, "start the broker there or correct the address");
     }
     if (e instanceof SocketTimeoutException) {
-      return passing(
+      return temporary(
           "no answer from " + address + " in time",
           "check that the broker's machine is on, the network to it, and its address");
     }
     if (e instanceof NoRouteToHostException) {
-      return passing(
+      return temporary(
           "no route to " + address, "check that its machine is on, the network, and the address");
     }
-    return passing("cannot connect to " + address + ": " + e.getMessage(), "");
+    return temporary("cannot connect to " + address + ": " + e.getMessage(), "");
   }
 
   /** Returns the fault if a broker accepted this node but did not answer correctly afterwards. */
   static MqttFault ofConnect(BrokerConnection.ConnectException e, Parties parties) {
-    return ofReturn(e.code(), e, Optional.empty(), parties);
+    return ofKnownBroker(e.code(), e, Optional.empty(), parties);
   }
 
   /**
    * Describes a failure at an address where a broker has answered before, so that the port cannot
    * be wrong.
    */
-  static MqttFault ofReturn(
-      int code, BrokerConnection.ConnectException e, Optional<Connack> answer, Parties parties) {
-    return Refusals.of(code, answer, parties)
-        .or(() -> ofAlert(e, parties))
+  static MqttFault ofKnownBroker(
+      int code, BrokerConnection.ConnectException e, Optional<Connack> connack, Parties parties) {
+    return Refusals.of(code, connack, parties)
+        .or(() -> ofTlsAlert(e, parties))
         .orElseGet(
             () ->
-                passing(
+                temporary(
                     parties.broker()
                         + " does not answer"
                         + (code == NO_ANSWER ? "" : ": " + e.getMessage()),
@@ -236,33 +239,34 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
    * Returns the fault if CONNECT was refused or not answered.
    *
    * @param code the broker's reason code if it sent one, otherwise Paho's
-   * @param answer the broker's CONNACK, if any
+   * @param connack the broker's CONNACK, if any
    */
   static MqttFault ofConnect(
-      int code, BrokerConnection.ConnectException e, Optional<Connack> answer, Parties parties) {
-    return Refusals.of(code, answer, parties)
-        .or(() -> ofAlert(e, parties))
+      int code, BrokerConnection.ConnectException e, Optional<Connack> connack, Parties parties) {
+    return Refusals.of(code, connack, parties)
+        .or(() -> ofTlsAlert(e, parties))
         .or(() -> ofClose(code, parties))
         .orElseGet(
             () ->
-                passing(
+                temporary(
                     parties.address()
                         + " does not answer as an MQTT broker: "
                         + (code == ProtocolChoice.CONNECTION_LOST
                             ? "it closes the connection"
                             : e.getMessage()),
-                    "check that the address is that of an MQTT broker" + otherWay(parties)));
+                    "check that the address is that of an MQTT broker" + schemeHint(parties)));
   }
 
   /**
    * Returns the fault if the server ended the connection with a TLS alert. With TLS 1.3 a server
    * checks the client's certificate after the handshake.
    */
-  private static Optional<MqttFault> ofAlert(BrokerConnection.ConnectException e, Parties parties) {
+  private static Optional<MqttFault> ofTlsAlert(
+      BrokerConnection.ConnectException e, Parties parties) {
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
       if (cause instanceof SSLException alert && parties.tls()) {
         return TlsFault.of(alert, "broker", parties.address(), parties.client().map(Supplier::get))
-            .map(MqttFault::lasting);
+            .map(MqttFault::persistent);
       }
     }
     return Optional.empty();
@@ -276,20 +280,20 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
             .flatMap(client -> TlsFault.ofClose(parties.broker(), client.get()))
             .map(
                 fault ->
-                    passing(
+                    temporary(
                         fault.reason(),
-                        (parties.hasCertificate() ? credentials(parties) : fault.next())
+                        (parties.hasCertificate() ? credentialsAdvice(parties) : fault.next())
                             // The failure is temporary, because the broker may just require another
                             // MQTT version.
-                            + otherWay(parties)));
+                            + schemeHint(parties)));
   }
 
-  private static MqttFault lasting(TlsFault fault) {
-    return lasting(fault.reason(), fault.next());
+  private static MqttFault persistent(TlsFault fault) {
+    return persistent(fault.reason(), fault.next());
   }
 
   /** Returns a hint about another scheme that the port may require; empty if none is likely. */
-  private static String otherWay(Parties parties) {
+  private static String schemeHint(Parties parties) {
     if (!parties.tls()) {
       return "; this port may require mqtts://";
     }
@@ -302,15 +306,16 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
   static MqttFault ofSmallPackets(Topics topics, Parties parties) {
     int bytesNeeded =
         LinkLimits.FRAME_BYTES_MIN + ConnectionLimits.ENVELOPE_BYTES + topics.bytesMax();
-    return lasting(
+    return persistent(
         parties.broker() + " does not accept packets of " + bytesNeeded + " bytes",
         "raise its maximum packet size");
   }
 
   /** Describes a broker that accepts messages but delivers none, not even this node's own. */
   static MqttFault ofSilence(Parties parties) {
-    return lasting(
-        parties.broker() + " accepts this node's messages but delivers none to it", rights());
+    return persistent(
+        parties.broker() + " accepts this node's messages but delivers none to it",
+        permissionsAdvice());
   }
 
   /** Describes the loss of an established connection. */
@@ -319,27 +324,27 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
       return ofRateLimit("closed the connection (reason " + code + ")", parties);
     }
     if (code == TAKEN_OVER) {
-      return lasting(
+      return persistent(
           "another client took over the id " + parties.clientId(),
           "look for a second agent with this node's data folder, or a copy of it");
     }
     if (code == NOT_AUTHORIZED) {
-      return passing("the broker closed the connection: not authorised", rights());
+      return temporary("the broker closed the connection: not authorised", permissionsAdvice());
     }
     String detail = code > 0 ? why + " (reason " + code + ")" : why;
-    return passing("connection to " + parties.address() + " lost: " + detail, "");
+    return temporary("connection to " + parties.address() + " lost: " + detail, "");
   }
 
   /** Describes a rate limit or quota; {@code effect} says what the broker does about it. */
   static MqttFault ofRateLimit(String effect, Parties parties) {
-    return passing(
+    return temporary(
         parties.broker() + " is at a rate limit or quota and " + effect,
         "nodes slow down and retry; if this lasts, raise the broker's limit");
   }
 
   static MqttFault ofDeniedSubscription(String filter, int code, Parties parties) {
     if (ReasonCodes.isLimit(code)) {
-      return passing(
+      return temporary(
           parties.broker() + " is at a rate limit or quota and refuses the subscription " + filter,
           "nodes retry; if this lasts, raise the broker's limit: a node needs up to "
               + Topics.SUBSCRIPTIONS_MAX
@@ -347,7 +352,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
     }
     return new MqttFault(
         "the broker does not let " + parties.user() + " read " + filter + " (reason " + code + ")",
-        rights(),
+        permissionsAdvice(),
         true,
         Optional.of(""));
   }
@@ -355,19 +360,19 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
   static MqttFault ofDeniedPublish(String topic, Parties parties) {
     return new MqttFault(
         "the broker does not let " + parties.user() + " publish " + topic,
-        rights(),
+        permissionsAdvice(),
         true,
         Optional.of(""));
   }
 
   /** Describes an alert topic that the swarm's own broker does not accept. */
-  static MqttFault ofForeignNotice(String topic) {
-    return lasting(
+  static MqttFault ofForbiddenAlertTopic(String topic) {
+    return persistent(
         "the swarm's own broker accepts no notices on " + topic,
         "choose a topic that begins with " + AlertTopics.BEGINNING);
   }
 
-  static String credentials(Parties parties) {
+  static String credentialsAdvice(Parties parties) {
     if (parties.hasCertificate()) {
       return "check there that the certificate is active and may connect with the client id "
           + parties.clientId()
@@ -379,16 +384,16 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
               + " members; if so,"
               + " check that the broker belongs to this swarm; if not, invite it again there";
       case USER -> "check the user name and the password file of this link";
-      case USER_WITH_BLANKS ->
+      case USER_WITH_WHITESPACE ->
           "the password in this link's file begins or ends with a space: remove it if"
               + " unintended, otherwise check the user name";
-      case NOBODY ->
+      case ANONYMOUS ->
           "give the link a user name and a password file, or, if the broker belongs to your swarm,"
               + " add swarm=true to the link";
     };
   }
 
-  private static String rights() {
+  private static String permissionsAdvice() {
     return "if it belongs to your swarm add swarm=true to the link, else allow these topics on the broker";
   }
 }

@@ -3,22 +3,22 @@ package io.echofield.swarmkit.link.mqtt;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkThread;
-import io.echofield.swarmkit.link.mqtt.BrokerConnection.Hello;
+import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectOptions;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Will;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Account;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Client ID, account and will with which a link introduces its node to a broker. */
-final class MqttIdentity implements ConnectNegotiator.Guest {
+final class MqttIdentity implements ConnectNegotiator.Client {
   /** Maximum length of a client ID after {@code <node>~}, as allowed by the embedded broker. */
-  private static final int PURPOSE_CHARACTERS_MAX = 31;
+  private static final int SUFFIX_CHARACTERS_MAX = 31;
 
   private final MqttLinkSettings settings;
   private final Topics topics;
   private final Supplier<LinkHello> node;
   private final IdleLimit idleLimit;
-  private volatile boolean blanks;
+  private volatile boolean passwordHasWhitespace;
 
   /**
    * @param node supplies the node's identity for each connection
@@ -33,12 +33,12 @@ final class MqttIdentity implements ConnectNegotiator.Guest {
   }
 
   @Override
-  public Hello hello(DisabledFeatures made, boolean slowLine) {
+  public ConnectOptions connectOptions(DisabledFeatures disabledFeatures, boolean slowLine) {
     Optional<char[]> password = settings.account().map(account -> account.password().get());
     String text = password.map(String::new).orElse("");
-    blanks = !text.equals(text.strip());
+    passwordHasWhitespace = !text.equals(text.strip());
     boolean metered = settings.tariff().isPresent();
-    return new Hello(
+    return new ConnectOptions(
         clientId(),
         settings.account().map(Account::userName),
         password,
@@ -46,14 +46,20 @@ final class MqttIdentity implements ConnectNegotiator.Guest {
             ? idleLimit.keepAliveSeconds(LinkThread.monoMillis())
             : (int) (settings.times().keepAliveMillis() / 1_000),
         metered || slowLine,
-        settings.radio().isPresent() || !made.wills() ? Optional.empty() : Optional.of(will(made)));
+        settings.radio().isPresent() || !disabledFeatures.isWillEnabled()
+            ? Optional.empty()
+            : Optional.of(will(disabledFeatures)));
   }
 
-  private Will will(DisabledFeatures made) {
+  private Will will(DisabledFeatures disabledFeatures) {
     LinkHello self = node.get();
     String topic = topics.topic(Channel.HEALTH, 0, self.node());
     // Retain the will only if health documents are enabled, because nothing else would replace it.
-    return new Will(topic, self.will(), made.retains() && settings.documents(), made.qosMax());
+    return new Will(
+        topic,
+        self.will(),
+        disabledFeatures.isRetainEnabled() && settings.documents(),
+        disabledFeatures.qosMax());
   }
 
   @Override
@@ -64,13 +70,13 @@ final class MqttIdentity implements ConnectNegotiator.Guest {
         settings.account().map(Account::userName).orElse("a client without a user name"),
         settings
             .account()
-            .map(account -> account.ofSwarm() ? MqttFault.Login.MEMBER : userLogin())
-            .orElse(MqttFault.Login.NOBODY),
+            .map(account -> account.isSwarmAccount() ? MqttFault.Login.MEMBER : userLogin())
+            .orElse(MqttFault.Login.ANONYMOUS),
         settings.broker().tls().map(tls -> tls::client));
   }
 
   private MqttFault.Login userLogin() {
-    return blanks ? MqttFault.Login.USER_WITH_BLANKS : MqttFault.Login.USER;
+    return passwordHasWhitespace ? MqttFault.Login.USER_WITH_WHITESPACE : MqttFault.Login.USER;
   }
 
   /**
@@ -79,15 +85,15 @@ final class MqttIdentity implements ConnectNegotiator.Guest {
    * connection, nor two links of one node.
    */
   private String clientId() {
-    return settings.naming().clientId().orElseGet(this::ownClientId);
+    return settings.naming().clientId().orElseGet(this::defaultClientId);
   }
 
-  private String ownClientId() {
+  private String defaultClientId() {
     String given = settings.naming().clientTag();
     String tag = given.isEmpty() ? "" : given + "-";
     String purpose = tag + topics.root() + "-";
     String link = settings.name().text();
-    int room = PURPOSE_CHARACTERS_MAX - purpose.length();
+    int room = SUFFIX_CHARACTERS_MAX - purpose.length();
     // Keep the end of a long link name, because generated names differ there.
     return node.get().node() + "~" + purpose + link.substring(Math.max(0, link.length() - room));
   }

@@ -20,7 +20,7 @@ import io.echofield.swarmkit.link.RecordingLink;
 import io.echofield.swarmkit.link.SetAside;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
 import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.RefusedException;
-import io.echofield.swarmkit.link.mqtt.MqttSession.Ending;
+import io.echofield.swarmkit.link.mqtt.MqttSession.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -49,15 +49,15 @@ public final class MqttLink extends RecordingLink {
   static final long STABLE_MILLIS = 10_000;
 
   /** How often a suspended link checks whether it may resume, in case it missed the wake-up. */
-  private static final long SUSPENDED_LOOK_MILLIS = 1_000;
+  private static final long SUSPENDED_POLL_MILLIS = 1_000;
 
   /**
    * Number of consecutive short connections that suggests another client with the same client ID.
    */
-  private static final int THROWN_OUT_MIN = 3;
+  private static final int TAKEOVER_FAILURES_MIN = 3;
 
   /** Factor by which the reconnect delay after a refusal exceeds the normal maximum. */
-  private static final int SLOWER = 3;
+  private static final int REFUSAL_BACKOFF_FACTOR = 3;
 
   // On a metered link, an attempt that no server answers costs some 0.1 kB, any other one 4 kB and
   // more. So the longest wait after a failure depends on its kind.
@@ -75,7 +75,7 @@ public final class MqttLink extends RecordingLink {
   static final int LIMITED_BACKLOG_MAX = 16;
 
   private static final long STOP_MARGIN_MILLIS =
-      BrokerConnection.GOODBYE_MILLIS_MAX + PahoThreads.END_MILLIS_MAX + 500;
+      BrokerConnection.DISCONNECT_TIMEOUT_MILLIS + PahoThreads.END_MILLIS_MAX + 500;
 
   // Set at construction.
   private final MqttLinkSettings settings;
@@ -89,9 +89,9 @@ public final class MqttLink extends RecordingLink {
   final DeniedTopics denials = new DeniedTopics();
   final PeerHealthPermission peerHealth = new PeerHealthPermission();
   final PeerBeacons peerBeacons;
-  final RateLimit rate;
+  final RateLimit rateLimit;
   final LinkThread thread;
-  final LineMode line;
+  final LineMode lineMode;
   final ConnectNegotiator negotiator;
 
   // Set by start().
@@ -104,7 +104,7 @@ public final class MqttLink extends RecordingLink {
   private volatile boolean suspended;
   private volatile ConnectionLimits connectionLimits = ConnectionLimits.defaults();
   private volatile Listening listening = Listening.FEED;
-  private volatile List<Filter> tails = List.of();
+  private volatile List<Filter> tailFilters = List.of();
   private volatile boolean packetsExpected;
 
   /**
@@ -125,7 +125,7 @@ public final class MqttLink extends RecordingLink {
     this.random = random;
     this.topics = settings.naming().topics();
     this.peerBeacons = new PeerBeacons(topics);
-    this.rate = new RateLimit(retryMillisMax());
+    this.rateLimit = new RateLimit(retryMillisMax());
 
     this.negotiator =
         new ConnectNegotiator(
@@ -134,7 +134,7 @@ public final class MqttLink extends RecordingLink {
             new MqttIdentity(settings, topics, () -> hello, idleLimit),
             recorder.traffic(),
             recorder.speed());
-    this.line = new LineMode(recorder.speed());
+    this.lineMode = new LineMode(recorder.speed());
     if (Long.getLong(MqttLinkSettings.KEEP_ALIVE_PROPERTY) != null) {
       recorder.speed().assumeFast();
     }
@@ -154,12 +154,12 @@ public final class MqttLink extends RecordingLink {
             radio ->
                 LinkLimits.radio(
                     Math.min(radio.frameBytes(), now.frameBytesMax()), radio.bytesPerSecond()))
-        .orElseGet(() -> unlimited(now));
+        .orElseGet(() -> nonRadioLimits(now));
   }
 
-  private LinkLimits unlimited(ConnectionLimits now) {
-    LinkLimits limits = new LinkLimits(now.frameBytesMax(), now.retains(), BURST_BYTES);
-    return line.apply(isMetered() ? limits.asMetered() : limits);
+  private LinkLimits nonRadioLimits(ConnectionLimits now) {
+    LinkLimits limits = new LinkLimits(now.frameBytesMax(), now.retainAvailable(), BURST_BYTES);
+    return lineMode.apply(isMetered() ? limits.asMetered() : limits);
   }
 
   @Override
@@ -190,7 +190,7 @@ public final class MqttLink extends RecordingLink {
         radio
             ? topics.radio(hello.node())
             : topics.topic(outgoing.channel(), outgoing.slot(), hello.node());
-    if (denials.isDead(topic, LinkThread.monoMillis())) {
+    if (denials.isBlocked(topic, LinkThread.monoMillis())) {
       recorder.refused(1);
       denials.setAside(topic, outgoing.payload().size());
       // Report the payload as accepted, because retrying a blocked topic would not help.
@@ -206,7 +206,8 @@ public final class MqttLink extends RecordingLink {
   }
 
   private boolean isBacklogged(String topic) {
-    return rate.isActive(LinkThread.monoMillis()) && queue.backlog(topic) >= LIMITED_BACKLOG_MAX;
+    return rateLimit.isActive(LinkThread.monoMillis())
+        && queue.backlog(topic) >= LIMITED_BACKLOG_MAX;
   }
 
   /**
@@ -222,19 +223,21 @@ public final class MqttLink extends RecordingLink {
     if (!settings.documents()) {
       sender.accept(
           Optional.of(
-              MqttFault.passing("the link has `documents: false`", "use another link or address")));
-    } else if (ofSwarm() && !AlertTopics.contains(topic)) {
-      sender.accept(Optional.of(MqttFault.ofForeignNotice(topic)));
+              MqttFault.temporary(
+                  "the link has `documents: false`", "use another link or address")));
+    } else if (usesSwarmAccount() && !AlertTopics.contains(topic)) {
+      sender.accept(Optional.of(MqttFault.ofForbiddenAlertTopic(topic)));
     } else if (!up || thread.isStopping()) {
       LinkStatus now = recorder.status();
-      sender.accept(Optional.of(MqttFault.passing(now.reason(), now.next())));
-    } else if (denials.isDead(topic, LinkThread.monoMillis())) {
+      sender.accept(Optional.of(MqttFault.temporary(now.reason(), now.next())));
+    } else if (denials.isBlocked(topic, LinkThread.monoMillis())) {
       sender.accept(Optional.of(MqttFault.ofDeniedPublish(topic, negotiator.parties())));
-    } else if (rate.isActive(LinkThread.monoMillis()) && queue.backlog(topic) > 0) {
+    } else if (rateLimit.isActive(LinkThread.monoMillis()) && queue.backlog(topic) > 0) {
       // The caller retries after its timeout, and each queued copy would arrive in the end.
       sender.accept(Optional.of(MqttFault.ofRateLimit("delays messages", parties())));
     } else if (!queue.offer(topic, json, sender)) {
-      sender.accept(Optional.of(MqttFault.passing("too many messages are waiting to be sent", "")));
+      sender.accept(
+          Optional.of(MqttFault.temporary("too many messages are waiting to be sent", "")));
     }
     thread.wake();
     return answer;
@@ -244,10 +247,10 @@ public final class MqttLink extends RecordingLink {
    * Publishes a change of a task for other programs: once, not retained, and only while the link is
    * up. Does nothing on radio, metered or slow links. Thread-safe; never blocks.
    */
-  public void tellTask(Bytes json) {
-    if (up && !thread.isStopping() && carriesFurtherDocuments()) {
+  public void publishTaskChange(Bytes json) {
+    if (up && !thread.isStopping() && publishesOptionalDocuments()) {
       String topic = topics.tasks(hello.node());
-      if (!denials.isDead(topic, LinkThread.monoMillis())
+      if (!denials.isBlocked(topic, LinkThread.monoMillis())
           && (isBacklogged(topic) || !queue.offer(topic, false, true, json))) {
         recorder.refused(1);
       }
@@ -255,7 +258,7 @@ public final class MqttLink extends RecordingLink {
     }
   }
 
-  private boolean carriesFurtherDocuments() {
+  private boolean publishesOptionalDocuments() {
     return settings.documents() && settings.radio().isEmpty() && !readsFeed();
   }
 
@@ -265,11 +268,11 @@ public final class MqttLink extends RecordingLink {
 
   /** Whether the link saves traffic by reading the feed: it is metered or slow. */
   boolean readsFeed() {
-    return isMetered() || (line.isSlow() && settings.radio().isEmpty());
+    return isMetered() || (lineMode.isSlow() && settings.radio().isEmpty());
   }
 
-  private boolean ofSwarm() {
-    return settings.account().filter(MqttLinkSettings.Account::ofSwarm).isPresent();
+  private boolean usesSwarmAccount() {
+    return settings.account().filter(MqttLinkSettings.Account::isSwarmAccount).isPresent();
   }
 
   /**
@@ -281,9 +284,9 @@ public final class MqttLink extends RecordingLink {
   @Override
   public void show(NodeId other, Bytes json) {
     ConnectionLimits now = connectionLimits;
-    boolean allowed = ofSwarm() ? now.gateways() : peerHealth.open();
-    boolean fits = now.retains() && json.size() <= now.frameBytesMax();
-    if (up && allowed && fits && carriesFurtherDocuments()) {
+    boolean allowed = usesSwarmAccount() ? now.allowsGateways() : peerHealth.isAllowed();
+    boolean fits = now.retainAvailable() && json.size() <= now.frameBytesMax();
+    if (up && allowed && fits && publishesOptionalDocuments()) {
       peerDocuments.offer(topics.topic(Channel.HEALTH, 0, other), json);
       thread.wake();
     }
@@ -291,7 +294,7 @@ public final class MqttLink extends RecordingLink {
 
   /** Queues the next health document of another node, unless the broker forbids them. */
   void releasePeerDocument() {
-    if (ofSwarm() || peerHealth.open()) {
+    if (usesSwarmAccount() || peerHealth.isAllowed()) {
       peerDocuments.release(LinkThread.monoMillis());
     } else {
       peerDocuments.clear();
@@ -307,7 +310,7 @@ public final class MqttLink extends RecordingLink {
   @Override
   public void readTails(List<TailFilter> filters) {
     if (!isMetered() && settings.radio().isEmpty()) {
-      tails = filters.stream().map(topics::tails).toList();
+      tailFilters = filters.stream().map(topics::tails).toList();
       thread.wake();
     }
   }
@@ -331,7 +334,7 @@ public final class MqttLink extends RecordingLink {
     }
     String topic = topics.packets(hello.node(), to);
     boolean taken =
-        !denials.isDead(topic, LinkThread.monoMillis())
+        !denials.isBlocked(topic, LinkThread.monoMillis())
             && !isBacklogged(topic)
             && queue.offer(topic, false, false, packet);
     thread.wake();
@@ -354,7 +357,7 @@ public final class MqttLink extends RecordingLink {
   @Override
   public void clear(NodeId gone) {
     peerDocuments.withdraw(topics.topic(Channel.HEALTH, 0, gone));
-    if (ofSwarm() || settings.radio().isPresent()) {
+    if (usesSwarmAccount() || settings.radio().isPresent()) {
       return;
     }
     for (Channel channel : Channel.values()) {
@@ -376,7 +379,7 @@ public final class MqttLink extends RecordingLink {
 
   @Override
   public void stop(long fastGraceMillis) {
-    long graceMillis = up ? line.graceMillis(fastGraceMillis) : fastGraceMillis;
+    long graceMillis = up ? lineMode.graceMillis(fastGraceMillis) : fastGraceMillis;
     thread.requestStop(graceMillis);
     if (!up) {
       // Abort by closing the socket, because Paho must not be called while it connects (rule 4).
@@ -432,7 +435,7 @@ public final class MqttLink extends RecordingLink {
   private void run() throws InterruptedException {
     int failures = 0;
     while (!thread.isStopping()) {
-      Ending ending = attempt();
+      Outcome ending = connectAndRun();
       if (thread.isStopping()) {
         break;
       }
@@ -441,50 +444,58 @@ public final class MqttLink extends RecordingLink {
       long stableMillis = isMetered() ? METERED_STABLE_MILLIS : STABLE_MILLIS;
       failures = ending.upMillis() >= stableMillis ? 1 : failures + 1;
       boolean brief = ending.upMillis() > 0 && ending.upMillis() < STABLE_MILLIS;
-      boolean thrownOut = brief && failures >= THROWN_OUT_MIN;
+      boolean mayBeTakenOver = brief && failures >= TAKEOVER_FAILURES_MIN;
       MqttFault fault =
-          thrownOut
-              ? ending.fault().orSharedClientId(settings.naming().clientId())
+          mayBeTakenOver
+              ? ending.fault().withClientIdHint(settings.naming().clientId())
               : ending.fault();
-      if (recorder.down(fault.reason(), fault.next(), fault.denial())) {
+      if (recorder.down(fault.reason(), fault.advice(), fault.denial())) {
         log.warn("link={} state=down dropped={} reason=\"{}\"", name(), dropped, fault.reason());
       }
-      if (!ending.again()) {
-        pause(ending.fault().slow(), failures);
+      if (!ending.reconnectNow()) {
+        pause(ending.fault().isPersistent(), failures);
       }
     }
   }
 
-  private Ending attempt() throws InterruptedException {
+  private Outcome connectAndRun() throws InterruptedException {
     try {
-      ConnectNegotiator.Admitted<MqttSession> in =
-          negotiator.enter(connection -> new MqttSession(this, connection));
+      ConnectNegotiator.AcceptedConnection<MqttSession> accepted =
+          negotiator.connect(connection -> new MqttSession(this, connection));
       try {
-        Ending ending = in.listener().run(in);
-        if (thread.isStopping() || ending.again() || ending.fault().equals(MqttFault.SUSPENDED)) {
+        Outcome ending = accepted.listener().run(accepted);
+        if (thread.isStopping()
+            || ending.reconnectNow()
+            || ending.fault().equals(MqttFault.SUSPENDED)) {
           return ending; // another address would not help
         }
-        boolean again = negotiator.avoid() && ending.upMillis() == 0;
-        return new Ending(
-            ending.fault().among(settings.broker().addresses()), ending.upMillis(), again);
+        boolean again = negotiator.skipAddress() && ending.upMillis() == 0;
+        return new Outcome(
+            ending.fault().withFailoverHint(settings.broker().addresses()),
+            ending.upMillis(),
+            again);
       } finally {
-        negotiator.leave();
+        negotiator.releaseConnection();
       }
     } catch (RefusedException e) {
-      return new Ending(e.fault().among(settings.broker().addresses()), 0, e.again());
+      return new Outcome(
+          e.fault().withFailoverHint(settings.broker().addresses()), 0, e.shouldRetryNow());
     }
   }
 
-  private void pause(boolean slow, int failures) throws InterruptedException {
-    long slowMillis = settings.times().backoffCapMillis() * SLOWER;
-    long base = slow ? slowMillis : settings.times().backoffBaseMillis();
-    long cap = slow ? slowMillis : settings.times().backoffCapMillis();
+  private void pause(boolean persistent, int failures) throws InterruptedException {
+    long slowMillis = settings.times().backoffCapMillis() * REFUSAL_BACKOFF_FACTOR;
+    long base = persistent ? slowMillis : settings.times().backoffBaseMillis();
+    long cap = persistent ? slowMillis : settings.times().backoffCapMillis();
     if (isMetered()) {
-      cap = slow || negotiator.reached() ? METERED_REACHED_CAP_MILLIS : METERED_CAP_MILLIS;
+      cap =
+          persistent || negotiator.wasServerReached()
+              ? METERED_REACHED_CAP_MILLIS
+              : METERED_CAP_MILLIS;
     }
     thread.pause(Backoff.delayMillis(failures, base, cap, random.nextDouble()));
     while (suspended && !thread.isStopping()) {
-      thread.sleep(SUSPENDED_LOOK_MILLIS);
+      thread.sleep(SUSPENDED_POLL_MILLIS);
     }
   }
 
@@ -506,12 +517,12 @@ public final class MqttLink extends RecordingLink {
    * Applies the limits of a new connection, or returns a fault if the link cannot work with them.
    * Drops waiting payloads that are now too large: the node sends them again in smaller frames.
    */
-  Optional<MqttFault> agreed(ConnectionLimits found) {
+  Optional<MqttFault> applyLimits(ConnectionLimits found) {
     if (found.frameBytesMax() < LinkLimits.FRAME_BYTES_MIN) {
       return Optional.of(MqttFault.ofSmallPackets(topics, parties()));
     }
     connectionLimits = found;
-    recorder.refused(queue.forgetLarger(limits().frameBytesMax()));
+    recorder.refused(queue.dropLargerThan(limits().frameBytesMax()));
     return Optional.empty();
   }
 
@@ -519,37 +530,39 @@ public final class MqttLink extends RecordingLink {
    * Whether to leave a silent broker for the next address. A single address is left to Paho's
    * pings, unless the link sends its own.
    */
-  boolean isGone(BrokerLiveness liveness) {
+  boolean isBrokerUnresponsive(BrokerLiveness liveness) {
     long now = LinkThread.monoMillis();
-    if (isMetered() || line.isSlow()) {
+    if (isMetered() || lineMode.isSlow()) {
       long timeoutMillis = recorder.speed().timeoutMillis(idleLimit.answerMillisMax());
-      return liveness.isGone(
+      return liveness.isUnresponsive(
           queue.bytesInFlight(), BrokerLiveness.keepAliveMillis(timeoutMillis), now);
     }
     return settings.broker().addresses().size() > 1
-        && liveness.isGone(queue.bytesInFlight(), settings.times().keepAliveMillis(), now);
+        && liveness.isUnresponsive(queue.bytesInFlight(), settings.times().keepAliveMillis(), now);
   }
 
   /** Returns when to send pings on this connection; empty if Paho does. */
-  Optional<PingSchedule> pingSchedule(ConnectNegotiator.Admitted<?> in) {
-    if (!in.hello().ownPings()) {
+  Optional<PingSchedule> pingSchedule(ConnectNegotiator.AcceptedConnection<?> accepted) {
+    if (!accepted.options().ownPings()) {
       return Optional.empty();
     }
-    int ofBroker = in.answer().map(Connack::keepAliveSeconds).orElse(Integer.MAX_VALUE);
-    int seconds = Math.min(in.hello().keepAliveSeconds(), ofBroker);
+    int ofBroker = accepted.connack().map(Connack::keepAliveSeconds).orElse(Integer.MAX_VALUE);
+    int seconds = Math.min(accepted.options().keepAliveSeconds(), ofBroker);
     // On a slow link the ping may need a whole timeout, and the broker waits for 1.5 keep-alives.
     return Optional.of(
         new PingSchedule(
-            idleLimit, in.line(), in.slowLine() && !isMetered() ? (seconds + 1) / 2 : seconds));
+            idleLimit,
+            accepted.activity(),
+            accepted.slowLine() && !isMetered() ? (seconds + 1) / 2 : seconds));
   }
 
   /**
    * Returns the subscriptions of a link that reads the feed; see {@link
    * Topics#meteredSubscriptions}.
    */
-  List<Filter> feedSubscriptions(Listening wish, boolean own, boolean enrolment) {
+  List<Filter> feedSubscriptions(Listening requested, boolean own, boolean enrolment) {
     // A slow but unmetered link reads individual tails on demand instead of all of them.
-    return topics.meteredSubscriptions(hello.node(), wish, own, enrolment, isMetered());
+    return topics.meteredSubscriptions(hello.node(), requested, own, enrolment, isMetered());
   }
 
   /** Returns what a metered link is to receive. */
@@ -558,10 +571,10 @@ public final class MqttLink extends RecordingLink {
   }
 
   /** Returns the subscriptions that the node needs only for a while: tails and packets. */
-  List<Filter> onDemand() {
+  List<Filter> onDemandFilters() {
     return packetsExpected
-        ? Stream.concat(tails.stream(), Stream.of(topics.packetsFor(hello.node()))).toList()
-        : tails;
+        ? Stream.concat(tailFilters.stream(), Stream.of(topics.packetsFor(hello.node()))).toList()
+        : tailFilters;
   }
 
   /** Whether the link receives the sync topic only for enrolment messages, if at all. */
@@ -574,8 +587,8 @@ public final class MqttLink extends RecordingLink {
     listening = Listening.FEED;
   }
 
-  void worked() {
-    negotiator.worked();
+  void recordSuccess() {
+    negotiator.recordSuccess();
     if (settings.broker().addresses().size() > 1) {
       recorder.at(negotiator.parties().address() + " of " + settings.broker().text());
     }
@@ -590,7 +603,7 @@ public final class MqttLink extends RecordingLink {
         : topics.subscriptions(hello.node());
   }
 
-  void up(boolean now) {
+  void setUp(boolean now) {
     up = now;
   }
 

@@ -50,7 +50,7 @@ public record MqttLinkSettings(
   /** Maximum reconnect delay, which bounds the time to notice that a broker is back. */
   public static final long BACKOFF_CAP_MILLIS = 10_000;
 
-  public static final String CELL = "all";
+  public static final String DEFAULT_CELL = "all";
 
   /**
    * Addresses of the broker.
@@ -149,9 +149,9 @@ public record MqttLinkSettings(
    * The login on the broker.
    *
    * @param password read for each connection, so that a changed file takes effect
-   * @param ofSwarm whether the account comes from the swarm's keys and not from an operator
+   * @param isSwarmAccount whether the account comes from the swarm's keys and not from an operator
    */
-  public record Account(String userName, Supplier<char[]> password, boolean ofSwarm) {}
+  public record Account(String userName, Supplier<char[]> password, boolean isSwarmAccount) {}
 
   /**
    * Time limits in milliseconds.
@@ -189,12 +189,12 @@ public record MqttLinkSettings(
    */
   public record Radio(int frameBytes, int bytesPerSecond, int bitsPerSecond) {}
 
-  /** Returns default settings: anonymous, in the cell {@value #CELL}, over plain TCP. */
+  /** Returns default settings: anonymous, in the cell {@value #DEFAULT_CELL}, over plain TCP. */
   public static MqttLinkSettings of(LinkName name, String host, int port, String topicRoot) {
     return new MqttLinkSettings(
         name,
         new Broker(List.of(new Address(host, port)), Optional.empty(), Optional.empty()),
-        new Naming("", topicRoot, CELL, "", Optional.empty()),
+        new Naming("", topicRoot, DEFAULT_CELL, "", Optional.empty()),
         Optional.empty(),
         new Times(
             Long.getLong(KEEP_ALIVE_PROPERTY, KEEP_ALIVE_MILLIS),

@@ -39,18 +39,18 @@ final class PacketLimiter extends InputStream {
   private static final int BUFFER_BYTES = 8 * 1024;
 
   /** Number of bytes that Paho receives of a PUBLISH more than twice this long. */
-  private static final int BEGINNING_BYTES = 512;
+  private static final int PREFIX_BYTES = 512;
 
   private static final int TICKET_BYTES = 64;
 
   private final InputStream input;
-  private final Runnable pingAnswered;
+  private final Runnable onPingResponse;
 
   /**
    * The withheld remainders of payloads that Paho has not yet delivered, by random ticket.
    * Thread-safe.
    */
-  private final Map<Bytes, byte[]> rests = new ConcurrentHashMap<>();
+  private final Map<Bytes, byte[]> remainderByTicket = new ConcurrentHashMap<>();
 
   // Position in the stream. A fixed header is collected completely before any of it is passed on.
   private final byte[] header = new byte[5];
@@ -63,24 +63,24 @@ final class PacketLimiter extends InputStream {
   // The ticket that ends the current packet, and the remainder that it replaces. Both are empty if
   // nothing is withheld.
   private byte[] ticket;
-  private ByteBuffer rest;
+  private ByteBuffer remainder;
 
   // Position in a PUBACK or SUBACK, and the length of a SUBACK's properties as far as it is read.
-  private int ackAt;
+  private int ackPosition;
   private int propertiesLeft;
   private boolean propertiesKnown;
 
   // Collects the first packet, which should be the CONNACK; null afterwards.
-  private ByteArrayOutputStream answer = new ByteArrayOutputStream();
+  private ByteArrayOutputStream connackBuffer = new ByteArrayOutputStream();
   private volatile Optional<Connack> connack = Optional.empty();
 
   PacketLimiter(InputStream raw) {
     this(raw, () -> {});
   }
 
-  /** Runs {@code pingAnswered} for each PINGRESP, which Paho does not report. */
-  PacketLimiter(InputStream raw, Runnable pingAnswered) {
-    this.pingAnswered = pingAnswered;
+  /** Runs {@code onPingResponse} for each PINGRESP, which Paho does not report. */
+  PacketLimiter(InputStream raw, Runnable onPingResponse) {
+    this.onPingResponse = onPingResponse;
     this.input = new BufferedInputStream(raw, BUFFER_BYTES);
   }
 
@@ -95,7 +95,8 @@ final class PacketLimiter extends InputStream {
    */
   byte[] restore(byte[] payload) {
     int end = payload.length - TICKET_BYTES;
-    byte[] taken = end < 0 ? null : rests.remove(Bytes.copyOf(payload, end, payload.length));
+    byte[] taken =
+        end < 0 ? null : remainderByTicket.remove(Bytes.copyOf(payload, end, payload.length));
     return taken == null
         ? payload
         : ByteBuffer.allocate(end + taken.length).put(payload, 0, end).put(taken).array();
@@ -126,8 +127,8 @@ final class PacketLimiter extends InputStream {
     }
     int count = input.read(target, offset, Math.min(length, bodyToPass - ticket.length));
     bodyToPass -= Math.max(count, 0);
-    if (answer != null) {
-      listen(target, offset, count);
+    if (connackBuffer != null) {
+      collectConnack(target, offset, count);
     }
     int type = (header[0] & 0xf0) >> 4;
     for (int i = 0; (type == ReasonCodes.PUBACK || type == ReasonCodes.SUBACK) && i < count; i++) {
@@ -143,12 +144,12 @@ final class PacketLimiter extends InputStream {
    * receive nothing for long on a slow link, and time out.
    */
   private int passTicket(byte[] target, int offset) throws IOException {
-    while (rest.remaining() > rest.capacity() / TICKET_BYTES * (bodyToPass - 1)) {
-      int count = input.read(rest.array(), rest.position(), rest.remaining());
+    while (remainder.remaining() > remainder.capacity() / TICKET_BYTES * (bodyToPass - 1)) {
+      int count = input.read(remainder.array(), remainder.position(), remainder.remaining());
       if (count < 0) {
         return -1;
       }
-      rest.position(rest.position() + count);
+      remainder.position(remainder.position() + count);
     }
     target[offset] = ticket[TICKET_BYTES - bodyToPass--];
     return 1;
@@ -159,7 +160,7 @@ final class PacketLimiter extends InputStream {
    * 3.1.1 has another layout, but none of its codes is replaced.
    */
   private boolean isReasonCode(int type, int next) {
-    int afterId = ackAt++ - 2;
+    int afterId = ackPosition++ - 2;
     if (afterId < 0 || type == ReasonCodes.PUBACK) {
       return afterId == 0;
     }
@@ -171,14 +172,15 @@ final class PacketLimiter extends InputStream {
     return false;
   }
 
-  private void listen(byte[] target, int offset, int count) {
-    answer.write(target, offset, Math.min(Math.max(count, 0), Connack.BYTES_MAX - answer.size()));
+  private void collectConnack(byte[] target, int offset, int count) {
+    connackBuffer.write(
+        target, offset, Math.min(Math.max(count, 0), Connack.BYTES_MAX - connackBuffer.size()));
     if (bodyToPass == 0) {
       connack =
           (header[0] & 0xf0) >> 4 == CONNACK
-              ? Connack.read(Bytes.copyOf(answer.toByteArray()))
+              ? Connack.read(Bytes.copyOf(connackBuffer.toByteArray()))
               : Optional.empty();
-      answer = null;
+      connackBuffer = null;
     }
   }
 
@@ -206,29 +208,29 @@ final class PacketLimiter extends InputStream {
       }
       header[headerCollected++] = (byte) next;
     }
-    begin(lengthOf(header, headerCollected));
+    beginPacket(lengthOf(header, headerCollected));
     if ((header[0] & 0xf0) >> 4 == PINGRESP) {
-      pingAnswered.run();
+      onPingResponse.run();
     }
     return true;
   }
 
-  private void begin(int announced) throws IOException {
+  private void beginPacket(int announced) throws IOException {
     int passed = Math.min(announced, PACKET_BYTES_MAX);
     if (passed < announced && (header[0] & 0xf0) >> 4 != PUBLISH) {
       throw new IOException("packet of " + announced + " bytes that is not a PUBLISH");
     }
-    ticket = new byte[passed > 2 * BEGINNING_BYTES && beginsPayloadEarly() ? TICKET_BYTES : 0];
-    rest = ByteBuffer.allocate(ticket.length > 0 ? passed - BEGINNING_BYTES : 0);
+    ticket = new byte[passed > 2 * PREFIX_BYTES && beginsPayloadEarly() ? TICKET_BYTES : 0];
+    remainder = ByteBuffer.allocate(ticket.length > 0 ? passed - PREFIX_BYTES : 0);
     if (ticket.length > 0) {
       ThreadLocalRandom.current().nextBytes(ticket);
-      rests.put(Bytes.copyOf(ticket), rest.array());
+      remainderByTicket.put(Bytes.copyOf(ticket), remainder.array());
     }
-    bodyToPass = passed - rest.capacity() + ticket.length;
+    bodyToPass = passed - remainder.capacity() + ticket.length;
     headerLength = writeLength(header, bodyToPass);
     headerCollected = 0;
     headerPassed = 0;
-    ackAt = 0;
+    ackPosition = 0;
     propertiesLeft = 0;
     propertiesKnown = false;
     bodyToDrop = (long) announced - passed;
@@ -239,7 +241,7 @@ final class PacketLimiter extends InputStream {
    * bytes. MQTT 3.1.1 has the payload in their place, which then begins even earlier.
    */
   private boolean beginsPayloadEarly() throws IOException {
-    input.mark(BEGINNING_BYTES);
+    input.mark(PREFIX_BYTES);
     try {
       // Check the first byte without its retain flag, then the topic length.
       return (header[0] & 0xfe) == PUBLISH << 4
@@ -262,12 +264,12 @@ final class PacketLimiter extends InputStream {
   /** Writes the remaining length after the first byte; returns the length of the whole header. */
   private static int writeLength(byte[] header, int length) {
     int at = 1;
-    int rest = length;
+    int remainder = length;
     do {
-      int digit = rest & 0x7f;
-      rest >>>= 7;
-      header[at++] = (byte) (rest == 0 ? digit : digit | 0x80);
-    } while (rest > 0);
+      int digit = remainder & 0x7f;
+      remainder >>>= 7;
+      header[at++] = (byte) (remainder == 0 ? digit : digit | 0x80);
+    } while (remainder > 0);
     return at;
   }
 }

@@ -11,7 +11,7 @@ import org.eclipse.paho.mqttv5.common.MqttException;
  */
 final class Paho {
   /** Placeholder server URI. It is never dialled, because Paho gets a connected socket. */
-  static final String NOWHERE = "tcp://127.0.0.1:1";
+  static final String PLACEHOLDER_URI = "tcp://127.0.0.1:1";
 
   /** Paho's logger, strongly referenced because the JDK would otherwise forget its level. */
   private static final Logger LOG = Logger.getLogger("org.eclipse.paho");
@@ -27,7 +27,7 @@ final class Paho {
    * Stops Paho from writing a stack trace to stderr for each lost connection. The link gets the
    * same information as reason codes.
    */
-  static void silence() {
+  static void disableLogging() {
     LOG.setLevel(Level.OFF);
   }
 

@@ -69,7 +69,7 @@ final class PahoThreads {
   static void hurryConnector(BooleanSupplier connected) {
     long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(HURRY_MILLIS_MAX);
     while (!connected.getAsBoolean() && System.nanoTime() < endNanos) {
-      for (Thread connector : named(CONNECTOR_NAME)) {
+      for (Thread connector : threadsWithPrefix(CONNECTOR_NAME)) {
         if (connector.getState() == Thread.State.TIMED_WAITING) {
           connector.interrupt();
         }
@@ -83,11 +83,11 @@ final class PahoThreads {
    * #END_MILLIS_MAX} ms. The next call handles those that are left. Other threads are not touched,
    * because a callback may be running the node's code.
    */
-  static void endSenders() throws InterruptedException {
+  static void stopSenders() throws InterruptedException {
     long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(END_MILLIS_MAX);
-    for (List<Thread> left = named(SENDER_NAME);
+    for (List<Thread> left = threadsWithPrefix(SENDER_NAME);
         !left.isEmpty() && System.nanoTime() < endNanos;
-        left = named(SENDER_NAME)) {
+        left = threadsWithPrefix(SENDER_NAME)) {
       for (Thread sender : left) {
         sender.interrupt();
         sender.join(WAKE_EVERY_MILLIS);
@@ -95,13 +95,13 @@ final class PahoThreads {
     }
   }
 
-  private static List<Thread> named(String beginning) {
+  private static List<Thread> threadsWithPrefix(String prefix) {
     ThreadGroup group = Thread.currentThread().getThreadGroup();
     // The count is only an estimate, and more threads may start.
     Thread[] threads = new Thread[group.activeCount() * 2 + 8];
     int count = group.enumerate(threads, false);
     return Arrays.stream(threads, 0, count)
-        .filter(thread -> thread.getName().startsWith(beginning))
+        .filter(thread -> thread.getName().startsWith(prefix))
         .toList();
   }
 }

@@ -26,29 +26,29 @@ final class PeerBeacons {
   /** Maximum number of topics in one SUBSCRIBE, as limited by AWS IoT Core. */
   static final int PACKET_TOPICS_MAX = 8;
 
-  private final String beacons;
-  private final String ledger;
+  private final String beaconPrefix;
+  private final String ledgerPrefix;
 
   // The beacon topics, least recently seen first.
   private final Set<String> topics = Collections.newSetFromMap(BoundedMap.lru(TOPICS_MAX));
   private boolean wildcardsSuffice;
 
   PeerBeacons(Topics topics) {
-    this.beacons = topics.own("beacon/");
-    this.ledger = topics.own("ledger/");
+    this.beaconPrefix = topics.qualify("beacon/");
+    this.ledgerPrefix = topics.qualify("ledger/");
   }
 
   /**
    * Records a received message. Nodes read beacons, tails and their own head by name too, so only
    * other retained messages show that the broker supports wildcards for them.
    */
-  synchronized void arrived(String topic, boolean retained) {
+  synchronized void onMessage(String topic, boolean retained) {
     if (wildcardsSuffice) {
       return;
     }
-    if (topic.startsWith(beacons)) {
+    if (topic.startsWith(beaconPrefix)) {
       topics.add(topic);
-    } else if (retained && !topic.startsWith(ledger)) {
+    } else if (retained && !topic.startsWith(ledgerPrefix)) {
       wildcardsSuffice = true;
       topics.clear();
     }
@@ -59,10 +59,10 @@ final class PeerBeacons {
    *
    * @param self this node, which reads its own beacon anyway
    */
-  synchronized List<List<Filter>> byName(NodeId self) {
+  synchronized List<List<Filter>> exactSubscriptions(NodeId self) {
     List<Filter> all =
         topics.stream()
-            .filter(topic -> !topic.equals(beacons + self))
+            .filter(topic -> !topic.equals(beaconPrefix + self))
             .map(topic -> new Filter(topic, true, false))
             .toList();
     List<List<Filter>> packets = new ArrayList<>();

@@ -13,23 +13,23 @@ final class PeerHealthPermission {
   static final int SUSPICIONS_MAX = 3;
 
   private int suspicions;
-  private boolean closed;
+  private boolean disabled;
 
-  synchronized void taken() {
+  synchronized void recordSuccess() {
     suspicions = 0;
   }
 
   /** Reports that the broker denied a peer's health document. */
-  synchronized void denied() {
-    closed = true;
+  synchronized void recordDenial() {
+    disabled = true;
   }
 
   /** Reports that the broker may have closed the connection because of a peer's health document. */
-  synchronized void suspected() {
-    closed |= ++suspicions >= SUSPICIONS_MAX;
+  synchronized void recordDisconnect() {
+    disabled |= ++suspicions >= SUSPICIONS_MAX;
   }
 
-  synchronized boolean open() {
-    return !closed;
+  synchronized boolean isAllowed() {
+    return !disabled;
   }
 }

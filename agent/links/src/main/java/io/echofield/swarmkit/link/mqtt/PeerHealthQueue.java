@@ -28,10 +28,10 @@ final class PeerHealthQueue {
   private final SendQueue queue;
 
   // Kept across connections.
-  private final Map<String, Retry> refused = new HashMap<>();
+  private final Map<String, Retry> retryByTopic = new HashMap<>();
 
   // State of the current connection, with at most one document per peer.
-  private final Map<String, Bytes> waiting = new LinkedHashMap<>();
+  private final Map<String, Bytes> documentByTopic = new LinkedHashMap<>();
   private Optional<String> inFlight = Optional.empty();
   private long sentMillis;
   private long nextMillis = Long.MIN_VALUE;
@@ -42,21 +42,21 @@ final class PeerHealthQueue {
 
   /** Adds a document, or replaces the one that waits for this topic. */
   synchronized void offer(String topic, Bytes json) {
-    waiting.put(topic, json);
+    documentByTopic.put(topic, json);
   }
 
   /** Drops a waiting document, because its topic has changed meanwhile. */
   synchronized void withdraw(String topic) {
-    waiting.remove(topic);
+    documentByTopic.remove(topic);
   }
 
   /** Passes the next document to the send queue if it is due. */
   synchronized void release(long nowMillis) {
-    Optional<String> next = next(nowMillis);
+    Optional<String> next = nextTopic(nowMillis);
     if (next.isPresent() && nowMillis >= nextMillis) {
-      Bytes json = waiting.get(next.get());
+      Bytes json = documentByTopic.get(next.get());
       if (queue.offer(next.get(), true, !json.isEmpty(), json)) {
-        waiting.remove(next.get());
+        documentByTopic.remove(next.get());
         inFlight = next;
         sentMillis = nowMillis;
       } else {
@@ -67,41 +67,43 @@ final class PeerHealthQueue {
 
   /** Returns the time until the next document is due; {@link Long#MAX_VALUE} if none is ready. */
   synchronized long waitMillis(long nowMillis) {
-    return next(nowMillis).isPresent()
+    return nextTopic(nowMillis).isPresent()
         ? Math.max(nextMillis, nowMillis) - nowMillis
         : Long.MAX_VALUE;
   }
 
-  private Optional<String> next(long nowMillis) {
+  private Optional<String> nextTopic(long nowMillis) {
     return inFlight.isPresent()
         ? Optional.empty()
-        : waiting.keySet().stream()
+        : documentByTopic.keySet().stream()
             .filter(
-                topic -> !refused.containsKey(topic) || nowMillis >= refused.get(topic).atMillis())
+                topic ->
+                    !retryByTopic.containsKey(topic)
+                        || nowMillis >= retryByTopic.get(topic).atMillis())
             .findFirst();
   }
 
   /** Reports that the broker accepted a message on any topic. */
-  synchronized void accepted(String topic, long nowMillis) {
-    if (end(topic)) {
-      refused.remove(topic);
+  synchronized void onAccepted(String topic, long nowMillis) {
+    if (completeInFlight(topic)) {
+      retryByTopic.remove(topic);
       nextMillis = nowMillis + Math.min(PAUSE_FACTOR * (nowMillis - sentMillis), PAUSE_MILLIS_MAX);
     }
   }
 
   /** Reports that the broker denied a message on any topic, or closed the connection after it. */
-  synchronized void refused(String topic, long nowMillis) {
-    if (end(topic)) {
-      Retry last = refused.get(topic);
+  synchronized void onRefused(String topic, long nowMillis) {
+    if (completeInFlight(topic)) {
+      Retry last = retryByTopic.get(topic);
       long delayMillis =
           last == null
               ? RETRY_MILLIS_MIN
               : Math.min(RETRY_FACTOR * last.delayMillis(), RETRY_MILLIS_MAX);
-      refused.put(topic, new Retry(delayMillis, nowMillis + delayMillis));
+      retryByTopic.put(topic, new Retry(delayMillis, nowMillis + delayMillis));
     }
   }
 
-  private boolean end(String topic) {
+  private boolean completeInFlight(String topic) {
     boolean ours = inFlight.filter(topic::equals).isPresent();
     if (ours) {
       inFlight = Optional.empty();
@@ -111,8 +113,8 @@ final class PeerHealthQueue {
 
   /** Drops all unsent documents. After a lost connection they may no longer be true. */
   synchronized void clear() {
-    inFlight.ifPresent(queue::forget);
+    inFlight.ifPresent(queue::dropTopic);
     inFlight = Optional.empty();
-    waiting.clear();
+    documentByTopic.clear();
   }
 }

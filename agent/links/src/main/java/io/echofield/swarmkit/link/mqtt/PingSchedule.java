@@ -12,47 +12,47 @@ import java.util.concurrent.TimeUnit;
  */
 final class PingSchedule {
   /** A ping is sent this long before the keep-alive ends, or a tenth of it if that is less. */
-  private static final long EARLY_MILLIS_MAX = 5_000;
+  private static final long MARGIN_MILLIS_MAX = 5_000;
 
   private final IdleLimit idleLimit;
-  private final ConnectionActivity line;
-  private final long unsentMillisMax;
+  private final ConnectionActivity activity;
+  private final long sendGapMillisMax;
   // Halved, so that subtracting from it cannot overflow.
   private long waitUntilMillis = Long.MIN_VALUE / 2;
 
   /**
    * @param keepAliveSeconds the one announced in CONNECT, or the broker's own
    */
-  PingSchedule(IdleLimit idleLimit, ConnectionActivity line, int keepAliveSeconds) {
+  PingSchedule(IdleLimit idleLimit, ConnectionActivity activity, int keepAliveSeconds) {
     this.idleLimit = idleLimit;
-    this.line = line;
+    this.activity = activity;
     long keepAliveMillis = TimeUnit.SECONDS.toMillis(keepAliveSeconds);
-    this.unsentMillisMax = keepAliveMillis - Math.min(EARLY_MILLIS_MAX, keepAliveMillis / 10);
+    this.sendGapMillisMax = keepAliveMillis - Math.min(MARGIN_MILLIS_MAX, keepAliveMillis / 10);
   }
 
   /** Returns the milliseconds until the next ping is due; 0 or less if it is due now. */
-  long pingInMillis(long monoMillis) {
-    learn(monoMillis);
-    long idle = idleLimit.millis() - line.idleMillis(monoMillis);
-    long unsent = unsentMillisMax - line.unsentMillis(monoMillis);
+  long millisUntilPing(long monoMillis) {
+    updateIdleLimit(monoMillis);
+    long idle = idleLimit.millis() - activity.idleMillis(monoMillis);
+    long unsent = sendGapMillisMax - activity.millisSinceLastSend(monoMillis);
     return Math.max(Math.min(idle, unsent), waitUntilMillis - monoMillis);
   }
 
   /** Reports that the link sends a ping. Until its answer is due, no other one is needed. */
-  void pinged(long monoMillis) {
+  void onPingSent(long monoMillis) {
     waitUntilMillis = monoMillis + idleLimit.answerMillisMax();
   }
 
   /** Records that the connection was lost unexpectedly. */
-  void lost(long monoMillis) {
-    learn(monoMillis);
-    idleLimit.died(line.unprovenMillis(monoMillis), monoMillis);
+  void onConnectionLost(long monoMillis) {
+    updateIdleLimit(monoMillis);
+    idleLimit.recordFailure(activity.unconfirmedIdleMillis(monoMillis), monoMillis);
   }
 
-  private void learn(long monoMillis) {
-    long survived = line.takeSurvivedMillis();
+  private void updateIdleLimit(long monoMillis) {
+    long survived = activity.takeSurvivedMillis();
     if (survived > 0) {
-      idleLimit.survived(survived, monoMillis);
+      idleLimit.recordSuccess(survived, monoMillis);
     }
   }
 }

@@ -32,32 +32,32 @@ final class ProtocolChoice {
   static final int MALFORMED_PACKET = 50_001;
 
   static final int UNSUPPORTED_VERSION = 132;
-  static final int OLD_UNACCEPTABLE_VERSION = 1;
+  static final int V3_UNACCEPTABLE_VERSION = 1;
   static final int CONNECTION_LOST = 32_109;
 
   /** Highest CONNACK refusal code of MQTT 3.1.1 (section 3.2.2.3). */
-  private static final int OLD_REFUSAL_MAX = 5;
+  private static final int V3_REFUSAL_MAX = 5;
 
   private Version version = Version.V5;
   private int silentCloses;
 
   /** Whether 3.1.1 was chosen without an answer to version 5. */
-  private boolean guessed;
+  private boolean v3Guessed;
 
   /**
    * Whether the next connection should retry MQTT 5, although the broker last answered in 3.1.1.
    */
-  private boolean doubted;
+  private boolean retryV5;
 
   /** Whether version 5 failed immediately before this connection. */
-  private boolean compared;
+  private boolean v5JustFailed;
 
   Version version() {
     return version;
   }
 
-  BrokerConnection next() {
-    version = doubted ? Version.V5 : version;
+  BrokerConnection newConnection() {
+    version = retryV5 ? Version.V5 : version;
     return version == Version.V5 ? new Mqtt5Connection() : new Mqtt3Connection();
   }
 
@@ -66,11 +66,11 @@ final class ProtocolChoice {
    *
    * @return whether to use this connection; if not, version 5 should be tried at once
    */
-  boolean connected() {
+  boolean onConnected() {
     silentCloses = 0;
-    doubted = version == Version.V3 && guessed;
-    boolean settled = !doubted || compared;
-    compared = false;
+    retryV5 = version == Version.V3 && v3Guessed;
+    boolean settled = !retryV5 || v5JustFailed;
+    v5JustFailed = false;
     return settled;
   }
 
@@ -79,33 +79,33 @@ final class ProtocolChoice {
    *
    * @return whether the other version should be tried at once
    */
-  boolean failed(int code) {
+  boolean onFailure(int code) {
     silentCloses = code == CONNECTION_LOST ? silentCloses + 1 : 0;
-    return version == Version.V5 ? newFailed(code) : oldFailed(code);
+    return version == Version.V5 ? onV5Failure(code) : onV3Failure(code);
   }
 
-  private boolean newFailed(int code) {
+  private boolean onV5Failure(int code) {
     boolean unsupported = code == MALFORMED_PACKET || code == UNSUPPORTED_VERSION;
-    compared = unsupported || (doubted && code == CONNECTION_LOST);
-    doubted = false;
-    if (compared || silentCloses >= SILENT_CLOSES_MAX) {
-      guessed = !unsupported;
-      turn(Version.V3);
+    v5JustFailed = unsupported || (retryV5 && code == CONNECTION_LOST);
+    retryV5 = false;
+    if (v5JustFailed || silentCloses >= SILENT_CLOSES_MAX) {
+      v3Guessed = !unsupported;
+      switchTo(Version.V3);
     }
-    return compared;
+    return v5JustFailed;
   }
 
-  private boolean oldFailed(int code) {
-    doubted = code > OLD_UNACCEPTABLE_VERSION && code <= OLD_REFUSAL_MAX;
-    boolean atOnce = doubted && !compared;
-    compared = false;
-    if (code == OLD_UNACCEPTABLE_VERSION || silentCloses >= SILENT_CLOSES_MAX) {
-      turn(Version.V5);
+  private boolean onV3Failure(int code) {
+    retryV5 = code > V3_UNACCEPTABLE_VERSION && code <= V3_REFUSAL_MAX;
+    boolean atOnce = retryV5 && !v5JustFailed;
+    v5JustFailed = false;
+    if (code == V3_UNACCEPTABLE_VERSION || silentCloses >= SILENT_CLOSES_MAX) {
+      switchTo(Version.V5);
     }
     return atOnce;
   }
 
-  private void turn(Version other) {
+  private void switchTo(Version other) {
     version = other;
     silentCloses = 0;
   }

@@ -33,7 +33,7 @@ final class RateLimit {
   private final long backoffMillisMax;
 
   // Kept while the limit is active. Bounded by the topics that this node writes.
-  private final Map<String, Retry> retries = new HashMap<>();
+  private final Map<String, Retry> retryByTopic = new HashMap<>();
   private long endMillis = Long.MIN_VALUE;
   private long nextMillis = Long.MIN_VALUE;
   private long exhaustedMillis = Long.MAX_VALUE;
@@ -59,12 +59,13 @@ final class RateLimit {
   }
 
   synchronized boolean allows(String topic, long now) {
-    return now >= nextMillis && (!retries.containsKey(topic) || now >= retries.get(topic).atMillis);
+    return now >= nextMillis
+        && (!retryByTopic.containsKey(topic) || now >= retryByTopic.get(topic).atMillis);
   }
 
-  synchronized void sent(long now) {
+  synchronized void onSent(long now) {
     if (!isActive(now)) {
-      retries.clear();
+      retryByTopic.clear();
       exhaustedMillis = Long.MAX_VALUE;
       gapMillis = 0;
       closedGapMillis = 0;
@@ -73,31 +74,31 @@ final class RateLimit {
     nextMillis = now + Math.max((long) gapMillis, closedGapMillis);
   }
 
-  synchronized void accepted(String topic) {
-    retries.remove(topic);
+  synchronized void onAccepted(String topic) {
+    retryByTopic.remove(topic);
     exhaustedMillis = Long.MAX_VALUE;
     gapMillis *= 0.97; // Thirteen accepted messages undo the slowdown from one refusal.
   }
 
   /** Reports a refused message. Those that were in flight together count as one. */
-  synchronized void refused(String topic, long now) {
+  synchronized void onRefused(String topic, long now) {
     if (!sentSinceRefusal) {
       return;
     }
     sentSinceRefusal = false;
-    int refusals = retries.containsKey(topic) ? retries.get(topic).refusals + 1 : 1;
+    int refusals = retryByTopic.containsKey(topic) ? retryByTopic.get(topic).refusals + 1 : 1;
     if (refusals == 1) {
       gapMillis = Math.min(GAP_MILLIS_MAX, Math.max(GAP_MILLIS_MIN, gapMillis * 1.5));
     }
     long retryMillis = now + Backoff.delayMillis(refusals, PAUSE_MILLIS, backoffMillisMax);
-    retries.put(topic, new Retry(refusals, retryMillis));
+    retryByTopic.put(topic, new Retry(refusals, retryMillis));
     nextMillis = Math.max(nextMillis, now + PAUSE_MILLIS);
     endMillis = Math.max(endMillis, retryMillis + HOLD_MILLIS);
     exhaustedMillis = Math.min(exhaustedMillis, now + EXHAUSTED_MILLIS);
   }
 
   /** Reports that the broker closed the connection because of a limit. */
-  synchronized void closed(long now) {
+  synchronized void onClosed(long now) {
     closedGapMillis = Math.min(GAP_MILLIS_MAX, Math.max(PAUSE_MILLIS, closedGapMillis * 2));
     endMillis = Math.max(endMillis, now + CLOSED_HOLD_MILLIS);
   }

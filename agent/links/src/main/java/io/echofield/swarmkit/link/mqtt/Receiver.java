@@ -26,17 +26,17 @@ final class Receiver {
     this.echoes = echoes;
   }
 
-  void arrived(String topic, byte[] payload, boolean retained) {
-    Optional<Topics.Place> place =
+  void onMessage(String topic, byte[] payload, boolean retained) {
+    Optional<Topics.ParsedTopic> source =
         link.topics
             .writerOfPacket(topic, self)
-            .map(writer -> new Topics.Place(Channel.FEED, Optional.of(writer), 0))
+            .map(writer -> new Topics.ParsedTopic(Channel.FEED, Optional.of(writer), 0))
             .or(() -> link.topics.parse(topic));
-    if (place.isEmpty() || payload.length > FrameCodec.FRAME_BYTES_MAX) {
+    if (source.isEmpty() || payload.length > FrameCodec.FRAME_BYTES_MAX) {
       link.recorder.refused(1);
       return;
     }
-    boolean health = place.get().channel() == Channel.HEALTH;
+    boolean health = source.get().channel() == Channel.HEALTH;
     // An empty payload means that a retained topic was cleared.
     if (payload.length == 0 && !health) {
       return;
@@ -48,12 +48,12 @@ final class Receiver {
     // MQTT 3.1.1 has no no-local, so drop the link's own messages here. The node needs two kinds:
     // retained ones, which show how old they are, and beacons with its name, because only the node
     // can tell that another one sent them. It also checks its health, which a bridge may put back.
-    boolean own = place.get().writer().filter(self::equals).isPresent();
+    boolean own = source.get().writer().filter(self::equals).isPresent();
     boolean echo = own && !retained && echoes.contains(bytes);
-    if (echo && !health && place.get().channel() != Channel.BEACON) {
+    if (echo && !health && source.get().channel() != Channel.BEACON) {
       return;
     }
-    if (place.get().channel() == Channel.SYNC
+    if (source.get().channel() == Channel.SYNC
         && link.ignoresSync()
         && !EnrolWire.isEnrolment(bytes)) {
       return; // Ignore other nodes' sync requests, because answering them would cost traffic.
@@ -63,15 +63,16 @@ final class Receiver {
     }
     Runnable delivery =
         health
-            ? () -> health(place.get(), retained, bytes)
-            : () -> deliver(place.get(), retained, bytes, echo);
-    if (!gate.pass(delivery, payload.length)) {
+            ? () -> deliverHealth(source.get(), retained, bytes)
+            : () -> deliver(source.get(), retained, bytes, echo);
+    if (!gate.deliver(delivery, payload.length)) {
       link.recorder.refused(1);
     }
   }
 
-  private void deliver(Topics.Place place, boolean retained, Bytes payload, boolean echo) {
-    if (link.events().received(new Incoming(place.channel(), place.writer(), retained, payload))) {
+  private void deliver(Topics.ParsedTopic source, boolean retained, Bytes payload, boolean echo) {
+    if (link.events()
+        .received(new Incoming(source.channel(), source.writer(), retained, payload))) {
       if (!echo) {
         link.recorder.received(payload.size());
       }
@@ -80,18 +81,18 @@ final class Receiver {
     }
   }
 
-  private void health(Topics.Place place, boolean retained, Bytes payload) {
-    hint(place, payload);
-    place.writer().ifPresent(node -> link.events().published(node, retained, payload));
+  private void deliverHealth(Topics.ParsedTopic source, boolean retained, Bytes payload) {
+    reportOfflineHint(source, payload);
+    source.writer().ifPresent(node -> link.events().published(node, retained, payload));
   }
 
   /**
    * Reports a node as offline if its own health topic says so, unless that refers to this node's
    * current session.
    */
-  private void hint(Topics.Place place, Bytes payload) {
+  private void reportOfflineHint(Topics.ParsedTopic source, Bytes payload) {
     HealthJson.offlineHint(payload)
-        .filter(hint -> place.writer().filter(hint.node()::equals).isPresent())
+        .filter(hint -> source.writer().filter(hint.node()::equals).isPresent())
         .filter(hint -> !hint.node().equals(self) || hint.session() != link.node().session())
         .ifPresent(hint -> link.events().vanished(hint.node(), hint.session()));
   }

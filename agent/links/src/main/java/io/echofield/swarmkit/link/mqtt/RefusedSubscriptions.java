@@ -16,37 +16,37 @@ import java.util.function.Predicate;
 final class RefusedSubscriptions {
   private static final long BACKOFF_MILLIS_MIN = 1_000;
 
-  private final Map<Filter, MqttFault> refused = new LinkedHashMap<>();
+  private final Map<Filter, MqttFault> faultByFilter = new LinkedHashMap<>();
   private int attempts;
   private long attemptMillis;
 
   /** Records a refused subscription. Returns whether it is new. */
   synchronized boolean add(Filter filter, MqttFault fault, long monoMillis) {
-    boolean added = refused.put(filter, fault) == null;
-    if (added && (attempts > 1 || refused.size() == 1)) {
+    boolean added = faultByFilter.put(filter, fault) == null;
+    if (added && (attempts > 1 || faultByFilter.size() == 1)) {
       attempts = 1;
       attemptMillis = monoMillis;
     }
     return added;
   }
 
-  synchronized void removeIf(Predicate<Filter> settled) {
-    refused.keySet().removeIf(settled);
+  synchronized void removeIf(Predicate<Filter> condition) {
+    faultByFilter.keySet().removeIf(condition);
   }
 
   /** Returns the subscriptions to request again now. */
   synchronized List<Filter> takeDue(long backoffMillisMax, long monoMillis) {
     long backoffMillis = Backoff.delayMillis(attempts, BACKOFF_MILLIS_MIN, backoffMillisMax);
-    if (refused.isEmpty() || monoMillis - attemptMillis < backoffMillis) {
+    if (faultByFilter.isEmpty() || monoMillis - attemptMillis < backoffMillis) {
       return List.of();
     }
     attempts++;
     attemptMillis = monoMillis;
-    return List.copyOf(refused.keySet());
+    return List.copyOf(faultByFilter.keySet());
   }
 
   /** Returns the newest refusal. */
-  synchronized Optional<MqttFault> shown() {
-    return refused.values().stream().reduce((older, newer) -> newer);
+  synchronized Optional<MqttFault> latestFault() {
+    return faultByFilter.values().stream().reduce((older, newer) -> newer);
   }
 }

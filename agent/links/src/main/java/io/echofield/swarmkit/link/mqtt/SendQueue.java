@@ -26,7 +26,7 @@ final class SendQueue {
    * A queued MQTT message.
    *
    * @param id unique until the link ends
-   * @param sender called once with the result: empty if the broker accepted the payload. Never
+   * @param callback called once with the result: empty if the broker accepted the payload. Never
    *     blocks
    */
   record Item(
@@ -35,9 +35,9 @@ final class SendQueue {
       boolean retained,
       boolean json,
       Bytes payload,
-      Consumer<Optional<MqttFault>> sender) {
+      Consumer<Optional<MqttFault>> callback) {
     /** Whether this deletes a retained message of a node that is gone. */
-    boolean clears() {
+    boolean isDeletion() {
       return payload.isEmpty();
     }
   }
@@ -51,15 +51,15 @@ final class SendQueue {
 
   /** Accepts a payload; returns false if it does not fit. */
   boolean offer(String topic, boolean retained, boolean json, Bytes payload) {
-    return offer(topic, retained, json, payload, nobodyWaits -> {});
+    return offer(topic, retained, json, payload, ignored -> {});
   }
 
   /**
    * Queues an alert, which is JSON that is not retained. Returns false if it does not fit; then
-   * {@code sender} is not called.
+   * {@code callback} is not called.
    */
-  boolean offer(String topic, Bytes json, Consumer<Optional<MqttFault>> sender) {
-    return offer(topic, false, true, json, sender);
+  boolean offer(String topic, Bytes json, Consumer<Optional<MqttFault>> callback) {
+    return offer(topic, false, true, json, callback);
   }
 
   private synchronized boolean offer(
@@ -67,7 +67,7 @@ final class SendQueue {
       boolean retained,
       boolean json,
       Bytes payload,
-      Consumer<Optional<MqttFault>> sender) {
+      Consumer<Optional<MqttFault>> callback) {
     String key = retained ? topic : keyOf(lastId + 1);
     Item older = waiting.get(key);
     int freed = older == null ? 0 : older.payload().size();
@@ -78,7 +78,7 @@ final class SendQueue {
     lastId++;
     // A LinkedHashMap keeps the position of a replaced key, so the newer payload is sent in the
     // place of the older one.
-    waiting.put(key, new Item(lastId, topic, retained, json, payload, sender));
+    waiting.put(key, new Item(lastId, topic, retained, json, payload, callback));
     bytes += payload.size() - freed;
     return true;
   }
@@ -108,18 +108,18 @@ final class SendQueue {
    * Requeues an in-flight payload ahead of later ones for its topic. A retained one is dropped if
    * there is a newer one.
    *
-   * @param refused receives the topic before the payload can be taken again
+   * @param onRefused receives the topic before the payload can be taken again
    */
-  synchronized void putBack(long id, Consumer<String> refused) {
+  synchronized void requeue(long id, Consumer<String> onRefused) {
     Item item = inFlight.remove(id);
     if (item == null) {
       return;
     }
-    refused.accept(item.topic());
+    onRefused.accept(item.topic());
     String key = keyOf(item);
     if (waiting.containsKey(key)
         || inFlight.values().stream().anyMatch(any -> any.id() > id && keyOf(any).equals(key))) {
-      release(item);
+      discard(item);
       return;
     }
     List<Item> later =
@@ -134,7 +134,7 @@ final class SendQueue {
   }
 
   /** Removes a payload from those in flight after any answer; empty if it is not in flight. */
-  synchronized Optional<Item> settle(long id) {
+  synchronized Optional<Item> complete(long id) {
     Item item = inFlight.remove(id);
     if (item != null) {
       bytes -= item.payload().size();
@@ -152,9 +152,9 @@ final class SendQueue {
   }
 
   /** Drops the payloads that wait for a topic; returns how many. */
-  synchronized int forget(String topic) {
+  synchronized int dropTopic(String topic) {
     int before = waiting.size();
-    waiting.values().removeIf(item -> item.topic().equals(topic) && release(item));
+    waiting.values().removeIf(item -> item.topic().equals(topic) && discard(item));
     return before - waiting.size();
   }
 
@@ -171,10 +171,10 @@ final class SendQueue {
     for (Item item : inFlight.values()) {
       boolean newerWaits = waiting.containsKey(item.topic());
       if (item.retained() && !newerWaits) {
-        kept.removeIf(older -> older.topic().equals(item.topic()) && release(older));
+        kept.removeIf(older -> older.topic().equals(item.topic()) && discard(older));
         kept.add(item);
       } else {
-        release(item);
+        discard(item);
         dropped += item.retained() ? 0 : 1;
       }
     }
@@ -183,7 +183,7 @@ final class SendQueue {
       if (item.retained()) {
         kept.add(item);
       } else {
-        release(item);
+        discard(item);
         dropped++;
       }
     }
@@ -193,9 +193,9 @@ final class SendQueue {
   }
 
   /** Drops waiting payloads above this size; returns how many. */
-  synchronized int forgetLarger(int payloadBytesMax) {
+  synchronized int dropLargerThan(int payloadBytesMax) {
     int before = waiting.size();
-    waiting.values().removeIf(item -> item.payload().size() > payloadBytesMax && release(item));
+    waiting.values().removeIf(item -> item.payload().size() > payloadBytesMax && discard(item));
     return before - waiting.size();
   }
 
@@ -212,9 +212,9 @@ final class SendQueue {
     return bytes;
   }
 
-  private boolean release(Item item) {
+  private boolean discard(Item item) {
     bytes -= item.payload().size();
-    item.sender().accept(Optional.of(MqttFault.DROPPED));
+    item.callback().accept(Optional.of(MqttFault.DROPPED));
     return true;
   }
 

@@ -7,7 +7,7 @@ import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
-import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.Admitted;
+import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.AcceptedConnection;
 import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.RefusedException;
 import io.echofield.swarmkit.machine.Daemons;
 import java.util.List;
@@ -36,10 +36,10 @@ public final class SideConnection implements AutoCloseable {
   /**
    * Maximum number of received messages that may be queued. An overflow restarts the connection.
    */
-  private static final int ARRIVED_MAX = 16_384;
+  private static final int INBOX_MESSAGES_MAX = 16_384;
 
-  private static final long LOOK_MILLIS = 1_000;
-  private static final long ROOM_MILLIS = 1;
+  private static final long POLL_MILLIS = 1_000;
+  private static final long WINDOW_POLL_MILLIS = 1;
 
   /** Maximum number of messages per second that are resent after a rate limit refused them. */
   private static final int RETRIES_MAX = 5;
@@ -47,7 +47,7 @@ public final class SideConnection implements AutoCloseable {
   // Set at construction.
   private final String name;
   private final MqttLinkSettings settings;
-  private final Talk talk;
+  private final Handler handler;
   private final RandomGenerator random;
   private final ConnectNegotiator negotiator;
   private final Thread thread;
@@ -60,25 +60,25 @@ public final class SideConnection implements AutoCloseable {
   // Confined to the connection's thread.
 
   /** The last logged reason for being disconnected; empty once a connection is stable. */
-  private String logged = "";
+  private String lastLoggedReason = "";
 
   private long lastItem;
 
   /**
    * The application logic of a side connection. All methods are called on the connection's thread.
    */
-  public interface Talk {
+  public interface Handler {
     /** Returns the topic filters to subscribe to. */
     List<String> filters();
 
     /** Reports a new connection; the broker sends all retained messages again. */
-    void connected();
+    void onConnected();
 
     /** Receives a message; {@code payload} is empty if a retained message was deleted. */
-    void arrived(String topic, Bytes payload);
+    void onMessage(String topic, Bytes payload);
 
     /** Returns what to publish now. Called about once a second while the connection is up. */
-    List<Retained> look();
+    List<Retained> pollOutgoing();
   }
 
   /** A payload for the broker to retain; an empty one deletes the retained message. */
@@ -92,17 +92,17 @@ public final class SideConnection implements AutoCloseable {
    * @param clientId a client ID that no other client uses
    */
   public static SideConnection start(
-      MqttLinkSettings settings, String clientId, Talk talk, RandomGenerator random) {
-    SideConnection made = new SideConnection(settings, clientId, talk, random);
-    made.thread.start();
-    return made;
+      MqttLinkSettings settings, String clientId, Handler handler, RandomGenerator random) {
+    SideConnection side = new SideConnection(settings, clientId, handler, random);
+    side.thread.start();
+    return side;
   }
 
   private SideConnection(
-      MqttLinkSettings settings, String clientId, Talk talk, RandomGenerator random) {
+      MqttLinkSettings settings, String clientId, Handler handler, RandomGenerator random) {
     this.name = settings.name().text();
     this.settings = settings;
-    this.talk = talk;
+    this.handler = handler;
     this.random = random;
     this.negotiator =
         new ConnectNegotiator(
@@ -111,8 +111,8 @@ public final class SideConnection implements AutoCloseable {
             new ClientIdentity(settings, clientId),
             new Traffic(),
             new LineSpeed());
-    String called = "side-" + name;
-    this.thread = new Thread(PahoThreads.group(called), this::run, called);
+    String threadName = "side-" + name;
+    this.thread = new Thread(PahoThreads.group(threadName), this::run, threadName);
     thread.setDaemon(true);
   }
 
@@ -125,7 +125,8 @@ public final class SideConnection implements AutoCloseable {
     if (last != null) {
       last.wake();
     }
-    Daemons.awaitEnd(thread, BrokerConnection.GOODBYE_MILLIS_MAX + PahoThreads.END_MILLIS_MAX);
+    Daemons.awaitEnd(
+        thread, BrokerConnection.DISCONNECT_TIMEOUT_MILLIS + PahoThreads.END_MILLIS_MAX);
   }
 
   private void run() {
@@ -134,9 +135,9 @@ public final class SideConnection implements AutoCloseable {
       while (!isClosed()) {
         long begin = LinkThread.monoMillis();
         String why = attempt();
-        if (!why.equals(logged) && !isClosed()) {
+        if (!why.equals(lastLoggedReason) && !isClosed()) {
           log.warn("link={} beside=down reason=\"{}\"", name, why);
-          logged = why;
+          lastLoggedReason = why;
         }
         boolean stable = LinkThread.monoMillis() - begin >= MqttLink.STABLE_MILLIS;
         failures = stable ? 1 : failures + 1;
@@ -158,26 +159,29 @@ public final class SideConnection implements AutoCloseable {
   /** Connects once and returns why the connection ended, for the log. */
   private String attempt() throws InterruptedException {
     try {
-      Admitted<Inbox> in = negotiator.enter(connection -> new Inbox());
-      inbox = in.listener();
+      AcceptedConnection<Inbox> accepted = negotiator.connect(connection -> new Inbox());
+      inbox = accepted.listener();
       try {
-        return serve(in);
+        return serve(accepted);
       } catch (ConnectException e) {
         return MqttFault.ofConnect(e, negotiator.parties()).text();
       } finally {
-        in.connection().leave();
-        negotiator.leave();
+        accepted.connection().disconnect();
+        negotiator.releaseConnection();
       }
     } catch (RefusedException e) {
       return e.fault().text();
     }
   }
 
-  private String serve(Admitted<Inbox> in) throws ConnectException, InterruptedException {
-    ConnectionLimits limits = ConnectionLimits.of(in.answer(), negotiator.concessions(), 0);
-    List<String> topics = talk.filters();
+  private String serve(AcceptedConnection<Inbox> accepted)
+      throws ConnectException, InterruptedException {
+    ConnectionLimits limits =
+        ConnectionLimits.of(accepted.connack(), negotiator.disabledFeatures(), 0);
+    List<String> topics = handler.filters();
     List<Integer> codes =
-        in.connection()
+        accepted
+            .connection()
             .subscribe(topics.stream().map(topic -> new Filter(topic, false, true, 1)).toList());
     for (int i = 0; i < Math.min(codes.size(), topics.size()); i++) {
       if (codes.get(i) >= BrokerConnection.REASON_REFUSED_MIN) {
@@ -185,109 +189,118 @@ public final class SideConnection implements AutoCloseable {
             .text();
       }
     }
-    negotiator.worked();
-    talk.connected();
+    negotiator.recordSuccess();
+    handler.onConnected();
     long upMillis = LinkThread.monoMillis();
-    long lookMillis = upMillis + LOOK_MILLIS;
+    long nextPollMillis = upMillis + POLL_MILLIS;
     while (!isClosed()) {
-      if (in.listener().ended != null) {
-        return in.listener().ended;
+      if (accepted.listener().endReason != null) {
+        return accepted.listener().endReason;
       }
-      long left = lookMillis - LinkThread.monoMillis();
-      Arrived next = in.listener().arrived.poll(Math.max(0, left), TimeUnit.MILLISECONDS);
+      long left = nextPollMillis - LinkThread.monoMillis();
+      ReceivedMessage next =
+          accepted.listener().messages.poll(Math.max(0, left), TimeUnit.MILLISECONDS);
       if (next != null && !next.equals(WAKE)) {
-        talk.arrived(next.topic(), next.payload());
+        handler.onMessage(next.topic(), next.payload());
       } else if (next == null) {
-        for (int i = 0; i < RETRIES_MAX && !in.listener().limited.isEmpty(); i++) {
-          Retained refused = in.listener().unanswered.get(in.listener().limited.remove());
+        for (int i = 0; i < RETRIES_MAX && !accepted.listener().rateLimitedIds.isEmpty(); i++) {
+          Retained refused =
+              accepted.listener().publishById.get(accepted.listener().rateLimitedIds.remove());
           if (refused != null) {
-            publish(in, refused, limits);
+            publish(accepted, refused, limits);
           }
         }
-        for (Retained said : talk.look()) {
-          publish(in, said, limits);
+        for (Retained message : handler.pollOutgoing()) {
+          publish(accepted, message, limits);
         }
-        if (!logged.isEmpty() && LinkThread.monoMillis() - upMillis >= MqttLink.STABLE_MILLIS) {
+        if (!lastLoggedReason.isEmpty()
+            && LinkThread.monoMillis() - upMillis >= MqttLink.STABLE_MILLIS) {
           log.info("link={} beside=up broker={}", name, negotiator.parties().address());
-          logged = "";
+          lastLoggedReason = "";
         }
-        lookMillis = LinkThread.monoMillis() + LOOK_MILLIS;
+        nextPollMillis = LinkThread.monoMillis() + POLL_MILLIS;
       }
     }
     return "closed";
   }
 
-  private void publish(Admitted<Inbox> in, Retained said, ConnectionLimits limits)
+  private void publish(
+      AcceptedConnection<Inbox> accepted, Retained message, ConnectionLimits limits)
       throws ConnectException, InterruptedException {
-    if (said.payload().size() > limits.frameBytesMax() - said.topic().length()) {
+    if (message.payload().size() > limits.frameBytesMax() - message.topic().length()) {
       log.warn(
           "link={} topic={} bytes={} reason=\"the broker accepts only smaller messages\"",
           name,
-          said.topic(),
-          said.payload().size());
+          message.topic(),
+          message.payload().size());
       return;
     }
-    while (!in.connection().hasRoom() && in.listener().ended == null) {
-      TimeUnit.MILLISECONDS.sleep(ROOM_MILLIS);
+    while (!accepted.connection().canPublish() && accepted.listener().endReason == null) {
+      TimeUnit.MILLISECONDS.sleep(WINDOW_POLL_MILLIS);
     }
     lastItem++;
-    in.listener().unanswered.values().removeIf(older -> older.topic().equals(said.topic()));
-    in.listener().limited.retainAll(in.listener().unanswered.keySet());
-    in.listener().unanswered.put(lastItem, said);
+    accepted
+        .listener()
+        .publishById
+        .values()
+        .removeIf(older -> older.topic().equals(message.topic()));
+    accepted.listener().rateLimitedIds.retainAll(accepted.listener().publishById.keySet());
+    accepted.listener().publishById.put(lastItem, message);
     // Do not mark the message as JSON, because retained JSON gets an expiry time.
     SendQueue.Item item =
-        new SendQueue.Item(lastItem, said.topic(), true, false, said.payload(), unheard -> {});
-    in.connection().publish(item, limits.retains(), limits.qosMax());
+        new SendQueue.Item(
+            lastItem, message.topic(), true, false, message.payload(), ignored -> {});
+    accepted.connection().publish(item, limits.retainAvailable(), limits.qosMax());
   }
 
-  private record Arrived(String topic, Bytes payload) {}
+  private record ReceivedMessage(String topic, Bytes payload) {}
 
   /** Sentinel message that wakes the thread. No real topic is empty. */
-  private static final Arrived WAKE = new Arrived("", Bytes.EMPTY);
+  private static final ReceivedMessage WAKE = new ReceivedMessage("", Bytes.EMPTY);
 
   /** Receives events from Paho's threads. */
   private final class Inbox implements BrokerConnection.Listener {
-    final BlockingQueue<Arrived> arrived = new LinkedBlockingQueue<>(ARRIVED_MAX);
+    final BlockingQueue<ReceivedMessage> messages = new LinkedBlockingQueue<>(INBOX_MESSAGES_MAX);
 
     /** The newest publish of each topic until its final answer, by item ID. */
-    final Map<Long, Retained> unanswered = new ConcurrentHashMap<>();
+    final Map<Long, Retained> publishById = new ConcurrentHashMap<>();
 
     /** The IDs of publishes that a rate limit refused. */
-    final Queue<Long> limited = new ConcurrentLinkedQueue<>();
+    final Queue<Long> rateLimitedIds = new ConcurrentLinkedQueue<>();
 
-    private boolean denied;
+    private boolean denialLogged;
 
     /** Why the connection ended; null while it is in use. */
-    volatile String ended;
+    volatile String endReason;
 
     void wake() {
-      boolean unused = arrived.offer(WAKE); // a full queue keeps the thread awake anyway
+      boolean unused = messages.offer(WAKE); // a full queue keeps the thread awake anyway
     }
 
     @Override
-    public void arrived(String topic, byte[] payload, boolean retained) {
-      if (!arrived.offer(new Arrived(topic, Bytes.copyOf(payload)))) {
-        ended = "more than " + ARRIVED_MAX + " messages are waiting";
+    public void onMessage(String topic, byte[] payload, boolean retained) {
+      if (!messages.offer(new ReceivedMessage(topic, Bytes.copyOf(payload)))) {
+        endReason = "more than " + INBOX_MESSAGES_MAX + " messages are waiting";
       }
     }
 
     @Override
-    public void answered(long itemId, int reasonCode) {
+    public void onPublishAck(long itemId, int reasonCode) {
       if (ReasonCodes.isLimit(reasonCode)) {
-        limited.add(itemId);
+        rateLimitedIds.add(itemId);
         return;
       }
-      Retained said = unanswered.remove(itemId);
-      if (said != null && reasonCode >= BrokerConnection.REASON_REFUSED_MIN && !denied) {
-        denied = true; // Log only the first denial.
-        MqttFault fault = MqttFault.ofDeniedPublish(said.topic(), negotiator.parties());
+      Retained message = publishById.remove(itemId);
+      if (message != null && reasonCode >= BrokerConnection.REASON_REFUSED_MIN && !denialLogged) {
+        denialLogged = true; // Log only the first denial.
+        MqttFault fault = MqttFault.ofDeniedPublish(message.topic(), negotiator.parties());
         log.warn("link={} beside=denied reason=\"{}\"", name, fault.text());
       }
     }
 
     @Override
-    public void lost(int reasonCode, String why) {
-      ended = MqttFault.ofLoss(reasonCode, why, negotiator.parties()).text();
+    public void onConnectionLost(int reasonCode, String why) {
+      endReason = MqttFault.ofLoss(reasonCode, why, negotiator.parties()).text();
     }
   }
 }

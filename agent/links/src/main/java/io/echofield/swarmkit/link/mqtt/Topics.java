@@ -49,7 +49,7 @@ record Topics(String prefix, String root, String cell) {
    * The parts of a parsed topic. {@code writer} is absent on the shared sync topic; {@code slot} is
    * 0 except for the tail.
    */
-  record Place(Channel channel, Optional<NodeId> writer, int slot) {}
+  record ParsedTopic(Channel channel, Optional<NodeId> writer, int slot) {}
 
   /**
    * Returns the topic on which {@code writer} publishes.
@@ -62,19 +62,19 @@ record Topics(String prefix, String root, String cell) {
           "slot of " + channel + " must be 0 to " + (channel.slots() - 1) + " but was " + slot);
     }
     return switch (channel) {
-      case HEALTH -> own("health/" + writer);
-      case BEACON -> own("beacon/" + writer);
-      case HEAD -> own("ledger/head/" + writer);
-      case TAIL -> own("ledger/tail/" + writer + "/" + slot);
-      case DELTA, PULSE -> own("ledger/delta/" + writer);
-      case SYNC -> own("sync/" + cell);
-      case FEED -> own("feed/" + writer);
+      case HEALTH -> qualify("health/" + writer);
+      case BEACON -> qualify("beacon/" + writer);
+      case HEAD -> qualify("ledger/head/" + writer);
+      case TAIL -> qualify("ledger/tail/" + writer + "/" + slot);
+      case DELTA, PULSE -> qualify("ledger/delta/" + writer);
+      case SYNC -> qualify("sync/" + cell);
+      case FEED -> qualify("feed/" + writer);
     };
   }
 
   /** Returns the single topic on which {@code writer} publishes everything by radio. */
   String radio(NodeId writer) {
-    return own(RADIO + "/" + writer);
+    return qualify(RADIO + "/" + writer);
   }
 
   /**
@@ -82,38 +82,38 @@ record Topics(String prefix, String root, String cell) {
    * not read it.
    */
   String tasks(NodeId writer) {
-    return own("tasks/" + writer);
+    return qualify("tasks/" + writer);
   }
 
   /** Returns the topic on which {@code writer} sends packets of transfers to one node. */
   String packets(NodeId writer, NodeId to) {
-    return own(PACKETS + writer + "/" + to);
+    return qualify(PACKETS + writer + "/" + to);
   }
 
   /** Returns the subscription of the packets for a node. */
   Filter packetsFor(NodeId self) {
-    return new Filter(own(PACKETS + "+/" + self), false, false);
+    return new Filter(qualify(PACKETS + "+/" + self), false, false);
   }
 
   /** Returns the writer if this is a topic of packets for {@code self}. Accepts any text. */
   Optional<NodeId> writerOfPacket(String topic, NodeId self) {
-    if (!topic.contains(PACKETS) || !topic.startsWith(own(PACKETS))) {
+    if (!topic.contains(PACKETS) || !topic.startsWith(qualify(PACKETS))) {
       return Optional.empty();
     }
-    String[] names = topic.substring(own(PACKETS).length()).split("/", -1);
+    String[] names = topic.substring(qualify(PACKETS).length()).split("/", -1);
     return names.length == 2 && NodeId.isLegal(names[0]) && names[1].equals(self.text())
         ? Optional.of(new NodeId(names[0]))
         : Optional.empty();
   }
 
   /** Returns a topic or filter of this swarm, given the part after its root. */
-  String own(String behindRoot) {
-    return before() + root + "/" + behindRoot;
+  String qualify(String suffix) {
+    return prefixWithSlash() + root + "/" + suffix;
   }
 
   /** Returns the length of the longest topic in bytes. */
   int bytesMax() {
-    return before().getBytes(StandardCharsets.UTF_8).length + TOPIC_BYTES_MAX;
+    return prefixWithSlash().getBytes(StandardCharsets.UTF_8).length + TOPIC_BYTES_MAX;
   }
 
   /**
@@ -123,43 +123,43 @@ record Topics(String prefix, String root, String cell) {
   List<List<Filter>> subscriptions(NodeId self) {
     return List.of(
         List.of(
-            new Filter(own("beacon/" + self), false, true),
-            new Filter(own("ledger/head/" + self), false, true)),
+            new Filter(qualify("beacon/" + self), false, true),
+            new Filter(qualify("ledger/head/" + self), false, true)),
         List.of(
-            new Filter(own("beacon/+"), true, true),
-            new Filter(own("ledger/head/+"), true, true),
-            new Filter(own("ledger/delta/+"), true, true),
-            new Filter(own("sync/" + cell), true, true),
+            new Filter(qualify("beacon/+"), true, true),
+            new Filter(qualify("ledger/head/+"), true, true),
+            new Filter(qualify("ledger/delta/+"), true, true),
+            new Filter(qualify("sync/" + cell), true, true),
             // Health topics are optional: they only reveal vanished nodes sooner.
-            new Filter(own("health/+"), true, false)));
+            new Filter(qualify("health/+"), true, false)));
   }
 
   /**
    * Returns what a node subscribes to on a metered link.
    *
-   * @param own whether to read its own retained topics, which each connection does once. The beacon
-   *     is last, so that both have arrived when it does
+   * @param includeOwn whether to read its own retained topics, which each connection does once. The
+   *     beacon is last, so that both have arrived when it does
    * @param enrolment whether the node waits for an enrolment message
    * @param allTails whether to read all tails while there is no feed
    */
   List<Filter> meteredSubscriptions(
-      NodeId self, Listening listening, boolean own, boolean enrolment, boolean allTails) {
+      NodeId self, Listening listening, boolean includeOwn, boolean enrolment, boolean allTails) {
     List<Filter> all = new ArrayList<>();
-    if (own) {
-      all.add(new Filter(own("ledger/head/" + self), false, true));
-      all.add(new Filter(own("beacon/" + self), false, true));
+    if (includeOwn) {
+      all.add(new Filter(qualify("ledger/head/" + self), false, true));
+      all.add(new Filter(qualify("beacon/" + self), false, true));
     }
-    all.add(new Filter(own("feed/+"), true, false));
+    all.add(new Filter(qualify("feed/+"), true, false));
     if (allTails && listening != Listening.FEED) {
-      all.add(new Filter(own("ledger/tail/+/+"), true, true));
+      all.add(new Filter(qualify("ledger/tail/+/+"), true, true));
     }
     if (listening == Listening.ALL) {
-      all.add(new Filter(own("beacon/+"), true, true));
-      all.add(new Filter(own("ledger/head/+"), true, true));
-      all.add(new Filter(own("ledger/delta/+"), true, true));
+      all.add(new Filter(qualify("beacon/+"), true, true));
+      all.add(new Filter(qualify("ledger/head/+"), true, true));
+      all.add(new Filter(qualify("ledger/delta/+"), true, true));
     }
     if (listening == Listening.ALL || enrolment) {
-      all.add(new Filter(own("sync/" + cell), true, true));
+      all.add(new Filter(qualify("sync/" + cell), true, true));
     }
     return all;
   }
@@ -168,12 +168,12 @@ record Topics(String prefix, String root, String cell) {
   Filter tails(TailFilter filter) {
     String writer = filter.writer().map(NodeId::text).orElse("+");
     String slot = filter.slot().isPresent() ? Integer.toString(filter.slot().getAsInt()) : "+";
-    return new Filter(own("ledger/tail/" + writer + "/" + slot), true, false);
+    return new Filter(qualify("ledger/tail/" + writer + "/" + slot), true, false);
   }
 
   /** Returns what a node subscribes to on a radio link. */
   List<List<Filter>> radioSubscriptions() {
-    return List.of(List.of(new Filter(own(RADIO + "/+"), true, true, 1)));
+    return List.of(List.of(new Filter(qualify(RADIO + "/+"), true, true, 1)));
   }
 
   /** Whether this is the health topic of a node other than {@code self}. */
@@ -184,15 +184,15 @@ record Topics(String prefix, String root, String cell) {
         .isPresent();
   }
 
-  private String before() {
+  private String prefixWithSlash() {
     return prefix.isEmpty() ? "" : prefix + "/";
   }
 
   /**
    * Parses a topic; empty for every topic that this swarm and cell do not use. Accepts any text.
    */
-  Optional<Place> parse(String topic) {
-    String before = before();
+  Optional<ParsedTopic> parse(String topic) {
+    String before = prefixWithSlash();
     if (!topic.startsWith(before) || topic.length() - before.length() > TOPIC_BYTES_MAX) {
       return Optional.empty();
     }
@@ -200,44 +200,44 @@ record Topics(String prefix, String root, String cell) {
     if (levels.size() < 3 || !levels.get(0).equals(root)) {
       return Optional.empty();
     }
-    return levels.get(1).equals("ledger") ? ledger(levels) : top(levels);
+    return levels.get(1).equals("ledger") ? parseLedger(levels) : parseTopLevel(levels);
   }
 
-  private Optional<Place> top(List<String> levels) {
+  private Optional<ParsedTopic> parseTopLevel(List<String> levels) {
     if (levels.size() != 3) {
       return Optional.empty();
     }
     String last = levels.get(2);
     return switch (levels.get(1)) {
-      case "health" -> place(Channel.HEALTH, last, 0);
-      case "beacon" -> place(Channel.BEACON, last, 0);
-      case RADIO -> place(Channel.DELTA, last, 0);
-      case "feed" -> place(Channel.FEED, last, 0);
+      case "health" -> parsedTopic(Channel.HEALTH, last, 0);
+      case "beacon" -> parsedTopic(Channel.BEACON, last, 0);
+      case RADIO -> parsedTopic(Channel.DELTA, last, 0);
+      case "feed" -> parsedTopic(Channel.FEED, last, 0);
       case "sync" ->
           last.equals(cell)
-              ? Optional.of(new Place(Channel.SYNC, Optional.empty(), 0))
+              ? Optional.of(new ParsedTopic(Channel.SYNC, Optional.empty(), 0))
               : Optional.empty();
       default -> Optional.empty();
     };
   }
 
-  private static Optional<Place> ledger(List<String> levels) {
+  private static Optional<ParsedTopic> parseLedger(List<String> levels) {
     boolean slotted = levels.get(2).equals("tail");
     if (levels.size() != (slotted ? 5 : 4)) {
       return Optional.empty();
     }
     String writer = levels.get(3);
     return switch (levels.get(2)) {
-      case "head" -> place(Channel.HEAD, writer, 0);
-      case "delta" -> place(Channel.DELTA, writer, 0);
-      case "tail" -> slot(levels.get(4)).flatMap(slot -> place(Channel.TAIL, writer, slot));
+      case "head" -> parsedTopic(Channel.HEAD, writer, 0);
+      case "delta" -> parsedTopic(Channel.DELTA, writer, 0);
+      case "tail" -> slot(levels.get(4)).flatMap(slot -> parsedTopic(Channel.TAIL, writer, slot));
       default -> Optional.empty();
     };
   }
 
-  private static Optional<Place> place(Channel channel, String writer, int slot) {
+  private static Optional<ParsedTopic> parsedTopic(Channel channel, String writer, int slot) {
     return NodeId.isLegal(writer)
-        ? Optional.of(new Place(channel, Optional.of(new NodeId(writer)), slot))
+        ? Optional.of(new ParsedTopic(channel, Optional.of(new NodeId(writer)), slot))
         : Optional.empty();
   }
 

@@ -29,13 +29,13 @@ final class WebSocketStreams {
   private static final int ANSWER_BYTES_MAX = 8_192;
 
   /** Maximum number of characters of an unexpected response that are shown. */
-  private static final int SAID_MAX = 100;
+  private static final int EXCERPT_CHARACTERS_MAX = 100;
 
   private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})\\b");
   private static final String MAGIC = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
   private static final int FINAL = 0x80;
   private static final int MASKED = 0x80;
-  private static final int CONTINUED = 0;
+  private static final int CONTINUATION = 0;
   private static final int BINARY = 2;
   private static final int CLOSE = 8;
   private static final int PING = 9;
@@ -117,22 +117,23 @@ final class WebSocketStreams {
     InputStream input = new BufferedInputStream(raw);
     String answer;
     try {
-      answer = answer(input);
+      answer = readResponse(input);
     } catch (SocketException | SocketTimeoutException e) {
       throw new NoWebSocketException("no answer");
     }
     String first = answer.lines().findFirst().orElse("").strip();
     if (!first.matches("HTTP/1\\.1 101( .*)?")) {
-      throw refused(first, answer, resource);
+      throw handshakeFailure(first, answer, resource);
     }
-    if (header(answer, "sec-websocket-accept").filter(proof(key)::equals).isEmpty()) {
+    if (header(answer, "sec-websocket-accept").filter(acceptValue(key)::equals).isEmpty()) {
       throw new NoWebSocketException("invalid Sec-WebSocket-Accept header");
     }
     Output frames = new Output(output);
     return new WebSocketStreams(new Input(input, frames), frames);
   }
 
-  private static NoWebSocketException refused(String first, String answer, Resource resource) {
+  private static NoWebSocketException handshakeFailure(
+      String first, String answer, Resource resource) {
     Matcher status = STATUS.matcher(first);
     Optional<LoginPage> login =
         status.lookingAt()
@@ -141,9 +142,12 @@ final class WebSocketStreams {
                 header(answer, "location"),
                 "ws://" + resource.host())
             : Optional.empty();
-    String said = first.replaceAll("[^ -~]", "?");
+    String excerpt = first.replaceAll("[^ -~]", "?");
     return new NoWebSocketException(
-        said.isEmpty() ? "no answer" : said.substring(0, Math.min(said.length(), SAID_MAX)), login);
+        excerpt.isEmpty()
+            ? "no answer"
+            : excerpt.substring(0, Math.min(excerpt.length(), EXCERPT_CHARACTERS_MAX)),
+        login);
   }
 
   private static Optional<String> header(String answer, String name) {
@@ -156,7 +160,7 @@ final class WebSocketStreams {
         .findFirst();
   }
 
-  private static String answer(InputStream input) throws IOException {
+  private static String readResponse(InputStream input) throws IOException {
     StringBuilder answer = new StringBuilder();
     while (answer.indexOf("\r\n\r\n") < 0) {
       int next = input.read();
@@ -171,7 +175,7 @@ final class WebSocketStreams {
   /**
    * Returns the value that a WebSocket server derives from the key. Source: RFC 6455 section 4.2.2.
    */
-  private static String proof(String key) {
+  private static String acceptValue(String key) {
     byte[] digest =
         Hashes.digest("SHA-1").digest((key + MAGIC).getBytes(StandardCharsets.US_ASCII));
     return Base64.getEncoder().encodeToString(digest);
@@ -193,12 +197,13 @@ final class WebSocketStreams {
 
     @Override
     public void write(byte[] source, int offset, int length) throws IOException {
-      frame(BINARY, source, offset, length);
+      writeFrame(BINARY, source, offset, length);
     }
 
-    synchronized void frame(int kind, byte[] source, int offset, int length) throws IOException {
+    synchronized void writeFrame(int opcode, byte[] source, int offset, int length)
+        throws IOException {
       ByteBuffer frame = ByteBuffer.allocate(14 + length);
-      frame.put((byte) (FINAL | kind));
+      frame.put((byte) (FINAL | opcode));
       if (length <= CONTROL_BYTES_MAX) {
         frame.put((byte) (MASKED | length));
       } else if (length <= 0xffff) {
@@ -223,9 +228,9 @@ final class WebSocketStreams {
     private final Output output;
 
     // Position in the stream. Headers and control frames are collected completely.
-    private final byte[] collected = new byte[14 + CONTROL_BYTES_MAX];
+    private final byte[] headerBuffer = new byte[14 + CONTROL_BYTES_MAX];
     private int count;
-    private long left;
+    private long remainingBytes;
     private boolean closed;
 
     Input(InputStream input, Output output) {
@@ -241,19 +246,19 @@ final class WebSocketStreams {
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
-      while (left == 0) {
+      while (remainingBytes == 0) {
         if (closed || !nextFrame()) {
           return -1;
         }
       }
-      int read = input.read(target, offset, (int) Math.min(length, left));
-      left -= Math.max(read, 0);
+      int read = input.read(target, offset, (int) Math.min(length, remainingBytes));
+      remainingBytes -= Math.max(read, 0);
       return read;
     }
 
     @Override
     public int available() throws IOException {
-      return (int) Math.min(left, input.available());
+      return (int) Math.min(remainingBytes, input.available());
     }
 
     /**
@@ -263,47 +268,47 @@ final class WebSocketStreams {
       if (!collect(2)) {
         return false;
       }
-      int kind = collected[0] & 0x0f;
-      int shortLength = collected[1] & 0x7f;
+      int opcode = headerBuffer[0] & 0x0f;
+      int shortLength = headerBuffer[1] & 0x7f;
       int headerBytes =
           switch (shortLength) {
             case 126 -> 4;
             case 127 -> 10;
             default -> 2;
           };
-      if ((collected[1] & MASKED) != 0 || (collected[0] & 0x70) != 0) {
+      if ((headerBuffer[1] & MASKED) != 0 || (headerBuffer[0] & 0x70) != 0) {
         throw new IOException("invalid WebSocket frame");
       }
       if (!collect(headerBytes)) {
         return false;
       }
-      if (kind == BINARY || kind == CONTINUED) {
-        left = length(headerBytes);
+      if (opcode == BINARY || opcode == CONTINUATION) {
+        remainingBytes = length(headerBytes);
         count = 0;
         return true;
       }
-      if (kind < CLOSE || shortLength > CONTROL_BYTES_MAX) {
+      if (opcode < CLOSE || shortLength > CONTROL_BYTES_MAX) {
         throw new IOException("MQTT requires binary WebSocket frames");
       }
       if (!collect(headerBytes + shortLength)) {
         return false;
       }
       count = 0;
-      return control(kind, headerBytes, shortLength);
+      return handleControlFrame(opcode, headerBytes, shortLength);
     }
 
-    private boolean control(int kind, int offset, int length) throws IOException {
-      if (kind == PING) {
-        output.frame(PONG, collected, offset, length);
-      } else if (kind == CLOSE) {
+    private boolean handleControlFrame(int opcode, int offset, int length) throws IOException {
+      if (opcode == PING) {
+        output.writeFrame(PONG, headerBuffer, offset, length);
+      } else if (opcode == CLOSE) {
         closed = true;
-        output.frame(CLOSE, collected, offset, Math.min(length, 2));
+        output.writeFrame(CLOSE, headerBuffer, offset, Math.min(length, 2));
       }
       return !closed;
     }
 
     private long length(int headerBytes) throws IOException {
-      ByteBuffer header = ByteBuffer.wrap(collected);
+      ByteBuffer header = ByteBuffer.wrap(headerBuffer);
       long length =
           switch (headerBytes) {
             case 2 -> header.get(1);
@@ -322,7 +327,7 @@ final class WebSocketStreams {
         if (next < 0) {
           return false;
         }
-        collected[count++] = (byte) next;
+        headerBuffer[count++] = (byte) next;
       }
       return true;
     }

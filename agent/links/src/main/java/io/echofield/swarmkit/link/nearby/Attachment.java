@@ -35,7 +35,7 @@ record Attachment(Network network, int index, String carrierChanges) {
   private static Optional<Attachment> of(OwnNetwork own) {
     String changes = KernelFiles.whole(Path.of("/sys/class/net", own.device(), "carrier_changes"));
     return own.addresses().stream()
-        .filter(one -> Network.isPlain(one.address()))
+        .filter(one -> Network.needsNoZone(one.address()))
         .min(Comparator.comparing(one -> one.address().getAddress().length))
         .map(one -> new Network(one.address(), one.prefixBits()))
         .map(network -> new Attachment(network, own.index(), changes));

@@ -47,7 +47,7 @@ public final class BeaconProbe {
   private BeaconProbe() {}
 
   /** Whether the address accepts TCP connections on this port. */
-  public static boolean answers(String address, int port) {
+  public static boolean acceptsConnections(String address, int port) {
     return Sockets.accepts(address, port, CONNECT_MILLIS_MAX);
   }
 
@@ -83,23 +83,24 @@ public final class BeaconProbe {
    *
    * @param wanted receives payloads that anyone may have written; must accept any bytes
    */
-  public static boolean hears(String address, int port, String filter, Predicate<Bytes> wanted) {
+  public static boolean receivesMatching(
+      String address, int port, String filter, Predicate<Bytes> wanted) {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LISTEN_MILLIS_MAX);
     try (Socket socket = new Socket()) {
       socket.setTcpNoDelay(true);
       socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS_MAX);
       DataOutputStream out = new DataOutputStream(socket.getOutputStream());
       DataInputStream in = new DataInputStream(socket.getInputStream());
-      out.write(connect());
+      out.write(connectPacket());
       for (int i = 0; i < PACKETS_MAX; i++) {
         socket.setSoTimeout(Sockets.millisLeft(end));
         int kind = in.readUnsignedByte();
-        byte[] body = body(in, end);
+        byte[] body = readBody(in, end);
         if (kind == CONNACK) {
           if (body.length != 2 || body[1] != 0) {
             return false;
           }
-          out.write(ProbePackets.packet(SUBSCRIBE, subscribe(filter)));
+          out.write(ProbePackets.packet(SUBSCRIBE, subscribeBody(filter)));
         } else if ((kind & 0xF0) == PUBLISH && wanted.test(payload(kind, body))) {
           out.write(ProbePackets.packet(DISCONNECT, new byte[0]));
           return true;
@@ -111,13 +112,13 @@ public final class BeaconProbe {
     }
   }
 
-  private static byte[] connect() throws IOException {
+  private static byte[] connectPacket() throws IOException {
     String clientId = "probe-" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
     int keepAliveSeconds = (int) TimeUnit.MILLISECONDS.toSeconds(2 * LISTEN_MILLIS_MAX);
     return ProbePackets.connect(clientId, Optional.empty(), keepAliveSeconds);
   }
 
-  private static byte[] subscribe(String filter) throws IOException {
+  private static byte[] subscribeBody(String filter) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     out.writeShort(1);
@@ -130,7 +131,7 @@ public final class BeaconProbe {
    * Reads a packet in pieces, so that a broker that sends one byte a second cannot hold the thread
    * for days.
    */
-  private static byte[] body(DataInputStream in, long end) throws IOException {
+  private static byte[] readBody(DataInputStream in, long end) throws IOException {
     int length = 0;
     for (int shift = 0, digit = 0x80; (digit & 0x80) != 0; shift += 7) {
       digit = in.readUnsignedByte();
@@ -140,13 +141,13 @@ public final class BeaconProbe {
       }
     }
     byte[] body = new byte[length];
-    int had = 0;
-    while (had < length) {
-      int more = in.read(body, had, length - had);
+    int bytesRead = 0;
+    while (bytesRead < length) {
+      int more = in.read(body, bytesRead, length - bytesRead);
       if (more < 0 || System.nanoTime() > end) {
         throw new IOException("packet cut short");
       }
-      had += more;
+      bytesRead += more;
     }
     return body;
   }

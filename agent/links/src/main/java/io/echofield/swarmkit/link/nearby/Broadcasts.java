@@ -46,33 +46,35 @@ public final class Broadcasts implements AutoCloseable {
   private static final int PREFIX_BITS_MAX = 30;
 
   private static final String ALL_NODES = "ff02::1";
-  private static final Pattern DISTANT = Pattern.compile("DEVTYPE=(wwan|vxlan|geneve|wireguard)");
+  private static final Pattern NON_LOCAL_DEVICE =
+      Pattern.compile("DEVTYPE=(wwan|vxlan|geneve|wireguard)");
 
   private final MulticastSocket socket;
-  private volatile List<Place> places = List.of();
+  private volatile List<LocalAddress> localAddresses = List.of();
 
   /** An address of this machine on a local network. */
-  private record Place(NetworkInterface device, InterfaceAddress own) {
+  private record LocalAddress(NetworkInterface device, InterfaceAddress interfaceAddress) {
     /** Computes the broadcast address, because `ip address add` sets none unless it is told to. */
-    InetAddress everybody() throws UnknownHostException {
-      if (own.getAddress() instanceof Inet6Address) {
+    InetAddress broadcastAddress() throws UnknownHostException {
+      if (interfaceAddress.getAddress() instanceof Inet6Address) {
         return Inet6Address.getByAddress(
             null, InetAddress.getByName(ALL_NODES).getAddress(), device.getIndex());
       }
       int all =
-          ByteBuffer.wrap(own.getAddress().getAddress()).getInt()
-              | (-1 >>> own.getNetworkPrefixLength());
+          ByteBuffer.wrap(interfaceAddress.getAddress().getAddress()).getInt()
+              | (-1 >>> interfaceAddress.getNetworkPrefixLength());
       return InetAddress.getByAddress(ByteBuffer.allocate(Integer.BYTES).putInt(all).array());
     }
 
     boolean hasNeighbour(InetAddress other) {
-      if (own.getAddress() instanceof Inet4Address) {
-        return new Network(own.getAddress(), own.getNetworkPrefixLength()).hasNeighbour(other);
+      if (interfaceAddress.getAddress() instanceof Inet4Address) {
+        return new Network(interfaceAddress.getAddress(), interfaceAddress.getNetworkPrefixLength())
+            .hasNeighbour(other);
       }
       return other instanceof Inet6Address scoped
           && scoped.isLinkLocalAddress()
           && scoped.getScopeId() == device.getIndex()
-          && !other.equals(own.getAddress());
+          && !other.equals(interfaceAddress.getAddress());
     }
   }
 
@@ -81,7 +83,7 @@ public final class Broadcasts implements AutoCloseable {
    *
    * @param network the name of the interface on which it came
    */
-  public record Heard(String network, InetAddress from, Bytes content) {}
+  public record Datagram(String network, InetAddress from, Bytes content) {}
 
   /** Listens on the port, together with other nodes of this machine. */
   public Broadcasts() throws IOException {
@@ -90,7 +92,7 @@ public final class Broadcasts implements AutoCloseable {
 
   /** Reads the machine's networks again. */
   public void refresh() throws IOException {
-    List<Place> now = new ArrayList<>();
+    List<LocalAddress> now = new ArrayList<>();
     List<NetworkInterface> devices = new ArrayList<>();
     for (NetworkInterface device : Collections.list(NetworkInterface.getNetworkInterfaces())) {
       if (device.isUp()
@@ -102,22 +104,23 @@ public final class Broadcasts implements AutoCloseable {
       }
     }
     devices.sort(Comparator.comparingInt(NetworkInterface::getIndex));
-    for (NetworkInterface device : best(devices)) {
-      for (InterfaceAddress own : device.getInterfaceAddresses()) {
-        if (own.getAddress() instanceof Inet4Address
-            && own.getNetworkPrefixLength() <= PREFIX_BITS_MAX) {
-          now.add(new Place(device, own));
-        } else if (own.getAddress() instanceof Inet6Address six && six.isLinkLocalAddress()) {
-          now.add(new Place(device, own));
+    for (NetworkInterface device : selectInterfaces(devices)) {
+      for (InterfaceAddress interfaceAddress : device.getInterfaceAddresses()) {
+        if (interfaceAddress.getAddress() instanceof Inet4Address
+            && interfaceAddress.getNetworkPrefixLength() <= PREFIX_BITS_MAX) {
+          now.add(new LocalAddress(device, interfaceAddress));
+        } else if (interfaceAddress.getAddress() instanceof Inet6Address six
+            && six.isLinkLocalAddress()) {
+          now.add(new LocalAddress(device, interfaceAddress));
           join(device);
         }
       }
     }
-    places = now;
+    localAddresses = now;
   }
 
   /** Limits the number of interfaces, dropping those of containers first, however old they are. */
-  private static List<NetworkInterface> best(List<NetworkInterface> devices) {
+  private static List<NetworkInterface> selectInterfaces(List<NetworkInterface> devices) {
     if (devices.size() <= INTERFACES_MAX) {
       return devices;
     }
@@ -134,7 +137,7 @@ public final class Broadcasts implements AutoCloseable {
    * like Ethernet; only Linux tells them apart.
    */
   static boolean isLocal(Path device) {
-    return !DISTANT.matcher(KernelFiles.whole(device.resolve("uevent"))).find()
+    return !NON_LOCAL_DEVICE.matcher(KernelFiles.whole(device.resolve("uevent"))).find()
         && !Files.exists(device.resolve("tun_flags"))
         && !Files.exists(device.resolve("brport"));
   }
@@ -149,20 +152,20 @@ public final class Broadcasts implements AutoCloseable {
 
   /** Returns the names of the interfaces in use. Thread-safe. */
   public List<String> networks() {
-    return places.stream().map(place -> place.device().getName()).distinct().toList();
+    return localAddresses.stream().map(local -> local.device().getName()).distinct().toList();
   }
 
   /** Whether another machine on a local network may have this address. */
   public boolean isNeighbour(InetAddress address) {
-    return places.stream().anyMatch(place -> place.hasNeighbour(address));
+    return localAddresses.stream().anyMatch(local -> local.hasNeighbour(address));
   }
 
   /** Sends on every network what {@code content} returns for this machine's address there. */
   public void send(Function<InetAddress, Bytes> content) {
-    for (Place place : places) {
-      byte[] bytes = content.apply(place.own().getAddress()).toArray();
+    for (LocalAddress local : localAddresses) {
+      byte[] bytes = content.apply(local.interfaceAddress().getAddress()).toArray();
       try {
-        socket.send(new DatagramPacket(bytes, bytes.length, place.everybody(), PORT));
+        socket.send(new DatagramPacket(bytes, bytes.length, local.broadcastAddress(), PORT));
       } catch (IOException e) {
         // This network is gone or blocked by a firewall; continue with the others.
       }
@@ -173,7 +176,7 @@ public final class Broadcasts implements AutoCloseable {
    * Waits up to this time, 1 ms or more, for a datagram; empty if none arrived from a local
    * network.
    */
-  public Optional<Heard> receive(int millisMax) throws IOException {
+  public Optional<Datagram> receive(int millisMax) throws IOException {
     DatagramPacket packet = new DatagramPacket(new byte[BYTES_MAX], BYTES_MAX);
     try {
       socket.setSoTimeout(millisMax);
@@ -183,10 +186,10 @@ public final class Broadcasts implements AutoCloseable {
     }
     InetAddress from = packet.getAddress();
     Bytes content = Bytes.copyOf(packet.getData(), 0, packet.getLength());
-    return places.stream()
-        .filter(place -> place.hasNeighbour(from))
+    return localAddresses.stream()
+        .filter(local -> local.hasNeighbour(from))
         .findFirst()
-        .map(place -> new Heard(place.device().getName(), from, content));
+        .map(local -> new Datagram(local.device().getName(), from, content));
   }
 
   @Override

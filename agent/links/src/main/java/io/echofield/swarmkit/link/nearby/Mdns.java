@@ -29,7 +29,7 @@ public final class Mdns implements AutoCloseable {
    * Maximum number of services that are remembered. If there are more, brokers of this swarm
    * replace others.
    */
-  static final int SIGHTINGS_MAX = 64;
+  static final int BROKERS_MAX = 64;
 
   /** Maximum number of names in the JmDNS cache. More indicate a flood, and JmDNS is restarted. */
   static final int NAMES_MAX = 4_000;
@@ -41,84 +41,84 @@ public final class Mdns implements AutoCloseable {
 
   // Set at construction.
   private final NodeId node;
-  private final BiPredicate<TxtRecord, Integer> vouched;
+  private final BiPredicate<TxtRecord, Integer> verifier;
 
   // Confined to the calling thread.
-  private final Map<Attachment, Speaker> speakers = new LinkedHashMap<>();
-  private Optional<MdnsAdvertisement> announced = Optional.empty();
+  private final Map<Attachment, Responder> responderByAttachment = new LinkedHashMap<>();
+  private Optional<MdnsAdvertisement> advertisement = Optional.empty();
 
   /**
    * @param node names this machine on the network
-   * @param vouched tests whether a TXT record is valid for a port; must be thread-safe
+   * @param verifier tests whether a TXT record is valid for a port; must be thread-safe
    */
-  public Mdns(NodeId node, BiPredicate<TxtRecord, Integer> vouched) {
+  public Mdns(NodeId node, BiPredicate<TxtRecord, Integer> verifier) {
     this.node = node;
-    this.vouched = vouched;
+    this.verifier = verifier;
   }
 
   /**
    * Follows changes of the machine's networks and announces the broker on each. Must be called
    * regularly.
    */
-  public void look(Optional<MdnsAdvertisement> own) {
+  public void refresh(Optional<MdnsAdvertisement> own) {
     List<Attachment> present = Attachment.all();
     List<Network> closing = new ArrayList<>();
-    for (Attachment old : List.copyOf(speakers.keySet())) {
-      if (!present.contains(old) || speakers.get(old).needsRestart()) {
-        speakers.remove(old).close();
+    for (Attachment old : List.copyOf(responderByAttachment.keySet())) {
+      if (!present.contains(old) || responderByAttachment.get(old).needsRestart()) {
+        responderByAttachment.remove(old).close();
         closing.add(old.network());
-        LOG.info("mdns={} state=ended", old.network().own().getHostAddress());
+        LOG.info("mdns={} state=ended", old.network().localAddress().getHostAddress());
       }
     }
     for (Attachment attachment : present) {
       // Wait for the next refresh, or the withdrawal of the old announcement may cancel the new
       // one.
-      boolean withdrawing = announced.isPresent() && closing.contains(attachment.network());
-      if (!speakers.containsKey(attachment) && !withdrawing) {
+      boolean withdrawing = advertisement.isPresent() && closing.contains(attachment.network());
+      if (!responderByAttachment.containsKey(attachment) && !withdrawing) {
         open(attachment);
       }
     }
-    for (Speaker speaker : speakers.values()) {
-      speaker.announce(own);
+    for (Responder responder : responderByAttachment.values()) {
+      responder.announce(own);
     }
-    if (!own.equals(announced)) {
+    if (!own.equals(advertisement)) {
       own.ifPresent(broker -> LOG.info("mdns=announced port={}", broker.port()));
-      announced = own;
+      advertisement = own;
     }
   }
 
   private void open(Attachment attachment) {
     Network network = attachment.network();
     try {
-      speakers.put(attachment, new Speaker(network));
-      LOG.info("mdns={} state=up", network.own().getHostAddress());
+      responderByAttachment.put(attachment, new Responder(network));
+      LOG.info("mdns={} state=up", network.localAddress().getHostAddress());
     } catch (IOException e) {
-      LOG.debug("mdns={} reason=\"{}\"", network.own().getHostAddress(), e.getMessage());
+      LOG.debug("mdns={} reason=\"{}\"", network.localAddress().getHostAddress(), e.getMessage());
     }
   }
 
   /** Asks for brokers again. The library asks only at its start, and announcements can be lost. */
-  public void askAgain() {
-    speakers.values().forEach(Speaker::ask);
+  public void queryAgain() {
+    responderByAttachment.values().forEach(Responder::query);
   }
 
   /** Whether a broker of this node is announced. */
   public boolean isAnnouncing() {
-    return announced.isPresent();
+    return advertisement.isPresent();
   }
 
   /** Returns what others announce at the moment, in a stable order. */
-  public List<DiscoveredBroker> sightings() {
+  public List<DiscoveredBroker> discoveredBrokers() {
     List<DiscoveredBroker> all = new ArrayList<>();
-    speakers.values().forEach(speaker -> all.addAll(speaker.seen.values()));
+    responderByAttachment.values().forEach(responder -> all.addAll(responder.brokerByKey.values()));
     return all;
   }
 
   /** Withdraws the announcement in the background, which takes the library two seconds. */
   @Override
   public void close() {
-    speakers.values().forEach(Speaker::close);
-    speakers.clear();
+    responderByAttachment.values().forEach(Responder::close);
+    responderByAttachment.clear();
   }
 
   private static String key(ServiceEvent event) {
@@ -126,41 +126,41 @@ public final class Mdns implements AutoCloseable {
   }
 
   /** Multicast DNS on one network. The library calls the listener on threads of its own. */
-  private final class Speaker implements ServiceListener {
+  private final class Responder implements ServiceListener {
     private final Network network;
-    private final JmDNS library;
-    private final Map<String, DiscoveredBroker> seen = new ConcurrentSkipListMap<>();
-    private Optional<MdnsAdvertisement> announced = Optional.empty();
+    private final JmDNS jmdns;
+    private final Map<String, DiscoveredBroker> brokerByKey = new ConcurrentSkipListMap<>();
+    private Optional<MdnsAdvertisement> advertisement = Optional.empty();
 
-    Speaker(Network network) throws IOException {
+    Responder(Network network) throws IOException {
       this.network = network;
       String host = "echofield-" + node;
       // The library would look up a missing host name at a name server.
-      InetAddress own = InetAddress.getByAddress(host, network.own().getAddress());
-      this.library = JmDNS.create(own, host);
-      library.addServiceListener(TYPE, this);
-      library.addServiceListener(TLS_TYPE, this);
+      InetAddress own = InetAddress.getByAddress(host, network.localAddress().getAddress());
+      this.jmdns = JmDNS.create(own, host);
+      jmdns.addServiceListener(TYPE, this);
+      jmdns.addServiceListener(TLS_TYPE, this);
     }
 
     void announce(Optional<MdnsAdvertisement> own) {
-      if (own.equals(announced)) {
+      if (own.equals(advertisement)) {
         return;
       }
-      library.unregisterAllServices();
-      announced = own;
+      jmdns.unregisterAllServices();
+      advertisement = own;
       if (own.isPresent()) {
         MdnsAdvertisement broker = own.get();
         Map<String, String> text = broker.claim().map(TxtRecord::text).orElseGet(TreeMap::new);
         try {
-          library.registerService(ServiceInfo.create(TYPE, node.text(), broker.port(), 0, 0, text));
+          jmdns.registerService(ServiceInfo.create(TYPE, node.text(), broker.port(), 0, 0, text));
         } catch (IOException e) {
           LOG.warn("mdns=not-announced reason=\"{}\"", e.getMessage());
         }
       }
     }
 
-    void ask() {
-      if (library instanceof JmDNSImpl known) {
+    void query() {
+      if (jmdns instanceof JmDNSImpl known) {
         known.startServiceResolver(TYPE);
         known.startServiceResolver(TLS_TYPE);
       }
@@ -171,7 +171,7 @@ public final class Mdns implements AutoCloseable {
      * its socket.
      */
     boolean needsRestart() {
-      return library instanceof JmDNSImpl known
+      return jmdns instanceof JmDNSImpl known
           && (known.isCanceled()
               || known.getSocket() == null
               || known.getCache().size() > NAMES_MAX);
@@ -179,12 +179,12 @@ public final class Mdns implements AutoCloseable {
 
     @Override
     public void serviceAdded(ServiceEvent event) {
-      library.requestServiceInfo(event.getType(), event.getName(), true);
+      jmdns.requestServiceInfo(event.getType(), event.getName(), true);
     }
 
     @Override
     public void serviceRemoved(ServiceEvent event) {
-      seen.remove(key(event));
+      brokerByKey.remove(key(event));
     }
 
     @Override
@@ -198,15 +198,15 @@ public final class Mdns implements AutoCloseable {
       }
       LOG.debug("mdns seen={} at={} port={}", event.getName(), addresses, info.getPort());
       if (addresses.isEmpty() || info.getPort() < 1 || info.getPort() > 65_535) {
-        seen.remove(key(event));
+        brokerByKey.remove(key(event));
         return;
       }
       Optional<TxtRecord> claim = TxtRecord.read(info::getPropertyString);
-      boolean isVouched = claim.filter(one -> vouched.test(one, info.getPort())).isPresent();
-      if (seen.containsKey(key(event)) || hasRoom(isVouched)) {
+      boolean isVerified = claim.filter(one -> verifier.test(one, info.getPort())).isPresent();
+      if (brokerByKey.containsKey(key(event)) || tryMakeRoom(isVerified)) {
         String host = NodeId.nearest(info.getServer().replaceFirst("[.].*", "")).text();
         boolean tls = TLS_TYPE.equalsIgnoreCase(event.getType()) || info.getPort() == TLS_PORT;
-        seen.put(
+        brokerByKey.put(
             key(event),
             new DiscoveredBroker(key(event), host, addresses, info.getPort(), tls, claim));
       }
@@ -216,14 +216,15 @@ public final class Mdns implements AutoCloseable {
      * Whether another service can be remembered. A broker of the swarm may replace one of the
      * others.
      */
-    private boolean hasRoom(boolean isVouched) {
-      if (seen.size() < SIGHTINGS_MAX) {
+    private boolean tryMakeRoom(boolean isVerified) {
+      if (brokerByKey.size() < BROKERS_MAX) {
         return true;
       }
-      return isVouched
-          && seen.values()
+      return isVerified
+          && brokerByKey
+              .values()
               .removeIf(
-                  one -> one.claim().filter(claim -> vouched.test(claim, one.port())).isEmpty());
+                  one -> one.claim().filter(claim -> verifier.test(claim, one.port())).isEmpty());
     }
 
     void close() {
@@ -231,7 +232,7 @@ public final class Mdns implements AutoCloseable {
           "mdns-close",
           () -> {
             try {
-              library.close();
+              jmdns.close();
             } catch (IOException e) {
               LOG.debug("mdns reason=\"{}\"", e.getMessage());
             }

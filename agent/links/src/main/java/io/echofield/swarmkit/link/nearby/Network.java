@@ -7,15 +7,15 @@ import java.net.InetAddress;
 /**
  * A local network that this machine is on.
  *
- * @param own this machine's address in the network
+ * @param localAddress this machine's address in the network
  * @param prefixBits the length of the network prefix
  */
-record Network(InetAddress own, int prefixBits) {
+record Network(InetAddress localAddress, int prefixBits) {
   /**
    * Whether an address is usable without a zone. IPv6 link-local addresses need one, which
    * announcements lack.
    */
-  static boolean isPlain(InetAddress address) {
+  static boolean needsNoZone(InetAddress address) {
     return address instanceof Inet4Address || !address.isLinkLocalAddress();
   }
 
@@ -24,14 +24,14 @@ record Network(InetAddress own, int prefixBits) {
    * other address, nor to this machine, because anyone can announce any address.
    */
   boolean hasNeighbour(InetAddress address) {
-    byte[] here = own.getAddress();
+    byte[] here = localAddress.getAddress();
     byte[] there = address.getAddress();
     if (here.length != there.length
-        || address.equals(own)
+        || address.equals(localAddress)
         || address.isLoopbackAddress()
         || address.isAnyLocalAddress()
         || address.isMulticastAddress()
-        || !isPlain(address)) {
+        || !needsNoZone(address)) {
       return false;
     }
     int hostBits = 8 * here.length - prefixBits;
@@ -42,7 +42,7 @@ record Network(InetAddress own, int prefixBits) {
     BigInteger all = BigInteger.ONE.shiftLeft(hostBits).subtract(BigInteger.ONE);
     BigInteger host = other.and(all);
     // The first and last addresses of an IPv4 network are not host addresses.
-    boolean small = here.length == 4 && prefixBits <= 30;
-    return !small || !(host.signum() == 0 || host.equals(all));
+    boolean hasBroadcast = here.length == 4 && prefixBits <= 30;
+    return !hasBroadcast || !(host.signum() == 0 || host.equals(all));
   }
 }

@@ -35,7 +35,7 @@ public record TxtRecord(NodeId node, Bytes pin, Bytes proof) {
   }
 
   /** Whether the proof was made with this key for a broker on this port. */
-  public boolean isBy(Bytes key, int port) {
+  public boolean verify(Bytes key, int port) {
     return proof(node, pin, port, key).equals(proof);
   }
 

@@ -201,7 +201,7 @@ class DropLinkIT {
     for (long silent = 0;
         silent <= StallTimer.SILENT_MILLIS_MAX;
         silent += StallTimer.LOOK_MILLIS) {
-      link.look();
+      link.checkForStall();
     }
     assertThat(link.status().state()).isEqualTo(State.DOWN);
     assertThat(link.status().reason()).startsWith(folder + " has not answered for 3");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.link.drop.FileNames.Batch;
-import io.echofield.swarmkit.link.drop.FileNames.Kept;
+import io.echofield.swarmkit.link.drop.FileNames.RetainedSlot;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,9 +21,9 @@ class FileNamesTest {
     "HEALTH, 0, health.json"
   })
   void retainedSlotsAndFileNamesMapOneToOne(Channel channel, int slot, String name) {
-    Kept place = new Kept(channel, slot);
+    RetainedSlot place = new RetainedSlot(channel, slot);
     assertThat(FileNames.nameOf(place)).isEqualTo(name);
-    assertThat(FileNames.kept(name)).contains(place);
+    assertThat(FileNames.parseRetainedSlot(name)).contains(place);
   }
 
   @ParameterizedTest
@@ -40,7 +40,7 @@ class FileNamesTest {
         "health"
       })
   void otherFileNamesAreNotRecognised(String name) {
-    assertThat(FileNames.kept(name)).isEmpty();
+    assertThat(FileNames.parseRetainedSlot(name)).isEmpty();
   }
 
   @ParameterizedTest
@@ -51,7 +51,7 @@ class FileNamesTest {
   })
   void batchesAndFileNamesMapOneToOne(long session, long counter, String name) {
     assertThat(FileNames.nameOf(new Batch(session, counter))).isEqualTo(name);
-    assertThat(FileNames.batch(name)).contains(new Batch(session, counter));
+    assertThat(FileNames.parseBatch(name)).contains(new Batch(session, counter));
   }
 
   @ParameterizedTest
@@ -71,14 +71,14 @@ class FileNamesTest {
         "../1-1.frames"
       })
   void otherBatchNamesAreNotRecognised(String name) {
-    assertThat(FileNames.batch(name)).isEmpty();
+    assertThat(FileNames.parseBatch(name)).isEmpty();
   }
 
   @Test
   void batchesAreOrderedBySessionThenCounterAsNumbers() {
     assertThat(
             Stream.of("10-1.frames", "9-10.frames", "9-9.frames")
-                .map(FileNames::batch)
+                .map(FileNames::parseBatch)
                 .flatMap(b -> b.stream())
                 .sorted())
         .extracting(FileNames::nameOf)

@@ -26,11 +26,11 @@ class FolderChoiceTest {
 
   @Test
   void aFreeFolderOrTheNodesOwnIsChosen() throws IOException {
-    assertThat(choice(NAME).next(now())).isEqualTo(NAME);
+    assertThat(choice(NAME).choose(now())).isEqualTo(NAME);
     Files.createDirectory(root.resolve(NAME.text()));
-    assertThat(choice(NAME).next(now())).isEqualTo(NAME);
+    assertThat(choice(NAME).choose(now())).isEqualTo(NAME);
     beacon(SELF);
-    assertThat(choice(NAME).next(now())).isEqualTo(NAME);
+    assertThat(choice(NAME).choose(now())).isEqualTo(NAME);
     assertThat(choice(NAME).mustYield(now())).isFalse();
   }
 
@@ -38,22 +38,22 @@ class FolderChoiceTest {
   @Shows("W-5")
   void aLaterNodeChoosesAnotherFolder() throws IOException {
     beacon(HIGHER);
-    assertThat(choice(NAME).next(now())).isEqualTo(WITH_KEY);
+    assertThat(choice(NAME).choose(now())).isEqualTo(WITH_KEY);
     beacon(LOWER);
-    assertThat(choice(NAME).next(now())).isEqualTo(WITH_KEY);
+    assertThat(choice(NAME).choose(now())).isEqualTo(WITH_KEY);
   }
 
   @Test
   @Shows("W-5")
   void ofTwoNodesThatStartedTogetherTheLowerKeyKeepsTheFolder() throws IOException {
     FolderChoice choice = choice(NAME);
-    assertThat(choice.next(now())).isEqualTo(NAME);
+    assertThat(choice.choose(now())).isEqualTo(NAME);
     beacon(HIGHER);
     assertThat(choice.mustYield(now())).isFalse();
     beacon(LOWER);
     assertThat(choice.mustYield(now())).isTrue();
     beacon(SELF); // written before it was noticed
-    assertThat(choice.next(now())).isEqualTo(WITH_KEY);
+    assertThat(choice.choose(now())).isEqualTo(WITH_KEY);
   }
 
   @Test
@@ -61,7 +61,7 @@ class FolderChoiceTest {
   void anAbandonedFolderIsFree() throws IOException {
     beacon(LOWER);
     long later = now() + OwnFolder.OUT_AGE_MILLIS_MAX + 60_000;
-    assertThat(choice(NAME).next(later)).isEqualTo(NAME);
+    assertThat(choice(NAME).choose(later)).isEqualTo(NAME);
     assertThat(choice(NAME).mustYield(later)).isFalse();
   }
 
@@ -69,7 +69,7 @@ class FolderChoiceTest {
   void aLongNameIsCut() throws IOException {
     NodeId longest = new NodeId("a".repeat(NodeId.CHARACTERS_MAX));
     beacon(longest, LOWER);
-    assertThat(choice(longest).next(now()).text()).isEqualTo("a".repeat(23) + "-55555555");
+    assertThat(choice(longest).choose(now()).text()).isEqualTo("a".repeat(23) + "-55555555");
   }
 
   private FolderChoice choice(NodeId name) {

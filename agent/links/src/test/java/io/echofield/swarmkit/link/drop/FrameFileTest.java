@@ -34,8 +34,8 @@ class FrameFileTest {
   void framesAreReadAsTheyWereWritten() {
     Content content = FrameFile.decode(FrameFile.encode(FRAMES));
     assertThat(content.frames()).isEqualTo(FRAMES);
-    assertThat(content.fault()).isEmpty();
-    assertThat(FrameFile.decode(FrameFile.encode(List.of())).fault()).isEmpty();
+    assertThat(content.error()).isEmpty();
+    assertThat(FrameFile.decode(FrameFile.encode(List.of())).error()).isEmpty();
   }
 
   @Test
@@ -49,7 +49,7 @@ class FrameFileTest {
       int at = length;
       int whole = Math.max(0, (int) ends.stream().filter(end -> end <= at).count() - 1);
       assertThat(content.frames()).as("length %d", length).isEqualTo(FRAMES.subList(0, whole));
-      assertThat(content.fault().isEmpty())
+      assertThat(content.error().isEmpty())
           .as("length %d", length)
           .isEqualTo(ends.contains(length));
     }
@@ -62,7 +62,7 @@ class FrameFileTest {
       byte[] flipped = file.clone();
       flipped[bit / 8] ^= (byte) (1 << (bit % 8));
       Content content = FrameFile.decode(flipped);
-      assertThat(content.fault()).as("bit %d", bit).isPresent();
+      assertThat(content.error()).as("bit %d", bit).isPresent();
       assertThat(FRAMES).as("bit %d", bit).containsAll(content.frames());
     }
   }

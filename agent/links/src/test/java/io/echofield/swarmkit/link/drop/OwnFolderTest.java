@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
-import io.echofield.swarmkit.link.drop.FileNames.Kept;
+import io.echofield.swarmkit.link.drop.FileNames.RetainedSlot;
 import io.echofield.swarmkit.link.drop.FrameFile.Frame;
 import io.echofield.swarmkit.testing.Shows;
 import java.io.IOException;
@@ -28,9 +28,9 @@ class OwnFolderTest {
   @Test
   void theLayoutIsTheOneThatOthersRead() throws IOException {
     OwnFolder own = opened(17);
-    own.keep(new Kept(Channel.BEACON, 0), Bytes.ofHex("01"));
-    own.keep(new Kept(Channel.TAIL, 3), Bytes.ofHex("02"));
-    own.keep(new Kept(Channel.TAIL, 3), Bytes.ofHex("03"));
+    own.writeRetained(new RetainedSlot(Channel.BEACON, 0), Bytes.ofHex("01"));
+    own.writeRetained(new RetainedSlot(Channel.TAIL, 3), Bytes.ofHex("02"));
+    own.writeRetained(new RetainedSlot(Channel.TAIL, 3), Bytes.ofHex("03"));
     own.send(List.of(SMALL, SMALL));
     own.send(List.of(SMALL));
     try (Stream<Path> files = Files.walk(folder)) {
@@ -119,7 +119,7 @@ class OwnFolderTest {
     Path victim = Files.write(folder.resolve("victim"), new byte[] {7});
     OwnFolder own = opened(1);
     Files.createSymbolicLink(self().resolve(".beacon.tmp"), victim);
-    own.keep(new Kept(Channel.BEACON, 0), Bytes.ofHex("01"));
+    own.writeRetained(new RetainedSlot(Channel.BEACON, 0), Bytes.ofHex("01"));
     assertThat(Files.readAllBytes(victim)).containsExactly(7);
     assertThat(Files.readAllBytes(self().resolve("beacon"))).containsExactly(1);
   }

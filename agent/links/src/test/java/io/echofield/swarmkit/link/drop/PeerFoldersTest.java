@@ -47,7 +47,7 @@ class PeerFoldersTest {
             new NodeId("node-a"),
             new PeerFolder.Sink() {
               @Override
-              public boolean take(Incoming incoming) {
+              public boolean deliver(Incoming incoming) {
                 return room-- > 0 && taken.add(incoming);
               }
 

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
-import io.echofield.swarmkit.link.drop.FileNames.Kept;
+import io.echofield.swarmkit.link.drop.FileNames.RetainedSlot;
 import io.echofield.swarmkit.link.drop.FrameFile.Frame;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PendingPayloadsTest {
-  private static final Kept BEACON = new Kept(Channel.BEACON, 0);
+  private static final RetainedSlot BEACON = new RetainedSlot(Channel.BEACON, 0);
   private static final Bytes ONE = Bytes.ofHex("01");
   private static final Bytes TWO = Bytes.ofHex("02");
   private final PendingPayloads pending = new PendingPayloads();
@@ -20,10 +20,10 @@ class PendingPayloadsTest {
   void onlyTheNewestFrameOfARetainedSlotIsQueued() {
     assertThat(pending.offer(BEACON, ONE)).isTrue();
     assertThat(pending.offer(BEACON, TWO)).isTrue();
-    assertThat(pending.kept()).containsOnly(java.util.Map.entry(BEACON, TWO));
-    pending.written(BEACON, ONE);
+    assertThat(pending.retainedPayloads()).containsOnly(java.util.Map.entry(BEACON, TWO));
+    pending.markWritten(BEACON, ONE);
     assertThat(isEmpty()).as("the newer one still waits").isFalse();
-    pending.written(BEACON, TWO);
+    pending.markWritten(BEACON, TWO);
     assertThat(isEmpty()).isTrue();
   }
 
@@ -37,7 +37,7 @@ class PendingPayloadsTest {
     List<Frame> batch = pending.nextBatch();
     assertThat(FrameFile.encode(batch).length)
         .isBetween(FrameFile.FILE_BYTES_MAX - 50 * 1024, FrameFile.FILE_BYTES_MAX);
-    pending.written(batch);
+    pending.markWritten(batch);
     assertThat(pending.nextBatch()).hasSize(30 - batch.size());
   }
 
@@ -66,6 +66,6 @@ class PendingPayloadsTest {
   }
 
   private boolean isEmpty() {
-    return pending.kept().isEmpty() && pending.nextBatch().isEmpty();
+    return pending.retainedPayloads().isEmpty() && pending.nextBatch().isEmpty();
   }
 }

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.link.drop.FileNames.Kept;
+import io.echofield.swarmkit.link.drop.FileNames.RetainedSlot;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.testing.AlsoAsRoot;
 import java.io.IOException;
@@ -53,7 +53,7 @@ class SharedPermissionsTest {
     setMode(node.resolve("out"), "0700"); // as with a umask of 077
     setMode(node, "0700");
     own.open();
-    own.keep(new Kept(Channel.BEACON, 0), Bytes.ofHex("01"));
+    own.writeRetained(new RetainedSlot(Channel.BEACON, 0), Bytes.ofHex("01"));
     assertThat(mode(node)).isEqualTo("0755");
     assertThat(mode(node.resolve("out"))).isEqualTo("0755");
     Path file = Files.createFile(node.resolve("made-with-umask-077"));
@@ -61,7 +61,7 @@ class SharedPermissionsTest {
     assertThat(Integer.parseInt(mode(node.resolve("beacon")), 8)).isEqualTo(byThisUmask | 0644);
 
     setMode(file, "0600");
-    SharedPermissions.showFile(file);
+    SharedPermissions.makeFileReadable(file);
     assertThat(mode(file)).isEqualTo("0644");
   }
 
@@ -70,7 +70,7 @@ class SharedPermissionsTest {
     int group = ThisUser.isRoot() ? OTHER_GROUP : group(folder); // only root can set any group
     Files.setAttribute(folder, "unix:gid", group);
     setMode(folder, "0770");
-    open(folder).keep(new Kept(Channel.BEACON, 0), Bytes.ofHex("01"));
+    open(folder).writeRetained(new RetainedSlot(Channel.BEACON, 0), Bytes.ofHex("01"));
     for (String made : new String[] {"swarm", "swarm/node-a", "swarm/node-a/beacon"}) {
       assertThat(group(folder.resolve(made))).as(made).isEqualTo(group);
     }
@@ -81,7 +81,7 @@ class SharedPermissionsTest {
     setMode(folder, "0755");
     Path victim = Files.createFile(folder.resolve("victim"));
     setMode(victim, "0600");
-    SharedPermissions.showFile(Files.createSymbolicLink(folder.resolve("link"), victim));
+    SharedPermissions.makeFileReadable(Files.createSymbolicLink(folder.resolve("link"), victim));
     assertThat(mode(victim)).isEqualTo("0600");
   }
 
@@ -91,7 +91,7 @@ class SharedPermissionsTest {
     try (FileSystem plain = FileSystems.newFileSystem(zip, Map.of("create", "true"))) {
       Path shared = Files.createDirectory(plain.getPath("/shared"));
       SharedPermissions.share(Files.createDirectory(shared.resolve("swarm")));
-      SharedPermissions.showFile(Files.createFile(shared.resolve("file")));
+      SharedPermissions.makeFileReadable(Files.createFile(shared.resolve("file")));
       assertThat(shared.resolve("file")).exists();
     }
   }

@@ -44,12 +44,12 @@ class CallersTest {
   void aSilentCallerIsReportedOnceAndForgottenLater() {
     Caller caller = caller(1, "hq");
     assertThat(callers.add(caller)).isTrue();
-    callers.look(START + Callers.MISSED_MILLIS);
+    callers.checkTimeouts(START + Callers.TIMEOUT_MILLIS);
     assertThat(missed).isEmpty();
-    callers.look(START + Callers.MISSED_MILLIS + 1);
-    callers.look(START + Callers.MISSED_MILLIS + 2);
+    callers.checkTimeouts(START + Callers.TIMEOUT_MILLIS + 1);
+    callers.checkTimeouts(START + Callers.TIMEOUT_MILLIS + 2);
     assertThat(missed).containsExactly(caller);
-    callers.look(START + Callers.SILENT_MILLIS_MAX + 1);
+    callers.checkTimeouts(START + Callers.SILENT_MILLIS_MAX + 1);
     assertThat(callers.find(caller.id)).isEmpty();
   }
 
@@ -57,13 +57,13 @@ class CallersTest {
   void aMeteredCallerMayBeSilentForLonger() {
     Caller caller = caller(1, "hq", Optional.of(Listening.FEED));
     callers.add(caller);
-    callers.look(START + Callers.METERED_MISSED_MILLIS);
+    callers.checkTimeouts(START + Callers.METERED_TIMEOUT_MILLIS);
     assertThat(missed).isEmpty();
-    callers.look(START + Callers.METERED_MISSED_MILLIS + 1);
+    callers.checkTimeouts(START + Callers.METERED_TIMEOUT_MILLIS + 1);
     assertThat(missed).containsExactly(caller);
-    callers.look(START + Callers.METERED_SILENT_MILLIS_MAX);
+    callers.checkTimeouts(START + Callers.METERED_SILENT_MILLIS_MAX);
     assertThat(callers.find(caller.id)).contains(caller);
-    callers.look(START + Callers.METERED_SILENT_MILLIS_MAX + 1);
+    callers.checkTimeouts(START + Callers.METERED_SILENT_MILLIS_MAX + 1);
     assertThat(callers.find(caller.id)).isEmpty();
   }
 
@@ -73,14 +73,16 @@ class CallersTest {
     callers.add(caller);
     Author self = new Author(Bytes.ofHex("ff".repeat(6)));
     for (Channel channel : List.of(Channel.DELTA, Channel.TAIL, Channel.FEED)) {
-      callers.tell(frame(channel), self, "all");
+      callers.broadcast(frame(channel), self, "all");
     }
-    assertThat(caller.listens(Listening.TAILS)).isEmpty();
+    assertThat(caller.subscribe(Listening.TAILS)).isEmpty();
     assertThat(caller.outbound.waitingBytes()).isEqualTo(2L * frame(Channel.FEED).size());
-    assertThat(caller.next(1_000).frames())
+    assertThat(caller.nextBatch(1_000).frames())
         .extracting(HttpFrame::channel)
         .containsExactly(Channel.TAIL, Channel.FEED);
-    assertThat(caller.listens(Listening.ALL)).contains(Channel.BEACON).doesNotContain(Channel.TAIL);
+    assertThat(caller.subscribe(Listening.ALL))
+        .contains(Channel.BEACON)
+        .doesNotContain(Channel.TAIL);
   }
 
   private static HttpFrame frame(Channel channel) {
@@ -92,7 +94,7 @@ class CallersTest {
     Caller caller = caller(1, "hq");
     callers.add(caller);
     door.open = false;
-    callers.look(START);
+    callers.checkTimeouts(START);
     assertThat(callers.find(caller.id)).isEmpty();
   }
 
@@ -106,7 +108,7 @@ class CallersTest {
         new HttpFrame(Channel.DELTA, 0, false, Optional.empty(), Bytes.copyOf(new byte[40_000]));
     Author self = new Author(Bytes.ofHex("ff".repeat(6)));
     int told = 0;
-    while (callers.tell(large, self, "all")) {
+    while (callers.broadcast(large, self, "all")) {
       told++;
     }
     assertThat(told).isEqualTo(Callers.BYTES_MAX / Callers.MEMBERS_MAX / large.size());

@@ -37,7 +37,7 @@ class HttpFaultTest {
   void eachFailedCallNamesTheAddressAndTheNextStep(IOException failure) {
     HttpFault fault = HttpFault.ofCall(failure, HUB, "");
     assertThat(fault.reason()).contains(HUB);
-    assertThat(fault.next()).isNotEmpty();
+    assertThat(fault.advice()).isNotEmpty();
   }
 
   @ParameterizedTest
@@ -45,7 +45,7 @@ class HttpFaultTest {
   void eachServerOrProxyStatusNamesTheAddressAndTheNextStep(int status) {
     HttpFault fault = HttpFault.ofStatus(status, Optional.of("https://there"), HUB);
     assertThat(fault.reason()).contains(HUB);
-    assertThat(fault.next()).isNotEmpty();
+    assertThat(fault.advice()).isNotEmpty();
   }
 
   @Test
@@ -54,7 +54,7 @@ class HttpFaultTest {
     IOException login = new IOException("too many authentication attempts. Limit: 3");
     assertThat(HttpFault.ofCall(refused, HUB, "web:3128").reason())
         .startsWith("the proxy web:3128 does not let this node through");
-    assertThat(HttpFault.ofCall(login, HUB, "web:3128").next()).contains("correct them");
+    assertThat(HttpFault.ofCall(login, HUB, "web:3128").advice()).contains("correct them");
     assertThat(HttpFault.ofCall(new ConnectException(), HUB, "web:3128").reason())
         .isEqualTo("nothing listens on the proxy web:3128");
   }
@@ -67,16 +67,16 @@ class HttpFaultTest {
         .isEqualTo(
             "this network asks for a login first and does not let this node through to"
                 + " http://hq:8480");
-    assertThat(portal.next())
+    assertThat(portal.advice())
         .startsWith("open http://10.5.50.1/login?dst=http://hq:8480/link in a browser");
-    assertThat(HttpFault.ofStatus(511, Optional.empty(), "http://hq:8480").next())
+    assertThat(HttpFault.ofStatus(511, Optional.empty(), "http://hq:8480").advice())
         .isEqualTo("open http://hq:8480 in a browser");
     assertThat(HttpFault.ofStatus(302, page, HUB).reason())
         .as("only the server itself answers over TLS")
         .contains("redirects");
     IOException foreign = new SSLHandshakeException("no");
     Throwable unused = foreign.initCause(new CertificateException("No name matching hq found"));
-    assertThat(HttpFault.ofCall(foreign, HUB, "").next()).contains("asks for a login");
+    assertThat(HttpFault.ofCall(foreign, HUB, "").advice()).contains("asks for a login");
   }
 
   @Test

@@ -84,14 +84,14 @@ class HttpWireFuzzTest {
 
   private static void readCall(byte[] input) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(input));
-    switch (HttpWire.kind(in)) {
+    switch (HttpWire.readKind(in)) {
       case ASK -> {
         // has no content
       }
       case OPEN -> {
         Opening.read(in).statement();
-        HttpWire.fixed(in, HttpWire.MAC_BYTES);
-        HttpWire.fixed(in, HttpWire.SIGNATURE_BYTES);
+        HttpWire.readBytes(in, HttpWire.MAC_BYTES);
+        HttpWire.readBytes(in, HttpWire.SIGNATURE_BYTES);
       }
       case CALL -> {
         Call.read(in);

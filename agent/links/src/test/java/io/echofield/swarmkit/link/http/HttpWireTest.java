@@ -58,7 +58,7 @@ class HttpWireTest {
             });
     assertThat(Bytes.copyOf(bytes).hex()).isEqualTo(HEX);
     DataInputStream read = in(HEX);
-    assertThat(HttpWire.kind(read)).isEqualTo(Kind.CALL);
+    assertThat(HttpWire.readKind(read)).isEqualTo(Kind.CALL);
     assertThat(Call.read(read)).isEqualTo(call);
     assertThat(HttpFrame.read(read)).contains(FRAME);
     assertThat(HttpFrame.read(read)).isEmpty();
@@ -76,7 +76,7 @@ class HttpWireTest {
         .contains("11" + code + "f0" + "30010000" + "0000000000000007");
     String header = HttpWire.toHeader(out -> out.write(bytes));
     DataInputStream read = HttpWire.ofHeader(header);
-    assertThat(HttpWire.kind(read)).isEqualTo(Kind.CALL);
+    assertThat(HttpWire.readKind(read)).isEqualTo(Kind.CALL);
     assertThat(Call.read(read)).isEqualTo(call);
   }
 

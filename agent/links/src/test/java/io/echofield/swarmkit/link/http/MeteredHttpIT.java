@@ -180,8 +180,8 @@ class MeteredHttpIT extends HttpEnds {
             settings(address(relay.port()), Optional.empty(), Optional.of(Tariff.OPEN)),
             new Traffic(),
             new LineSpeed());
-    calls.renew();
-    HttpClientCalls.Running waiting =
+    calls.refreshClients();
+    HttpClientCalls.PendingCall waiting =
         calls.call(HttpWire.message(HttpWire.Kind.CALL, call::write), Waits.ample(), 1_000);
     Duration longer = Duration.ofMillis(SILENT_MILLIS_MAX + 500);
     await(SOON).during(longer).until(() -> !waiting.isDone());

@@ -39,13 +39,13 @@ class OutboundFramesTest {
     assertThat(texts(outbound.next(10))).containsExactly("1");
     assertThat(texts(outbound.next(100))).containsExactly("2", "3");
     assertThat(outbound.hasMore()).isFalse();
-    outbound.acknowledged(1);
+    outbound.acknowledge(1);
     offer(Channel.DELTA, "4");
     outbound.rewind();
     Batch again = outbound.next(100);
     assertThat(again.first()).isEqualTo(2);
     assertThat(texts(again)).containsExactly("2", "3", "4");
-    outbound.acknowledged(4);
+    outbound.acknowledge(4);
     assertThat(outbound.isEmpty()).isTrue();
   }
 

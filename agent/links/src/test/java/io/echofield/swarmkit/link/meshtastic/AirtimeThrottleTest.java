@@ -36,15 +36,15 @@ class AirtimeThrottleTest {
     AirtimeThrottle pace = EU_868;
     List<Integer> slower = new ArrayList<>();
     for (double busyPercent : new double[] {24.9, 25, 40, 90, 90, 24.9, 0, 0, 0}) {
-      pace = pace.after(busyPercent, 0);
-      slower.add(pace.slower());
+      pace = pace.adjust(busyPercent, 0);
+      slower.add(pace.slowdown());
     }
     assertThat(slower).containsExactly(1, 2, 4, 8, 8, 4, 2, 1, 1);
   }
 
   @Test
   void fourFifthsOfTheDutyCycleHalveShareAndPeak() {
-    assertThat(EU_868.after(0, 7.9)).isEqualTo(EU_868);
-    assertThat(EU_868.after(0, 8).share()).isEqualTo(new AirShare(MODEM, 12_500, 50_000));
+    assertThat(EU_868.adjust(0, 7.9)).isEqualTo(EU_868);
+    assertThat(EU_868.adjust(0, 8).share()).isEqualTo(new AirShare(MODEM, 12_500, 50_000));
   }
 }

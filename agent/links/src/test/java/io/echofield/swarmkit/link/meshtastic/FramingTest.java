@@ -40,7 +40,7 @@ class FramingTest {
 
   @Test
   void readsReportsBetweenLogText() {
-    List<Report> reports = framing.take(Bytes.ofHex(LOG + PACKET + "94" + REFUSAL + LOG), 0);
+    List<Report> reports = framing.decode(Bytes.ofHex(LOG + PACKET + "94" + REFUSAL + LOG), 0);
 
     assertThat(reports).hasSize(2);
     Packet packet = reports.get(0).getPacket();
@@ -56,8 +56,8 @@ class FramingTest {
   void aReportMayArriveInAnyPieces() {
     Bytes all = Bytes.ofHex(PACKET + REFUSAL);
     for (int cut = 0; cut <= all.size(); cut++) {
-      List<Report> reports = new ArrayList<>(framing.take(all.slice(0, cut), 0));
-      reports.addAll(framing.take(all.slice(cut, all.size()), 0));
+      List<Report> reports = new ArrayList<>(framing.decode(all.slice(0, cut), 0));
+      reports.addAll(framing.decode(all.slice(cut, all.size()), 0));
       assertThat(reports).as("cut at %d", cut).hasSize(2);
     }
     assertThat(framing.skippedBytes.sum()).isZero();
@@ -67,17 +67,20 @@ class FramingTest {
   void aReportThatIsCutAnywhereIsCountedAndHidesNoLaterOne() {
     long now = 0;
     for (int cut = 1; cut < PACKET.length() / 2; cut++) {
-      assertThat(framing.take(Bytes.ofHex(PACKET).slice(0, cut), now)).isEmpty();
+      assertThat(framing.decode(Bytes.ofHex(PACKET).slice(0, cut), now)).isEmpty();
       now += Framing.GAP_MILLIS_MAX + 1;
-      assertThat(framing.take(Bytes.ofHex(REFUSAL), now)).singleElement().matches(Report::hasQueue);
+      assertThat(framing.decode(Bytes.ofHex(REFUSAL), now))
+          .singleElement()
+          .matches(Report::hasQueue);
       assertThat(framing.brokenReports.sum()).isEqualTo(cut);
     }
   }
 
   @Test
   void findsTheReportsThatALongCutOneSwallowed() {
-    assertThat(framing.take(Bytes.ofHex("94c30020ff" + REFUSAL + REFUSAL + REFUSAL), 0)).hasSize(3);
-    assertThat(framing.take(Bytes.ofHex("94c3ffff" + REFUSAL), 0)).hasSize(1);
+    assertThat(framing.decode(Bytes.ofHex("94c30020ff" + REFUSAL + REFUSAL + REFUSAL), 0))
+        .hasSize(3);
+    assertThat(framing.decode(Bytes.ofHex("94c3ffff" + REFUSAL), 0)).hasSize(1);
     assertThat(framing.brokenReports.sum()).isEqualTo(2);
   }
 

@@ -38,8 +38,8 @@ class RadioFuzzTest {
   private static int read(byte[] bytes) {
     Framing framing = new Framing();
     RadioSettings radio = new RadioSettings();
-    framing.take(Bytes.copyOf(bytes), 0).forEach(radio::take);
-    assertThat(framing.take(RESTARTED, Framing.GAP_MILLIS_MAX + 1))
+    framing.decode(Bytes.copyOf(bytes), 0).forEach(radio::merge);
+    assertThat(framing.decode(RESTARTED, Framing.GAP_MILLIS_MAX + 1))
         .last()
         .matches(Report::hasRestarted);
     if (!radio.isComplete()) {
@@ -47,23 +47,23 @@ class RadioFuzzTest {
     }
     try {
       radio.check("meshtastic");
-      int index = SwarmChannel.addition(KEY, radio).getIndex();
+      int index = SwarmChannel.slotToAdd(KEY, radio).getIndex();
       assertThat(index).isBetween(1, 7);
       RadioSetup setup =
           new RadioSetup(
               1,
               radio.device(),
-              radio.air(),
-              SwarmChannel.named("LongFast", radio),
+              radio.radioChannel(),
+              SwarmChannel.findByName("LongFast", radio),
               3,
-              radio.notes(""),
+              radio.warnings(""),
               "");
       RadioWatch watch = new RadioWatch(setup, RadioWatchTest.link(), radio.load(), 0);
       assertThat(watch.state(framing).framesPerHour()).isPositive().isFinite();
-      assertThat(watch.notes(0)).doesNotContainValue("");
+      assertThat(watch.warnings(0)).doesNotContainValue("");
       return index;
     } catch (RadioFault e) {
-      assertThat(e.next).isNotEmpty();
+      assertThat(e.advice).isNotEmpty();
       return -1;
     }
   }

@@ -29,31 +29,31 @@ class RadioWatchTest {
 
   @Test
   void tellsOfAnHourWithOnlyStrangers() {
-    assertThat(reasons(RadioWatch.ALONE_MILLIS)).as("nobody was heard").isEmpty();
-    List.of(7, 8, 9, 7).forEach(radio -> watch.heard(radio, false, 1));
+    assertThat(reasons(RadioWatch.NO_MEMBER_MILLIS)).as("nobody was heard").isEmpty();
+    List.of(7, 8, 9, 7).forEach(radio -> watch.recordPacket(radio, false, 1));
 
-    assertThat(reasons(RadioWatch.ALONE_MILLIS - 1)).isEmpty();
-    assertThat(reasons(RadioWatch.ALONE_MILLIS))
+    assertThat(reasons(RadioWatch.NO_MEMBER_MILLIS - 1)).isEmpty();
+    assertThat(reasons(RadioWatch.NO_MEMBER_MILLIS))
         .containsExactly("hears 3 radios, none of this swarm");
-    watch.heard(7, true, RadioWatch.ALONE_MILLIS);
-    assertThat(reasons(RadioWatch.ALONE_MILLIS)).isEmpty();
+    watch.recordPacket(7, true, RadioWatch.NO_MEMBER_MILLIS);
+    assertThat(reasons(RadioWatch.NO_MEMBER_MILLIS)).isEmpty();
   }
 
   @Test
   void tellsWhyItIsSlow() {
     for (int minute = 0; minute < 2; minute++) {
-      assertThat(watch.measured(Load.newBuilder().setBusy(41.2f).build())).isTrue();
+      assertThat(watch.recordLoad(Load.newBuilder().setBusy(41.2f).build())).isTrue();
     }
     assertThat(reasons(0))
         .containsExactly("the channel is 41 % busy; this node sends at a quarter of its pace");
-    assertThat(watch.measured(Load.newBuilder().setBusy(Float.NaN).setSent(9).build())).isTrue();
+    assertThat(watch.recordLoad(Load.newBuilder().setBusy(Float.NaN).setSent(9).build())).isTrue();
     assertThat(reasons(0))
         .containsExactly(
             "the radio has used most of its 10 % of this hour; this node sends at an eighth of its pace");
   }
 
   private List<String> reasons(long nowMono) {
-    return List.copyOf(watch.notes(nowMono).keySet());
+    return List.copyOf(watch.warnings(nowMono).keySet());
   }
 
   static MeshtasticSettings link() {

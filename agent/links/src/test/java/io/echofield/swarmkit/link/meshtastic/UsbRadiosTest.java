@@ -22,12 +22,12 @@ class UsbRadiosTest {
     plug("ttyACM0", "239a");
     assertThatThrownBy(this::only)
         .hasMessage("2 devices on USB may be radios")
-        .extracting(fault -> ((RadioFault) fault).next)
+        .extracting(fault -> ((RadioFault) fault).advice)
         .isEqualTo("name one: meshtastic: /dev/ttyACM0 or meshtastic: /dev/ttyUSB1");
   }
 
   private Path only() throws IOException {
-    return UsbRadios.only(sys.resolve("class"));
+    return UsbRadios.findSingle(sys.resolve("class"));
   }
 
   private void plug(String port, String maker) throws IOException {

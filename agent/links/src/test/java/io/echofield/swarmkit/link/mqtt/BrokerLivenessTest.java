@@ -17,7 +17,7 @@ class BrokerLivenessTest {
 
   @Test
   void anUnansweredPingEndsTheConnectionBeforeTheNextPing() {
-    liveness.asked();
+    liveness.onRequest();
     assertThat(silentSeconds(0, 100)).isEqualTo(8);
   }
 
@@ -28,27 +28,27 @@ class BrokerLivenessTest {
 
   @Test
   void aSlowLineGetsMoreTimeButNotForEver() {
-    liveness.asked();
+    liveness.onRequest();
     assertThat(silentSeconds(0, 3)).isEqualTo(3);
-    liveness.heard();
-    liveness.asked();
+    liveness.onReceive();
+    liveness.onRequest();
     assertThat(silentSeconds(0, 100)).isEqualTo(12);
-    liveness.heard();
+    liveness.onReceive();
     assertThat(silentSeconds(500_000, 100)).isEqualTo(20);
   }
 
   @Test
   void aNodeThatWasItselfHungDoesNotBlameTheBroker() {
-    liveness.asked();
+    liveness.onRequest();
     nowMillis += 60_000;
-    assertThat(liveness.isGone(0, KEEP_ALIVE_MILLIS, nowMillis)).isFalse();
+    assertThat(liveness.isUnresponsive(0, KEEP_ALIVE_MILLIS, nowMillis)).isFalse();
   }
 
   /** Checks once a second until the broker counts as gone, at most {@code most} times. */
   private int silentSeconds(long bytesInFlight, int most) {
     for (int second = 1; second <= most; second++) {
       nowMillis += 1_000;
-      if (liveness.isGone(bytesInFlight, KEEP_ALIVE_MILLIS, nowMillis)) {
+      if (liveness.isUnresponsive(bytesInFlight, KEEP_ALIVE_MILLIS, nowMillis)) {
         return second;
       }
     }

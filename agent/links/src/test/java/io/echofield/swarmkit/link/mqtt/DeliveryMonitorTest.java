@@ -13,7 +13,7 @@ class DeliveryMonitorTest {
     int seconds = 0;
     while (!delivery.isStalled(0, seconds * 1_000L)) {
       if (++seconds <= backlogSeconds) {
-        delivery.heard(seconds * 1_000L);
+        delivery.onReceive(seconds * 1_000L);
       }
     }
 

@@ -10,34 +10,34 @@ class DeniedTopicsTest {
 
   @Test
   void aTopicIsDisabledAfterSeveralDenialsAndRetriedLater() {
-    assertThat(denials.denied(TOPIC, 0)).isFalse();
-    assertThat(denials.denied(TOPIC, 1)).isFalse();
-    assertThat(denials.isDead(TOPIC, 1)).isFalse();
-    assertThat(denials.denied(TOPIC, 2)).isTrue();
-    assertThat(denials.isDead(TOPIC, 2)).isTrue();
-    assertThat(denials.isDead(TOPIC, 1 + DeniedTopics.DEAD_MILLIS)).isTrue();
-    assertThat(denials.isDead(TOPIC, 2 + DeniedTopics.DEAD_MILLIS)).isFalse();
-    assertThat(denials.isDead("swarm/health/node-a", 2)).isFalse();
-    assertThat(denials.shown()).contains(TOPIC);
+    assertThat(denials.recordDenial(TOPIC, 0)).isFalse();
+    assertThat(denials.recordDenial(TOPIC, 1)).isFalse();
+    assertThat(denials.isBlocked(TOPIC, 1)).isFalse();
+    assertThat(denials.recordDenial(TOPIC, 2)).isTrue();
+    assertThat(denials.isBlocked(TOPIC, 2)).isTrue();
+    assertThat(denials.isBlocked(TOPIC, 1 + DeniedTopics.BLOCK_MILLIS)).isTrue();
+    assertThat(denials.isBlocked(TOPIC, 2 + DeniedTopics.BLOCK_MILLIS)).isFalse();
+    assertThat(denials.isBlocked("swarm/health/node-a", 2)).isFalse();
+    assertThat(denials.lastDeniedTopic()).contains(TOPIC);
   }
 
   @Test
   void oneSuccessClearsAllDenials() {
-    denials.denied(TOPIC, 0);
-    denials.denied(TOPIC, 0);
-    denials.taken(TOPIC);
-    assertThat(denials.shown()).isEmpty();
-    assertThat(denials.denied(TOPIC, 0)).isFalse();
+    denials.recordDenial(TOPIC, 0);
+    denials.recordDenial(TOPIC, 0);
+    denials.recordSuccess(TOPIC);
+    assertThat(denials.lastDeniedTopic()).isEmpty();
+    assertThat(denials.recordDenial(TOPIC, 0)).isFalse();
   }
 
   @Test
   void suspectedDenialsHaveAHigherThresholdAndAreHiddenBelowIt() {
     for (int i = 1; i < DeniedTopics.SUSPICIONS_MAX; i++) {
-      assertThat(denials.suspected(TOPIC, i)).isFalse();
+      assertThat(denials.recordDisconnect(TOPIC, i)).isFalse();
     }
-    assertThat(denials.shown()).isEmpty();
-    assertThat(denials.suspected(TOPIC, 9)).isTrue();
-    assertThat(denials.isDead(TOPIC, 9)).isTrue();
-    assertThat(denials.shown()).contains(TOPIC);
+    assertThat(denials.lastDeniedTopic()).isEmpty();
+    assertThat(denials.recordDisconnect(TOPIC, 9)).isTrue();
+    assertThat(denials.isBlocked(TOPIC, 9)).isTrue();
+    assertThat(denials.lastDeniedTopic()).contains(TOPIC);
   }
 }

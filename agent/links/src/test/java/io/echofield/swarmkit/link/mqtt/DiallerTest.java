@@ -22,13 +22,13 @@ class DiallerTest {
         ServerSocket three = door()) {
       Dialler dialler = dialler(one, two, three);
       assertThat(dialled(dialler)).isEqualTo(one.getLocalPort());
-      dialler.worked();
+      dialler.recordSuccess();
 
-      assertThat(dialler.avoid()).isTrue();
+      assertThat(dialler.skipAddress()).isTrue();
       assertThat(dialled(dialler)).isEqualTo(two.getLocalPort());
-      assertThat(dialler.avoid()).isTrue();
+      assertThat(dialler.skipAddress()).isTrue();
       assertThat(dialled(dialler)).isEqualTo(three.getLocalPort());
-      assertThat(dialler.avoid()).isFalse();
+      assertThat(dialler.skipAddress()).isFalse();
       assertThat(dialled(dialler)).isEqualTo(one.getLocalPort());
     }
   }
@@ -40,11 +40,11 @@ class DiallerTest {
       Dialler dialler = dialler(one, two);
       assertThat(dialled(dialler)).isEqualTo(one.getLocalPort());
       assertThat(dialler.answerMillisMax()).isEqualTo(4_000);
-      assertThat(dialler.avoid()).isTrue();
+      assertThat(dialler.skipAddress()).isTrue();
       assertThat(dialler.answerMillisMax()).isEqualTo(4_000);
-      assertThat(dialler.avoid()).isFalse();
+      assertThat(dialler.skipAddress()).isFalse();
       assertThat(dialler.answerMillisMax()).isEqualTo(BrokerConnection.ANSWER_MILLIS_MAX);
-      dialler.worked();
+      dialler.recordSuccess();
       assertThat(dialler.answerMillisMax()).isEqualTo(4_000);
       assertThat(dialler(one).answerMillisMax()).isEqualTo(BrokerConnection.ANSWER_MILLIS_MAX);
     }
@@ -56,7 +56,7 @@ class DiallerTest {
     InetAddress two = InetAddress.getByName("192.0.2.2");
     InetAddress three = InetAddress.getByName("192.0.2.3");
     InetAddress other = InetAddress.getByName("192.0.2.4");
-    assertThat(Dialler.inOrder(List.of(one, two, three), List.of(other, two, one)))
+    assertThat(Dialler.sortFailedLast(List.of(one, two, three), List.of(other, two, one)))
         .containsExactly(three, two, one);
   }
 

@@ -9,28 +9,30 @@ class DisabledFeaturesTest {
 
   @Test
   void aLastWillIsLeftOutOnlyIfThatHelps() {
-    assertThat(made.refused(DisabledFeatures.RULE_OF_ITS_OWN)).isTrue();
-    assertThat(made.wills()).isFalse();
-    assertThat(made.refused(DisabledFeatures.RULE_OF_ITS_OWN)).as("for another reason").isFalse();
-    assertThat(made.wills()).isTrue();
+    assertThat(made.onConnectRefused(DisabledFeatures.IMPLEMENTATION_SPECIFIC_ERROR)).isTrue();
+    assertThat(made.isWillEnabled()).isFalse();
+    assertThat(made.onConnectRefused(DisabledFeatures.IMPLEMENTATION_SPECIFIC_ERROR))
+        .as("for another reason")
+        .isFalse();
+    assertThat(made.isWillEnabled()).isTrue();
   }
 
   @Test
   void aWrongPasswordDisablesNoFeature() {
-    assertThat(made.refused(MqttFault.NOT_AUTHORIZED)).isFalse();
-    assertThat(made.wills()).isTrue();
+    assertThat(made.onConnectRefused(MqttFault.NOT_AUTHORIZED)).isFalse();
+    assertThat(made.isWillEnabled()).isTrue();
   }
 
   @Test
   void aGuessedPacketLimitEndsAfterADayAndAReportedOneStays() {
     DisabledFeatures link = new DisabledFeatures();
-    link.tooLarge(40_000);
-    link.closed(8_000);
-    link.closed(8_000);
-    link.reconnects(5);
-    link.reconnects(DisabledFeatures.GUESS_MILLIS);
+    link.onPacketTooLarge(40_000);
+    link.onClosed(8_000);
+    link.onClosed(8_000);
+    link.onReconnect(5);
+    link.onReconnect(DisabledFeatures.GUESS_LIFETIME_MILLIS);
     assertThat(link.packetBytesMax()).isEqualTo(2_000);
-    link.reconnects(5 + DisabledFeatures.GUESS_MILLIS);
+    link.onReconnect(5 + DisabledFeatures.GUESS_LIFETIME_MILLIS);
     assertThat(link.packetBytesMax()).isEqualTo(10_000);
   }
 }

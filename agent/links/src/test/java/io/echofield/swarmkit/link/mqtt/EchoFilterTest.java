@@ -12,7 +12,7 @@ class EchoFilterTest {
   @Test
   void recentlySentPayloadsAreRecognised() {
     for (int i = 0; i <= EchoFilter.PAYLOADS_MAX; i++) {
-      echoes.sent(payload(i));
+      echoes.add(payload(i));
     }
     assertThat(echoes.contains(payload(0))).as("the oldest of one too many").isFalse();
     assertThat(echoes.contains(payload(1))).isTrue();

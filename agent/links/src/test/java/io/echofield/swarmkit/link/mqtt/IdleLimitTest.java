@@ -57,7 +57,7 @@ class IdleLimitTest {
   @Test
   void aConnectionLostWhileInUseDoesNotChangeTheLimit() {
     for (int i = 0; i < 10; i++) {
-      idleLimit.died(5_000, now());
+      idleLimit.recordFailure(5_000, now());
     }
     assertThat(limitSeconds()).isEqualTo(115);
   }
@@ -66,21 +66,21 @@ class IdleLimitTest {
   void aPingIsSentWhenTheLineIsIdleAndBeforeTheBrokerExpectsOne() {
     ConnectionActivity line = new ConnectionActivity(new Traffic(), 0);
     PingSchedule upkeep = new PingSchedule(idleLimit, line, 300);
-    assertThat(upkeep.pingInMillis(0)).isEqualTo(115_000);
-    line.sent(100_000);
-    line.heard(100_200);
-    assertThat(upkeep.pingInMillis(100_200)).as("any message does").isEqualTo(115_000);
-    assertThat(upkeep.pingInMillis(215_200)).isZero();
-    upkeep.pinged(215_200);
-    assertThat(upkeep.pingInMillis(215_201)).as("one is enough").isPositive();
+    assertThat(upkeep.millisUntilPing(0)).isEqualTo(115_000);
+    line.onSend(100_000);
+    line.onReceive(100_200);
+    assertThat(upkeep.millisUntilPing(100_200)).as("any message does").isEqualTo(115_000);
+    assertThat(upkeep.millisUntilPing(215_200)).isZero();
+    upkeep.onPingSent(215_200);
+    assertThat(upkeep.millisUntilPing(215_201)).as("one is enough").isPositive();
 
-    line.sent(215_210);
-    line.heard(215_300);
-    assertThat(upkeep.pingInMillis(215_300)).as("a longer one").isEqualTo(175_000);
+    line.onSend(215_210);
+    line.onReceive(215_300);
+    assertThat(upkeep.millisUntilPing(215_300)).as("a longer one").isEqualTo(175_000);
     for (long at = 216_000; at < 500_000; at += 1_000) {
-      line.heard(at);
+      line.onReceive(at);
     }
-    assertThat(upkeep.pingInMillis(499_000))
+    assertThat(upkeep.millisUntilPing(499_000))
         .as("the broker hears nothing, however much it sends")
         .isEqualTo(215_210 + 295_000 - 499_000);
   }
@@ -88,18 +88,18 @@ class IdleLimitTest {
   @Test
   void theBrokersKeepAliveCounts() {
     PingSchedule upkeep = new PingSchedule(idleLimit, new ConnectionActivity(new Traffic(), 0), 20);
-    assertThat(upkeep.pingInMillis(0)).isEqualTo(18_000);
+    assertThat(upkeep.millisUntilPing(0)).isEqualTo(18_000);
   }
 
   @Test
   void theWaitForAnAnswerDoesNotCountAsIdleTime() {
     ConnectionActivity line = new ConnectionActivity(new Traffic(), 0);
     PingSchedule upkeep = new PingSchedule(idleLimit, line, 300);
-    line.sent(20_000);
-    upkeep.lost(80_000);
-    line.heard(80_000);
-    line.sent(195_000);
-    upkeep.lost(215_000);
+    line.onSend(20_000);
+    upkeep.onConnectionLost(80_000);
+    line.onReceive(80_000);
+    line.onSend(195_000);
+    upkeep.onConnectionLost(215_000);
     assertThat(limitSeconds()).as("only the second one was").isEqualTo(55);
   }
 
@@ -116,9 +116,9 @@ class IdleLimitTest {
     nowSeconds += idle / 1_000;
     boolean alive = idle <= lineSeconds * 1_000;
     if (alive) {
-      idleLimit.survived(idle, now());
+      idleLimit.recordSuccess(idle, now());
     } else {
-      idleLimit.died(idle, now());
+      idleLimit.recordFailure(idle, now());
     }
     return alive;
   }

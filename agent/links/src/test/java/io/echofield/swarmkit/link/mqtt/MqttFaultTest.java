@@ -39,7 +39,7 @@ class MqttFaultTest {
   void eachConnectionFailureNamesTheAddressAndTheNextStep(IOException failure) {
     MqttFault fault = MqttFault.ofDial(failure, NAMED);
     assertThat(fault.reason()).contains("mast:1883");
-    assertThat(fault.next()).isNotEmpty();
+    assertThat(fault.advice()).isNotEmpty();
   }
 
   @ParameterizedTest
@@ -47,9 +47,9 @@ class MqttFaultTest {
   void aRefusedUserIsRetriedSlowly(int code) {
     MqttFault fault =
         MqttFault.ofConnect(new BrokerConnection.ConnectException(code, "no", null), NAMED);
-    assertThat(fault.slow()).isTrue();
+    assertThat(fault.isPersistent()).isTrue();
     assertThat(fault.reason()).isEqualTo("the broker at mast:1883 does not let node-a in");
-    assertThat(fault.next()).isEqualTo("check the user name and the password file of this link");
+    assertThat(fault.advice()).isEqualTo("check the user name and the password file of this link");
   }
 
   @Test
@@ -59,7 +59,7 @@ class MqttFaultTest {
             "base:8883", "van-2~1", "van-2", MqttFault.Login.MEMBER, Optional.of(() -> NOTHING));
     MqttFault fault =
         MqttFault.ofConnect(new BrokerConnection.ConnectException(134, "no", null), member);
-    assertThat(fault.next())
+    assertThat(fault.advice())
         .startsWith("check on the broker's node that this node is still a member: echofield swarm");
   }
 
@@ -68,7 +68,7 @@ class MqttFaultTest {
   void aBusyBrokerIsRetriedQuickly(int code) {
     assertThat(
             MqttFault.ofConnect(new BrokerConnection.ConnectException(code, "no", null), NAMED)
-                .slow())
+                .isPersistent())
         .isFalse();
   }
 
@@ -76,9 +76,9 @@ class MqttFaultTest {
   void aWrongPortIsSuggestedOnlyIfNoBrokerEverAnswered() {
     BrokerConnection.ConnectException silence =
         new BrokerConnection.ConnectException(32_000, "timed out", null);
-    assertThat(MqttFault.ofConnect(32_000, silence, Optional.empty(), NAMED).next())
+    assertThat(MqttFault.ofConnect(32_000, silence, Optional.empty(), NAMED).advice())
         .contains("this port may require mqtts://");
-    assertThat(MqttFault.ofReturn(32_000, silence, Optional.empty(), NAMED).text())
+    assertThat(MqttFault.ofKnownBroker(32_000, silence, Optional.empty(), NAMED).text())
         .isEqualTo(
             "the broker at mast:1883 does not answer; the broker may be hung: check its log, or"
                 + " restart it");
@@ -88,8 +88,8 @@ class MqttFaultTest {
   void aFaultSaysThatTheOtherAddressesAreTried() {
     MqttFault lost = MqttFault.ofLoss(-1, "closed", NAMED);
     Address mast = new Address("mast", 1883);
-    assertThat(lost.among(List.of(mast))).isEqualTo(lost);
-    assertThat(lost.among(List.of(mast, new Address("hill", 1883))).reason())
+    assertThat(lost.withFailoverHint(List.of(mast))).isEqualTo(lost);
+    assertThat(lost.withFailoverHint(List.of(mast, new Address("hill", 1883))).reason())
         .isEqualTo("connection to mast:1883 lost: closed; trying the other addresses");
   }
 
@@ -97,6 +97,6 @@ class MqttFaultTest {
   void twoAgentsWithOneKeyAreNamed() {
     MqttFault fault = MqttFault.ofLoss(MqttFault.TAKEN_OVER, "closed", NAMED);
     assertThat(fault.reason()).contains("took over the id node-a~swarm-mast");
-    assertThat(fault.slow()).isTrue();
+    assertThat(fault.isPersistent()).isTrue();
   }
 }

@@ -120,7 +120,7 @@ class PahoThreadsTest {
             new DialledSocket.Endpoint(null, Optional.empty(), Optional.empty(), Optional.empty()),
             new Traffic(),
             new LineSpeed()),
-        new BrokerConnection.Hello(
+        new BrokerConnection.ConnectOptions(
             "node-a", Optional.empty(), Optional.empty(), 60, true, Optional.empty()),
         new Deaf(),
         answerMillisMax);
@@ -139,7 +139,7 @@ class PahoThreadsTest {
             connection.abandon();
             broker.late.complete(null);
             receiver.join();
-            PahoThreads.endSenders();
+            PahoThreads.stopSenders();
           } catch (IOException | BrokerConnection.ConnectException | InterruptedException e) {
             throw new IllegalStateException(e);
           }
@@ -232,13 +232,13 @@ class PahoThreadsTest {
 
   private static final class Deaf implements BrokerConnection.Listener {
     @Override
-    public void arrived(String topic, byte[] payload, boolean retained) {}
+    public void onMessage(String topic, byte[] payload, boolean retained) {}
 
     @Override
-    public void answered(long itemId, int reasonCode) {}
+    public void onPublishAck(long itemId, int reasonCode) {}
 
     @Override
-    public void lost(int reasonCode, String why) {}
+    public void onConnectionLost(int reasonCode, String why) {}
   }
 
   private static void sleepLong() {
@@ -255,7 +255,7 @@ class PahoThreadsTest {
             group,
             () -> {
               try {
-                PahoThreads.endSenders();
+                PahoThreads.stopSenders();
               } catch (InterruptedException e) {
                 throw new IllegalStateException("nobody interrupts the link", e);
               }

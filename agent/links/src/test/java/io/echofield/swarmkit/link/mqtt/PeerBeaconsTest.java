@@ -15,25 +15,25 @@ class PeerBeaconsTest {
 
   @Test
   void peersAreReadByNameInSmallPackets() {
-    IntStream.range(0, 40).forEach(n -> beacons.arrived("fleet/swarm/beacon/van-" + n, false));
-    beacons.arrived("fleet/swarm/ledger/head/van-1", true);
-    beacons.arrived("fleet/swarm/ledger/tail/van-1/15", true);
-    List<List<Filter>> packets = beacons.byName(SELF);
+    IntStream.range(0, 40).forEach(n -> beacons.onMessage("fleet/swarm/beacon/van-" + n, false));
+    beacons.onMessage("fleet/swarm/ledger/head/van-1", true);
+    beacons.onMessage("fleet/swarm/ledger/tail/van-1/15", true);
+    List<List<Filter>> packets = beacons.exactSubscriptions(SELF);
     assertThat(packets).hasSize(4).allMatch(packet -> packet.size() == 8);
     assertThat(packets.get(3).get(7).topic()).isEqualTo("fleet/swarm/beacon/van-39");
   }
 
   @Test
   void nothingIsReadByNameWhereWildcardsBringRetainedMessages() {
-    beacons.arrived("fleet/swarm/beacon/van-1", true);
-    beacons.arrived("fleet/swarm/health/van-1", true);
-    beacons.arrived("fleet/swarm/beacon/van-2", false);
-    assertThat(beacons.byName(SELF)).isEmpty();
+    beacons.onMessage("fleet/swarm/beacon/van-1", true);
+    beacons.onMessage("fleet/swarm/health/van-1", true);
+    beacons.onMessage("fleet/swarm/beacon/van-2", false);
+    assertThat(beacons.exactSubscriptions(SELF)).isEmpty();
   }
 
   @Test
   void theNodesOwnBeaconIsReadAnyway() {
-    beacons.arrived("fleet/swarm/beacon/van-0", true);
-    assertThat(beacons.byName(SELF)).isEmpty();
+    beacons.onMessage("fleet/swarm/beacon/van-0", true);
+    assertThat(beacons.exactSubscriptions(SELF)).isEmpty();
   }
 }

@@ -18,21 +18,21 @@ class PeerHealthPermissionTest {
 
   @Test
   void aBrokerThatRefusesIsNotAskedAgain() {
-    places.denied();
-    places.taken();
-    assertThat(places.open()).isFalse();
+    places.recordDenial();
+    places.recordSuccess();
+    assertThat(places.isAllowed()).isFalse();
   }
 
   @Test
   void aBrokerThatClosesEachTimeIsNotAskedAgain() {
-    places.suspected();
-    places.suspected();
-    places.taken();
-    places.suspected();
-    places.suspected();
-    assertThat(places.open()).isTrue();
-    places.suspected();
-    assertThat(places.open()).isFalse();
+    places.recordDisconnect();
+    places.recordDisconnect();
+    places.recordSuccess();
+    places.recordDisconnect();
+    places.recordDisconnect();
+    assertThat(places.isAllowed()).isTrue();
+    places.recordDisconnect();
+    assertThat(places.isAllowed()).isFalse();
   }
 
   @ParameterizedTest(name = "a broker with the property {0}")
@@ -50,7 +50,7 @@ class PeerHealthPermissionTest {
     Connack connack =
         Connack.read(Bytes.copyOf(body).concat(Bytes.copyOf(properties.toByteArray())))
             .orElseThrow();
-    assertThat(connack.gateways()).isEqualTo(takes);
+    assertThat(connack.allowsGateways()).isEqualTo(takes);
     assertThat(connack.receiveMaximum()).as("what follows is read").isEqualTo(20);
   }
 }

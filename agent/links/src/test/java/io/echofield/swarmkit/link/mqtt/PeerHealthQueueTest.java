@@ -18,7 +18,7 @@ class PeerHealthQueueTest {
     documents.offer("b", JSON);
     assertThat(sent(0)).contains("a");
     assertThat(sent(900)).isEmpty();
-    documents.accepted("a", 1_000);
+    documents.onAccepted("a", 1_000);
     assertThat(documents.waitMillis(1_000)).isEqualTo(4_000);
     assertThat(sent(4_999)).isEmpty();
     assertThat(sent(5_000)).contains("b");
@@ -45,15 +45,15 @@ class PeerHealthQueueTest {
   void aRefusedTopicBacksOffWhileOthersContinue() {
     documents.offer("removed", JSON);
     assertThat(sent(0)).contains("removed");
-    documents.refused("removed", 0);
+    documents.onRefused("removed", 0);
     documents.clear();
     documents.offer("removed", JSON);
     documents.offer("b", JSON);
     assertThat(sent(1)).contains("b");
-    documents.accepted("b", 1);
+    documents.onAccepted("b", 1);
     assertThat(sent(59_999)).isEmpty();
     assertThat(sent(60_000)).contains("removed");
-    documents.refused("removed", 60_000);
+    documents.onRefused("removed", 60_000);
     documents.offer("removed", JSON);
     assertThat(sent(500_000)).isEmpty();
   }

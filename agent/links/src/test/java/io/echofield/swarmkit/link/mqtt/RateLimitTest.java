@@ -18,14 +18,14 @@ class RateLimitTest {
     for (long now = 0; now < 100_000; now++) {
       tokens = Math.min(allowed, tokens + allowed / 1_000.0);
       if (rate.allows("t", now)) {
-        rate.sent(now);
+        rate.onSent(now);
         if (tokens >= 1) {
           tokens--;
           accepted++;
-          rate.accepted("t");
+          rate.onAccepted("t");
         } else {
           refused++;
-          rate.refused("t", now);
+          rate.onRefused("t", now);
         }
       }
     }
@@ -39,26 +39,26 @@ class RateLimitTest {
     for (; now < RateLimit.EXHAUSTED_MILLIS; now++) {
       assertThat(rate.isExhausted(now)).isFalse();
       if (rate.allows("t", now)) {
-        rate.sent(now);
-        rate.refused("t", now);
+        rate.onSent(now);
+        rate.onRefused("t", now);
       }
     }
     assertThat(rate.isExhausted(now)).isTrue();
-    rate.accepted("t");
+    rate.onAccepted("t");
     assertThat(rate.isExhausted(now)).isFalse();
     now += 8_000 + RateLimit.HOLD_MILLIS;
-    rate.sent(now);
+    rate.onSent(now);
     assertThat(rate.isActive(now)).isFalse();
     assertThat(rate.waitMillis(now)).isZero();
   }
 
   @Test
   void eachDisconnectHalvesTheRate() {
-    rate.closed(0);
-    rate.sent(0);
+    rate.onClosed(0);
+    rate.onSent(0);
     assertThat(rate.waitMillis(0)).isEqualTo(125);
-    rate.closed(500);
-    rate.sent(500);
+    rate.onClosed(500);
+    rate.onSent(500);
     assertThat(rate.waitMillis(500)).isEqualTo(250);
     assertThat(rate.isActive(500 + RateLimit.CLOSED_HOLD_MILLIS)).isFalse();
   }

@@ -38,7 +38,7 @@ class SendQueueTest {
     SendQueue.Item first = queue.take(1).orElseThrow();
     offer("beacon", true, 2);
     assertThat(queue.take(1)).as("the window is full").isEmpty();
-    assertThat(queue.settle(first.id())).contains(first);
+    assertThat(queue.complete(first.id())).contains(first);
     assertThat(drain()).containsExactly("beacon 2");
   }
 
@@ -56,7 +56,7 @@ class SendQueueTest {
     assertThat(offer("delta", false, 1)).isFalse();
     SendQueue.Item taken = queue.take(WIDE).orElseThrow();
     assertThat(offer("delta", false, 1)).as("what is in flight counts").isFalse();
-    queue.settle(taken.id());
+    queue.complete(taken.id());
     assertThat(offer("delta", false, 1)).isTrue();
   }
 
@@ -102,7 +102,7 @@ class SendQueueTest {
     offer("beacon", true, 1);
     offer("delta", false, 2);
     offer("delta", false, 3);
-    assertThat(queue.forget("delta")).isEqualTo(2);
+    assertThat(queue.dropTopic("delta")).isEqualTo(2);
     assertThat(queue.bytes()).isEqualTo(1);
     assertThat(drain()).containsExactly("beacon 1");
   }
@@ -117,7 +117,7 @@ class SendQueueTest {
         item.isPresent();
         item = queue.take(WIDE)) {
       all.add(item.get().topic() + " " + item.get().payload().at(0));
-      assertThat(queue.settle(item.get().id())).isPresent();
+      assertThat(queue.complete(item.get().id())).isPresent();
     }
     return all;
   }
@@ -131,7 +131,7 @@ class SendQueueTest {
       assertThat(limited.take(4).isPresent()).isEqualTo(size <= 4);
     }
     for (long id = 1; id <= 4; id++) {
-      limited.putBack(id, topic -> {});
+      limited.requeue(id, topic -> {});
     }
     assertThat(limited.bytes()).isEqualTo(1 + 3 + 5 + 6);
     for (int size : new int[] {1, 3, 5, 6}) {

@@ -32,7 +32,7 @@ class SideConnectionIT {
   private SideConnection side;
 
   /** Publishes the given messages and records the received ones. */
-  private static final class Talk implements SideConnection.Talk {
+  private static final class Talk implements SideConnection.Handler {
     final Queue<String> heard = new ConcurrentLinkedQueue<>();
     final Queue<Retained> next = new ConcurrentLinkedQueue<>();
 
@@ -42,17 +42,17 @@ class SideConnectionIT {
     }
 
     @Override
-    public void connected() {
+    public void onConnected() {
       heard.add("connected");
     }
 
     @Override
-    public void arrived(String topic, Bytes payload) {
+    public void onMessage(String topic, Bytes payload) {
       heard.add(topic + " " + new String(payload.toArray(), StandardCharsets.UTF_8));
     }
 
     @Override
-    public List<Retained> look() {
+    public List<Retained> pollOutgoing() {
       Retained one = next.poll();
       return one == null ? List.of() : List.of(one);
     }

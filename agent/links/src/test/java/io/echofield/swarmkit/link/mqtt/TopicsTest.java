@@ -30,7 +30,7 @@ class TopicsTest {
   void slotsAndTopicsMapOneToOne(Channel channel, int slot, String topic) {
     assertThat(topics.topic(channel, slot, NODE)).isEqualTo(topic);
     Optional<NodeId> writer = channel == Channel.SYNC ? Optional.empty() : Optional.of(NODE);
-    assertThat(topics.parse(topic)).contains(new Topics.Place(channel, writer, slot));
+    assertThat(topics.parse(topic)).contains(new Topics.ParsedTopic(channel, writer, slot));
   }
 
   @ParameterizedTest
@@ -81,7 +81,8 @@ class TopicsTest {
     Topics shared = new Topics("fleet/alpha", "swarm", "all");
     String topic = shared.topic(Channel.HEAD, 0, NODE);
     assertThat(topic).isEqualTo("fleet/alpha/swarm/ledger/head/" + NODE);
-    assertThat(shared.parse(topic)).contains(new Topics.Place(Channel.HEAD, Optional.of(NODE), 0));
+    assertThat(shared.parse(topic))
+        .contains(new Topics.ParsedTopic(Channel.HEAD, Optional.of(NODE), 0));
     assertThat(shared.parse("swarm/ledger/head/" + NODE)).isEmpty();
     assertThat(shared.parse("fleet/alphaswarm/ledger/head/" + NODE)).isEmpty();
   }
@@ -90,7 +91,7 @@ class TopicsTest {
   void byRadioOneTopicIsEnough() {
     assertThat(topics.radio(NODE)).isEqualTo("swarm/r/" + NODE);
     assertThat(topics.parse(topics.radio(NODE)))
-        .contains(new Topics.Place(Channel.DELTA, Optional.of(NODE), 0));
+        .contains(new Topics.ParsedTopic(Channel.DELTA, Optional.of(NODE), 0));
   }
 
   @Test

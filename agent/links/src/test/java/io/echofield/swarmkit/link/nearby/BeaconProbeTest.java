@@ -58,7 +58,7 @@ class BeaconProbeTest {
                 return new byte[0];
               }
             });
-    return BeaconProbe.hears(
+    return BeaconProbe.receivesMatching(
         "127.0.0.1",
         server.getLocalPort(),
         "swarm/beacon/+",

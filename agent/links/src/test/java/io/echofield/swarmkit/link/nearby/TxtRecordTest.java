@@ -37,13 +37,13 @@ class TxtRecordTest {
   @Test
   @Shows("N-2")
   void aProofIsValidForOneKeyPinNodeAndPort() {
-    assertThat(CLAIM.isBy(KEY, PORT)).isTrue();
-    assertThat(CLAIM.isBy(filled(3), PORT)).isFalse();
-    assertThat(CLAIM.isBy(KEY, 1_883)).isFalse();
-    assertThat(new TxtRecord(new NodeId("van"), PIN, CLAIM.proof()).isBy(KEY, PORT)).isFalse();
-    assertThat(new TxtRecord(new NodeId("base"), filled(3), CLAIM.proof()).isBy(KEY, PORT))
+    assertThat(CLAIM.verify(KEY, PORT)).isTrue();
+    assertThat(CLAIM.verify(filled(3), PORT)).isFalse();
+    assertThat(CLAIM.verify(KEY, 1_883)).isFalse();
+    assertThat(new TxtRecord(new NodeId("van"), PIN, CLAIM.proof()).verify(KEY, PORT)).isFalse();
+    assertThat(new TxtRecord(new NodeId("base"), filled(3), CLAIM.proof()).verify(KEY, PORT))
         .isFalse();
-    assertThat(new TxtRecord(new NodeId("base"), Bytes.EMPTY, CLAIM.proof()).isBy(KEY, PORT))
+    assertThat(new TxtRecord(new NodeId("base"), Bytes.EMPTY, CLAIM.proof()).verify(KEY, PORT))
         .isFalse();
   }
 

@@ -335,8 +335,8 @@ final class JoinRoutes {
     if (discovery.isEmpty()) {
       discovery = Optional.of(new Mdns(self, (claim, port) -> claim.pin().startsWith(pin)));
     }
-    discovery.get().look(Optional.empty());
-    return NearbyBrokers.addressesOf(pin, discovery.get().sightings());
+    discovery.get().refresh(Optional.empty());
+    return NearbyBrokers.addressesOf(pin, discovery.get().discoveredBrokers());
   }
 
   /** Refuses a setting that conflicts with the swarm's: the configuration would override it. */

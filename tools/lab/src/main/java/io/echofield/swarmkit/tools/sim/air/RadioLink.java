@@ -55,7 +55,7 @@ final class RadioLink {
   /** Adjusts the throttle to the utilisation that the radio reports each minute. */
   void onUtilisationReport(double busyPercent, double sentPercent) {
     AirtimeThrottle before = throttle;
-    throttle = throttle.after(busyPercent, sentPercent);
+    throttle = throttle.adjust(busyPercent, sentPercent);
     if (!throttle.equals(before)) {
       mesh.cell().paced(radio.node());
     }
