@@ -30,7 +30,7 @@ public record HostPort(String host, int port) {
     Matcher matcher = HOST_PORT_PATTERN.matcher(text);
     if (!matcher.matches() || Integer.parseInt(matcher.group(3)) > PORT_MAX) {
       return new Decoded.Rejected<>(
-          "must be HOST:PORT, not " + Wording.shown(text) + "; write it like 127.0.0.1:8480");
+          "must be HOST:PORT, not " + Wording.quote(text) + "; write it like 127.0.0.1:8480");
     }
     String host = matcher.group(1) == null ? matcher.group(2) : matcher.group(1);
     return new Decoded.Accepted<>(new HostPort(host, Integer.parseInt(matcher.group(3))));

@@ -117,7 +117,7 @@ public final class RunningAgents {
     if (!Files.isDirectory(folder) && !Files.isWritable(FileErrors.nearestFolder(folder))) {
       throw new AccessDeniedException(folder.toString());
     }
-    PrivateText.folder(folder);
+    PrivateText.ensureFolder(folder);
     Path record = folder.resolve(AgentRecord.fileName(agent));
     Path copy = folder.resolve(AgentRecord.copyName(agent));
     if (first) {
@@ -149,7 +149,7 @@ public final class RunningAgents {
    * itself. Where that fails, the agent is found through its data folder.
    */
   public void prepare() {
-    attempt(new ArrayList<>(), () -> PrivateText.folder(folders.get(0)));
+    attempt(new ArrayList<>(), () -> PrivateText.ensureFolder(folders.get(0)));
   }
 
   /**

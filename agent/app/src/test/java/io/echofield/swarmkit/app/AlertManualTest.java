@@ -67,7 +67,7 @@ class AlertManualTest {
       HostSenders ways = new HostSenders((topic, json, deadline) -> {}, Proxies.NONE);
       for (Destination to : settings.notices().to()) {
         long deadline = Waits.ampleDeadlineNanos();
-        assertThat(ways.to(to).send(NOTICE, deadline)).startsWith("answered 200");
+        assertThat(ways.senderFor(to).send(NOTICE, deadline)).startsWith("answered 200");
         REQUESTS.put(Path.of(to.address()).getFileName().toString(), server.takeOnlyRequest());
       }
     }

@@ -219,7 +219,7 @@ class SafetyGateTest {
     SafetyGate.Machine atItsLimit =
         new SafetyGate.Machine() {
           @Override
-          public Optional<String> held(boolean restarts) {
+          public Optional<String> holdReason(boolean restarts) {
             return Optional.of("just started");
           }
 
@@ -245,7 +245,8 @@ class SafetyGateTest {
           }
 
           @Override
-          public Optional<String> unconfirmed(Action action, SortedMap<String, String> given) {
+          public Optional<String> pendingConfirmation(
+              Action action, SortedMap<String, String> given) {
             return Optional.of("not sure").filter(why -> action.name().text().equals("restart"));
           }
         };

@@ -36,7 +36,7 @@ public final class OnDemandTimer implements AutoCloseable {
     this.work = work;
     this.executor =
         new ScheduledThreadPoolExecutor(
-            1, Daemons.named(name), new ThreadPoolExecutor.DiscardPolicy());
+            1, Daemons.threadFactory(name), new ThreadPoolExecutor.DiscardPolicy());
     executor.setKeepAliveTime(RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS);
     executor.allowCoreThreadTimeOut(true);
     executor.setRemoveOnCancelPolicy(true);

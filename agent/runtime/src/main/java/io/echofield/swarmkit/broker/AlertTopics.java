@@ -7,11 +7,11 @@ package io.echofield.swarmkit.broker;
  */
 public final class AlertTopics {
   /** Prefix of all alert topics. */
-  public static final String BEGINNING = "alarms/";
+  public static final String PREFIX = "alarms/";
 
   private AlertTopics() {}
 
   public static boolean contains(String topic) {
-    return topic.startsWith(BEGINNING);
+    return topic.startsWith(PREFIX);
   }
 }

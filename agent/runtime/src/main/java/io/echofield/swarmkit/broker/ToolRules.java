@@ -21,7 +21,7 @@ public final class ToolRules {
    * @param root first topic level of the swarm, where only its nodes may write
    * @throws IllegalArgumentException if the account is not allowed; the message says what to change
    */
-  public static void require(String root, String name, List<String> read, List<String> write) {
+  public static void validate(String root, String name, List<String> read, List<String> write) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
           "an account name must have 1 to 32 letters, digits, dots, dashes or underscores"

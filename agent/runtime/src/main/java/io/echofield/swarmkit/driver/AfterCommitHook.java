@@ -16,12 +16,12 @@ public interface AfterCommitHook {
    * @return the monotonic time in milliseconds at which to call again, even if nothing happens
    *     until then; {@link Long#MAX_VALUE} if that is not needed
    */
-  long attend(NodeDriver driver, SwarmNode node, Now now);
+  long afterCommit(NodeDriver driver, SwarmNode node, Now now);
 
   /** Returns a hook that runs the callback after each batch and never requests a timed call. */
-  static AfterCommitHook following(BiConsumer<SwarmNode, Now> look) {
+  static AfterCommitHook of(BiConsumer<SwarmNode, Now> callback) {
     return (driver, node, now) -> {
-      look.accept(node, now);
+      callback.accept(node, now);
       return Long.MAX_VALUE;
     };
   }

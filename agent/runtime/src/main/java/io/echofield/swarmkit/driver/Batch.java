@@ -25,40 +25,40 @@ final class Batch {
   // pending writes, and the effects that follow once they are durable
   private final List<Write> writes = new ArrayList<>();
   private long bytes;
-  private Optional<Continuity> kept = Optional.empty();
+  private Optional<Continuity> continuity = Optional.empty();
   private final List<Send> sends = new ArrayList<>();
   private final List<Reply> replies = new ArrayList<>();
   private final List<Job> jobs = new ArrayList<>();
   // callbacks that run even if the commit fails
-  private final List<Runnable> lasts = new ArrayList<>();
+  private final List<Runnable> callbacks = new ArrayList<>();
   // failures that require a rebuild of the core
-  private Optional<UncheckedIOException> unread = Optional.empty();
+  private Optional<UncheckedIOException> readFailure = Optional.empty();
   private long refusedBytes;
 
   void add(Outcome outcome, long outcomeBytes) {
     writes.addAll(outcome.writes());
     bytes += outcomeBytes;
-    kept = outcome.continuity().or(() -> kept);
+    continuity = outcome.continuity().or(() -> continuity);
     sends.addAll(outcome.sends());
     replies.addAll(outcome.replies());
     jobs.addAll(outcome.jobs());
   }
 
-  void last(Runnable last) {
-    lasts.add(last);
+  void addCallback(Runnable callback) {
+    callbacks.add(callback);
   }
 
   /**
    * Aborts the batch because the disk failed while the core was reading. Later outcomes are
    * ignored.
    */
-  void breakOff(UncheckedIOException cause) {
-    unread = unread.or(() -> Optional.of(cause));
+  void abort(UncheckedIOException cause) {
+    readFailure = readFailure.or(() -> Optional.of(cause));
   }
 
-  /** Returns the first cause given to {@link #breakOff}. */
-  Optional<UncheckedIOException> broken() {
-    return unread;
+  /** Returns the first cause given to {@link #abort}. */
+  Optional<UncheckedIOException> readFailure() {
+    return readFailure;
   }
 
   /**
@@ -75,11 +75,11 @@ final class Batch {
   }
 
   /** Whether the core must be rebuilt, so that nothing more can be added. */
-  boolean isOver() {
-    return unread.isPresent() || refusedBytes > 0;
+  boolean needsRebuild() {
+    return readFailure.isPresent() || refusedBytes > 0;
   }
 
-  boolean full() {
+  boolean isFull() {
     return writes.size() >= WRITES_MAX || bytes >= BYTES_MAX;
   }
 
@@ -88,48 +88,48 @@ final class Batch {
   }
 
   /** Clears the pending writes. Call when they are durable. */
-  void written() {
+  void clearWrites() {
     writes.clear();
     bytes = 0;
   }
 
   /** Removes and returns the newest continuity record. */
-  Optional<Continuity> takeKept() {
-    Optional<Continuity> taken = kept;
-    kept = Optional.empty();
+  Optional<Continuity> takeContinuity() {
+    Optional<Continuity> taken = continuity;
+    continuity = Optional.empty();
     return taken;
   }
 
   List<Send> takeSends() {
-    return take(sends);
+    return drain(sends);
   }
 
   List<Reply> takeReplies() {
-    return take(replies);
+    return drain(replies);
   }
 
   List<Job> takeJobs() {
-    return take(jobs);
+    return drain(jobs);
   }
 
-  List<Runnable> takeLasts() {
-    return take(lasts);
+  List<Runnable> takeCallbacks() {
+    return drain(callbacks);
   }
 
-  private static <T> List<T> take(List<T> all) {
+  private static <T> List<T> drain(List<T> all) {
     List<T> taken = List.copyOf(all);
     all.clear();
     return taken;
   }
 
-  /** Discards everything except the callbacks added with {@link #last}. */
+  /** Discards everything except the callbacks added with {@link #addCallback}. */
   void rollBack() {
-    written();
-    kept = Optional.empty();
+    clearWrites();
+    continuity = Optional.empty();
     sends.clear();
     replies.clear();
     jobs.clear();
-    unread = Optional.empty();
+    readFailure = Optional.empty();
     refusedBytes = 0;
   }
 }

@@ -50,7 +50,7 @@ final class CommitLoop {
   private static final long SLEEP_MILLIS_MAX = 60_000;
 
   /** Maximum delay of a due core timer while the inbox has items. */
-  private static final long LATE_MILLIS_MAX = 2_000;
+  private static final long TIMER_DELAY_MILLIS_MAX = 2_000;
 
   /**
    * Maximum time for which one step takes items from the inbox. All items of a step share one
@@ -66,32 +66,33 @@ final class CommitLoop {
 
   // Set at construction.
   private final StoreGuard store;
-  private final ContinuityStore keeper;
+  private final ContinuityStore continuityStore;
   private final NodeLinks links;
   private final Supplier<Now> clocks;
   private final ToLongBiFunction<SwarmNode, Now> hook;
   private final Inbox inbox;
 
   private final Batch batch = new Batch();
-  private final List<Runnable> refits = new ArrayList<>();
+  private final List<Runnable> pendingReloads = new ArrayList<>();
   private final List<Gauge> gauges = new ArrayList<>();
   private final RunningJobs runningJobs = new RunningJobs();
-  private final SortedMap<Long, CompletableFuture<Reply.Result>> waiting = new TreeMap<>();
+  private final SortedMap<Long, CompletableFuture<Reply.Result>> resultByCommandId =
+      new TreeMap<>();
   // replaced when the settings are reloaded
   private NodeFactory factory;
   private Jobs jobs;
 
   private SwarmNode node;
-  private Optional<ReadOnly> reported = Optional.empty();
+  private Optional<ReadOnly> reportedReadOnly = Optional.empty();
   private Optional<ContinuityBreak> lastBreak = Optional.empty();
   private long wakeMono;
-  private long companionMono = Long.MAX_VALUE;
+  private long hookWakeMono = Long.MAX_VALUE;
   private long nextCommandId;
 
-  /** Creates the loop. For {@code hook}, see {@link AfterCommitHook#attend}. */
+  /** Creates the loop. For {@code hook}, see {@link AfterCommitHook#afterCommit}. */
   CommitLoop(
       StoreGuard store,
-      ContinuityStore keeper,
+      ContinuityStore continuityStore,
       NodeFactory factory,
       NodeLinks links,
       Jobs jobs,
@@ -99,7 +100,7 @@ final class CommitLoop {
       ToLongBiFunction<SwarmNode, Now> hook,
       Inbox inbox) {
     this.store = store;
-    this.keeper = keeper;
+    this.continuityStore = continuityStore;
     this.factory = factory;
     this.links = links;
     this.jobs = jobs;
@@ -116,12 +117,12 @@ final class CommitLoop {
   void open() throws StoreException {
     Restored restored = store.open();
     try {
-      ContinuityFound found = keeper.look();
+      ContinuityFound found = continuityStore.load();
       lastBreak = found.savedRecord().flatMap(Continuity::lastBreak);
       node = factory.create(restored, store.reader(), found);
     } catch (UncheckedIOException e) {
       store.close();
-      throw StoreGuard.unreadable(e);
+      throw StoreGuard.readException(e);
     } catch (RuntimeException e) {
       store.close();
       throw e;
@@ -136,8 +137,8 @@ final class CommitLoop {
   void commitSession() throws StoreException {
     try {
       apply(Event.Tick::new);
-      if (batch.broken().isPresent()) {
-        throw StoreGuard.unreadable(batch.broken().get());
+      if (batch.readFailure().isPresent()) {
+        throw StoreGuard.readException(batch.readFailure().get());
       }
       store.commitFirst(batch.writes());
     } catch (StoreException | RuntimeException e) {
@@ -145,8 +146,8 @@ final class CommitLoop {
       throw e;
     }
     node.onCommitted(clocks.get());
-    batch.written();
-    batch.takeKept().ifPresent(this::keep);
+    batch.clearWrites();
+    batch.takeContinuity().ifPresent(this::saveContinuity);
   }
 
   long session() {
@@ -155,9 +156,9 @@ final class CommitLoop {
 
   /** Returns how long the thread may wait for an item, in milliseconds; may be negative. */
   long waitMillis() {
-    long core = Math.min(wakeMono, companionMono);
+    long core = Math.min(wakeMono, hookWakeMono);
     long wake = Math.min(store.isDown() ? Long.MAX_VALUE : core, store.retryMono());
-    return Math.min(SLEEP_MILLIS_MAX, wake - mono());
+    return Math.min(SLEEP_MILLIS_MAX, wake - monoMillis());
   }
 
   /** Returns how long to collect further frames before the next step, in milliseconds. */
@@ -171,49 +172,50 @@ final class CommitLoop {
    * @throws StoreException if the store is damaged, which ends the node
    */
   void step() throws StoreException {
-    store.retry(mono()).ifPresent(this::rebuild);
+    store.retry(monoMillis()).ifPresent(this::rebuild);
     reportStore();
     gauges.forEach(this::measure);
     runItems();
     if (!store.isDown()) {
-      runningJobs.due(store.readOnly().isEmpty()).forEach(this::apply);
+      runningJobs.takeDueResults(store.readOnly().isEmpty()).forEach(this::apply);
     }
     // Inbox items run before timers, because an item may make a due timeout unnecessary.
-    if (!takesFrame() && mono() - (inbox.isEmpty() ? 0 : LATE_MILLIS_MAX) >= wakeMono) {
+    if (!isProcessingFrame()
+        && monoMillis() - (inbox.isEmpty() ? 0 : TIMER_DELAY_MILLIS_MAX) >= wakeMono) {
       apply(Event.Tick::new);
     }
     commitAll();
-    while (!refits.isEmpty()) {
-      refits.remove(0).run();
+    while (!pendingReloads.isEmpty()) {
+      pendingReloads.remove(0).run();
       commitAll();
     }
     if (!store.isDown()) {
       try {
-        companionMono = hook.applyAsLong(node, clocks.get());
+        hookWakeMono = hook.applyAsLong(node, clocks.get());
       } catch (UncheckedIOException e) {
-        batch.breakOff(e);
+        batch.abort(e);
       }
       commitAll();
     }
   }
 
-  /** See {@link NodeDriver#watch}. */
-  void watch(Gauge gauge) {
+  /** See {@link NodeDriver#addGauge}. */
+  void addGauge(Gauge gauge) {
     gauges.add(gauge);
   }
 
   /** Reports to the core how much it uses of a resource, if that changed. */
   private void measure(Gauge gauge) {
-    Usage usage = gauge.look(mono());
+    Usage usage = gauge.measure(monoMillis());
     if (!node.limits().changesReading(usage)) {
       return;
     }
-    boolean before = node.limits().isFull(usage.resource());
+    boolean wasFull = node.limits().isFull(usage.resource());
     apply(now -> new Event.UsageMeasured(now, usage));
-    if (before != node.limits().isFull(usage.resource())) {
+    if (wasFull != node.limits().isFull(usage.resource())) {
       LOG.warn(
           "new-tasks={} {}={} detail=\"{}\"",
-          before ? "accepted" : "refused",
+          wasFull ? "accepted" : "refused",
           usage.resource().percentReading(),
           usage.percent(),
           usage.detail());
@@ -223,12 +225,12 @@ final class CommitLoop {
   private void runItems() throws StoreException {
     long end = System.nanoTime() + ITEMS_NANOS_MAX;
     do {
-      Optional<Inbox.Item> item = next();
+      Optional<Inbox.Item> item = nextItem();
       if (item.isEmpty()) {
         return;
       }
       item.get().run(this);
-      if (batch.full() || batch.isOver()) {
+      if (batch.isFull() || batch.needsRebuild()) {
         commit();
       }
     } while (System.nanoTime() - end < 0);
@@ -238,17 +240,17 @@ final class CommitLoop {
    * Returns the next item to run. While the core is part-way through a large frame, further frames
    * wait and ticks advance the current one.
    */
-  private Optional<Inbox.Item> next() {
-    return takesFrame()
-        ? inbox.takeNotOfLinks().or(() -> Optional.of(loop -> loop.apply(Event.Tick::new)))
+  private Optional<Inbox.Item> nextItem() {
+    return isProcessingFrame()
+        ? inbox.takeNonLinkItem().or(() -> Optional.of(loop -> loop.apply(Event.Tick::new)))
         : inbox.take();
   }
 
-  private boolean takesFrame() {
+  private boolean isProcessingFrame() {
     return !store.isDown() && node.isProcessingFrame();
   }
 
-  private long mono() {
+  private long monoMillis() {
     return clocks.get().monoMillis();
   }
 
@@ -257,11 +259,11 @@ final class CommitLoop {
    * store cannot be read.
    */
   void apply(Function<Now, Event> event) {
-    if (store.isDown() || batch.isOver()) {
+    if (store.isDown() || batch.needsRebuild()) {
       return;
     }
     try {
-      node.setUnreadFrames(inbox.frames());
+      node.setUnreadFrames(inbox.frameCount());
       Outcome outcome = node.apply(event.apply(clocks.get()));
       long bytes = WriteBytes.of(outcome.writes());
       if (bytes > OUTCOME_BYTES_MAX) {
@@ -271,15 +273,15 @@ final class CommitLoop {
         wakeMono = outcome.wakeAtMonoMillis();
       }
     } catch (UncheckedIOException e) {
-      batch.breakOff(e);
+      batch.abort(e);
     }
   }
 
   /**
    * Runs the callback after the batch's commit, or after the core was rebuilt if the store failed.
    */
-  void afterwards(Runnable last) {
-    batch.last(last);
+  void runAfterCommit(Runnable callback) {
+    batch.addCallback(callback);
   }
 
   /** Applies a command; see {@link NodeDriver#command}. */
@@ -289,33 +291,33 @@ final class CommitLoop {
       return;
     }
     long id = nextCommandId++;
-    waiting.put(id, result);
+    resultByCommandId.put(id, result);
     apply(now -> new Event.CommandReceived(now, id, command));
   }
 
   /** Answers a query after the batch's commit; see {@link NodeDriver#query}. */
-  <T> void query(Function<SwarmNode, T> question, CompletableFuture<T> answer) {
-    afterwards(() -> answer(question, answer, false));
+  <T> void query(Function<SwarmNode, T> query, CompletableFuture<T> answer) {
+    runAfterCommit(() -> answer(query, answer, false));
   }
 
   /**
-   * Runs a query, and retries it once after a read failure. {@code again} is true for that retry.
+   * Runs a query, and retries it once after a read failure. {@code isRetry} is true for that retry.
    */
   private <T> void answer(
-      Function<SwarmNode, T> question, CompletableFuture<T> answer, boolean again) {
+      Function<SwarmNode, T> query, CompletableFuture<T> answer, boolean isRetry) {
     if (store.isDown()) {
       answer.completeExceptionally(store.refusal());
-    } else if (batch.isOver()) {
-      inbox.put(loop -> loop.afterwards(() -> answer(question, answer, again)));
+    } else if (batch.needsRebuild()) {
+      inbox.put(loop -> loop.runAfterCommit(() -> answer(query, answer, isRetry)));
     } else {
       try {
-        answer.complete(question.apply(node));
+        answer.complete(query.apply(node));
       } catch (UncheckedIOException e) {
-        batch.breakOff(e);
-        if (again) {
-          answer.completeExceptionally(refusal(StoreGuard.unreadable(e)));
+        batch.abort(e);
+        if (isRetry) {
+          answer.completeExceptionally(refusal(StoreGuard.readException(e)));
         } else {
-          inbox.put(loop -> loop.afterwards(() -> answer(question, answer, true)));
+          inbox.put(loop -> loop.runAfterCommit(() -> answer(query, answer, true)));
         }
       } catch (RuntimeException e) {
         answer.completeExceptionally(e);
@@ -330,59 +332,59 @@ final class CommitLoop {
   private void commitAll() throws StoreException {
     do {
       commit();
-    } while (batch.isOver());
+    } while (batch.needsRebuild());
   }
 
   /** Commits the batch, rebuilds the core if that fails, and runs the batch's callbacks. */
   private void commit() throws StoreException {
-    Optional<CoreReset> reset = settle();
+    Optional<CoreReset> reset = tryCommit();
     while (reset.isPresent()) {
-      fallBack(reset.get());
-      reset = settle();
+      recover(reset.get());
+      reset = tryCommit();
     }
-    batch.takeLasts().forEach(Runnable::run);
+    batch.takeCallbacks().forEach(Runnable::run);
   }
 
   /** Commits the batch and dispatches its effects. Returns the failure, if any. */
-  private Optional<CoreReset> settle() throws StoreException {
+  private Optional<CoreReset> tryCommit() throws StoreException {
     if (store.isDown()) {
       return Optional.empty();
     }
-    Optional<UncheckedIOException> broken = batch.broken();
+    Optional<UncheckedIOException> broken = batch.readFailure();
     if (broken.isPresent()) {
-      return Optional.of(store.readFailed(broken.get(), mono()));
+      return Optional.of(store.onReadFailure(broken.get(), monoMillis()));
     }
-    Optional<CoreReset> reset = store.commit(batch.writes(), mono());
+    Optional<CoreReset> reset = store.commit(batch.writes(), monoMillis());
     if (reset.isPresent()) {
       return reset;
     }
     node.onCommitted(clocks.get());
     long refusedBytes = batch.refusedBytes();
-    handOver();
+    dispatchEffects();
     return refusedBytes == 0
         ? Optional.empty()
-        : Optional.of(store.tooLarge(refusedBytes, OUTCOME_BYTES_MAX, mono()));
+        : Optional.of(store.refuseTooLarge(refusedBytes, OUTCOME_BYTES_MAX, monoMillis()));
   }
 
   /** Sends, replies and starts jobs, now that the batch is durable. */
-  private void handOver() {
-    runningJobs.committed();
-    batch.written();
-    batch.takeKept().ifPresent(this::keep);
+  private void dispatchEffects() {
+    runningJobs.onCommitted();
+    batch.clearWrites();
+    batch.takeContinuity().ifPresent(this::saveContinuity);
     batch.takeSends().forEach(links::send);
     batch.takeReplies().forEach(this::reply);
-    batch.takeJobs().forEach(this::begin);
+    batch.takeJobs().forEach(this::startJob);
   }
 
   private void reply(Reply reply) {
-    CompletableFuture<Reply.Result> result = waiting.remove(reply.id());
+    CompletableFuture<Reply.Result> result = resultByCommandId.remove(reply.id());
     if (result != null) {
       result.complete(reply.result());
     }
   }
 
-  private void begin(Job job) {
-    runningJobs.begun(job);
+  private void startJob(Job job) {
+    runningJobs.onStarted(job);
     Jobs runner = jobs;
     runner.start(
         job,
@@ -391,7 +393,7 @@ final class CommitLoop {
                 loop -> {
                   // Ignore the results of health checks that were started before a reload.
                   if (runner == jobs || job instanceof Job.RunAction) {
-                    runningJobs.ended(job, event);
+                    runningJobs.onEnded(job, event);
                   }
                 }));
   }
@@ -402,36 +404,36 @@ final class CommitLoop {
   }
 
   /** Whether an action other than a script is running, or its result is not durable yet. */
-  boolean acts() {
-    return !runningJobs.running().stream().allMatch(Job.RunAction::isScript);
+  boolean isRunningAction() {
+    return !runningJobs.runningActions().stream().allMatch(Job.RunAction::isScript);
   }
 
   /** See {@link NodeDriver#reload}. */
-  void reload(NodeFactory otherFactory, Jobs otherJobs, CompletableFuture<Boolean> done) {
-    refits.add(() -> done.complete(refitNow(otherFactory, otherJobs)));
+  void reload(NodeFactory newFactory, Jobs newJobs, CompletableFuture<Boolean> done) {
+    pendingReloads.add(() -> done.complete(tryReload(newFactory, newJobs)));
   }
 
   /**
    * Rebuilds the core with new settings; returns false if that is not possible now. Call when
    * everything is committed.
    */
-  private boolean refitNow(NodeFactory otherFactory, Jobs otherJobs) {
-    if (acts() || takesFrame() || store.readOnly().isPresent()) {
+  private boolean tryReload(NodeFactory newFactory, Jobs newJobs) {
+    if (isRunningAction() || isProcessingFrame() || store.readOnly().isPresent()) {
       return false;
     }
     SwarmNode next;
     try {
-      next = otherFactory.create(store.restored(), store.reader(), keeper.look());
+      next = newFactory.create(store.restored(), store.reader(), continuityStore.load());
       // Reuse the cached task states, so that the new core need not recompute them.
       next.ledger().indexSnapshots().takeOver(node.ledger());
     } catch (UncheckedIOException e) {
-      batch.breakOff(e);
+      batch.abort(e);
       return false;
     }
-    factory = otherFactory;
-    jobs = otherJobs;
-    runningJobs.forgetChecks();
-    continueWith(next);
+    factory = newFactory;
+    jobs = newJobs;
+    runningJobs.discardCheckResults();
+    replaceCore(next);
     return true;
   }
 
@@ -439,9 +441,9 @@ final class CommitLoop {
    * Writes the continuity record. A failure costs only the proof of continuity: the store is
    * already committed and holds the same data.
    */
-  private void keep(Continuity record) {
+  private void saveContinuity(Continuity record) {
     try {
-      keeper.keep(record);
+      continuityStore.save(record);
       node.onContinuitySaved(record);
     } catch (IOException e) {
       LOG.warn("continuity=not-kept reason=\"{}\"", e.getMessage());
@@ -460,33 +462,33 @@ final class CommitLoop {
   }
 
   /** Refuses the commands of a discarded batch and rebuilds the core from what is durable. */
-  private void fallBack(CoreReset reset) {
-    if (reset.kept()) {
-      handOver();
+  private void recover(CoreReset reset) {
+    if (reset.writesDurable()) {
+      dispatchEffects();
     }
     StoreRefusedException refused = refusal(reset.cause());
-    List<CompletableFuture<Reply.Result>> refuse = new ArrayList<>(waiting.values());
-    waiting.clear();
+    List<CompletableFuture<Reply.Result>> refuse = new ArrayList<>(resultByCommandId.values());
+    resultByCommandId.clear();
     refuse.forEach(result -> result.completeExceptionally(refused));
-    runningJobs.rolledBack();
+    runningJobs.onRolledBack();
     batch.rollBack();
     reset.restored().ifPresent(this::rebuild);
   }
 
   private void rebuild(Restored restored) {
     try {
-      continueWith(factory.create(restored, store.reader(), keeper.look()));
+      replaceCore(factory.create(restored, store.reader(), continuityStore.load()));
     } catch (UncheckedIOException e) {
-      batch.breakOff(e);
+      batch.abort(e);
     }
   }
 
-  private void continueWith(SwarmNode next) {
+  private void replaceCore(SwarmNode next) {
     SwarmNode earlier = node;
     node = next;
-    node.resume(earlier, runningJobs.running());
+    node.resume(earlier, runningJobs.runningActions());
     if (store.readOnly().isPresent()) {
-      reported = Optional.empty();
+      reportedReadOnly = Optional.empty();
     }
     reportStore();
     apply(Event.Tick::new);
@@ -496,10 +498,10 @@ final class CommitLoop {
   /** Reports to the core whether writes can be made durable, if that changed. */
   private void reportStore() {
     Optional<ReadOnly> now = store.readOnly();
-    if (now.equals(reported)) {
+    if (now.equals(reportedReadOnly)) {
       return;
     }
-    reported = now;
+    reportedReadOnly = now;
     if (store.isDown()) {
       // The core cannot run, so publish its last health report with the store failure added.
       Reading fault = new Reading(now.orElseThrow().cause().reading(), 1_000, HealthState.CRITICAL);

@@ -25,7 +25,7 @@ public final class DiskGauge implements Gauge {
   static final long STORE_BYTES_MIN = 2 * RESERVE_BYTES;
 
   /** Interval between measurements. A node writes less than the reserve in this time. */
-  static final long LOOK_MILLIS = 1_000;
+  static final long MEASURE_INTERVAL_MILLIS = 1_000;
 
   /** Change in free disk space that triggers a new scan of the store's folder. */
   private static final long CHANGE_BYTES_MIN = 1_000_000;
@@ -34,13 +34,13 @@ public final class DiskGauge implements Gauge {
    * Maximum interval between scans of the store's folder. Another program may free as much space as
    * the store uses up, which would hide its growth.
    */
-  private static final long LIST_MILLIS = 600_000;
+  private static final long SCAN_INTERVAL_MILLIS = 600_000;
 
   /**
    * File suffix of a sorted run that is being merged. Its space, or that of its sources, will soon
    * be free again.
    */
-  private static final String TEMPORARY = ".tmp";
+  private static final String TEMPORARY_SUFFIX = ".tmp";
 
   // Set at construction.
   private final File folder;
@@ -50,9 +50,9 @@ public final class DiskGauge implements Gauge {
   private Usage usage = Usage.low(Resource.DISK);
   private long storeBytes;
   private long temporaryBytes;
-  private long listedFreeBytes;
-  private long lookMono = Long.MIN_VALUE;
-  private long listMono = Long.MIN_VALUE;
+  private long freeBytesAtLastScan;
+  private long nextMeasureMono = Long.MIN_VALUE;
+  private long nextScanMono = Long.MIN_VALUE;
 
   /**
    * Creates a gauge for the store's folder. It reports low usage while the folder is missing or
@@ -68,18 +68,18 @@ public final class DiskGauge implements Gauge {
   }
 
   @Override
-  public Usage look(long nowMonoMillis) {
-    if (nowMonoMillis < lookMono) {
+  public Usage measure(long nowMonoMillis) {
+    if (nowMonoMillis < nextMeasureMono) {
       return usage;
     }
-    lookMono = nowMonoMillis + LOOK_MILLIS;
+    nextMeasureMono = nowMonoMillis + MEASURE_INTERVAL_MILLIS;
     long free = freeBytes.getAsLong();
-    if (nowMonoMillis >= listMono || Math.abs(free - listedFreeBytes) >= CHANGE_BYTES_MIN) {
-      listedFreeBytes = free;
-      listMono = nowMonoMillis + LIST_MILLIS;
+    if (nowMonoMillis >= nextScanMono || Math.abs(free - freeBytesAtLastScan) >= CHANGE_BYTES_MIN) {
+      freeBytesAtLastScan = free;
+      nextScanMono = nowMonoMillis + SCAN_INTERVAL_MILLIS;
       storeBytes = 0;
       temporaryBytes = 0;
-      count(folder);
+      addSizes(folder);
     }
     // Some network file systems report no size, and so no free space.
     boolean known = storeBytes >= STORE_BYTES_MIN && (free > 0 || folder.getTotalSpace() > 0);
@@ -94,11 +94,11 @@ public final class DiskGauge implements Gauge {
         (storeBytes / 1_000_000) + " MB in the ledger, " + (free / 1_000_000) + " MB free");
   }
 
-  private void count(File file) {
-    File[] inside = file.listFiles();
-    if (inside != null) {
-      Stream.of(inside).forEach(this::count);
-    } else if (file.getName().endsWith(TEMPORARY)) {
+  private void addSizes(File file) {
+    File[] children = file.listFiles();
+    if (children != null) {
+      Stream.of(children).forEach(this::addSizes);
+    } else if (file.getName().endsWith(TEMPORARY_SUFFIX)) {
       temporaryBytes += file.length();
     } else {
       storeBytes += file.length();

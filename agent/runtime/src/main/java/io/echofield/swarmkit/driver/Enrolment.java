@@ -14,10 +14,10 @@ public interface Enrolment {
    * Handles an enrolment message. {@code message} is the complete payload, including its first 4
    * bytes.
    */
-  void received(LinkName link, Bytes message);
+  void onMessage(LinkName link, Bytes message);
 
   /** Returns whether this node is waiting for an enrolment message. */
-  default boolean isAwaited() {
+  default boolean isAwaitingMessage() {
     return false;
   }
 }

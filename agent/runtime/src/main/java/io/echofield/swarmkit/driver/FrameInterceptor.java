@@ -9,5 +9,5 @@ import io.echofield.swarmkit.link.Incoming;
  * affect the core's results.
  */
 public interface FrameInterceptor {
-  void coming(LinkName link, Incoming frame);
+  void onFrame(LinkName link, Incoming frame);
 }

@@ -9,5 +9,5 @@ public interface Gauge {
    * Returns the usage. Called on the driver thread before each step, at least every few seconds, so
    * most calls must be very cheap.
    */
-  Usage look(long nowMonoMillis);
+  Usage measure(long nowMonoMillis);
 }

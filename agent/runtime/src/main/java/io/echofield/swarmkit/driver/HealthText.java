@@ -13,7 +13,7 @@ public interface HealthText {
   /**
    * Returns the document that a gateway publishes about a relayed node; empty if it publishes none.
    */
-  default Bytes renderFar(RelayedNode far) {
+  default Bytes renderRelayed(RelayedNode relayed) {
     return Bytes.EMPTY;
   }
 }

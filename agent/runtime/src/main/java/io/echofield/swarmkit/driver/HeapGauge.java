@@ -42,43 +42,43 @@ public final class HeapGauge implements Gauge {
   /**
    * Delay before the next GC after heap growth, which may have been a burst. Doubles after each GC.
    */
-  static final long PAUSE_MILLIS = 4_000;
+  static final long GC_INTERVAL_MILLIS = 4_000;
 
-  static final long PAUSE_MILLIS_MAX = 900_000;
+  static final long GC_INTERVAL_MILLIS_MAX = 900_000;
 
   /**
    * Maximum GC interval while the heap is at its limit, when users are waiting for cancelled tasks
    * to free memory.
    */
-  static final long FULL_PAUSE_MILLIS_MAX = 60_000;
+  static final long AT_LIMIT_GC_INTERVAL_MILLIS_MAX = 60_000;
 
   /**
    * Live bytes per millisecond of the maximum GC interval. Extends that interval for large heaps,
    * which take longer to collect.
    */
-  private static final long PAUSE_BYTES_A_MILLI = 2_000;
+  private static final long BYTES_PER_INTERVAL_MILLI = 2_000;
 
   // Set at construction.
   private final long maxBytes;
   private final long limitBytes;
   private final LongSupplier usedBytes;
   private final LongSupplier bufferBytes;
-  private final Runnable collect;
+  private final Runnable fullGc;
 
   // results of the last measurement
-  private long seenBytes = Long.MAX_VALUE;
+  private long lastUsedBytes = Long.MAX_VALUE;
   private long liveBytes;
-  private long lastingBytes;
-  private long collectedMono;
-  private long pauseMillis;
+  private long longLivedBytes;
+  private long lastGcMono;
+  private long gcIntervalMillis;
 
-  HeapGauge(long maxBytes, LongSupplier usedBytes, LongSupplier bufferBytes, Runnable collect) {
+  HeapGauge(long maxBytes, LongSupplier usedBytes, LongSupplier bufferBytes, Runnable fullGc) {
     this.maxBytes = maxBytes;
     long part = (maxBytes - Math.min(maxBytes / 5, YOUNG_BYTES_MAX)) / 100 * LIMIT_PERCENT;
     this.limitBytes = Math.min(part, Math.max(maxBytes - RESERVE_BYTES_MIN, maxBytes / 3));
     this.usedBytes = usedBytes;
     this.bufferBytes = bufferBytes;
-    this.collect = collect;
+    this.fullGc = fullGc;
   }
 
   /**
@@ -98,38 +98,39 @@ public final class HeapGauge implements Gauge {
   }
 
   @Override
-  public Usage look(long nowMonoMillis) {
+  public Usage measure(long nowMonoMillis) {
     long used = usedBytes.getAsLong();
     // Just after a young GC, the used heap is close to the live size.
-    boolean close = used < seenBytes;
-    seenBytes = used;
+    boolean justCollected = used < lastUsedBytes;
+    lastUsedBytes = used;
     liveBytes = Math.min(liveBytes, used);
-    lastingBytes = Math.min(lastingBytes, used);
+    longLivedBytes = Math.min(longLivedBytes, used);
     long growth = Math.max(Math.min(GROWTH_BYTES, limitBytes / 10), limitBytes / 20);
-    if (close && percent(used) >= Usage.DEGRADED_PERCENT && used >= liveBytes + growth) {
-      measure(nowMonoMillis, PAUSE_MILLIS);
-    } else if (isNotable() && nowMonoMillis - collectedMono >= pauseMillis) {
-      measure(nowMonoMillis, 2 * pauseMillis);
+    if (justCollected && percent(used) >= Usage.DEGRADED_PERCENT && used >= liveBytes + growth) {
+      collectAndMeasure(nowMonoMillis, GC_INTERVAL_MILLIS);
+    } else if (isUsageHigh() && nowMonoMillis - lastGcMono >= gcIntervalMillis) {
+      collectAndMeasure(nowMonoMillis, 2 * gcIntervalMillis);
     }
-    return isNotable()
-        ? new Usage(Resource.HEAP, percent(lastingBytes), detail())
+    return isUsageHigh()
+        ? new Usage(Resource.HEAP, percent(longLivedBytes), detail())
         : Usage.low(Resource.HEAP);
   }
 
-  private void measure(long nowMono, long nextMillis) {
-    collect.run();
+  private void collectAndMeasure(long nowMono, long nextMillis) {
+    fullGc.run();
     liveBytes = usedBytes.getAsLong();
     // Exclude the store's buffers only as far as they fit into the reserve.
-    lastingBytes = liveBytes - Math.min(bufferBytes.getAsLong(), limitBytes / 4);
-    seenBytes = liveBytes;
-    collectedMono = nowMono;
-    boolean full = percent(lastingBytes) >= Usage.FULL_PERCENT - Usage.HYSTERESIS_POINTS;
-    long longest = full ? FULL_PAUSE_MILLIS_MAX : PAUSE_MILLIS_MAX;
-    pauseMillis = Math.min(nextMillis, Math.max(longest, liveBytes / PAUSE_BYTES_A_MILLI));
+    longLivedBytes = liveBytes - Math.min(bufferBytes.getAsLong(), limitBytes / 4);
+    lastUsedBytes = liveBytes;
+    lastGcMono = nowMono;
+    boolean full = percent(longLivedBytes) >= Usage.FULL_PERCENT - Usage.HYSTERESIS_POINTS;
+    long longest = full ? AT_LIMIT_GC_INTERVAL_MILLIS_MAX : GC_INTERVAL_MILLIS_MAX;
+    gcIntervalMillis =
+        Math.min(nextMillis, Math.max(longest, liveBytes / BYTES_PER_INTERVAL_MILLI));
   }
 
-  private boolean isNotable() {
-    return percent(lastingBytes) >= Usage.NOTABLE_PERCENT;
+  private boolean isUsageHigh() {
+    return percent(longLivedBytes) >= Usage.NOTABLE_PERCENT;
   }
 
   private long percent(long bytes) {
@@ -140,7 +141,7 @@ public final class HeapGauge implements Gauge {
     // Java reports its heap without one of two survivor spaces, each a tenth of the young
     // generation.
     long heapBytes = maxBytes + Math.min(maxBytes / 49, YOUNG_BYTES_MAX / 10);
-    return megabytes(lastingBytes)
+    return megabytes(longLivedBytes)
         + " MB used; -Xmx"
         + megabytes(heapBytes)
         + "m allows "

@@ -31,55 +31,55 @@ final class Inbox {
    * Size of the frame backlog above which other items overtake frames. Processing this much takes
    * on the order of ten milliseconds.
    */
-  static final int PATIENCE_BYTES = 16_384;
+  static final int BACKLOG_THRESHOLD_BYTES = 16_384;
 
   /** A unit of work for the driver thread. */
   interface Item {
     void run(CommitLoop loop);
   }
 
-  private record Waiting(long number, Item item, boolean frame, int bytes) {}
+  private record QueuedItem(long sequence, Item item, boolean frame, int bytes) {}
 
   // guarded by this object's monitor
-  private final Deque<Waiting> ofLinks = new ArrayDeque<>();
-  private final Deque<Waiting> others = new ArrayDeque<>();
-  private long number;
-  private int frames;
+  private final Deque<QueuedItem> linkItems = new ArrayDeque<>();
+  private final Deque<QueuedItem> otherItems = new ArrayDeque<>();
+  private long sequence;
+  private int frameCount;
   private long frameBytes;
   private boolean gathering;
 
   void put(Item item) {
-    add(others, item, false, 0);
+    add(otherItems, item, false, 0);
   }
 
   /** Queues an item that must not overtake earlier frames, such as a change of a link's state. */
   void putAfterFrames(Item item) {
-    add(ofLinks, item, false, 0);
+    add(linkItems, item, false, 0);
   }
 
   synchronized boolean offerFrame(Item item, int bytes) {
-    if (frames == FRAMES_MAX || frameBytes + bytes > FRAME_BYTES_MAX) {
+    if (frameCount == FRAMES_MAX || frameBytes + bytes > FRAME_BYTES_MAX) {
       return false;
     }
-    frames++;
+    frameCount++;
     frameBytes += bytes;
-    add(ofLinks, item, true, bytes);
+    add(linkItems, item, true, bytes);
     return true;
   }
 
-  private synchronized void add(Deque<Waiting> queue, Item item, boolean frame, int bytes) {
-    queue.addLast(new Waiting(number++, item, frame, bytes));
-    if (isWanted()) {
+  private synchronized void add(Deque<QueuedItem> queue, Item item, boolean frame, int bytes) {
+    queue.addLast(new QueuedItem(sequence++, item, frame, bytes));
+    if (shouldWake()) {
       notifyAll();
     }
   }
 
-  synchronized int frames() {
-    return frames;
+  synchronized int frameCount() {
+    return frameCount;
   }
 
   synchronized boolean isEmpty() {
-    return ofLinks.isEmpty() && others.isEmpty();
+    return linkItems.isEmpty() && otherItems.isEmpty();
   }
 
   /**
@@ -97,8 +97,8 @@ final class Inbox {
     waitForItem(millis - first);
   }
 
-  private boolean isWanted() {
-    return gathering ? !others.isEmpty() || frameBytes > PATIENCE_BYTES : !isEmpty();
+  private boolean shouldWake() {
+    return gathering ? !otherItems.isEmpty() || frameBytes > BACKLOG_THRESHOLD_BYTES : !isEmpty();
   }
 
   private void waitForItem(long millis) {
@@ -108,7 +108,7 @@ final class Inbox {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      while (!isWanted() && left > 0) {
+      while (!shouldWake() && left > 0) {
         TimeUnit.NANOSECONDS.timedWait(this, left);
         left = end - System.nanoTime();
       }
@@ -120,21 +120,21 @@ final class Inbox {
   /** Takes the next item; empty if there is none. */
   synchronized Optional<Item> take() {
     boolean linksFirst =
-        !ofLinks.isEmpty()
-            && (others.isEmpty()
-                || (frameBytes <= PATIENCE_BYTES
-                    && ofLinks.getFirst().number() < others.getFirst().number()));
+        !linkItems.isEmpty()
+            && (otherItems.isEmpty()
+                || (frameBytes <= BACKLOG_THRESHOLD_BYTES
+                    && linkItems.getFirst().sequence() < otherItems.getFirst().sequence()));
     if (!linksFirst) {
-      return takeNotOfLinks();
+      return takeNonLinkItem();
     }
-    Waiting next = ofLinks.removeFirst();
-    frames -= next.frame() ? 1 : 0;
+    QueuedItem next = linkItems.removeFirst();
+    frameCount -= next.frame() ? 1 : 0;
     frameBytes -= next.bytes();
     return Optional.of(next.item());
   }
 
   /** Takes the next item that is not a link event; empty if there is none. */
-  synchronized Optional<Item> takeNotOfLinks() {
-    return Optional.ofNullable(others.pollFirst()).map(Waiting::item);
+  synchronized Optional<Item> takeNonLinkItem() {
+    return Optional.ofNullable(otherItems.pollFirst()).map(QueuedItem::item);
   }
 }

@@ -11,7 +11,7 @@ import java.util.function.Function;
  * returns immediately.
  */
 public interface Jobs {
-  void start(Job job, Consumer<Function<Now, Event>> ended);
+  void start(Job job, Consumer<Function<Now, Event>> onEnd);
 
   /** Gives running work up to {@code graceMillis} to end, then abandons it. Scripts continue. */
   void stop(long graceMillis);

@@ -76,11 +76,11 @@ final class LinkEventAdapter implements LinkEvents {
   @Override
   public boolean received(Incoming incoming) {
     if (incoming.channel() == Channel.SYNC && EnrolWire.isEnrolment(incoming.payload())) {
-      enrolment.received(link.name(), incoming.payload());
+      enrolment.onMessage(link.name(), incoming.payload());
       // Wake the loop, so that the after-commit hooks see what the message changed.
       return inbox.offerFrame(loop -> {}, 0);
     }
-    interceptor.coming(link.name(), incoming);
+    interceptor.onFrame(link.name(), incoming);
     if (FrameCipher.isTransfer(incoming.payload())) {
       return true;
     }
@@ -98,7 +98,7 @@ final class LinkEventAdapter implements LinkEvents {
 
   @Override
   public boolean awaitsEnrolment() {
-    return enrolment.isAwaited();
+    return enrolment.isAwaitingMessage();
   }
 
   @Override

@@ -41,7 +41,7 @@ public final class NodeDriver {
   private final NodeId name;
   private final NodeStore store;
   private final Inbox inbox = new Inbox();
-  private final PendingFutures promises = new PendingFutures();
+  private final PendingFutures pendingFutures = new PendingFutures();
   private final NodeLinks links;
   private final CommitLoop loop;
 
@@ -50,7 +50,7 @@ public final class NodeDriver {
 
   // owned by the driver thread
   private boolean stopping;
-  private final List<AfterCommitHook> companions = new ArrayList<>();
+  private final List<AfterCommitHook> hooks = new ArrayList<>();
 
   /**
    * Creates a node that does not run yet.
@@ -61,7 +61,7 @@ public final class NodeDriver {
   public NodeDriver(
       NodeId name,
       NodeStore store,
-      ContinuityStore keeper,
+      ContinuityStore continuityStore,
       NodeFactory factory,
       List<Link> links,
       Jobs jobs,
@@ -72,47 +72,54 @@ public final class NodeDriver {
       Optional<AfterCommitHook> hook) {
     this.name = name;
     this.store = store;
-    hook.ifPresent(companions::add);
+    hook.ifPresent(hooks::add);
     this.links = new NodeLinks(name, links, inbox, healthText, enrolment, interceptor);
     this.loop =
         new CommitLoop(
-            new StoreGuard(store), keeper, factory, this.links, jobs, clocks, this::attend, inbox);
+            new StoreGuard(store),
+            continuityStore,
+            factory,
+            this.links,
+            jobs,
+            clocks,
+            this::runHooks,
+            inbox);
   }
 
-  private long attend(SwarmNode node, Now now) {
+  private long runHooks(SwarmNode node, Now now) {
     long wakeMono = Long.MAX_VALUE;
-    for (AfterCommitHook hook : companions) {
-      wakeMono = Math.min(wakeMono, hook.attend(this, node, now));
+    for (AfterCommitHook hook : hooks) {
+      wakeMono = Math.min(wakeMono, hook.afterCommit(this, node, now));
     }
     return wakeMono;
   }
 
   /** Adds a hook that is called after each batch. Thread-safe; returns immediately. */
   public void addHook(AfterCommitHook hook) {
-    inbox.put(l -> companions.add(hook));
+    inbox.put(l -> hooks.add(hook));
   }
 
   /**
    * Adds a gauge, so that the node warns before the resource runs out and refuses new tasks at its
    * limit. Call before starting the node.
    */
-  public void watch(Gauge gauge) {
-    loop.watch(gauge);
+  public void addGauge(Gauge gauge) {
+    loop.addGauge(gauge);
   }
 
   /** Completes with whether an action other than a script is running. */
-  public CompletableFuture<Boolean> acts() {
-    return query(node -> loop.acts());
+  public CompletableFuture<Boolean> isRunningAction() {
+    return query(node -> loop.isRunningAction());
   }
 
   /**
    * Rebuilds the core from the store with new settings, while the links stay up. The rate limits of
    * repairs are stored, so they carry over. Completes with false, and changes nothing, while an
-   * action is running (see {@link #acts}), a frame is partly processed or the store is read-only.
-   * The caller stops the jobs that are no longer used.
+   * action is running (see {@link #isRunningAction}), a frame is partly processed or the store is
+   * read-only. The caller stops the jobs that are no longer used.
    */
   public CompletableFuture<Boolean> reload(NodeFactory factory, Jobs jobs) {
-    CompletableFuture<Boolean> done = promises.make();
+    CompletableFuture<Boolean> done = pendingFutures.create();
     inbox.put(l -> loop.reload(factory, jobs, done));
     return done;
   }
@@ -125,7 +132,7 @@ public final class NodeDriver {
   /**
    * Makes the store as small as possible; may take long, writes continue meanwhile. Thread-safe.
    */
-  public NodeStore.Compacted compact() throws StoreException {
+  public NodeStore.CompactionResult compact() throws StoreException {
     return store.compact();
   }
 
@@ -138,7 +145,8 @@ public final class NodeDriver {
     loop.open();
     loop.commitSession();
     inbox.put(
-        l -> l.afterwards(() -> links.all().forEach(link -> links.start(link, loop.session()))));
+        l ->
+            l.runAfterCommit(() -> links.all().forEach(link -> links.start(link, loop.session()))));
     startThread();
   }
 
@@ -160,7 +168,7 @@ public final class NodeDriver {
   private void startThread() {
     Thread thread = new Thread(this::run, "node-" + name);
     thread.setDaemon(false);
-    watchdog = new Watchdog(thread, links.all(), this::introduceAgain);
+    watchdog = new Watchdog(thread, links.all(), this::reintroduce);
     watchdog.start(ended());
     thread.start();
   }
@@ -173,22 +181,22 @@ public final class NodeDriver {
   /** Like {@link #addLink(Link)}. For {@code spare}, see {@link Event.LinkAdded}. */
   public void addLink(Link link, boolean spare) {
     inbox.put(l -> l.apply(now -> new Event.LinkAdded(now, link.name(), spare)));
-    inbox.put(l -> l.afterwards(() -> links.add(link, loop.session())));
+    inbox.put(l -> l.runAfterCommit(() -> links.add(link, loop.session())));
   }
 
   /**
    * Multiplies the intervals of periodic messages on a link by a factor (1 is normal), to meet a
    * data budget that the link itself does not know. Thread-safe; returns immediately.
    */
-  public void slow(LinkName link, int times) {
-    inbox.put(l -> l.apply(now -> new Event.LinkSlowed(now, link, times)));
+  public void throttleLink(LinkName link, int factor) {
+    inbox.put(l -> l.apply(now -> new Event.LinkSlowed(now, link, factor)));
   }
 
   /**
    * Sets the members whose latest health reports this node relays. Thread-safe; returns
    * immediately.
    */
-  public void carry(List<Author> members) {
+  public void setRelayedMembers(List<Author> members) {
     inbox.put(l -> l.apply(now -> new Event.RelayedMembersChanged(now, members)));
   }
 
@@ -199,13 +207,13 @@ public final class NodeDriver {
    * @return a future that completes when the link's name can be reused
    */
   public CompletableFuture<Void> removeLink(LinkName link) {
-    CompletableFuture<Void> gone = promises.make();
-    inbox.put(l -> l.afterwards(() -> remove(link, gone)));
+    CompletableFuture<Void> gone = pendingFutures.create();
+    inbox.put(l -> l.runAfterCommit(() -> remove(link, gone)));
     return gone;
   }
 
   private void remove(LinkName link, CompletableFuture<Void> gone) {
-    Optional<Link> removed = links.take(link);
+    Optional<Link> removed = links.remove(link);
     // Stop the link on another thread, because sending the shutdown notice may block.
     CompletableFuture<Void> unused =
         CompletableFuture.runAsync(() -> removed.ifPresent(one -> NodeLinks.stop(one, false)))
@@ -224,7 +232,7 @@ public final class NodeDriver {
    * lost if the link does not exist or refuses it, so the sender repeats it until an answer comes.
    */
   public void post(LinkName link, Bytes message) {
-    inbox.put(l -> l.afterwards(() -> links.post(link, Channel.SYNC, message)));
+    inbox.put(l -> l.runAfterCommit(() -> links.post(link, Channel.SYNC, message)));
   }
 
   /**
@@ -232,26 +240,27 @@ public final class NodeDriver {
    * refuses them.
    */
   public void post(LinkName link, Channel channel, List<Bytes> frames) {
-    inbox.put(l -> l.afterwards(() -> frames.forEach(frame -> links.post(link, channel, frame))));
+    inbox.put(
+        l -> l.runAfterCommit(() -> frames.forEach(frame -> links.post(link, channel, frame))));
   }
 
   /** Sends an enrolment message over every link; see {@link #post(LinkName, Bytes)}. */
   public void postAll(Bytes message) {
-    inbox.put(l -> l.afterwards(() -> links.postAll(message)));
+    inbox.put(l -> l.runAfterCommit(() -> links.postAll(message)));
   }
 
   /**
    * Deletes a removed node's retained messages from the brokers. Thread-safe; returns immediately.
    */
-  public void clear(NodeId gone) {
-    inbox.put(l -> l.afterwards(() -> links.all().forEach(link -> link.clear(gone))));
+  public void clearRetained(NodeId gone) {
+    inbox.put(l -> l.runAfterCommit(() -> links.all().forEach(link -> link.clear(gone))));
   }
 
   /**
    * Resends all retained messages and introduces the node to every peer, as after a reconnection.
    * Thread-safe; returns immediately.
    */
-  public void introduceAgain() {
+  public void reintroduce() {
     inbox.put(l -> links.introduce(l, Optional.of("introduced again")));
   }
 
@@ -262,7 +271,7 @@ public final class NodeDriver {
 
   /** Completes when the thread has ended: empty after {@link #stop}, else with the cause. */
   public CompletableFuture<Optional<Throwable>> ended() {
-    return promises.ended();
+    return pendingFutures.ended();
   }
 
   /**
@@ -270,7 +279,7 @@ public final class NodeDriver {
    * {@link StoreRefusedException} if the store failed.
    */
   public CompletableFuture<Reply.Result> command(Command command) {
-    CompletableFuture<Reply.Result> result = promises.make();
+    CompletableFuture<Reply.Result> result = pendingFutures.create();
     inbox.put(l -> loop.command(command, result));
     return result;
   }
@@ -279,9 +288,9 @@ public final class NodeDriver {
    * Reads the node on its own thread, between two batches. Completes exceptionally with {@link
    * StoreRefusedException} if the store cannot be read.
    */
-  public <T> CompletableFuture<T> query(Function<SwarmNode, T> question) {
-    CompletableFuture<T> answer = promises.make();
-    inbox.put(l -> loop.query(question, answer));
+  public <T> CompletableFuture<T> query(Function<SwarmNode, T> query) {
+    CompletableFuture<T> answer = pendingFutures.create();
+    inbox.put(l -> loop.query(query, answer));
     return answer;
   }
 
@@ -316,9 +325,9 @@ public final class NodeDriver {
     StepTimer timer = new StepTimer();
     try {
       while (!stopping) {
-        watchdog.works(false);
+        watchdog.setBusy(false);
         inbox.await(loop.waitMillis(), loop.gatherMillis());
-        watchdog.works(true);
+        watchdog.setBusy(true);
         timer.begin();
         loop.step();
         timer.end();
@@ -329,22 +338,22 @@ public final class NodeDriver {
       cause = Optional.of(e);
     } finally {
       shutDown(cause.isPresent());
-      promises.end(cause);
+      pendingFutures.end(cause);
     }
   }
 
-  private void shutDown(boolean byFault) {
-    quietly("jobs", () -> loop.jobs().stop(STOP_GRACE_MILLIS));
-    links.stopAll(byFault);
-    quietly("store", store::close);
+  private void shutDown(boolean failed) {
+    runQuietly("jobs", () -> loop.jobs().stop(STOP_GRACE_MILLIS));
+    links.stopAll(failed);
+    runQuietly("store", store::close);
   }
 
   /** Runs a shutdown step and only logs its failure, so that the remaining steps still run. */
-  private static void quietly(String what, Runnable step) {
+  private static void runQuietly(String component, Runnable step) {
     try {
       step.run();
     } catch (RuntimeException e) {
-      LOG.warn("stop={} reason=\"{}\"", what, e.toString());
+      LOG.warn("stop={} reason=\"{}\"", component, e.toString());
     }
   }
 }

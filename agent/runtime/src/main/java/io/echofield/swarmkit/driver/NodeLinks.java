@@ -39,8 +39,8 @@ final class NodeLinks {
   private final FrameInterceptor interceptor;
 
   private final List<Link> links;
-  private final SortedMap<LinkName, PlainTextSweep> sweeps = new TreeMap<>();
-  private final SortedMap<LinkName, LinkLimits> up = new TreeMap<>();
+  private final SortedMap<LinkName, PlainTextSweep> sweepByLink = new TreeMap<>();
+  private final SortedMap<LinkName, LinkLimits> limitsByUpLink = new TreeMap<>();
 
   NodeLinks(
       NodeId node,
@@ -75,17 +75,17 @@ final class NodeLinks {
     LinkHello hello =
         new LinkHello(node, session, () -> healthText.render(session, Optional.empty()));
     PlainTextSweep sweep = new PlainTextSweep(link, node);
-    sweeps.put(link.name(), sweep);
+    sweepByLink.put(link.name(), sweep);
     FrameInterceptor both =
         (name, frame) -> {
-          sweep.received(frame);
-          interceptor.coming(name, frame);
+          sweep.onReceive(frame);
+          interceptor.onFrame(name, frame);
         };
-    link.start(hello, new LinkEventAdapter(link, inbox, enrolment, up, both));
+    link.start(hello, new LinkEventAdapter(link, inbox, enrolment, limitsByUpLink, both));
   }
 
   /** Removes and returns the named link without stopping it; empty if there is none. */
-  Optional<Link> take(LinkName name) {
+  Optional<Link> remove(LinkName name) {
     Optional<Link> link = find(name);
     link.ifPresent(links::remove);
     return link;
@@ -93,13 +93,13 @@ final class NodeLinks {
 
   /** Discards the state of a removed link. */
   void forget(LinkName name) {
-    up.remove(name);
-    sweeps.remove(name);
+    limitsByUpLink.remove(name);
+    sweepByLink.remove(name);
   }
 
   /** Applies a LinkUp event for each link that is up, after a LinkDown with this reason if any. */
   void introduce(CommitLoop loop, Optional<String> reason) {
-    up.forEach(
+    limitsByUpLink.forEach(
         (link, limits) -> {
           reason.ifPresent(why -> loop.apply(now -> new Event.LinkDown(now, link, why, false)));
           loop.apply(now -> new Event.LinkUp(now, link, limits));
@@ -129,7 +129,7 @@ final class NodeLinks {
   private void send(Send send, Link link) {
     if (send instanceof Send.OfRelayedNode far) {
       Bytes json =
-          HealthJson.within(healthText.renderFar(far.node()), link.limits().frameBytesMax());
+          HealthJson.truncate(healthText.renderRelayed(far.node()), link.limits().frameBytesMax());
       // Skip a document that lost its gateway field when shortened: it would look like the node's
       // own.
       if (HealthJson.via(json).isPresent()) {
@@ -152,9 +152,9 @@ final class NodeLinks {
     Outgoing outgoing =
         send instanceof Send.OfFrame frame
             ? new Outgoing(frame.channel(), frame.slot(), frame.frame())
-            : fitting(healthOf((Send.OfHealth) send), link);
-    if (send instanceof Send.OfFrame && sweeps.containsKey(link.name())) {
-      sweeps.get(link.name()).sending(outgoing);
+            : fitToLink(healthOf((Send.OfHealth) send), link);
+    if (send instanceof Send.OfFrame && sweepByLink.containsKey(link.name())) {
+      sweepByLink.get(link.name()).onSend(outgoing);
     }
     if (!link.offer(outgoing)) {
       inbox.put(loop -> loop.apply(now -> new Event.LinkRefused(now, link.name())));
@@ -168,33 +168,33 @@ final class NodeLinks {
   /** Publishes the node's health on every link. */
   void publish(long session, Optional<HealthReport> report) {
     Bytes health = healthText.render(session, report);
-    links.forEach(link -> link.offer(fitting(health, link)));
+    links.forEach(link -> link.offer(fitToLink(health, link)));
   }
 
   /** Shortens the health document for links with small frames. */
-  private static Outgoing fitting(Bytes health, Link link) {
-    Bytes part = HealthJson.within(health, link.limits().frameBytesMax());
+  private static Outgoing fitToLink(Bytes health, Link link) {
+    Bytes part = HealthJson.truncate(health, link.limits().frameBytesMax());
     return new Outgoing(Channel.HEALTH, 0, part);
   }
 
-  /** Stops all links. If {@code byFault} is true, brokers report the node as gone. */
-  void stopAll(boolean byFault) {
+  /** Stops all links. If {@code failed} is true, brokers report the node as gone. */
+  void stopAll(boolean failed) {
     // Each slow link needs seconds to send the shutdown notice, so stop them in parallel.
     List<Thread> slow = new ArrayList<>();
     for (Link link : links) {
       if (link.limits().slowLine().isPresent()) {
-        slow.add(Daemons.start("link-stop", () -> stop(link, byFault)));
+        slow.add(Daemons.start("link-stop", () -> stop(link, failed)));
       } else {
-        stop(link, byFault);
+        stop(link, failed);
       }
     }
     slow.forEach(thread -> Daemons.awaitEnd(thread, SlowLine.DELAY_MILLIS));
   }
 
   /** Stops a link and only logs a failure, so that the shutdown continues. Thread-safe. */
-  static void stop(Link link, boolean byFault) {
+  static void stop(Link link, boolean failed) {
     try {
-      if (byFault) {
+      if (failed) {
         link.abandon();
       } else {
         link.stop(STOP_GRACE_MILLIS);

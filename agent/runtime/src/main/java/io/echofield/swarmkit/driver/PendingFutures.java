@@ -9,36 +9,36 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Futures for callers of the node; all of them complete at the latest when its thread ends. */
 final class PendingFutures {
   // Set at construction.
-  private final CompletableFuture<Optional<Throwable>> ended = new CompletableFuture<>();
-  private final AtomicLong numbers = new AtomicLong();
+  private final CompletableFuture<Optional<Throwable>> termination = new CompletableFuture<>();
+  private final AtomicLong idSequence = new AtomicLong();
   // futures that have not completed yet
-  private final Map<Long, CompletableFuture<?>> open = new ConcurrentHashMap<>();
+  private final Map<Long, CompletableFuture<?>> pendingById = new ConcurrentHashMap<>();
 
   /** Completes when the thread has ended: empty after a shutdown, else with the cause. */
   CompletableFuture<Optional<Throwable>> ended() {
-    return ended;
+    return termination;
   }
 
   /** Creates a future that fails at the latest when the thread ends. Thread-safe. */
-  <T> CompletableFuture<T> make() {
+  <T> CompletableFuture<T> create() {
     CompletableFuture<T> future = new CompletableFuture<>();
-    long number = numbers.incrementAndGet();
-    open.put(number, future);
-    CompletableFuture<T> unused = future.whenComplete((value, error) -> open.remove(number));
-    if (ended.isDone()) {
-      breakAll(ended.join());
+    long number = idSequence.incrementAndGet();
+    pendingById.put(number, future);
+    CompletableFuture<T> unused = future.whenComplete((value, error) -> pendingById.remove(number));
+    if (termination.isDone()) {
+      failAll(termination.join());
     }
     return future;
   }
 
   /** Fails all pending futures. Call when the driver thread has ended. */
   void end(Optional<Throwable> cause) {
-    ended.complete(cause);
-    breakAll(cause);
+    termination.complete(cause);
+    failAll(cause);
   }
 
-  private void breakAll(Optional<Throwable> cause) {
+  private void failAll(Optional<Throwable> cause) {
     Throwable reason = cause.orElseGet(NodeStoppedException::new);
-    open.forEach((number, future) -> future.completeExceptionally(reason));
+    pendingById.forEach((number, future) -> future.completeExceptionally(reason));
   }
 }

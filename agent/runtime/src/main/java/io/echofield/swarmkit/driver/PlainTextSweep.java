@@ -17,14 +17,14 @@ import java.util.Set;
  * Thread-safe.
  */
 final class PlainTextSweep {
-  private record Place(Channel channel, int slot) {}
+  private record ChannelSlot(Channel channel, int slot) {}
 
   private final Link link;
   private final NodeId self;
 
   // Guarded by this.
-  private final Set<Place> encrypted = new HashSet<>();
-  private boolean plainLeft;
+  private final Set<ChannelSlot> encryptedSlots = new HashSet<>();
+  private boolean plainTextRemains;
 
   PlainTextSweep(Link link, NodeId self) {
     this.link = link;
@@ -32,37 +32,37 @@ final class PlainTextSweep {
   }
 
   /** Records an outgoing frame. Call before offering it to the link. */
-  synchronized void sending(Outgoing frame) {
+  synchronized void onSend(Outgoing frame) {
     if (FrameCipher.isEncrypted(frame.payload())) {
-      encrypted.add(new Place(frame.channel(), frame.slot()));
+      encryptedSlots.add(new ChannelSlot(frame.channel(), frame.slot()));
     } else {
-      plainLeft = true;
+      plainTextRemains = true;
     }
     sweep();
   }
 
   /** Checks whether a received frame is retained plaintext from this node. */
-  void received(Incoming frame) {
+  void onReceive(Incoming frame) {
     if (frame.retained()
         && frame.channel().retained()
         && frame.writer().equals(Optional.of(self))
         && !FrameCipher.isEncrypted(frame.payload())) {
       synchronized (this) {
-        plainLeft = true;
+        plainTextRemains = true;
         sweep();
       }
     }
   }
 
   private void sweep() {
-    if (!plainLeft || encrypted.isEmpty()) {
+    if (!plainTextRemains || encryptedSlots.isEmpty()) {
       return;
     }
-    plainLeft = false;
+    plainTextRemains = false;
     link.erase(Channel.DELTA, 0);
     for (Channel channel : List.of(Channel.TAIL, Channel.HEAD)) {
       for (int slot = 0; slot < channel.slots(); slot++) {
-        if (!encrypted.contains(new Place(channel, slot))) {
+        if (!encryptedSlots.contains(new ChannelSlot(channel, slot))) {
           link.erase(channel, slot);
         }
       }

@@ -13,57 +13,58 @@ import java.util.function.Function;
  */
 final class RunningJobs {
   // Actions stay in this list until their results are durable.
-  private final List<Job.RunAction> running = new ArrayList<>();
+  private final List<Job.RunAction> runningActions = new ArrayList<>();
   // These lists stay short: the core runs one job per lane and one health cycle at a time.
-  private final List<Ended> waiting = new ArrayList<>();
-  private final List<Ended> applied = new ArrayList<>();
+  private final List<JobResult> pendingResults = new ArrayList<>();
+  private final List<JobResult> appliedResults = new ArrayList<>();
 
-  private record Ended(Job job, Function<Now, Event> event) {
-    boolean ofRemedy() {
+  private record JobResult(Job job, Function<Now, Event> event) {
+    boolean isAction() {
       return job instanceof Job.RunAction;
     }
   }
 
-  void begun(Job job) {
+  void onStarted(Job job) {
     if (job instanceof Job.RunAction remedy) {
-      running.add(remedy);
+      runningActions.add(remedy);
     }
   }
 
-  void ended(Job job, Function<Now, Event> event) {
-    waiting.add(new Ended(job, event));
+  void onEnded(Job job, Function<Now, Event> event) {
+    pendingResults.add(new JobResult(job, event));
   }
 
   /** Returns the running actions, for a core that is rebuilt. */
-  List<Job.RunAction> running() {
-    return List.copyOf(running);
+  List<Job.RunAction> runningActions() {
+    return List.copyOf(runningActions);
   }
 
   /**
    * Returns the results to apply now. Results of actions are held back while the store is
    * read-only.
    */
-  List<Function<Now, Event>> due(boolean writable) {
-    List<Ended> due = waiting.stream().filter(end -> writable || !end.ofRemedy()).toList();
-    waiting.removeAll(due);
-    applied.addAll(due);
-    return due.stream().map(Ended::event).toList();
+  List<Function<Now, Event>> takeDueResults(boolean writable) {
+    List<JobResult> due =
+        pendingResults.stream().filter(end -> writable || !end.isAction()).toList();
+    pendingResults.removeAll(due);
+    appliedResults.addAll(due);
+    return due.stream().map(JobResult::event).toList();
   }
 
   /** Drops the results of health checks that were not applied yet. */
-  void forgetChecks() {
-    waiting.removeIf(end -> !end.ofRemedy());
+  void discardCheckResults() {
+    pendingResults.removeIf(end -> !end.isAction());
   }
 
   /** Discards the applied results. Call when they are durable. */
-  void committed() {
-    applied.forEach(end -> running.removeIf(end.job()::equals));
-    applied.clear();
+  void onCommitted() {
+    appliedResults.forEach(end -> runningActions.removeIf(end.job()::equals));
+    appliedResults.clear();
   }
 
   /** Requeues the applied results. Call when their batch was rolled back. */
-  void rolledBack() {
-    waiting.addAll(0, applied);
-    applied.clear();
+  void onRolledBack() {
+    pendingResults.addAll(0, appliedResults);
+    appliedResults.clear();
   }
 }

@@ -11,24 +11,24 @@ import org.slf4j.LoggerFactory;
  */
 final class StepTimer {
   private static final Logger LOG = LoggerFactory.getLogger(StepTimer.class);
-  private static final long LONG_MILLIS = 20;
+  private static final long SLOW_STEP_MILLIS = 20;
 
-  private boolean measures;
-  private long begunNanos;
-  private long begunCpuNanos;
+  private boolean enabled;
+  private long startNanos;
+  private long startCpuNanos;
 
   void begin() {
-    measures = LOG.isDebugEnabled();
-    if (measures) {
-      begunCpuNanos = cpuNanos();
-      begunNanos = System.nanoTime();
+    enabled = LOG.isDebugEnabled();
+    if (enabled) {
+      startCpuNanos = cpuNanos();
+      startNanos = System.nanoTime();
     }
   }
 
   void end() {
-    long cpuMillis = measures ? TimeUnit.NANOSECONDS.toMillis(cpuNanos() - begunCpuNanos) : 0;
-    if (cpuMillis >= LONG_MILLIS) {
-      long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
+    long cpuMillis = enabled ? TimeUnit.NANOSECONDS.toMillis(cpuNanos() - startCpuNanos) : 0;
+    if (cpuMillis >= SLOW_STEP_MILLIS) {
+      long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
       LOG.debug("step=long ms={} cpu_ms={}", millis, cpuMillis);
     }
   }

@@ -27,16 +27,16 @@ import org.slf4j.LoggerFactory;
  */
 final class StoreGuard {
   /** Initial delay between checks for free space; doubles after each check. */
-  static final long SPACE_PAUSE_MILLIS = 2_000;
+  static final long SPACE_RETRY_MILLIS = 2_000;
 
   /** Maximum delay between checks for free space, so that writes resume within seconds. */
-  static final long SPACE_PAUSE_MILLIS_MAX = 10_000;
+  static final long SPACE_RETRY_MILLIS_MAX = 10_000;
 
   /** Retry delay after the second consecutive store failure; doubles with each further one. */
-  static final long FAILED_PAUSE_MILLIS = 1_000;
+  static final long FAILURE_RETRY_MILLIS = 1_000;
 
   /** Maximum retry delay after store failures. */
-  static final long FAILED_PAUSE_MILLIS_MAX = 30_000;
+  static final long FAILURE_RETRY_MILLIS_MAX = 30_000;
 
   /**
    * How often to check whether the file system is still writable. Thus a node with nothing to write
@@ -44,10 +44,10 @@ final class StoreGuard {
    * wears flash nor wakes a disk. A failure that the file system has not noticed shows at the next
    * real write, at the latest after an hour, when the continuity record is renewed.
    */
-  static final long LOOK_MILLIS = 5_000;
+  static final long DISK_CHECK_MILLIS = 5_000;
 
   /** Time without a failure after which the backoff is reset. */
-  static final long STEADY_MILLIS = 60_000;
+  static final long BACKOFF_RESET_MILLIS = 60_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(StoreGuard.class);
   private static final long NEVER = Long.MAX_VALUE;
@@ -58,18 +58,18 @@ final class StoreGuard {
   // state while the store is not writable
   private Optional<ReadOnly> readOnly = Optional.empty();
   private boolean down;
-  private boolean readableOnly;
-  private List<Write> refused = List.of();
+  private boolean diskReadOnly;
+  private List<Write> refusedWrites = List.of();
   private long retryMono = NEVER;
 
   // state while the store is writable
-  private long lookMono;
+  private long nextDiskCheckMono;
 
   // consecutive failures, for the backoff
-  private int spaceTries;
-  private long spaceTriedMono = -STEADY_MILLIS;
+  private int spaceChecks;
+  private long lastSpaceCheckMono = -BACKOFF_RESET_MILLIS;
   private int failures;
-  private long failedMono = -STEADY_MILLIS;
+  private long lastFailureMono = -BACKOFF_RESET_MILLIS;
 
   StoreGuard(NodeStore store) {
     this.store = store;
@@ -105,7 +105,7 @@ final class StoreGuard {
 
   /** Returns the time at which {@link #retry} is next due. */
   long retryMono() {
-    return readOnly.isEmpty() ? lookMono : retryMono;
+    return readOnly.isEmpty() ? nextDiskCheckMono : retryMono;
   }
 
   /** Returns the failure of a command or query while the store is down. */
@@ -139,7 +139,9 @@ final class StoreGuard {
       return Optional.empty();
     } catch (StoreException e) {
       return Optional.of(
-          e.reason() == Reason.NO_SPACE ? full(writes, e, nowMono) : failed(writes, e, nowMono));
+          e.reason() == Reason.NO_SPACE
+              ? onDiskFull(writes, e, nowMono)
+              : onWriteFailure(writes, e, nowMono));
     }
   }
 
@@ -149,8 +151,8 @@ final class StoreGuard {
    *
    * @throws StoreException as {@link #commit}
    */
-  CoreReset readFailed(UncheckedIOException cause, long nowMono) throws StoreException {
-    StoreException e = unreadable(cause);
+  CoreReset onReadFailure(UncheckedIOException cause, long nowMono) throws StoreException {
+    StoreException e = readException(cause);
     countFailure(nowMono);
     store.close();
     if (failures == 1) {
@@ -162,7 +164,7 @@ final class StoreGuard {
     return new CoreReset(e, Optional.empty(), false);
   }
 
-  static StoreException unreadable(UncheckedIOException cause) {
+  static StoreException readException(UncheckedIOException cause) {
     return new StoreException(
         Reason.IO,
         "the disk failed while reading the ledger: " + cause.getCause().getMessage(),
@@ -174,11 +176,11 @@ final class StoreGuard {
    *
    * @throws StoreException as {@link #commit}
    */
-  CoreReset tooLarge(long bytes, long bytesMax, long nowMono) throws StoreException {
+  CoreReset refuseTooLarge(long bytes, long bytesMax, long nowMono) throws StoreException {
     String what =
         Texts.format("a write of %d bytes is too large for the store: at most %d", bytes, bytesMax);
     LOG.warn("event=refused reason=\"{}\"", what);
-    return undone(new StoreException(Reason.TOO_LARGE, what), nowMono);
+    return rollBack(new StoreException(Reason.TOO_LARGE, what), nowMono);
   }
 
   /**
@@ -192,17 +194,17 @@ final class StoreGuard {
       return Optional.empty();
     }
     if (readOnly.isEmpty()) {
-      lookMono = nowMono + LOOK_MILLIS;
-      boolean unused = takesWrites(false, nowMono);
+      nextDiskCheckMono = nowMono + DISK_CHECK_MILLIS;
+      boolean unused = checkWritable(false, nowMono);
       return Optional.empty();
     }
     if (down) {
       return reopen(nowMono);
     }
-    if (!readableOnly) {
+    if (!diskReadOnly) {
       return retrySpace(nowMono);
     }
-    if (!takesWrites(true, nowMono)) {
+    if (!checkWritable(true, nowMono)) {
       return Optional.empty();
     }
     store.close();
@@ -212,12 +214,12 @@ final class StoreGuard {
   /**
    * Returns whether the disk is writable. If not, the store stays read-only until it is reopened.
    */
-  private boolean takesWrites(boolean byWriting, long nowMono) {
+  private boolean checkWritable(boolean byWriting, long nowMono) {
     try {
       store.checkDisk(byWriting);
       return true;
     } catch (StoreException e) {
-      readableOnly = true;
+      diskReadOnly = true;
       countFailure(nowMono);
       stopWriting(e, nowMono);
       return false;
@@ -226,37 +228,38 @@ final class StoreGuard {
 
   private Optional<Restored> retrySpace(long nowMono) throws StoreException {
     try {
-      store.reserve(refused);
+      store.reserve(refusedWrites);
       resume();
       return Optional.empty();
     } catch (StoreException e) {
       if (e.reason() != Reason.NO_SPACE) {
-        return failed(List.of(), e, nowMono).restored();
+        return onWriteFailure(List.of(), e, nowMono).restored();
       }
       stopWriting(e, nowMono);
       return Optional.empty();
     }
   }
 
-  private CoreReset full(List<Write> writes, StoreException e, long nowMono) throws StoreException {
-    refused = List.copyOf(writes);
+  private CoreReset onDiskFull(List<Write> writes, StoreException e, long nowMono)
+      throws StoreException {
+    refusedWrites = List.copyOf(writes);
     stopWriting(e, nowMono);
-    return undone(e, nowMono);
+    return rollBack(e, nowMono);
   }
 
-  private CoreReset undone(StoreException e, long nowMono) throws StoreException {
+  private CoreReset rollBack(StoreException e, long nowMono) throws StoreException {
     try {
       return new CoreReset(e, Optional.of(store.restored()), false);
     } catch (UncheckedIOException failure) {
-      return readFailed(failure, nowMono);
+      return onReadFailure(failure, nowMono);
     }
   }
 
-  private CoreReset failed(List<Write> writes, StoreException e, long nowMono)
+  private CoreReset onWriteFailure(List<Write> writes, StoreException e, long nowMono)
       throws StoreException {
     countFailure(nowMono);
-    if (!takesWrites(true, nowMono)) {
-      return undone(e, nowMono);
+    if (!checkWritable(true, nowMono)) {
+      return rollBack(e, nowMono);
     }
     LOG.warn("store=failed action=reopen reason=\"{}\"", e.getMessage());
     store.close();
@@ -264,7 +267,7 @@ final class StoreGuard {
     if (restored.isPresent() && failures > 1) {
       stopWriting(e, nowMono);
     }
-    return new CoreReset(e, restored, restored.filter(r -> keeps(r, writes)).isPresent());
+    return new CoreReset(e, restored, restored.filter(r -> isDurable(r, writes)).isPresent());
   }
 
   /**
@@ -272,7 +275,7 @@ final class StoreGuard {
    * entry is enough. The arrival number alone proves nothing, because salvaged entries are numbered
    * too.
    */
-  private boolean keeps(Restored restored, List<Write> writes) {
+  private boolean isDurable(Restored restored, List<Write> writes) {
     Optional<StoredEntry> last = Optional.empty();
     for (Write write : writes) {
       if (write instanceof Write.Append append) {
@@ -314,8 +317,8 @@ final class StoreGuard {
 
   private void resume() {
     readOnly = Optional.empty();
-    readableOnly = false;
-    refused = List.of();
+    diskReadOnly = false;
+    refusedWrites = List.of();
     retryMono = NEVER;
     LOG.info("store=writable failures={}", failures);
   }
@@ -327,21 +330,23 @@ final class StoreGuard {
       LOG.warn("store={} action=read-only reason=\"{}\"", cause.reading(), e.getMessage());
     }
     readOnly = Optional.of(new ReadOnly(cause, e.getMessage()));
-    retryMono = nowMono + (cause == ReadOnly.Cause.FULL ? spacePause(nowMono) : failedPause());
+    retryMono =
+        nowMono
+            + (cause == ReadOnly.Cause.FULL ? nextSpaceRetryMillis(nowMono) : failureRetryMillis());
   }
 
-  private long spacePause(long nowMono) {
-    spaceTries = nowMono - spaceTriedMono < STEADY_MILLIS ? spaceTries + 1 : 1;
-    spaceTriedMono = nowMono;
-    return Backoff.delayMillis(spaceTries, SPACE_PAUSE_MILLIS, SPACE_PAUSE_MILLIS_MAX);
+  private long nextSpaceRetryMillis(long nowMono) {
+    spaceChecks = nowMono - lastSpaceCheckMono < BACKOFF_RESET_MILLIS ? spaceChecks + 1 : 1;
+    lastSpaceCheckMono = nowMono;
+    return Backoff.delayMillis(spaceChecks, SPACE_RETRY_MILLIS, SPACE_RETRY_MILLIS_MAX);
   }
 
-  private long failedPause() {
-    return Backoff.delayMillis(failures - 1, FAILED_PAUSE_MILLIS, FAILED_PAUSE_MILLIS_MAX);
+  private long failureRetryMillis() {
+    return Backoff.delayMillis(failures - 1, FAILURE_RETRY_MILLIS, FAILURE_RETRY_MILLIS_MAX);
   }
 
   private void countFailure(long nowMono) {
-    failures = nowMono - failedMono < STEADY_MILLIS ? failures + 1 : 1;
-    failedMono = nowMono;
+    failures = nowMono - lastFailureMono < BACKOFF_RESET_MILLIS ? failures + 1 : 1;
+    lastFailureMono = nowMono;
   }
 }

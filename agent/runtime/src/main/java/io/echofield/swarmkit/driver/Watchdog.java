@@ -20,36 +20,36 @@ final class Watchdog {
    * hung. A worn SD card may need many seconds for one write, and Linux gives a disk 30 s for a
    * command.
    */
-  static final int LOOKS_MAX = 12;
+  static final int STALLED_CHECKS_MAX = 12;
 
   private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
 
   // Set at construction.
-  private final Thread watched;
+  private final Thread watchedThread;
   private final List<Link> links;
-  private final Runnable afterwards;
+  private final Runnable onRecovery;
 
-  private final StallTimer silence = new StallTimer();
+  private final StallTimer stallTimer = new StallTimer();
 
   // owned by the watching thread
-  private boolean hangs;
+  private boolean hung;
 
   /**
    * @param links a live view of the node's links
-   * @param afterwards called when the thread continues and the links were resumed
+   * @param onRecovery called when the thread continues and the links were resumed
    */
-  Watchdog(Thread watched, List<Link> links, Runnable afterwards) {
-    this.watched = watched;
+  Watchdog(Thread watchedThread, List<Link> links, Runnable onRecovery) {
+    this.watchedThread = watchedThread;
     this.links = links;
-    this.afterwards = afterwards;
+    this.onRecovery = onRecovery;
   }
 
   /** Marks the watched thread as busy or idle. Call on that thread. */
-  void works(boolean now) {
-    if (now) {
-      silence.begin();
+  void setBusy(boolean busy) {
+    if (busy) {
+      stallTimer.begin();
     } else {
-      silence.end();
+      stallTimer.end();
     }
   }
 
@@ -57,30 +57,30 @@ final class Watchdog {
   void start(CompletableFuture<?> ended) {
     CountDownLatch stopped = new CountDownLatch(1);
     var unused = ended.whenComplete((cause, failure) -> stopped.countDown());
-    Daemons.start("watchdog", () -> StallTimer.watch(stopped, this::look));
+    Daemons.start("watchdog", () -> StallTimer.watch(stopped, this::check));
   }
 
-  void look() {
-    long silentMillis = silence.look();
-    if (silentMillis >= LOOKS_MAX * StallTimer.LOOK_MILLIS && !hangs) {
-      hangs = true;
+  void check() {
+    long stalledMillis = stallTimer.check();
+    if (stalledMillis >= STALLED_CHECKS_MAX * StallTimer.CHECK_INTERVAL_MILLIS && !hung) {
+      hung = true;
       LOG.error(
           "thread={} state=hangs after_ms={} action=suspend-links at=\"{}\""
               + " next=\"check that the disk responds\"",
-          watched.getName(),
-          silentMillis,
-          place());
+          watchedThread.getName(),
+          stalledMillis,
+          topStackFrame());
       links.forEach(Link::suspend);
-    } else if (silentMillis == 0 && hangs) {
-      hangs = false;
-      LOG.info("thread={} state=works action=resume-links", watched.getName());
+    } else if (stalledMillis == 0 && hung) {
+      hung = false;
+      LOG.info("thread={} state=works action=resume-links", watchedThread.getName());
       links.forEach(Link::resume);
-      afterwards.run();
+      onRecovery.run();
     }
   }
 
-  private String place() {
-    StackTraceElement[] stack = watched.getStackTrace();
+  private String topStackFrame() {
+    StackTraceElement[] stack = watchedThread.getStackTrace();
     return stack.length == 0 ? "" : stack[0].toString();
   }
 }

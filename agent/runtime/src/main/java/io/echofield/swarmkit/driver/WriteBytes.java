@@ -44,8 +44,10 @@ final class WriteBytes implements Write.Visitor<Long> {
   @Override
   public Long log(Write.Log log) {
     LogState state = log.state();
-    boolean two = state.proof().isPresent() && !state.proof().equals(state.signature());
-    return (two ? 2 : 1) * PROOF_BYTES + ID_BYTES + RANGE_BYTES * state.held().ranges().size();
+    boolean hasTwoProofs = state.proof().isPresent() && !state.proof().equals(state.signature());
+    return (hasTwoProofs ? 2 : 1) * PROOF_BYTES
+        + ID_BYTES
+        + RANGE_BYTES * state.held().ranges().size();
   }
 
   @Override

@@ -8,19 +8,19 @@ import java.util.OptionalLong;
  *
  * @param todayBytes since midnight of the machine's time zone
  * @param monthBytes in this calendar month
- * @param paceMonthBytes projected usage of a full month at the rate of yesterday and today; empty
- *     if not known yet
+ * @param projectedMonthBytes projected usage of a full month at the rate of yesterday and today;
+ *     empty if not known yet
  * @param tariff present if the link is metered
- * @param slower factor by which the node lengthens its intervals to save data; 1 is normal
+ * @param slowdownFactor factor by which the node lengthens its intervals to save data; 1 is normal
  */
 public record DataUse(
     long todayBytes,
     long monthBytes,
-    OptionalLong paceMonthBytes,
+    OptionalLong projectedMonthBytes,
     Optional<Tariff> tariff,
-    int slower) {
+    int slowdownFactor) {
   /** Returns what is left of the month's budget, 0 if it is used up; empty without a budget. */
-  public OptionalLong leftBytes() {
+  public OptionalLong remainingBytes() {
     long budget = tariff.map(Tariff::monthBytesMax).orElse(0L);
     return budget == 0 ? OptionalLong.empty() : OptionalLong.of(Math.max(0, budget - monthBytes));
   }

@@ -14,24 +14,24 @@ final class HourlySum {
   private long minute = Long.MIN_VALUE / 2;
 
   synchronized void add(long amount, long monoMillis) {
-    turn(monoMillis);
-    sums[place(minute)] += amount;
+    advanceTo(monoMillis);
+    sums[bucketOf(minute)] += amount;
   }
 
   synchronized long sum(long monoMillis) {
-    turn(monoMillis);
+    advanceTo(monoMillis);
     return LongStream.of(sums).sum();
   }
 
-  private void turn(long monoMillis) {
+  private void advanceTo(long monoMillis) {
     long now = Math.floorDiv(monoMillis, MINUTE_MILLIS);
     for (long passed = Math.max(minute + 1, now - MINUTES + 1); passed <= now; passed++) {
-      sums[place(passed)] = 0;
+      sums[bucketOf(passed)] = 0;
     }
     minute = now;
   }
 
-  private static int place(long minute) {
+  private static int bucketOf(long minute) {
     return (int) Math.floorMod(minute, (long) MINUTES);
   }
 }

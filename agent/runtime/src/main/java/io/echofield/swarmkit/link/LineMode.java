@@ -44,7 +44,7 @@ public final class LineMode {
   }
 
   /** Returns the reason for reconnecting after the speed has changed. */
-  public String change() {
+  public String reconnectReason() {
     return slow ? "the line is fast again; reconnecting" : "the line has become slow; reconnecting";
   }
 
@@ -64,7 +64,7 @@ public final class LineMode {
    * Notifies the node when a slow connection becomes congested or recovers. Call on the link's
    * thread.
    */
-  public void queued(long bytes, LinkEvents node) {
+  public void onQueueSize(long bytes, LinkEvents node) {
     if (slow && congested != (bytes >= SlowLine.CONGESTED_BYTES)) {
       congested = !congested;
       node.paced();

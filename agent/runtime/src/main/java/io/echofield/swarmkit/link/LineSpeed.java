@@ -19,7 +19,7 @@ public final class LineSpeed {
    * Round-trip time from which a response is considered late. Claims allow 2 s for an entry on a
    * fast link (C-16).
    */
-  public static final long LATE_MILLIS = 1_500;
+  public static final long LATE_ANSWER_MILLIS = 1_500;
 
   /** Maximum timeout for one login step, unless the connection is known to be slow. */
   public static final long LOGIN_MILLIS_MAX = 120_000;
@@ -53,18 +53,18 @@ public final class LineSpeed {
    * Round-trip time below which a small request is considered fast. At 2,400 bit/s, even an empty
    * packet and its response take longer.
    */
-  private static final long QUICK_MILLIS = 300;
+  private static final long FAST_SMALL_REQUEST_MILLIS = 300;
 
   /**
-   * Round-trip time below which a request of at least {@link #TELLING_BYTES} is considered fast.
-   * Allows for a geostationary satellite.
+   * Round-trip time below which a request of at least {@link #LARGE_REQUEST_BYTES} is considered
+   * fast. Allows for a geostationary satellite.
    */
-  private static final long TIMELY_MILLIS = 1_000;
+  private static final long FAST_LARGE_REQUEST_MILLIS = 1_000;
 
-  private static final int TELLING_BYTES = 256;
+  private static final int LARGE_REQUEST_BYTES = 256;
 
   /** Throughput (16 kbit/s) above which a connection is not considered narrowband. */
-  private static final int WIDE_BYTES_PER_MILLI = 2;
+  private static final int NARROWBAND_BYTES_PER_MILLI = 2;
 
   // An open connection becomes slow after this many consecutive late responses that span at least
   // this time.
@@ -79,8 +79,8 @@ public final class LineSpeed {
 
   private static final int PROBES = 2;
 
-  private final Deque<Long> recentMillis = new ArrayDeque<>();
-  private boolean fixed;
+  private final Deque<Long> recentRoundTripMillis = new ArrayDeque<>();
+  private boolean assumedFast;
   private boolean slow;
   private int lateAnswers;
   private long firstLateMono;
@@ -88,7 +88,7 @@ public final class LineSpeed {
 
   // state of the connection attempts
   private long attempts;
-  private int timeouts;
+  private int timeoutFactorIndex;
   private long dialMillis;
 
   /** Sends a small request and waits for the answer. */
@@ -109,26 +109,26 @@ public final class LineSpeed {
    * machine.
    */
   public synchronized void assumeFast() {
-    fixed = true;
+    assumedFast = true;
   }
 
   public synchronized boolean isSlow() {
-    return slow && !fixed;
+    return slow && !assumedFast;
   }
 
   /**
    * Whether slow mode is on, or the current attempt's TCP connect time suggests a slow connection.
    */
   public synchronized boolean seemsSlow() {
-    return (slow || dialMillis >= LATE_MILLIS) && !fixed;
+    return (slow || dialMillis >= LATE_ANSWER_MILLIS) && !assumedFast;
   }
 
   /** Returns the shortest recent round trip; empty unless the last attempt reached a server. */
   public synchronized Optional<RoundTrip> roundTrip() {
-    if (!recentMillis.isEmpty()) {
-      return Optional.of(new RoundTrip(Collections.min(recentMillis), seemsSlow()));
+    if (!recentRoundTripMillis.isEmpty()) {
+      return Optional.of(new RoundTrip(Collections.min(recentRoundTripMillis), seemsSlow()));
     }
-    return dialMillis >= LATE_MILLIS
+    return dialMillis >= LATE_ANSWER_MILLIS
         ? Optional.of(new RoundTrip(dialMillis, seemsSlow()))
         : Optional.empty();
   }
@@ -146,7 +146,7 @@ public final class LineSpeed {
 
   /** Returns a timeout that is longer if earlier attempts timed out. */
   public synchronized long retryTimeoutMillis(long fastMillis) {
-    return Math.min(LOGIN_MILLIS_MAX, fastMillis * TIMEOUT_FACTORS.get(timeouts));
+    return Math.min(LOGIN_MILLIS_MAX, fastMillis * TIMEOUT_FACTORS.get(timeoutFactorIndex));
   }
 
   /** Returns the response timeout, given the value for a fast connection. */
@@ -154,7 +154,7 @@ public final class LineSpeed {
     if (seemsSlow()) {
       return Math.max(fastMillis, slowTimeoutMillis(roundTrip().map(RoundTrip::millis).orElse(0L)));
     }
-    return dialMillis < QUICK_MILLIS
+    return dialMillis < FAST_SMALL_REQUEST_MILLIS
         ? fastMillis
         : Math.max(fastMillis, TIMEOUT_ROUND_TRIPS * dialMillis);
   }
@@ -165,31 +165,31 @@ public final class LineSpeed {
   }
 
   /** Records the start of a connection attempt. */
-  public synchronized void dialling() {
+  public synchronized void onDialStarted() {
     attempts++;
-    recentMillis.clear();
+    recentRoundTripMillis.clear();
     lateAnswers = 0;
     dialMillis = 0;
   }
 
   /** Records how long the TCP connect took. Through a proxy it is quick even on a slow network. */
-  public synchronized void dialled(long millis) {
+  public synchronized void onDialFinished(long millis) {
     dialMillis = millis;
   }
 
   /** Reports that an attempt to connect timed out. */
-  public synchronized void timedOut() {
-    timeouts = (timeouts + 1) % TIMEOUT_FACTORS.size();
+  public synchronized void onTimeout() {
+    timeoutFactorIndex = (timeoutFactorIndex + 1) % TIMEOUT_FACTORS.size();
   }
 
   /** Whether the next attempt gets more time, because the last one timed out. */
   public synchronized boolean hasTimedOut() {
-    return TIMEOUT_FACTORS.get(timeouts) > 1;
+    return TIMEOUT_FACTORS.get(timeoutFactorIndex) > 1;
   }
 
   /** Reports that the connection works. */
-  public synchronized void worked() {
-    timeouts = 0;
+  public synchronized void onSuccess() {
+    timeoutFactorIndex = 0;
   }
 
   /**
@@ -197,11 +197,11 @@ public final class LineSpeed {
    *
    * @param probe run only if the delay may be due to a busy server
    */
-  public <E extends Exception> void judge(long firstMillis, Probe<E> probe, long monoMillis)
+  public <E extends Exception> void classify(long firstMillis, Probe<E> probe, long monoMillis)
       throws E, InterruptedException {
-    boolean late = firstMillis >= LATE_MILLIS;
+    boolean late = firstMillis >= LATE_ANSWER_MILLIS;
     for (int i = 0; late && i < PROBES && needsProbe(); i++) {
-      late = probe.run() >= LATE_MILLIS;
+      late = probe.run() >= LATE_ANSWER_MILLIS;
     }
     synchronized (this) {
       if (late) {
@@ -213,7 +213,7 @@ public final class LineSpeed {
   }
 
   private synchronized boolean needsProbe() {
-    return !slow && !fixed && dialMillis < QUICK_MILLIS;
+    return !slow && !assumedFast && dialMillis < FAST_SMALL_REQUEST_MILLIS;
   }
 
   /**
@@ -222,22 +222,25 @@ public final class LineSpeed {
    * @param requestBytes the size of its request
    * @param carriedBytes total bytes sent and received while waiting for the response
    */
-  public synchronized void answered(
+  public synchronized void onAnswer(
       long millis, long requestBytes, long carriedBytes, long monoMillis) {
-    if (millis >= LATE_MILLIS && carriedBytes > WIDE_BYTES_PER_MILLI * millis) {
+    if (millis >= LATE_ANSWER_MILLIS && carriedBytes > NARROWBAND_BYTES_PER_MILLI * millis) {
       return; // The response was queued behind a backlog or a file transfer.
     }
-    recentMillis.addLast(millis);
-    if (recentMillis.size() > LATE_ANSWERS) {
-      recentMillis.removeFirst();
+    recentRoundTripMillis.addLast(millis);
+    if (recentRoundTripMillis.size() > LATE_ANSWERS) {
+      recentRoundTripMillis.removeFirst();
     }
-    if (millis >= LATE_MILLIS) {
+    if (millis >= LATE_ANSWER_MILLIS) {
       firstLateMono = lateAnswers++ == 0 ? monoMillis - millis : firstLateMono;
       lastLateMono = monoMillis;
       slow |= lateAnswers >= LATE_ANSWERS && monoMillis - firstLateMono >= LATE_SPAN_MILLIS;
-    } else if (millis < (requestBytes < TELLING_BYTES ? QUICK_MILLIS : TIMELY_MILLIS)) {
+    } else if (millis
+        < (requestBytes < LARGE_REQUEST_BYTES
+            ? FAST_SMALL_REQUEST_MILLIS
+            : FAST_LARGE_REQUEST_MILLIS)) {
       lateAnswers = 0;
-      boolean wide = requestBytes + 2 * Traffic.HEADER_BYTES > WIDE_BYTES_PER_MILLI * millis;
+      boolean wide = requestBytes + 2 * Traffic.HEADER_BYTES > NARROWBAND_BYTES_PER_MILLI * millis;
       slow &= !wide && monoMillis - lastLateMono < HOLD_MILLIS;
     }
   }

@@ -15,7 +15,7 @@ public final class LinkStatusRecorder {
   // counters since the link was created
   private final LongAdder sentFrames = new LongAdder();
   private final LongAdder sentBytes = new LongAdder();
-  private final HourlySum sentLately = new HourlySum();
+  private final HourlySum sentBytesLastHour = new HourlySum();
   private final LongAdder receivedFrames = new LongAdder();
   private final LongAdder receivedBytes = new LongAdder();
   private final LongAdder refusedFrames = new LongAdder();
@@ -26,10 +26,10 @@ public final class LinkStatusRecorder {
   private String address;
   private State state = State.CONNECTING;
   private String reason = "not connected yet";
-  private String next = "";
-  private long enteredInAttempt;
+  private String advice = "";
+  private long attemptsAtStateChange;
   private boolean reachedOverSlowLine;
-  private boolean found;
+  private boolean discovered;
   private Optional<String> denial = Optional.empty();
 
   /** Wall-clock time at which the current state was entered. */
@@ -57,17 +57,17 @@ public final class LinkStatusRecorder {
    * Sets the state with a reason and a next step for operators; both may be empty. The time of
    * entry changes only if the state does.
    */
-  public synchronized void enter(State entered, String why, String whatNext) {
+  public synchronized void setState(State newState, String newReason, String newAdvice) {
     reachedOverSlowLine = state != State.UP && speed.slowRoundTrip().isPresent();
-    if (state != entered) {
+    if (state != newState) {
       sinceWallMillis = System.currentTimeMillis();
       sinceNanos = System.nanoTime();
     }
-    state = entered;
+    state = newState;
 
-    enteredInAttempt = speed.attempts();
-    reason = why;
-    next = whatNext;
+    attemptsAtStateChange = speed.attempts();
+    reason = newReason;
+    advice = newAdvice;
     denial = Optional.empty();
   }
 
@@ -76,17 +76,18 @@ public final class LinkStatusRecorder {
    *
    * @return whether the state or the reason changed, in which case the link should log it
    */
-  public synchronized boolean down(String why, String whatNext) {
-    boolean news = state != State.DOWN || !reason.equals(why);
-    enter(State.DOWN, why, whatNext);
-    return news;
+  public synchronized boolean markDown(String newReason, String newAdvice) {
+    boolean changed = state != State.DOWN || !reason.equals(newReason);
+    setState(State.DOWN, newReason, newAdvice);
+    return changed;
   }
 
-  /** Like {@link #down(String, String)}. For {@code denied}, see {@link Link#denial}. */
-  public synchronized boolean down(String why, String whatNext, Optional<String> denied) {
-    boolean news = down(why, whatNext);
+  /** Like {@link #markDown(String, String)}. For {@code denied}, see {@link Link#denial}. */
+  public synchronized boolean markDown(
+      String newReason, String newAdvice, Optional<String> denied) {
+    boolean changed = markDown(newReason, newAdvice);
     denial = denied;
-    return news;
+    return changed;
   }
 
   public synchronized Optional<String> denial() {
@@ -94,18 +95,18 @@ public final class LinkStatusRecorder {
   }
 
   /** Enters {@link State#DOWN} after {@link Link#stop}. */
-  public void stopped() {
-    enter(State.DOWN, "stopped", "");
+  public void markStopped() {
+    setState(State.DOWN, "stopped", "");
   }
 
   /** Replaces the address of the other side, without secrets. */
-  public synchronized void at(String where) {
-    address = where;
+  public synchronized void setAddress(String newAddress) {
+    address = newAddress;
   }
 
   /** Marks the link as discovered rather than configured. */
-  public synchronized void markFound() {
-    found = true;
+  public synchronized void markDiscovered() {
+    discovered = true;
   }
 
   public synchronized State state() {
@@ -113,10 +114,10 @@ public final class LinkStatusRecorder {
   }
 
   /** Counts one sent payload. */
-  public void sent(long bytes) {
+  public void recordSent(long bytes) {
     sentFrames.increment();
     sentBytes.add(bytes);
-    sentLately.add(bytes, LinkThread.monoMillis());
+    sentBytesLastHour.add(bytes, LinkThread.monoMillis());
   }
 
   /** Returns the {@link Airtime} of a radio link. */
@@ -124,7 +125,7 @@ public final class LinkStatusRecorder {
     return new Airtime(
         bitsPerSecond,
         budgetBytesPerSecond,
-        sentLately.sum(LinkThread.monoMillis()),
+        sentBytesLastHour.sum(LinkThread.monoMillis()),
         sentBytes.sum());
   }
 
@@ -139,13 +140,13 @@ public final class LinkStatusRecorder {
   }
 
   /** Counts one received payload. */
-  public void received(long bytes) {
+  public void recordReceived(long bytes) {
     receivedFrames.increment();
     receivedBytes.add(bytes);
   }
 
   /** Counts payloads that were refused in either direction. */
-  public void refused(int frames) {
+  public void recordRefused(int frames) {
     refusedFrames.add(frames);
   }
 
@@ -156,7 +157,7 @@ public final class LinkStatusRecorder {
     boolean loggingIn =
         state == State.DOWN
             && !reachedOverSlowLine
-            && speed.attempts() > enteredInAttempt
+            && speed.attempts() > attemptsAtStateChange
             && roundTrip.filter(RoundTrip::slow).isPresent();
     return new LinkStatus(
         name,
@@ -164,14 +165,14 @@ public final class LinkStatusRecorder {
         address,
         loggingIn ? State.CONNECTING : state,
         loggingIn ? "logging in over a slow line" : reason,
-        loggingIn ? "" : next,
-        since(),
+        loggingIn ? "" : advice,
+        stateSinceMillis(),
         sentFrames.sum(),
         sentBytes.sum(),
         receivedFrames.sum(),
         receivedBytes.sum(),
         refusedFrames.sum(),
-        found,
+        discovered,
         traffic.bytes(),
         roundTrip);
   }
@@ -180,7 +181,7 @@ public final class LinkStatusRecorder {
    * Returns when the current state was entered. If the wall clock was set since then, counts back
    * from the current time.
    */
-  private long since() {
+  private long stateSinceMillis() {
     long ageMillis = (System.nanoTime() - sinceNanos) / 1_000_000L;
     long counted = System.currentTimeMillis() - ageMillis;
     return Math.abs(counted - sinceWallMillis) < ClockStep.STEP_MILLIS_MIN

@@ -10,7 +10,7 @@ import java.util.function.Function;
  */
 public final class LinkThread {
   private final LinkStatusRecorder recorder;
-  private final Semaphore wakes = new Semaphore(0);
+  private final Semaphore wakeUps = new Semaphore(0);
   private volatile Thread thread;
   private volatile boolean stopping;
   private volatile long graceEndMillis;
@@ -66,13 +66,13 @@ public final class LinkThread {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // only the end of the process interrupts this thread
     } finally {
-      recorder.stopped();
+      recorder.markStopped();
     }
   }
 
   /** Ends the current or next {@link #sleep}. Thread-safe. */
   public void wake() {
-    wakes.release();
+    wakeUps.release();
   }
 
   /**
@@ -82,9 +82,9 @@ public final class LinkThread {
    * @return whether it was woken
    */
   public boolean sleep(long millis) throws InterruptedException {
-    boolean woken = wakes.tryAcquire(millis, TimeUnit.MILLISECONDS);
+    boolean woken = wakeUps.tryAcquire(millis, TimeUnit.MILLISECONDS);
     if (woken) {
-      wakes.drainPermits();
+      wakeUps.drainPermits();
     }
     return woken;
   }

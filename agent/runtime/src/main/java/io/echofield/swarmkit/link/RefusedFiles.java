@@ -5,12 +5,12 @@ package io.echofield.swarmkit.link;
  * number has doubled, and when none is left. Not thread-safe.
  */
 public final class RefusedFiles {
-  private long logged;
+  private long lastLoggedCount;
 
   /** Returns whether to log, given the number of refused files at this moment. */
-  public boolean isNews(long refused) {
-    boolean news = refused == 0 ? logged > 0 : refused >= 2 * logged;
-    logged = news ? refused : logged;
-    return news;
+  public boolean shouldLog(long refused) {
+    boolean log = refused == 0 ? lastLoggedCount > 0 : refused >= 2 * lastLoggedCount;
+    lastLoggedCount = log ? refused : lastLoggedCount;
+    return log;
   }
 }

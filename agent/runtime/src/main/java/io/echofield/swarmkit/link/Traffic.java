@@ -59,39 +59,39 @@ public final class Traffic {
    * TCP's delayed ACK timeout: how long a machine waits for outgoing data before it sends a bare
    * ACK.
    */
-  static final long DELAYED_MILLIS = 40;
+  static final long DELAYED_ACK_MILLIS = 40;
 
   /** Maximum assumed round-trip time, which is that of a satellite link. */
-  static final long RETURN_MILLIS_MAX = 1_000;
+  static final long ROUND_TRIP_MILLIS_MAX = 1_000;
 
   private static final long NEVER = Long.MIN_VALUE / 2;
 
   /** Models how the receiver acknowledges the messages of one direction. */
   private static final class Direction {
     /** Time of the last message in this direction; NEVER if it was answered. */
-    long openMillis = NEVER;
+    long unansweredAtMillis = NEVER;
 
     /**
      * Whether the last message was answered immediately, in which case Linux delays the next ACK.
      */
-    boolean talks;
+    boolean interactive;
 
-    void message(long nowMillis, long waitMillis) {
-      if (openMillis != NEVER && nowMillis - openMillis > waitMillis) {
-        talks = false; // The previous message was never answered.
+    void onMessage(long nowMillis, long waitMillis) {
+      if (unansweredAtMillis != NEVER && nowMillis - unansweredAtMillis > waitMillis) {
+        interactive = false; // The previous message was never answered.
       }
-      openMillis = nowMillis;
+      unansweredAtMillis = nowMillis;
     }
 
     /** Records an answer and returns whether it made a separate ACK packet unnecessary. */
-    boolean answer(long nowMillis, long waitMillis) {
-      if (openMillis == NEVER) {
+    boolean onAnswer(long nowMillis, long waitMillis) {
+      if (unansweredAtMillis == NEVER) {
         return false;
       }
-      boolean prompt = nowMillis - openMillis <= waitMillis;
-      boolean saved = prompt && talks;
-      talks = prompt;
-      openMillis = NEVER;
+      boolean prompt = nowMillis - unansweredAtMillis <= waitMillis;
+      boolean saved = prompt && interactive;
+      interactive = prompt;
+      unansweredAtMillis = NEVER;
       return saved;
     }
   }
@@ -101,18 +101,18 @@ public final class Traffic {
   // Guarded by this.
   private long bytes;
   private boolean secure;
-  private Direction out = new Direction();
-  private Direction in = new Direction();
-  private long readMillis = NEVER;
+  private Direction outbound = new Direction();
+  private Direction inbound = new Direction();
+  private long lastReadMillis = NEVER;
 
   /** Shortest round-trip time seen on this connection. */
-  private long returnMillis;
+  private long roundTripMillis;
 
   /** Bytes read in the current burst. The next field counts its TLS records. */
-  private long burst;
+  private long burstBytes;
 
   private long burstRecords;
-  private int lastRead;
+  private int lastReadBytes;
 
   public Traffic() {
     this(LinkThread::monoMillis);
@@ -123,55 +123,55 @@ public final class Traffic {
   }
 
   /** Counts a new connection, including a TLS handshake if {@code tls} is true. */
-  public synchronized void connected(boolean tls) {
+  public synchronized void recordConnection(boolean tls) {
     bytes += CONNECTION_BYTES + (tls ? HANDSHAKE_BYTES : 0);
     secure = tls;
-    returnMillis = RETURN_MILLIS_MAX;
-    out = new Direction();
-    in = new Direction();
-    readMillis = NEVER;
+    roundTripMillis = ROUND_TRIP_MILLIS_MAX;
+    outbound = new Direction();
+    inbound = new Direction();
+    lastReadMillis = NEVER;
   }
 
   /** Counts one write of this many bytes to the connection, before encryption. */
-  public synchronized void written(int count) {
+  public synchronized void recordWrite(int count) {
     if (count <= 0) {
       return;
     }
     long now = monoMillis.getAsLong();
-    bytes += onWire(count, parts(count, RECORD_BYTES_MAX) * RECORD_WRITTEN_BYTES);
-    if (in.answer(now, DELAYED_MILLIS)) {
+    bytes += wireBytes(count, ceilDiv(count, RECORD_BYTES_MAX) * RECORD_WRITTEN_BYTES);
+    if (inbound.onAnswer(now, DELAYED_ACK_MILLIS)) {
       bytes -= HEADER_BYTES;
     }
-    out.message(now, returnMillis + DELAYED_MILLIS);
-    readMillis = NEVER;
+    outbound.onMessage(now, roundTripMillis + DELAYED_ACK_MILLIS);
+    lastReadMillis = NEVER;
   }
 
   /** Counts one read of this many bytes, after decryption. */
-  public synchronized void read(int count) {
+  public synchronized void recordRead(int count) {
     if (count <= 0) {
       return;
     }
     long now = monoMillis.getAsLong();
-    if (now - readMillis > READ_GAP_MILLIS) {
-      burst = 0;
+    if (now - lastReadMillis > READ_GAP_MILLIS) {
+      burstBytes = 0;
       burstRecords = 0;
     }
-    long before = burst == 0 ? 0 : onWire(burst, burstRecords * RECORD_READ_BYTES);
-    burst += count;
-    if (burstRecords == 0 || (count == 1 && lastRead > 1)) {
+    long before = burstBytes == 0 ? 0 : wireBytes(burstBytes, burstRecords * RECORD_READ_BYTES);
+    burstBytes += count;
+    if (burstRecords == 0 || (count == 1 && lastReadBytes > 1)) {
       burstRecords++;
     }
-    burstRecords = Math.max(burstRecords, parts(burst, RECORD_BYTES_MAX));
-    lastRead = count;
-    bytes += onWire(burst, burstRecords * RECORD_READ_BYTES) - before;
-    if (out.openMillis != NEVER) {
-      returnMillis = Math.min(returnMillis, now - out.openMillis);
+    burstRecords = Math.max(burstRecords, ceilDiv(burstBytes, RECORD_BYTES_MAX));
+    lastReadBytes = count;
+    bytes += wireBytes(burstBytes, burstRecords * RECORD_READ_BYTES) - before;
+    if (outbound.unansweredAtMillis != NEVER) {
+      roundTripMillis = Math.min(roundTripMillis, now - outbound.unansweredAtMillis);
     }
-    if (out.answer(now, returnMillis + DELAYED_MILLIS)) {
+    if (outbound.onAnswer(now, roundTripMillis + DELAYED_ACK_MILLIS)) {
       bytes -= HEADER_BYTES;
     }
-    in.message(now, DELAYED_MILLIS);
-    readMillis = now;
+    inbound.onMessage(now, DELAYED_ACK_MILLIS);
+    lastReadMillis = now;
   }
 
   /** Returns the bytes on the wire since the link was made. */
@@ -184,13 +184,13 @@ public final class Traffic {
    *
    * @param recordBytes total overhead of the TLS records
    */
-  private long onWire(long count, long recordBytes) {
+  private long wireBytes(long count, long recordBytes) {
     long sealed = secure ? count + recordBytes : count;
-    long packets = parts(sealed, PACKET_BYTES);
+    long packets = ceilDiv(sealed, PACKET_BYTES);
     return sealed + HEADER_BYTES * (packets + Math.max(1, packets / 2));
   }
 
-  private static long parts(long whole, long part) {
-    return (whole + part - 1) / part;
+  private static long ceilDiv(long dividend, long divisor) {
+    return (dividend + divisor - 1) / divisor;
   }
 }

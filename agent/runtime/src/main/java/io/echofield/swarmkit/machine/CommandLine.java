@@ -24,8 +24,8 @@ public record CommandLine(List<String> words) {
   private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f&&[^\t]]");
   private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*+\"|'[^']*+')++");
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
-  private static final Pattern PLACE = Pattern.compile("\\{([a-z0-9][a-z0-9_-]{0,31})\\}");
-  private static final Set<String> OF_SHELLS =
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z0-9][a-z0-9_-]{0,31})\\}");
+  private static final Set<String> SHELL_OPERATORS =
       new TreeSet<>(List.of("|", "||", "&", "&&", ";", ">", ">>", "<", "2>&1", "2>/dev/null"));
 
   public CommandLine {
@@ -36,7 +36,7 @@ public record CommandLine(List<String> words) {
    * Parses a command line. An error message is either worded to follow the setting's name, or a
    * complete sentence.
    */
-  public static Decoded<CommandLine> read(String text) {
+  public static Decoded<CommandLine> parse(String text) {
     if (text.length() > CHARACTERS_MAX || CONTROL.matcher(text).find()) {
       return new Decoded.Rejected<>(
           "must be one line of at most " + CHARACTERS_MAX + " characters; put it into a script");
@@ -45,21 +45,20 @@ public record CommandLine(List<String> words) {
       return new Decoded.Rejected<>("has an unclosed quote; close it");
     }
     List<String> raw = WORD.matcher(text).results().map(MatchResult::group).toList();
-    if (raw.isEmpty() || !unquoted(raw.get(0)).matches("/[^{}]*[^{}/]")) {
+    if (raw.isEmpty() || !unquote(raw.get(0)).matches("/[^{}]*[^{}/]")) {
       return new Decoded.Rejected<>(
           "must begin with the absolute path of a program, like /usr/local/sbin/reset-modem");
     }
     for (String word : raw) {
-      if (OF_SHELLS.contains(word)) {
+      if (SHELL_OPERATORS.contains(word)) {
         return new Decoded.Rejected<>(
             "has " + word + ", but there is no shell; use a script, or quote it");
       }
     }
-    return new Decoded.Accepted<>(
-        new CommandLine(raw.stream().map(CommandLine::unquoted).toList()));
+    return new Decoded.Accepted<>(new CommandLine(raw.stream().map(CommandLine::unquote).toList()));
   }
 
-  private static String unquoted(String word) {
+  private static String unquote(String word) {
     return QUOTED
         .matcher(word)
         .replaceAll(
@@ -68,32 +67,33 @@ public record CommandLine(List<String> words) {
   }
 
   /** Returns the names of the placeholders, sorted. */
-  public Set<String> places() {
-    Set<String> places = new TreeSet<>();
+  public Set<String> placeholders() {
+    Set<String> placeholders = new TreeSet<>();
     words.forEach(
-        word -> PLACE.matcher(word).results().forEach(found -> places.add(found.group(1))));
-    return places;
+        word ->
+            PLACEHOLDER.matcher(word).results().forEach(found -> placeholders.add(found.group(1))));
+    return placeholders;
   }
 
   /** Returns the placeholders that follow a slash, where a value could escape to another folder. */
-  public Set<String> placesInPaths() {
-    Set<String> places = new TreeSet<>();
+  public Set<String> placeholdersInPaths() {
+    Set<String> placeholders = new TreeSet<>();
     for (String word : words) {
-      PLACE
+      PLACEHOLDER
           .matcher(word)
           .results()
           .filter(found -> word.lastIndexOf('/', found.start()) >= 0)
-          .forEach(found -> places.add(found.group(1)));
+          .forEach(found -> placeholders.add(found.group(1)));
     }
-    return places;
+    return placeholders;
   }
 
   /** Returns the words with the values inserted. Each value stays within its word. */
-  public List<String> with(Map<String, String> values) {
+  public List<String> expand(Map<String, String> values) {
     List<String> filled = new ArrayList<>();
     for (String word : words) {
       filled.add(
-          PLACE
+          PLACEHOLDER
               .matcher(word)
               .replaceAll(
                   found ->

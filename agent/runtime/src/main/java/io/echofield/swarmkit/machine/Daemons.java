@@ -27,13 +27,13 @@ public final class Daemons {
     return thread;
   }
 
-  public static ThreadFactory named(String name) {
+  public static ThreadFactory threadFactory(String name) {
     return work -> thread(name, work);
   }
 
   /** Returns an executor with one thread. */
   public static ScheduledExecutorService timer(String name) {
-    return Executors.newSingleThreadScheduledExecutor(named(name));
+    return Executors.newSingleThreadScheduledExecutor(threadFactory(name));
   }
 
   /**
@@ -47,7 +47,7 @@ public final class Daemons {
         10,
         TimeUnit.SECONDS,
         new LinkedBlockingQueue<>(),
-        named(name),
+        threadFactory(name),
         new ThreadPoolExecutor.DiscardPolicy());
   }
 
@@ -55,25 +55,25 @@ public final class Daemons {
    * Waits for a thread to end, with a timeout of at least 1 ms. An interrupt ends the wait, and the
    * interrupt flag stays set.
    */
-  public static void awaitEnd(Thread thread, long millisMax) {
+  public static void awaitEnd(Thread thread, long timeoutMillis) {
     try {
-      thread.join(Math.max(1, millisMax));
+      thread.join(Math.max(1, timeoutMillis));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
   /** Waits for a latch. An interrupt ends the wait, and the interrupt flag stays set. */
-  public static void await(CountDownLatch signal, long millisMax) {
+  public static void await(CountDownLatch signal, long timeoutMillis) {
     try {
-      boolean unused = signal.await(millisMax, TimeUnit.MILLISECONDS);
+      boolean unused = signal.await(timeoutMillis, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
   /** Shuts an executor down, and interrupts the work that has not ended in time. */
-  public static void end(ExecutorService executor, long graceMillis) {
+  public static void shutDown(ExecutorService executor, long graceMillis) {
     executor.shutdown();
     if (!awaitEnd(executor, graceMillis)) {
       executor.shutdownNow();
@@ -86,9 +86,9 @@ public final class Daemons {
    *
    * @return whether its work has ended
    */
-  public static boolean awaitEnd(ExecutorService executor, long millisMax) {
+  public static boolean awaitEnd(ExecutorService executor, long timeoutMillis) {
     try {
-      return executor.awaitTermination(millisMax, TimeUnit.MILLISECONDS);
+      return executor.awaitTermination(timeoutMillis, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;

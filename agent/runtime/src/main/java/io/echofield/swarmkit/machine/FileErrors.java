@@ -13,7 +13,7 @@ import java.nio.file.Path;
 /** Describes file system errors for users. Java's own messages are often just the path. */
 public final class FileErrors {
   /** Free space below which a disk is considered full, since even a small file may not fit. */
-  private static final long LITTLE_BYTES = 64 << 10;
+  private static final long LOW_SPACE_BYTES = 64 << 10;
 
   private FileErrors() {}
 
@@ -41,7 +41,7 @@ public final class FileErrors {
       if (disk.isReadOnly()) {
         return "make the disk writable again; dmesg may say why it is read-only";
       }
-      return disk.getUsableSpace() < LITTLE_BYTES
+      return disk.getUsableSpace() < LOW_SPACE_BYTES
           ? "free disk space there"
           : "check the disk (dmesg), and the quota if it has one";
     } catch (IOException failing) {
@@ -51,10 +51,10 @@ public final class FileErrors {
 
   /** Returns the folder itself, or else its nearest ancestor that this user can see. */
   public static Path nearestFolder(Path folder) {
-    Path there = folder;
-    while (!Files.isDirectory(there) && there.getParent() != null) {
-      there = there.getParent();
+    Path candidate = folder;
+    while (!Files.isDirectory(candidate) && candidate.getParent() != null) {
+      candidate = candidate.getParent();
     }
-    return there;
+    return candidate;
   }
 }

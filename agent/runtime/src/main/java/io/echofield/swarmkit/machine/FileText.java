@@ -27,7 +27,7 @@ public final class FileText {
    * Matches byte order marks at the start of any line. Files joined with {@code cat} have one per
    * part.
    */
-  private static final Pattern MARKS = Pattern.compile("(?m)^\uFEFF+");
+  private static final Pattern BYTE_ORDER_MARKS = Pattern.compile("(?m)^\uFEFF+");
 
   private FileText() {}
 
@@ -38,10 +38,10 @@ public final class FileText {
     private final int line;
     private final int column;
 
-    /** Creates the exception for an error that follows the valid text {@code before}. */
-    private NoTextException(String before, String message) {
+    /** Creates the exception for an error that follows the valid text {@code precedingText}. */
+    private NoTextException(String precedingText, String message) {
       super(message);
-      String text = plain(before);
+      String text = normalise(precedingText);
       line = 1 + (int) text.chars().filter(c -> c == '\n').count();
       column = text.length() - text.lastIndexOf('\n');
     }
@@ -80,7 +80,7 @@ public final class FileText {
 
   /** Like {@link #read(Path, int)}; leaves the stream open. */
   public static String read(InputStream in, int bytesMax) throws IOException {
-    return plain(decode(bytes(in, bytesMax)));
+    return normalise(decode(readBytes(in, bytesMax)));
   }
 
   /**
@@ -96,12 +96,12 @@ public final class FileText {
 
   /** Like {@link #readLenient(Path, int, OpenOption...)}; leaves the stream open. */
   public static String readLenient(InputStream in, int bytesMax) throws IOException {
-    return lenient(bytes(in, bytesMax));
+    return decodeLenient(readBytes(in, bytesMax));
   }
 
   /** Like {@link #readLenient(Path, int, OpenOption...)}, for the content of a file. */
-  public static String lenient(byte[] bytes) {
-    return plain(new String(bytes, charset(bytes)));
+  public static String decodeLenient(byte[] bytes) {
+    return normalise(new String(bytes, detectCharset(bytes)));
   }
 
   /**
@@ -111,7 +111,7 @@ public final class FileText {
    * @throws NoTextException if the bytes are not text
    */
   public static String decode(byte[] bytes) throws NoTextException {
-    Charset charset = charset(bytes);
+    Charset charset = detectCharset(bytes);
     CharBuffer out = CharBuffer.allocate(bytes.length);
     // A new decoder reports wrong bytes; it does not replace them.
     boolean isBad = charset.newDecoder().decode(ByteBuffer.wrap(bytes), out, true).isError();
@@ -128,7 +128,7 @@ public final class FileText {
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
-  private static byte[] bytes(InputStream in, int bytesMax) throws IOException {
+  private static byte[] readBytes(InputStream in, int bytesMax) throws IOException {
     byte[] bytes = in.readNBytes(bytesMax + 1);
     if (bytes.length > bytesMax) {
       throw new TooLongException(bytesMax);
@@ -136,11 +136,11 @@ public final class FileText {
     return bytes;
   }
 
-  private static String plain(String text) {
-    return MARKS.matcher(text.replace("\r\n", "\n").replace('\r', '\n')).replaceAll("");
+  private static String normalise(String text) {
+    return BYTE_ORDER_MARKS.matcher(text.replace("\r\n", "\n").replace('\r', '\n')).replaceAll("");
   }
 
-  private static Charset charset(byte[] bytes) {
+  private static Charset detectCharset(byte[] bytes) {
     int first = bytes.length < 2 ? 1 : bytes[0] & 0xFF;
     int second = bytes.length < 2 ? 1 : bytes[1] & 0xFF;
     if ((first == 0xFF && second == 0xFE) || (first != 0 && second == 0)) {

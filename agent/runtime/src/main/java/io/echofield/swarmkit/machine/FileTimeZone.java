@@ -40,7 +40,7 @@ final class FileTimeZone extends TimeZone {
   /** Returns a zone with these rules; empty if Java has the same under that name. */
   static synchronized Optional<TimeZone> ifDifferent(String name, ZoneRules rules) {
     Set<String> known = ZoneRulesProvider.getAvailableZoneIds();
-    if (known.contains(name) && agree(ZoneId.of(name).getRules(), rules)) {
+    if (known.contains(name) && areEquivalent(ZoneId.of(name).getRules(), rules)) {
       return Optional.empty();
     }
     String id =
@@ -54,7 +54,7 @@ final class FileTimeZone extends TimeZone {
     return Optional.of(new FileTimeZone(ZoneId.of(id)));
   }
 
-  private static boolean agree(ZoneRules one, ZoneRules other) {
+  private static boolean areEquivalent(ZoneRules one, ZoneRules other) {
     Instant time = COMPARED_FROM;
     while (Objects.equals(one.nextTransition(time), other.nextTransition(time))) {
       ZoneOffsetTransition next = one.nextTransition(time);

@@ -18,7 +18,7 @@ public final class HangGuard {
    */
   public static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
-  private Optional<FutureTask<?>> calling = Optional.empty();
+  private Optional<FutureTask<?>> currentCall = Optional.empty();
 
   /**
    * Returns the result of the call.
@@ -27,12 +27,12 @@ public final class HangGuard {
    */
   public <T> T call(Callable<T> work, long deadlineNanos)
       throws IOException, InterruptedException, TimeoutException {
-    if (calling.filter(earlier -> !earlier.isDone()).isPresent()) {
+    if (currentCall.filter(earlier -> !earlier.isDone()).isPresent()) {
       throw new TimeoutException();
     }
     FutureTask<T> task = new FutureTask<>(work);
     Thread thread = Daemons.thread("may-hang", task);
-    calling = Optional.of(task);
+    currentCall = Optional.of(task);
     thread.start();
     try {
       return task.get(Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);

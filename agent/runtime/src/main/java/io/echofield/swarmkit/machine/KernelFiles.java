@@ -20,11 +20,11 @@ public final class KernelFiles {
   private KernelFiles() {}
 
   /** Reads the beginning of a small file as UTF-8. */
-  public static Optional<String> text(Path file) {
-    return text(file, FILE_BYTES_MAX);
+  public static Optional<String> readText(Path file) {
+    return readText(file, FILE_BYTES_MAX);
   }
 
-  public static Optional<String> text(Path file, int bytesMax) {
+  public static Optional<String> readText(Path file, int bytesMax) {
     try (InputStream in = Files.newInputStream(file)) {
       return Optional.of(new String(in.readNBytes(bytesMax), StandardCharsets.UTF_8));
     } catch (IOException e) {
@@ -34,7 +34,7 @@ public final class KernelFiles {
   }
 
   /** Reads a file of any size, with one character for each byte. */
-  public static String whole(Path file) {
+  public static String readAll(Path file) {
     try {
       return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
@@ -44,22 +44,22 @@ public final class KernelFiles {
   }
 
   /** Reads a table whose columns are separated by whitespace. */
-  public static List<String[]> rows(Path file) {
-    return whole(file).lines().map(line -> line.strip().split("\\s+")).toList();
+  public static List<String[]> readRows(Path file) {
+    return readAll(file).lines().map(line -> line.strip().split("\\s+")).toList();
   }
 
   /** Returns the word at a 0-based index after a line's label, such as {@code Uid:}. */
-  public static Optional<String> word(String text, String title, int index) {
+  public static Optional<String> wordAfter(String text, String label, int index) {
     return text.lines()
-        .filter(line -> line.startsWith(title))
-        .map(line -> line.substring(title.length()).strip().split("\\s+")[index])
+        .filter(line -> line.startsWith(label))
+        .map(line -> line.substring(label.length()).strip().split("\\s+")[index])
         .findFirst();
   }
 
   /** Reads a file that contains one integer. */
-  public static OptionalLong number(Path file) {
+  public static OptionalLong readLong(Path file) {
     try {
-      Optional<String> text = text(file);
+      Optional<String> text = readText(file);
       return text.isPresent()
           ? OptionalLong.of(Long.parseLong(text.get().strip()))
           : OptionalLong.empty();

@@ -22,14 +22,14 @@ public final class MachineZone {
   private static final Path ZONES = Path.of("/usr/share/zoneinfo");
 
   // guarded by the class, as the default zone belongs to the process
-  private static boolean follows;
+  private static boolean followsSystemZone;
   private static String lastRules = "";
 
   private MachineZone() {}
 
   /** Makes the default zone follow the machine's from now on, unless a JVM option sets it. */
-  public static synchronized void follow() {
-    follows = System.getProperty(PROPERTY, "").isEmpty();
+  public static synchronized void followSystemZone() {
+    followsSystemZone = System.getProperty(PROPERTY, "").isEmpty();
     update();
   }
 
@@ -49,7 +49,7 @@ public final class MachineZone {
     Path file = tz.isEmpty() ? FILE : ZONES.resolve(tz.substring(tz.startsWith(":") ? 1 : 0));
     // Without such a file, TZ is a rule like CET-1CEST,M3.5.0,M10.5.0/3.
     String tzRule = tz.isEmpty() ? "" : "\n" + tz + "\n";
-    String rules = follows ? read(file).orElse(tzRule) : "";
+    String rules = followsSystemZone ? read(file).orElse(tzRule) : "";
     if (!rules.isEmpty() && !rules.equals(lastRules)) {
       lastRules = rules;
       Optional<String> name = name(file, rules, ZONES);
@@ -70,8 +70,8 @@ public final class MachineZone {
    * holds the current rules (RFC 8536, 3.3).
    */
   static Optional<String> name(Path file, String rules, Path zones) {
-    String today = rules.substring(Math.max(0, rules.lastIndexOf('\n', rules.length() - 2)));
-    boolean isUtc = today.equals(UTC);
+    String currentRule = rules.substring(Math.max(0, rules.lastIndexOf('\n', rules.length() - 2)));
+    boolean isUtc = currentRule.equals(UTC);
     try {
       String path = file.toRealPath().toString();
       String name = path.replaceFirst(".*/zoneinfo/(posix/|right/)?", "");
@@ -86,7 +86,7 @@ public final class MachineZone {
         : ZoneId.getAvailableZoneIds().stream()
             .filter(name -> name.contains("/") && !name.startsWith("Etc/"))
             .sorted()
-            .filter(name -> read(zones.resolve(name)).orElse("").endsWith(today))
+            .filter(name -> read(zones.resolve(name)).orElse("").endsWith(currentRule))
             .min(Comparator.comparing(name -> !read(zones.resolve(name)).orElse("").equals(rules)));
   }
 

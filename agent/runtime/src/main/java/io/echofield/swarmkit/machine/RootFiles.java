@@ -28,24 +28,24 @@ public final class RootFiles {
    * @throws IOException if somebody else could change one of them; the message says what to type
    */
   public static void check(Path path) throws IOException {
-    Path at = path.getRoot();
-    refuseOpen(at, path);
+    Path current = path.getRoot();
+    requireOnlyRootWritable(current, path);
     Deque<Path> rest = new ArrayDeque<>();
     path.forEach(rest::addLast);
     int links = 0;
     while (!rest.isEmpty()) {
-      Path next = at.resolve(rest.removeFirst()).normalize();
+      Path next = current.resolve(rest.removeFirst()).normalize();
       if (!Files.isSymbolicLink(next)) {
-        refuseOpen(next, path);
-        at = next;
+        requireOnlyRootWritable(next, path);
+        current = next;
         continue;
       }
-      refuseStranger(next, path);
+      requireRootOwner(next, path);
       if (++links > LINKS_MAX) {
         throw new IOException(path + " has too many links");
       }
       Path target = Files.readSymbolicLink(next);
-      at = target.isAbsolute() ? target.getRoot() : at;
+      current = target.isAbsolute() ? target.getRoot() : current;
       for (int i = target.getNameCount() - 1; i >= 0; i--) {
         rest.addFirst(target.getName(i));
       }
@@ -63,27 +63,27 @@ public final class RootFiles {
     for (String word : command.subList(1, command.size())) {
       String value = word.substring(word.indexOf("=/") + 1); // Also handles --script=/srv/a.sh.
       if (value.startsWith("/")) {
-        check(nearest(Path.of(value)));
+        check(nearestExisting(Path.of(value)));
       }
     }
   }
 
   /** Returns the path if it is a regular file, otherwise its nearest existing ancestor. */
-  private static Path nearest(Path path) {
-    Path at = path;
-    while (at.getParent() != null
-        && (at.equals(path) ? !Files.isRegularFile(at) : !Files.exists(at))) {
-      at = at.getParent();
+  private static Path nearestExisting(Path path) {
+    Path current = path;
+    while (current.getParent() != null
+        && (current.equals(path) ? !Files.isRegularFile(current) : !Files.exists(current))) {
+      current = current.getParent();
     }
-    return at;
+    return current;
   }
 
-  private static void refuseOpen(Path part, Path whole) throws IOException {
-    int mode = refuseStranger(part, whole);
+  private static void requireOnlyRootWritable(Path part, Path fullPath) throws IOException {
+    int mode = requireRootOwner(part, fullPath);
     if ((mode & OTHERS_WRITE) != 0) {
       throw new IOException(
           "root must not use "
-              + whole
+              + fullPath
               + ": others may change "
               + part
               + "; type: sudo chmod go-w "
@@ -92,17 +92,17 @@ public final class RootFiles {
   }
 
   /** Checks that root owns a path component, and returns its file mode. */
-  private static int refuseStranger(Path part, Path whole) throws IOException {
+  private static int requireRootOwner(Path part, Path fullPath) throws IOException {
     Map<String, Object> file;
     try {
       file = Files.readAttributes(part, "unix:uid,mode", LinkOption.NOFOLLOW_LINKS);
     } catch (NoSuchFileException e) {
-      throw new IOException("there is no " + whole, e);
+      throw new IOException("there is no " + fullPath, e);
     }
     if ((Integer) file.get("uid") != 0) {
       throw new IOException(
           "root must not use "
-              + whole
+              + fullPath
               + ": "
               + part
               + " belongs to user "

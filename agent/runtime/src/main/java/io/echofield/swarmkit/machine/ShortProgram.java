@@ -13,12 +13,12 @@ public final class ShortProgram {
    * Returns what a program printed; empty if it is not installed, fails, or does not end in time.
    * Its errors are discarded.
    */
-  public static Optional<String> output(ProcessBuilder program, long secondsMax) {
+  public static Optional<String> output(ProcessBuilder program, long timeoutSeconds) {
     try {
       Process process = program.redirectError(ProcessBuilder.Redirect.DISCARD).start();
       process.getOutputStream().close();
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      boolean ended = process.waitFor(secondsMax, TimeUnit.SECONDS);
+      boolean ended = process.waitFor(timeoutSeconds, TimeUnit.SECONDS);
       return ended && process.exitValue() == 0 ? Optional.of(output) : Optional.empty();
     } catch (IOException e) {
       return Optional.empty();
@@ -32,7 +32,8 @@ public final class ShortProgram {
    * Returns whether a program exited successfully within the timeout. A program that times out is
    * not killed.
    */
-  public static boolean succeeds(ProcessBuilder program, long secondsMax) {
-    return output(program.redirectOutput(ProcessBuilder.Redirect.DISCARD), secondsMax).isPresent();
+  public static boolean succeeds(ProcessBuilder program, long timeoutSeconds) {
+    return output(program.redirectOutput(ProcessBuilder.Redirect.DISCARD), timeoutSeconds)
+        .isPresent();
   }
 }

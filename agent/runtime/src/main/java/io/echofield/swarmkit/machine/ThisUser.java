@@ -10,14 +10,14 @@ import java.nio.file.attribute.UserPrincipal;
 /** The user that owns the files of this process. */
 public final class ThisUser {
   /** The user of the installed service. */
-  public static final String OF_SERVICE = "echofield";
+  public static final String SERVICE_USER = "echofield";
 
   private static final Path STATUS = Path.of("/proc/self/status");
 
   /**
    * Label of the line in /proc/self/status that lists the real, effective and two more user IDs.
    */
-  private static final String LINE = "Uid:";
+  private static final String UID_LABEL = "Uid:";
 
   private ThisUser() {}
 
@@ -42,7 +42,7 @@ public final class ThisUser {
   }
 
   /** Returns whether this user lacks the access to determine whether the file exists. */
-  public static boolean isBlindTo(Path file) {
+  public static boolean isExistenceUnknown(Path file) {
     return !Files.exists(file) && !Files.notExists(file);
   }
 
@@ -50,8 +50,9 @@ public final class ThisUser {
    * Returns the command that changes the permissions of a file, with {@code sudo} unless the person
    * who started this process owns the file. Nobody logs in as the user of a service.
    */
-  public static String chmod(String mode, Path file) {
-    boolean isPersonAndOwns = !name().equals(OF_SERVICE) && owns(file); // sudo works for any owner
+  public static String chmodCommand(String mode, Path file) {
+    boolean isPersonAndOwns =
+        !name().equals(SERVICE_USER) && owns(file); // sudo works for any owner
     return (isPersonAndOwns ? "" : "sudo ") + "chmod " + mode + " " + ShellWord.of(file);
   }
 
@@ -65,6 +66,6 @@ public final class ThisUser {
   }
 
   private static String id() {
-    return KernelFiles.word(KernelFiles.whole(STATUS), LINE, 1).orElse(name());
+    return KernelFiles.wordAfter(KernelFiles.readAll(STATUS), UID_LABEL, 1).orElse(name());
   }
 }

@@ -29,7 +29,7 @@ final class ZoneFile {
   private static final int TYPE_BYTES = 6;
   private static final String NAME = "(?:[A-Za-z]{3,}|<[^>]+>)";
   private static final String TIME = "([-+]?[0-9]{1,3}(?::[0-9]{1,2}){0,2})";
-  private static final String CHANGE =
+  private static final String TRANSITION =
       ",(M[0-9]{1,2}\\.[1-5]\\.[0-6]|J?[0-9]{1,3})(?:/" + TIME + ")?";
 
   /**
@@ -37,10 +37,10 @@ final class ZoneFile {
    * daylight saving.
    */
   private static final Pattern RULE =
-      Pattern.compile(NAME + TIME + "(?:" + NAME + TIME + "?" + CHANGE + CHANGE + ")?");
+      Pattern.compile(NAME + TIME + "(?:" + NAME + TIME + "?" + TRANSITION + TRANSITION + ")?");
 
   /** UTC offsets by the epoch time at which they take effect, both in seconds. */
-  private final NavigableMap<Long, Integer> offsets = new TreeMap<>();
+  private final NavigableMap<Long, Integer> offsetByStartTime = new TreeMap<>();
 
   private ZoneFile() {}
 
@@ -84,12 +84,12 @@ final class ZoneFile {
     }
     int indexesAt = bytes.position() + changes * timeBytes;
     int typesAt = indexesAt + changes;
-    offsets.clear();
-    offsets.put(0L, bytes.getInt(typesAt));
+    offsetByStartTime.clear();
+    offsetByStartTime.put(0L, bytes.getInt(typesAt));
     for (int i = 0; i < changes; i++) {
       long time = timeBytes == Long.BYTES ? bytes.getLong() : bytes.getInt();
       int type = Byte.toUnsignedInt(bytes.get(indexesAt + i));
-      offsets.put(Math.max(0, time), bytes.getInt(typesAt + type * TYPE_BYTES));
+      offsetByStartTime.put(Math.max(0, time), bytes.getInt(typesAt + type * TYPE_BYTES));
     }
     bytes.position(typesAt + types * TYPE_BYTES + nameBytes + indicators);
   }
@@ -99,18 +99,18 @@ final class ZoneFile {
    */
   private void extend(Matcher rule) {
     int standard = -seconds(rule.group(1));
-    offsets.putIfAbsent(0L, standard);
+    offsetByStartTime.putIfAbsent(0L, standard);
     if (rule.group(3) == null) {
       return;
     }
     int summer = rule.group(2) == null ? standard + 3_600 : -seconds(rule.group(2));
-    long last = offsets.lastKey();
+    long last = offsetByStartTime.lastKey();
     NavigableMap<Long, Integer> later = new TreeMap<>();
     for (int year = LocalDate.ofEpochDay(last / 86_400).getYear(); year <= LAST_YEAR; year++) {
       later.put(localSeconds(year, rule.group(3), rule.group(4)) - standard, summer);
       later.put(localSeconds(year, rule.group(5), rule.group(6)) - summer, standard);
     }
-    offsets.putAll(later.tailMap(last, false));
+    offsetByStartTime.putAll(later.tailMap(last, false));
   }
 
   private static long localSeconds(int year, String day, String time) {
@@ -140,10 +140,10 @@ final class ZoneFile {
   }
 
   private ZoneRules rules() {
-    ZoneOffset first = ZoneOffset.ofTotalSeconds(offsets.get(0L));
+    ZoneOffset first = ZoneOffset.ofTotalSeconds(offsetByStartTime.get(0L));
     ZoneOffset before = first;
     List<ZoneOffsetTransition> changes = new ArrayList<>();
-    for (Map.Entry<Long, Integer> change : offsets.entrySet()) {
+    for (Map.Entry<Long, Integer> change : offsetByStartTime.entrySet()) {
       ZoneOffset after = ZoneOffset.ofTotalSeconds(change.getValue());
       if (!after.equals(before)) {
         changes.add(

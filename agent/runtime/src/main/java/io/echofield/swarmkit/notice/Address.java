@@ -42,15 +42,15 @@ public record Address(
     TELEGRAM("Telegram at "),
     WEBHOOK("webhook at ");
 
-    private final String words;
+    private final String namePrefix;
 
-    Service(String words) {
-      this.words = words;
+    Service(String namePrefix) {
+      this.namePrefix = namePrefix;
     }
   }
 
   /** The accepted address formats, for error messages. */
-  public static final String FORMS =
+  public static final String SYNTAX_HINT =
       "write ntfy://HOST/TOPIC, smtp://USER:PASSWORD@HOST/?to=ADDRESS, telegram://TOKEN/CHAT,"
           + " https://HOST/PATH or file:/PATH";
 
@@ -60,11 +60,11 @@ public record Address(
   private static final int MAIL_PORT = 587;
 
   private static final int TLS_MAIL_PORT = 465;
-  private static final int HOST_SHOWN_MAX = 60;
-  private static final int RECEIVERS_MAX = 16;
+  private static final int DISPLAY_HOST_LENGTH_MAX = 60;
+  private static final int RECIPIENTS_MAX = 16;
 
   /** The service for each URL scheme, including the schemes that Apprise uses. */
-  private static final Map<String, Service> SCHEMES =
+  private static final Map<String, Service> SERVICE_BY_SCHEME =
       new TreeMap<>(
           Map.of(
               "ntfy", Service.NTFY,
@@ -77,14 +77,14 @@ public record Address(
               "https", Service.WEBHOOK,
               "http", Service.WEBHOOK));
 
-  private static final List<String> WITHOUT_TLS = List.of("ntfy+http", "smtp", "http");
+  private static final List<String> PLAINTEXT_SCHEMES = List.of("ntfy+http", "smtp", "http");
   private static final Pattern SCHEME = Pattern.compile("([A-Za-z][A-Za-z0-9+.-]{0,15}):.*");
 
   /**
    * Matches an address. Group 1 is user and password, 2 or 3 the host, 4 the port, 5 the path, 6
    * the options. Only the last @ ends the user, because many users are mail addresses.
    */
-  private static final Pattern FORM =
+  private static final Pattern URL_PATTERN =
       Pattern.compile(
           "[^:]+://(?:([^/?#]*)@)?(?:\\[([0-9a-fA-F:.]{2,45})]|([A-Za-z0-9._-]{1,253}))"
               + "(?::([0-9]{1,5}))?(?:/([^?#]*))?(?:\\?([^#]*))?");
@@ -93,7 +93,7 @@ public record Address(
    * Matches several addresses in one string, as Apprise accepts them. An option's value may be such
    * a list too.
    */
-  private static final Pattern SEVERAL =
+  private static final Pattern ADDRESS_LIST =
       Pattern.compile("[^:]+://(?:(?!://).)*[,;][A-Za-z][A-Za-z0-9+]{1,15}://.*");
 
   /** Matches variable references, which other tools or a shell would have expanded. */
@@ -127,45 +127,45 @@ public record Address(
   private static Decoded<Address> parse(String text, boolean strict) {
     Matcher scheme = SCHEME.matcher(text);
     String word = scheme.matches() ? scheme.group(1).toLowerCase(Locale.ROOT) : "";
-    Service service = SCHEMES.get(word);
+    Service service = SERVICE_BY_SCHEME.get(word);
     if (service == null) {
-      return refused("must begin with a supported scheme; " + FORMS);
+      return reject("must begin with a supported scheme; " + SYNTAX_HINT);
     }
     if (text.chars().anyMatch(c -> c <= ' ' || c == 0x7f)) {
-      return refused("must not contain spaces; write a space in a password as %20");
-    } else if (strict && SEVERAL.matcher(text).matches()) {
-      return refused("must be one address; write several as a list, or one per line in a file");
+      return reject("must not contain spaces; write a space in a password as %20");
+    } else if (strict && ADDRESS_LIST.matcher(text).matches()) {
+      return reject("must be one address; write several as a list, or one per line in a file");
     } else if (strict && VARIABLE.matcher(text).find()) {
-      return refused("has a variable, which is not expanded; write its value, and a $ as %24");
+      return reject("has a variable, which is not expanded; write its value, and a $ as %24");
     }
     try {
       return service == Service.TELEGRAM
           ? TelegramAddress.parse(text, strict)
           : parse(service, word, text, strict);
     } catch (IllegalArgumentException e) {
-      return refused("must not have a lone %; write it as %25");
+      return reject("must not have a lone %; write it as %25");
     }
   }
 
   private static Decoded<Address> parse(
       Service service, String scheme, String text, boolean strict) {
-    Matcher form = FORM.matcher(text);
+    Matcher form = URL_PATTERN.matcher(text);
     if (!form.matches()) {
-      return refused(
+      return reject(
           "must have a host; write "
               + scheme
               + "://HOST/.., and within user and password / as %2F, ? as %3F and # as %23");
     }
     String host = form.group(2) == null ? form.group(3) : form.group(2);
     if (service != Service.MAIL && host.contains("_")) {
-      return refused("must not have _ in the host name; use another name for that host");
+      return reject("must not have _ in the host name; use another name for that host");
     } else if (form.group(2) != null && !isIpv6(host)) {
-      return refused("must have an IPv6 address in the brackets; correct it");
+      return reject("must have an IPv6 address in the brackets; correct it");
     }
-    boolean tls = !WITHOUT_TLS.contains(scheme);
+    boolean tls = !PLAINTEXT_SCHEMES.contains(scheme);
     int port = form.group(4) == null ? port(scheme) : Integer.parseInt(form.group(4));
     if (port < 1 || port > PORT_MAX) {
-      return refused("must have a port from 1 to 65535, not " + port + "; correct it");
+      return reject("must have a port from 1 to 65535, not " + port + "; correct it");
     }
     if (service == Service.MAIL) {
       // The port decides, because some users write smtps for STARTTLS, and others smtp for any
@@ -178,8 +178,8 @@ public record Address(
             service,
             text,
             tls,
-            UrlOptions.decoded(login[0]),
-            login.length == 1 ? "" : UrlOptions.decoded(login[1]),
+            UrlOptions.decode(login[0]),
+            login.length == 1 ? "" : UrlOptions.decode(login[1]),
             host,
             port,
             orEmpty(form.group(5)),
@@ -187,15 +187,15 @@ public record Address(
     if (service == Service.WEBHOOK) {
       return new Decoded.Accepted<>(address);
     }
-    return UrlOptions.read(form.group(6), ALIASES, strict)
+    return UrlOptions.parse(form.group(6), ALIASES, strict)
         .fold(
             options -> {
-              Address read = address.with(address.path, options);
+              Address read = address.withPathAndOptions(address.path, options);
               return service == Service.NTFY
                   ? NtfyAddress.of(read, strict)
-                  : read.mail(scheme, strict);
+                  : read.validateMail(scheme, strict);
             },
-            Address::refused);
+            Address::reject);
   }
 
   /** Whether the string is an IPv6 literal. Requiring a colon rules out a DNS lookup. */
@@ -216,7 +216,7 @@ public record Address(
     };
   }
 
-  private Decoded<Address> mail(String scheme, boolean strict) {
+  private Decoded<Address> validateMail(String scheme, boolean strict) {
     List<String> known = List.of("from", "to", "tls");
     SortedMap<String, String> all = new TreeMap<>(options);
     if (scheme.equals("smtps") && !tls) {
@@ -226,36 +226,35 @@ public record Address(
       all.putIfAbsent("from", user);
     }
     if (!known.containsAll(options.keySet())) {
-      return refused(UrlOptions.unknown(known));
+      return reject(UrlOptions.unknownOptionMessage(known));
     } else if (strict && user.isEmpty() != password.isEmpty()) {
-      return refused("must have both user and password, or neither; write USER:PASSWORD@HOST");
+      return reject("must have both user and password, or neither; write USER:PASSWORD@HOST");
     } else if (!path.isEmpty()) {
-      return refused("must not have a path; write smtp://" + shownHost() + "/?from=..&to=..");
+      return reject("must not have a path; write smtp://" + displayHost() + "/?from=..&to=..");
     }
     for (String key : List.of("from", "to")) {
       if (!all.containsKey(key)) {
-        return refused(
-            "has no `" + key + "`; add it after the ?, like " + key + "=ops@example.org");
+        return reject("has no `" + key + "`; add it after the ?, like " + key + "=ops@example.org");
       }
     }
     List<String> receivers = List.of(all.get("to").split(",", -1));
     if (!MAIL_ADDRESS.matcher(all.get("from")).matches()
-        || receivers.size() > RECEIVERS_MAX
+        || receivers.size() > RECIPIENTS_MAX
         || !receivers.stream().allMatch(one -> MAIL_ADDRESS.matcher(one).matches())) {
-      return refused(
+      return reject(
           "must have mail addresses as `from` and `to`, like ops@example.org; separate"
               + " recipients with commas");
     }
     if (!List.of("yes", "no").contains(all.getOrDefault("tls", "yes"))) {
-      return refused("tls: must be yes or no; write one of these words");
+      return reject("tls: must be yes or no; write one of these words");
     }
     if (all.getOrDefault("tls", "yes").equals("no") && !password.isEmpty() && !isLocal()) {
-      return refused("must not send a password without TLS; remove tls=no");
+      return reject("must not send a password without TLS; remove tls=no");
     }
-    return new Decoded.Accepted<>(with(path, all));
+    return new Decoded.Accepted<>(withPathAndOptions(path, all));
   }
 
-  Address with(String newPath, SortedMap<String, String> newOptions) {
+  Address withPathAndOptions(String newPath, SortedMap<String, String> newOptions) {
     return new Address(service, url, tls, user, password, host, port, newPath, newOptions);
   }
 
@@ -263,7 +262,7 @@ public record Address(
     return text == null ? "" : text;
   }
 
-  private static Decoded<Address> refused(String reason) {
+  private static Decoded<Address> reject(String reason) {
     return new Decoded.Rejected<>(reason);
   }
 
@@ -289,11 +288,13 @@ public record Address(
   public String name() {
     return service == Service.TELEGRAM && host.equals(TelegramAddress.HOST)
         ? "Telegram"
-        : service.words + shownHost();
+        : service.namePrefix + displayHost();
   }
 
-  String shownHost() {
-    return host.length() > HOST_SHOWN_MAX ? host.substring(0, HOST_SHOWN_MAX) + "..." : host;
+  String displayHost() {
+    return host.length() > DISPLAY_HOST_LENGTH_MAX
+        ? host.substring(0, DISPLAY_HOST_LENGTH_MAX) + "..."
+        : host;
   }
 
   /** Returns only the display name, because the components contain secrets. */

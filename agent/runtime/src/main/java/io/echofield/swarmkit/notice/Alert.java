@@ -24,7 +24,7 @@ public record Alert(
   }
 
   /** Returns this alert with another link. */
-  public Alert linkedTo(String address) {
+  public Alert withLink(String address) {
     return new Alert(node, text, incident, time, urgent, address);
   }
 }

@@ -26,12 +26,15 @@ public interface AlertSender {
    *
    * @param deadlineNanos as for {@link #send}
    */
-  default boolean isOpen(long deadlineNanos) {
+  default boolean isReachable(long deadlineNanos) {
     return true;
   }
 
-  /** Returns a sender for one of the recipients that {@link DeliveryException#deferred} named. */
-  default AlertSender only(String receiver) {
+  /**
+   * Returns a sender for one of the recipients that {@link DeliveryException#deferredRecipients}
+   * named.
+   */
+  default AlertSender forRecipient(String recipient) {
     return this;
   }
 }

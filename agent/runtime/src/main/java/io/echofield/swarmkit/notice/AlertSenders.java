@@ -7,5 +7,5 @@ public interface AlertSenders {
    * Returns the sender for a destination. Never fails: an unusable sender reports its error when it
    * is used.
    */
-  AlertSender to(Destination destination);
+  AlertSender senderFor(Destination destination);
 }

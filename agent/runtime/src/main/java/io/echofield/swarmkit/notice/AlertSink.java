@@ -13,6 +13,6 @@ public interface AlertSink {
    * @return why the alert is queued; empty if it was accepted
    * @throws DeliveryException if a person has to correct something first; the alert is not queued
    */
-  Optional<String> send(Destination to, Alert alert, String action, long deadlineNanos)
+  Optional<String> send(Destination destination, Alert alert, String action, long deadlineNanos)
       throws DeliveryException;
 }

@@ -5,12 +5,12 @@ import java.util.regex.Pattern;
 
 /** Sanitises the text of every outgoing alert. Has no side effects. */
 public final class AlertText {
-  private static final String CUT = "\u2026";
+  private static final String ELLIPSIS = "\u2026";
 
   /** A character that looks like &lt; but does not start a tag. */
   private static final String HARMLESS_BRACKET = "\u2039";
 
-  private static final Pattern BLANKS = Pattern.compile(" {2,}");
+  private static final Pattern REPEATED_SPACES = Pattern.compile(" {2,}");
 
   /**
    * Matches a mention of a person or group, but not the @ of a mail address, which follows a
@@ -23,7 +23,7 @@ public final class AlertText {
    * Matches group mentions, which some services recognise even inside a word, unless they are the
    * domain of a mail address.
    */
-  private static final Pattern GROUP =
+  private static final Pattern GROUP_MENTION =
       Pattern.compile(
           "@+(?=(?:everyone|here|channel|all|room)(?![\\w-]*\\.\\w))", Pattern.CASE_INSENSITIVE);
 
@@ -49,14 +49,15 @@ public final class AlertText {
    */
   public static String clean(String text) {
     StringBuilder line = new StringBuilder();
-    text.codePoints().forEach(point -> add(line, point));
-    String plain = fit(BLANKS.matcher(line).replaceAll(" ").strip(), Alert.TEXT_CHARACTERS_MAX);
+    text.codePoints().forEach(point -> appendSanitised(line, point));
+    String plain =
+        shorten(REPEATED_SPACES.matcher(line).replaceAll(" ").strip(), Alert.TEXT_CHARACTERS_MAX);
     plain = MENTION.matcher(plain).replaceAll("");
-    plain = GROUP.matcher(plain).replaceAll("");
+    plain = GROUP_MENTION.matcher(plain).replaceAll("");
     return TAG.matcher(plain).replaceAll(HARMLESS_BRACKET);
   }
 
-  private static void add(StringBuilder line, int point) {
+  private static void appendSanitised(StringBuilder line, int point) {
     switch (Character.getType(point)) {
       case Character.FORMAT -> {}
       case Character.CONTROL,
@@ -70,17 +71,17 @@ public final class AlertText {
   }
 
   /** Shortens a text that is too long, keeping any advice at its end intact. */
-  public static String fit(String text, int charactersMax) {
+  public static String shorten(String text, int charactersMax) {
     if (text.length() <= charactersMax) {
       return text;
     }
     Matcher next = NEXT_STEP.matcher(text);
     int from = text.length() - Math.max(0, charactersMax - HEAD_CHARACTERS_MIN);
     String tail = next.find(from) ? text.substring(next.start()) : "";
-    int end = charactersMax - CUT.length() - tail.length();
+    int end = charactersMax - ELLIPSIS.length() - tail.length();
     return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end)
             .strip()
-        + CUT
+        + ELLIPSIS
         + tail;
   }
 }

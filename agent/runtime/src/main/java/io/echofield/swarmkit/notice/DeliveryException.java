@@ -14,10 +14,10 @@ public final class DeliveryException extends Exception {
     /**
      * The alert was not delivered, and a person has to correct something, such as a wrong password.
      */
-    LASTING,
+    PERMANENT,
     /** The alert was sent without a response, so it may have been delivered. */
     UNKNOWN,
-    /** A mail was delivered to some recipients, and the others are {@link #deferred}. */
+    /** A mail was delivered to some recipients, and the others are {@link #deferredRecipients}. */
     PARTLY_DEFERRED,
     /** As {@link #PARTLY_DEFERRED}, but at least one recipient is refused permanently. */
     PARTLY_REFUSED
@@ -25,7 +25,7 @@ public final class DeliveryException extends Exception {
 
   private final Outcome outcome;
   private final Duration retryAfter;
-  private final String[] deferred;
+  private final String[] deferredRecipients;
 
   /** Creates a transient failure, after which the alert is retried. */
   public DeliveryException(String message, Throwable cause) {
@@ -35,22 +35,27 @@ public final class DeliveryException extends Exception {
   /**
    * Creates a transient or permanent failure.
    *
-   * @param lasting whether a person has to correct something, such as a wrong password
+   * @param permanent whether a person has to correct something, such as a wrong password
    */
-  public DeliveryException(String message, boolean lasting, Throwable cause) {
-    this(message, lasting ? Outcome.LASTING : Outcome.TEMPORARY, Duration.ZERO, List.of(), cause);
+  public DeliveryException(String message, boolean permanent, Throwable cause) {
+    this(
+        message,
+        permanent ? Outcome.PERMANENT : Outcome.TEMPORARY,
+        Duration.ZERO,
+        List.of(),
+        cause);
   }
 
   private DeliveryException(
       String message,
       Outcome outcome,
       Duration retryAfter,
-      List<String> deferred,
+      List<String> deferredRecipients,
       Throwable cause) {
     super(message, cause);
     this.outcome = outcome;
     this.retryAfter = retryAfter;
-    this.deferred = deferred.toArray(String[]::new);
+    this.deferredRecipients = deferredRecipients.toArray(String[]::new);
   }
 
   /** Returns a failure after which the alert may still have been delivered. */
@@ -68,17 +73,18 @@ public final class DeliveryException extends Exception {
    *
    * @param refused whether a recipient is refused permanently
    */
-  public static DeliveryException partly(String message, List<String> deferred, boolean refused) {
+  public static DeliveryException partial(
+      String message, List<String> deferredRecipients, boolean refused) {
     Outcome outcome = refused ? Outcome.PARTLY_REFUSED : Outcome.PARTLY_DEFERRED;
-    return new DeliveryException(message, outcome, Duration.ZERO, deferred, null);
+    return new DeliveryException(message, outcome, Duration.ZERO, deferredRecipients, null);
   }
 
   public Outcome outcome() {
     return outcome;
   }
 
-  public boolean isLasting() {
-    return outcome == Outcome.LASTING;
+  public boolean isPermanent() {
+    return outcome == Outcome.PERMANENT;
   }
 
   /** Whether some recipients have the alert, so that it must not go to all of them again. */
@@ -91,8 +97,8 @@ public final class DeliveryException extends Exception {
     return retryAfter;
   }
 
-  /** Returns the recipients for which a retry may succeed, see {@link AlertSender#only}. */
-  public List<String> deferred() {
-    return List.of(deferred);
+  /** Returns the recipients for which a retry may succeed, see {@link AlertSender#forRecipient}. */
+  public List<String> deferredRecipients() {
+    return List.of(deferredRecipients);
   }
 }

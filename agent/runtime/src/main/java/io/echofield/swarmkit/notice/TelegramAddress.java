@@ -16,7 +16,7 @@ final class TelegramAddress {
   static final String HOST = "api.telegram.org";
 
   /** Matches a Telegram address. Group 1 is the token, 2 the path, 3 the options. */
-  private static final Pattern FORM =
+  private static final Pattern URL_PATTERN =
       Pattern.compile(
           "[^:]+://(?:bot)?([0-9]{1,20}(?::|%3[Aa])[A-Za-z0-9_-]{1,128})(?:@telegram)?"
               + "(?:/([^?#]*?)/?)?(?:\\?([^#]*))?");
@@ -31,21 +31,21 @@ final class TelegramAddress {
           "thread", "topic",
           "message_thread_id", "topic");
 
-  private static final String NO_CHAT =
+  private static final String MISSING_CHAT_MESSAGE =
       "must have a bot's token and a chat; write telegram://123456:ABC/-100123, or @NAME for a"
           + " public channel";
 
   private TelegramAddress() {}
 
   static Decoded<Address> parse(String text, boolean strict) {
-    Matcher form = FORM.matcher(text);
+    Matcher form = URL_PATTERN.matcher(text);
     if (!form.matches()) {
-      return new Decoded.Rejected<>(NO_CHAT);
+      return new Decoded.Rejected<>(MISSING_CHAT_MESSAGE);
     }
-    String path = form.group(2) == null ? "" : UrlOptions.decoded(form.group(2));
-    return UrlOptions.read(form.group(3), ALIASES, strict)
+    String path = form.group(2) == null ? "" : UrlOptions.decode(form.group(2));
+    return UrlOptions.parse(form.group(3), ALIASES, strict)
         .fold(
-            options -> parse(UrlOptions.decoded(form.group(1)), path, options, strict),
+            options -> parse(UrlOptions.decode(form.group(1)), path, options, strict),
             Decoded.Rejected::new);
   }
 
@@ -57,12 +57,12 @@ final class TelegramAddress {
     if (chat.length == 2 && options.putIfAbsent("topic", chat[1]) != null) {
       return new Decoded.Rejected<>("has two topics; remove one");
     } else if (!List.of("to", "topic", "server").containsAll(options.keySet())) {
-      return new Decoded.Rejected<>(UrlOptions.unknown(List.of("topic", "server")));
+      return new Decoded.Rejected<>(UrlOptions.unknownOptionMessage(List.of("topic", "server")));
     } else if (chats.contains(",") || chats.contains("/")) {
       return new Decoded.Rejected<>(
           "must have one chat; write an address for each, and a topic as CHAT:TOPIC");
     } else if (!CHAT.matcher(chat[0]).matches()) {
-      return new Decoded.Rejected<>(NO_CHAT);
+      return new Decoded.Rejected<>(MISSING_CHAT_MESSAGE);
     } else if (!TOPIC.matcher(options.getOrDefault("topic", "1")).matches()) {
       return new Decoded.Rejected<>("must have a number as its topic; write it like -100123:45");
     }

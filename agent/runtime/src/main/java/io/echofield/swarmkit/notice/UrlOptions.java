@@ -24,7 +24,7 @@ public final class UrlOptions {
    * @param strict whether to reject a duplicate option; otherwise the last value applies
    * @throws IllegalArgumentException if there is a lone %
    */
-  static Decoded<SortedMap<String, String>> read(
+  static Decoded<SortedMap<String, String>> parse(
       String query, Map<String, String> aliases, boolean strict) {
     SortedMap<String, String> options = new TreeMap<>();
     for (String option : query == null ? new String[0] : query.split("&", -1)) {
@@ -32,9 +32,9 @@ public final class UrlOptions {
         continue;
       }
       String[] pair = option.split("=", 2);
-      String written = decoded(pair[0]).toLowerCase(Locale.ROOT);
+      String written = decode(pair[0]).toLowerCase(Locale.ROOT);
       String name = aliases.getOrDefault(written, written);
-      String value = pair.length == 1 ? "" : decoded(pair[1]);
+      String value = pair.length == 1 ? "" : decode(pair[1]);
       String before = options.put(name, value);
       if (before != null && !before.equals(value)) {
         if (name.equals("to")) {
@@ -48,12 +48,12 @@ public final class UrlOptions {
   }
 
   /** Returns the error message for an unknown option. */
-  static String unknown(List<String> known) {
+  static String unknownOptionMessage(List<String> known) {
     return "has an unknown option after the ?; valid options: " + String.join(", ", known);
   }
 
   /** Decodes percent escapes, but does not turn a plus into a space. */
-  public static String decoded(String text) {
+  public static String decode(String text) {
     return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 }

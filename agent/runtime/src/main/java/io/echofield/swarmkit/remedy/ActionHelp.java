@@ -6,7 +6,7 @@ import java.util.Map;
 /** Describes actions in one line, for people on other machines. Has no side effects. */
 public final class ActionHelp {
   /** Help for parameters of the built-in handlers. */
-  private static final Map<String, String> PARAMETERS =
+  private static final Map<String, String> HELP_BY_PARAMETER =
       Map.of(
           "text", "the message",
           "older_than", "only files that are older",
@@ -50,7 +50,7 @@ public final class ActionHelp {
   /** Returns the parameter's own help, or the default help for its name. */
   public static String of(Parameter parameter) {
     return parameter.help().isEmpty()
-        ? PARAMETERS.getOrDefault(parameter.name(), "")
+        ? HELP_BY_PARAMETER.getOrDefault(parameter.name(), "")
         : parameter.help();
   }
 }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  */
 public final class ActionProfiles {
   /** Placeholder handler name for an action of another node. */
-  private static final String ELSEWHERE = "";
+  private static final String REMOTE_HANDLER = "";
 
   private ActionProfiles() {}
 
@@ -20,20 +20,20 @@ public final class ActionProfiles {
    * Returns the actions that other members may request from this node. {@link SafetyGate} applies
    * the same rule.
    */
-  public static List<NodeProfile.Action> told(ActionCatalog catalog, FromMembers fromMembers) {
-    List<NodeProfile.Action> told = new ArrayList<>();
+  public static List<NodeProfile.Action> toProfile(ActionCatalog catalog, FromMembers fromMembers) {
+    List<NodeProfile.Action> advertised = new ArrayList<>();
     for (Action action : catalog.actions()) {
       if (!action.ownRulesOnly()) {
-        told.add(
+        advertised.add(
             new NodeProfile.Action(
                 action.name(),
                 ActionHelp.of(action),
-                action.variable().stream().map(ActionProfiles::told).toList(),
+                action.variable().stream().map(ActionProfiles::toProfile).toList(),
                 !fromMembers.allows(action.risk()),
                 catalog.isOrder(action.name())));
       }
     }
-    return told;
+    return advertised;
   }
 
   /**
@@ -44,49 +44,49 @@ public final class ActionProfiles {
     List<Action> orders = new ArrayList<>();
     for (NodeProfile.Action action : profile.actions()) {
       List<Parameter> parameters =
-          action.parameters().stream().map(ActionProfiles::parameter).toList();
+          action.parameters().stream().map(ActionProfiles::fromProfile).toList();
       RiskClass risk = action.operatorsOnly() ? RiskClass.R2 : RiskClass.R0;
       (action.order() ? orders : actions)
           .add(
-              new Action(action.name(), ELSEWHERE, risk, new TreeMap<>(), parameters)
+              new Action(action.name(), REMOTE_HANDLER, risk, new TreeMap<>(), parameters)
                   .withHelp(action.help()));
     }
-    Orders told = new Orders(false, orders, new TreeMap<>());
-    return new ActionCatalog(actions, () -> told);
+    Orders advertised = new Orders(false, orders, new TreeMap<>());
+    return new ActionCatalog(actions, () -> advertised);
   }
 
-  private static NodeProfile.Parameter told(Parameter parameter) {
+  private static NodeProfile.Parameter toProfile(Parameter parameter) {
     Parameter.Kind kind = parameter.kind();
-    NodeProfile.Kind word = NodeProfile.Kind.OTHER;
+    NodeProfile.Kind profileKind = NodeProfile.Kind.OTHER;
     long min = 0;
     long max = 0;
     List<String> choices = List.of();
     if (kind instanceof Parameter.Text text) {
-      word = NodeProfile.Kind.TEXT;
+      profileKind = NodeProfile.Kind.TEXT;
       max = text.bytesMax();
     } else if (kind instanceof Parameter.WholeNumber number) {
-      word = NodeProfile.Kind.NUMBER;
+      profileKind = NodeProfile.Kind.NUMBER;
       min = number.min();
       max = number.max();
     } else if (kind instanceof Parameter.Span span) {
-      word = NodeProfile.Kind.TIME;
+      profileKind = NodeProfile.Kind.TIME;
       min = span.minMillis();
       max = span.maxMillis();
     } else if (kind instanceof Parameter.Truth) {
-      word = NodeProfile.Kind.TRUTH;
+      profileKind = NodeProfile.Kind.TRUTH;
     } else if (kind instanceof Parameter.OneOf one) {
-      word = NodeProfile.Kind.CHOICE;
+      profileKind = NodeProfile.Kind.CHOICE;
       choices = one.words();
     } else if (kind instanceof Parameter.Argument argument) {
-      word = NodeProfile.Kind.ARGUMENT;
+      profileKind = NodeProfile.Kind.ARGUMENT;
       max = argument.bytesMax();
     } else if (kind instanceof Parameter.Below below) {
-      word = NodeProfile.Kind.PATH;
+      profileKind = NodeProfile.Kind.PATH;
       max = below.bytesMax();
     }
     return new NodeProfile.Parameter(
         parameter.name(),
-        word,
+        profileKind,
         min,
         max,
         choices,
@@ -94,22 +94,26 @@ public final class ActionProfiles {
         ActionHelp.of(parameter));
   }
 
-  private static Parameter parameter(NodeProfile.Parameter told) {
-    Parameter.Kind kind = kind(told);
+  private static Parameter fromProfile(NodeProfile.Parameter advertised) {
+    Parameter.Kind kind = kind(advertised);
     // A default that seems illegal here is still legal on the other node, so allow any value then.
-    Optional<String> usual = told.defaultValue();
-    boolean good = usual.flatMap(kind::fault).isEmpty();
-    return new Parameter(told.name(), good ? kind : new Parameter.Anything(), usual, told.help());
+    Optional<String> defaultValue = advertised.defaultValue();
+    boolean valid = defaultValue.flatMap(kind::fault).isEmpty();
+    return new Parameter(
+        advertised.name(),
+        valid ? kind : new Parameter.Anything(),
+        defaultValue,
+        advertised.help());
   }
 
-  private static Parameter.Kind kind(NodeProfile.Parameter told) {
-    int bytes = (int) Math.max(1, Math.min(Integer.MAX_VALUE, told.max()));
-    return switch (told.kind()) {
+  private static Parameter.Kind kind(NodeProfile.Parameter advertised) {
+    int bytes = (int) Math.max(1, Math.min(Integer.MAX_VALUE, advertised.max()));
+    return switch (advertised.kind()) {
       case TEXT -> new Parameter.Text(bytes);
-      case NUMBER -> new Parameter.WholeNumber(told.min(), told.max());
-      case TIME -> new Parameter.Span(told.min(), told.max());
+      case NUMBER -> new Parameter.WholeNumber(advertised.min(), advertised.max());
+      case TIME -> new Parameter.Span(advertised.min(), advertised.max());
       case TRUTH -> new Parameter.Truth();
-      case CHOICE -> new Parameter.OneOf(told.choices());
+      case CHOICE -> new Parameter.OneOf(advertised.choices());
       case ARGUMENT -> new Parameter.Argument(bytes);
       case PATH -> new Parameter.Below(bytes);
       case OTHER -> new Parameter.Anything();

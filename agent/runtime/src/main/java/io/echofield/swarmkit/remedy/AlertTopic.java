@@ -10,7 +10,7 @@ public final class AlertTopic {
   private AlertTopic() {}
 
   /** Returns why the topic is invalid for alerts, as a phrase; empty if it is valid. */
-  public static Optional<String> fault(String topic) {
+  public static Optional<String> validate(String topic) {
     boolean legal =
         !topic.isEmpty()
             && topic.length() <= CHARACTERS_MAX
@@ -25,13 +25,13 @@ public final class AlertTopic {
   }
 
   /**
-   * Like {@link #fault(String)}, and also refuses the topics that the swarm uses itself.
+   * Like {@link #validate(String)}, and also refuses the topics that the swarm uses itself.
    *
    * @param root first level of the swarm's topics
    */
-  public static Optional<String> fault(String topic, String root) {
+  public static Optional<String> validate(String topic, String root) {
     return topic.equals(root) || topic.startsWith(root + "/")
         ? Optional.of("must not be below " + root + "/, where the nodes exchange their own data")
-        : fault(topic);
+        : validate(topic);
   }
 }

@@ -12,5 +12,5 @@ public interface DryRuns {
    * Returns why an action stays a dry run until its owner confirms it, and how to confirm; empty if
    * it needs no confirmation.
    */
-  Optional<String> unconfirmed(Action action, SortedMap<String, String> parameters);
+  Optional<String> pendingConfirmation(Action action, SortedMap<String, String> parameters);
 }

@@ -30,11 +30,11 @@ public enum FromMembers {
 
   /** Whether this setting lets a plain member request an action of this class. */
   public boolean allows(RiskClass risk) {
-    return least(risk).filter(least -> compareTo(least) >= 0).isPresent();
+    return minimumFor(risk).filter(least -> compareTo(least) >= 0).isPresent();
   }
 
   /** Returns the most restrictive value that allows this class; empty if none does. */
-  static Optional<FromMembers> least(RiskClass risk) {
+  static Optional<FromMembers> minimumFor(RiskClass risk) {
     return switch (risk) {
       case R0 -> Optional.of(HARMLESS);
       case R1 -> Optional.of(REPAIRS);

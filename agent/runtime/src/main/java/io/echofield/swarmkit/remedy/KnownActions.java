@@ -9,11 +9,12 @@ import io.echofield.swarmkit.core.node.SwarmNode;
  *
  * @param complete false if the node may have others, for example because its plugins are not loaded
  */
-public record KnownActions(ActionCatalog catalog, boolean complete, Arriving arriving) {
+public record KnownActions(
+    ActionCatalog catalog, boolean complete, IncomingActions incomingActions) {
   /** Tests which actions a node is about to receive. */
-  public interface Arriving {
+  public interface IncomingActions {
     /** Whether the target is about to receive the action. Called on the driver thread. */
-    boolean include(SwarmNode node, Author target, ActionName action);
+    boolean contains(SwarmNode node, Author target, ActionName action);
   }
 
   /** Creates an instance for which no node is about to receive an action. */

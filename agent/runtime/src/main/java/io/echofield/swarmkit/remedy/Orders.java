@@ -15,9 +15,10 @@ import java.util.TreeMap;
  * concurrently with repairs.
  *
  * @param accepted the value of {@value #SETTING}
- * @param faults the reason and advice for each script that cannot be run, by file name
+ * @param errorByScript the reason and advice for each script that cannot be run, by file name
  */
-public record Orders(boolean accepted, List<Action> actions, SortedMap<String, String> faults) {
+public record Orders(
+    boolean accepted, List<Action> actions, SortedMap<String, String> errorByScript) {
   public static final String SETTING = "accept.orders";
   public static final String RESTART = "restart";
   public static final String REBOOT = "reboot";
@@ -38,7 +39,7 @@ public record Orders(boolean accepted, List<Action> actions, SortedMap<String, S
 
   public Orders {
     actions = List.copyOf(actions);
-    faults = Collections.unmodifiableSortedMap(new TreeMap<>(faults));
+    errorByScript = Collections.unmodifiableSortedMap(new TreeMap<>(errorByScript));
   }
 
   /** Whether this is an order that needs {@value #SETTING}. */
@@ -58,12 +59,12 @@ public record Orders(boolean accepted, List<Action> actions, SortedMap<String, S
     } else if (name.equals(RESTART)) {
       return FailureText.NO_SERVICE;
     }
-    return fault(missing).map(FailureText::badScript).orElse(ActionCatalog.UNSUPPORTED);
+    return scriptError(missing).map(FailureText::badScript).orElse(ActionCatalog.UNSUPPORTED);
   }
 
   /** Returns why the script for an action cannot be run, even if its file name has a suffix. */
-  public Optional<String> fault(ActionName action) {
-    return faults.entrySet().stream()
+  public Optional<String> scriptError(ActionName action) {
+    return errorByScript.entrySet().stream()
         .filter(fault -> (fault.getKey() + ".").startsWith(action + "."))
         .map(Map.Entry::getValue)
         .findFirst();

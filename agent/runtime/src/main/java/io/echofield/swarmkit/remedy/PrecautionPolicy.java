@@ -15,40 +15,43 @@ public final class PrecautionPolicy {
   static final String RESTART = "restart";
 
   /** Suffix of the reading that counts the running processes of a service. */
-  static final String PROCESSES = "_procs";
+  static final String PROCESS_COUNT_SUFFIX = "_procs";
 
-  private static final List<String> MACHINE = List.of("reboot", "poweroff");
+  private static final List<String> SHUTDOWN_HANDLERS = List.of("reboot", "poweroff");
 
-  private final SortedMap<String, List<Allowance>> limits;
+  private final SortedMap<String, List<Allowance>> limitsByName;
 
   /**
    * Creates a policy with the configured rate limits.
    *
-   * @param limits rate limits by action or handler name, which replace the defaults
+   * @param limitsByName rate limits by action or handler name, which replace the defaults
    */
-  public PrecautionPolicy(SortedMap<String, List<Allowance>> limits) {
-    this.limits = new TreeMap<>(limits);
+  public PrecautionPolicy(SortedMap<String, List<Allowance>> limitsByName) {
+    this.limitsByName = new TreeMap<>(limitsByName);
   }
 
   public Precautions precautions(Action action) {
     if (action.risk() == RiskClass.R0) {
       return Precautions.NONE;
     }
-    boolean machine = MACHINE.contains(action.handler());
-    List<Allowance> usual = machine ? Precautions.RESTART_LIMITS : Precautions.DEFAULT_LIMITS;
+    boolean stopsMachine = SHUTDOWN_HANDLERS.contains(action.handler());
+    List<Allowance> defaults =
+        stopsMachine ? Precautions.RESTART_LIMITS : Precautions.DEFAULT_LIMITS;
     List<Allowance> allowed =
-        limits.getOrDefault(action.name().text(), limits.getOrDefault(action.handler(), usual));
-    return new Precautions(true, action.risk().needsOperator(), calm(action), machine, allowed);
+        limitsByName.getOrDefault(
+            action.name().text(), limitsByName.getOrDefault(action.handler(), defaults));
+    return new Precautions(
+        true, action.risk().needsOperator(), idleReading(action), stopsMachine, allowed);
   }
 
   /**
    * Returns the reading that is 0 when the action cannot disturb anything: a service without
    * processes.
    */
-  private static Optional<String> calm(Action action) {
+  private static Optional<String> idleReading(Action action) {
     return action.handler().equals(RESTART)
         ? Optional.ofNullable(action.fixed().get("service"))
-            .map(service -> service.replace('-', '_') + PROCESSES)
+            .map(service -> service.replace('-', '_') + PROCESS_COUNT_SUFFIX)
         : Optional.empty();
   }
 }

@@ -17,16 +17,16 @@ public enum RiskClass {
   R3(Capability.R3, "destructive actions");
 
   private final Capability capability;
-  private final String actions;
+  private final String description;
 
-  RiskClass(Capability capability, String actions) {
+  RiskClass(Capability capability, String description) {
     this.capability = capability;
-    this.actions = actions;
+    this.description = description;
   }
 
   /** Returns the term that messages use for actions of this class. */
-  String actions() {
-    return actions;
+  String description() {
+    return description;
   }
 
   /** Returns the capability that a member needs to request such an action on another node. */

@@ -32,7 +32,7 @@ public final class RuleText {
   private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]{1,12}(\\.[0-9]{1,3})?");
   private static final Pattern CYCLES =
       Pattern.compile("([0-9]{1,4})(?: of ([0-9]{1,4}))? (?:cycles?|checks?|looks?)");
-  private static final Pattern BARE = Pattern.compile("[0-9]+( of [0-9]+)?");
+  private static final Pattern COUNT_WITHOUT_UNIT = Pattern.compile("[0-9]+( of [0-9]+)?");
 
   /** A comparison operator, or a run of characters without spaces and operators. */
   private static final Pattern WORD = Pattern.compile("\\s*([<>]=?|[^\\s<>]+)");
@@ -40,7 +40,7 @@ public final class RuleText {
   private record Word(String text, int column) {}
 
   private final List<Word> words = new ArrayList<>();
-  private int next;
+  private int position;
 
   private RuleText(String text) {
     Matcher matcher = WORD.matcher(text);
@@ -51,11 +51,11 @@ public final class RuleText {
   }
 
   /** A syntax error in the condition. */
-  private static final class Fault extends Exception {
+  private static final class SyntaxException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    Fault(int column, String why) {
-      super("column " + column + ": " + why);
+    SyntaxException(int column, String reason) {
+      super("column " + column + ": " + reason);
     }
   }
 
@@ -66,95 +66,100 @@ public final class RuleText {
           "a condition must have at most " + CHARACTERS_MAX + " characters");
     }
     try {
-      return new Decoded.Accepted<>(new RuleText(condition).terms());
-    } catch (Fault fault) {
+      return new Decoded.Accepted<>(new RuleText(condition).parseTerms());
+    } catch (SyntaxException fault) {
       return new Decoded.Rejected<>(fault.getMessage());
     }
   }
 
-  private List<Term> terms() throws Fault {
+  private List<Term> parseTerms() throws SyntaxException {
     List<Term> terms = new ArrayList<>();
     do {
-      terms.add(term(terms.isEmpty() ? Hold.USUAL : Hold.NOW));
+      terms.add(parseTerm(terms.isEmpty() ? Hold.USUAL : Hold.NOW));
       if (terms.size() > Rule.TERMS_MAX) {
-        throw new Fault(words.get(next - 1).column(), "at most " + Rule.TERMS_MAX + " terms");
+        throw new SyntaxException(
+            words.get(position - 1).column(), "at most " + Rule.TERMS_MAX + " terms");
       }
-    } while (take("and"));
+    } while (accept("and"));
     if (!peek().text().isEmpty()) {
-      throw new Fault(peek().column(), "expected \"for ...\", \"and\" or the end");
+      throw new SyntaxException(peek().column(), "expected \"for ...\", \"and\" or the end");
     }
     return terms;
   }
 
-  private Term term(Hold usual) throws Fault {
-    Word name = word();
+  private Term parseTerm(Hold defaultHold) throws SyntaxException {
+    Word name = nextWord();
     String reading = name.text().replace('.', '_').replace('-', '_');
     if (!Reading.isLegalName(reading)) {
-      throw new Fault(name.column(), "expected the name of a reading, like disk_pct");
+      throw new SyntaxException(name.column(), "expected the name of a reading, like disk_pct");
     }
-    take("is");
-    Word relation = word();
+    accept("is");
+    Word relation = nextWord();
     if (relation.text().equals("down") || relation.text().equals("up")) {
       if (!Reading.isLegalName(reading + Term.UP)) {
-        throw new Fault(name.column(), "expected the name of a check, like web");
+        throw new SyntaxException(name.column(), "expected the name of a check, like web");
       }
-      Hold hold = hold(usual);
+      Hold hold = parseHold(defaultHold);
       return relation.text().equals("up") ? Term.up(reading, hold) : Term.down(reading, hold);
     }
     Optional<Comparison> comparison = Comparison.ofSymbol(relation.text());
     if (comparison.isEmpty()) {
-      throw new Fault(relation.column(), "expected <, <=, > or >=, or \"down\" after a check");
+      throw new SyntaxException(
+          relation.column(), "expected <, <=, > or >=, or \"down\" after a check");
     }
-    Word number = word();
+    Word number = nextWord();
     if (!NUMBER.matcher(number.text()).matches()) {
-      throw new Fault(number.column(), "expected a number with at most three decimals");
+      throw new SyntaxException(number.column(), "expected a number with at most three decimals");
     }
     long milli = new BigDecimal(number.text()).movePointRight(3).longValueExact();
-    return new Term(reading, comparison.get(), milli, hold(usual));
+    return new Term(reading, comparison.get(), milli, parseHold(defaultHold));
   }
 
-  private Hold hold(Hold usual) throws Fault {
-    if (!take("for")) {
-      return usual;
+  private Hold parseHold(Hold defaultHold) throws SyntaxException {
+    if (!accept("for")) {
+      return defaultHold;
     }
     int column = peek().column();
     StringBuilder span = new StringBuilder();
     while (!peek().text().isEmpty() && !peek().text().equals("and")) {
-      span.append(span.isEmpty() ? "" : " ").append(word().text());
+      span.append(span.isEmpty() ? "" : " ").append(nextWord().text());
     }
     Matcher cycles = CYCLES.matcher(span);
     if (cycles.matches()) {
       int count = Integer.parseInt(cycles.group(1));
       int of = cycles.group(2) == null ? count : Integer.parseInt(cycles.group(2));
       if (count < 1 || of < count || of > Hold.CYCLES_MAX) {
-        throw new Fault(column, "expected a number of cycles, 1 to " + Hold.CYCLES_MAX);
+        throw new SyntaxException(column, "expected a number of cycles, 1 to " + Hold.CYCLES_MAX);
       }
       return Hold.some(count, of);
     }
     OptionalLong millis =
-        BARE.matcher(span).matches() ? OptionalLong.empty() : TimeSpan.millis(span.toString());
+        COUNT_WITHOUT_UNIT.matcher(span).matches()
+            ? OptionalLong.empty()
+            : TimeSpan.millis(span.toString());
     if (millis.isEmpty() || millis.getAsLong() < 1 || millis.getAsLong() > Hold.MILLIS_MAX) {
-      throw new Fault(column, "expected \"3 cycles\", \"3 of 5 cycles\" or a time like 10m");
+      throw new SyntaxException(
+          column, "expected \"3 cycles\", \"3 of 5 cycles\" or a time like 10m");
     }
     return Hold.time(millis.getAsLong());
   }
 
   private Word peek() {
-    return words.get(next);
+    return words.get(position);
   }
 
   /** Returns the next word and moves on, but never past the end. */
-  private Word word() {
+  private Word nextWord() {
     Word word = peek();
-    next = Math.min(next + 1, words.size() - 1);
+    position = Math.min(position + 1, words.size() - 1);
     return word;
   }
 
-  private boolean take(String text) {
-    boolean there = peek().text().equals(text);
-    if (there) {
-      word();
+  private boolean accept(String text) {
+    boolean matches = peek().text().equals(text);
+    if (matches) {
+      nextWord();
     }
-    return there;
+    return matches;
   }
 }

@@ -40,13 +40,13 @@ import java.util.stream.Stream;
  */
 public final class SafetyGate implements ExecutionGate {
 
-  private static final Verdict RELOADS =
+  private static final Verdict WAIT_FOR_RELOAD =
       new Wait(WaitCode.WAIT_MACHINE.reason().with("text", "it reloads its settings"));
 
   private final ActionCatalog catalog;
   private final Supplier<Orders> orders;
   private final PrecautionPolicy policy;
-  private final DryRuns rehearsals;
+  private final DryRuns dryRuns;
   private final Supplier<Situation> situation;
   private final ScriptSource scripts;
   private final InputSource inputs;
@@ -59,7 +59,7 @@ public final class SafetyGate implements ExecutionGate {
   public SafetyGate(
       ActionCatalog catalog,
       PrecautionPolicy policy,
-      DryRuns rehearsals,
+      DryRuns dryRuns,
       Supplier<Situation> situation,
       ScriptSource scripts,
       InputSource inputs) {
@@ -68,7 +68,7 @@ public final class SafetyGate implements ExecutionGate {
     this.catalog = catalog.withoutOrders();
     this.orders = catalog::orders;
     this.policy = policy;
-    this.rehearsals = rehearsals;
+    this.dryRuns = dryRuns;
     this.situation = situation;
   }
 
@@ -77,35 +77,35 @@ public final class SafetyGate implements ExecutionGate {
    *
    * @param mode applies to all tasks that run here, except for rules with a mode of their own
    * @param fromMembers what members that are not operators may request here
-   * @param paused why no action starts here at present; empty if actions may start
+   * @param pauseReason why no action starts here at present; empty if actions may start
    * @param busy whether an action runs, so that a second one waits
    * @param machine reports what else the machine is doing
    */
   public record Situation(
       RemedyMode mode,
       FromMembers fromMembers,
-      Optional<String> paused,
+      Optional<String> pauseReason,
       boolean busy,
       Machine machine) {
     private Situation forAction(boolean order) {
-      return order && mode == RemedyMode.DRY_RUN ? in(RemedyMode.AUTO) : this;
+      return order && mode == RemedyMode.DRY_RUN ? withMode(RemedyMode.AUTO) : this;
     }
 
-    private Situation in(RemedyMode other) {
-      return new Situation(other, fromMembers, paused, busy, machine);
+    private Situation withMode(RemedyMode other) {
+      return new Situation(other, fromMembers, pauseReason, busy, machine);
     }
   }
 
   /** Knows whether scripts are still arriving; must not block. */
   public interface ScriptSource {
     /** Returns why an order, or a task for an unknown action, must wait; empty if it need not. */
-    Optional<String> awaited(TaskView task, Optional<Action> order);
+    Optional<String> waitReason(TaskView task, Optional<Action> order);
   }
 
   /** Knows the input that tasks need; must not block. */
   public interface InputSource {
     /** Returns why a command cannot start with its input; empty if it can, or needs none. */
-    Optional<Verdict> missing(TaskView command);
+    Optional<Verdict> checkInput(TaskView command);
 
     /** See {@link ExecutionGate#inputFolder}. */
     default Optional<String> folder(ActionName action) {
@@ -120,20 +120,20 @@ public final class SafetyGate implements ExecutionGate {
      *
      * @param restarts whether the action restarts the machine
      */
-    Optional<String> held(boolean restarts);
+    Optional<String> holdReason(boolean restarts);
 
-    /** Like {@link #held}, but only for holds that the machine's owner requested. */
-    default Optional<String> heldByOwner() {
+    /** Like {@link #holdReason}, but only for holds that the machine's owner requested. */
+    default Optional<String> ownerHoldReason() {
       return Optional.empty();
     }
 
     /** Returns what else an order must wait for; empty if nothing. */
-    default Optional<String> ordersHeld(boolean parallel) {
+    default Optional<String> orderHoldReason(boolean parallel) {
       return Optional.empty();
     }
 
     /** Whether a settings reload is pending, during which tasks are neither started nor refused. */
-    default boolean awaitsSettings() {
+    default boolean isReloadPending() {
       return false;
     }
 
@@ -156,14 +156,14 @@ public final class SafetyGate implements ExecutionGate {
   @Override
   public Verdict judge(Request asked, Author self, Roster roster, long wallMillis) {
     Situation now = situation.get();
-    if (now.machine().awaitsSettings()) {
-      return RELOADS;
+    if (now.machine().isReloadPending()) {
+      return WAIT_FOR_RELOAD;
     }
     return judge(
         asked,
         self,
         roster,
-        asked.rule().map(rule -> now.in(mode(rule, now))).orElse(now),
+        asked.rule().map(rule -> now.withMode(mode(rule, now))).orElse(now),
         wallMillis);
   }
 
@@ -174,8 +174,8 @@ public final class SafetyGate implements ExecutionGate {
       boolean parallel,
       Author self,
       Roster roster) {
-    if (situation.get().machine().awaitsSettings()) {
-      return RELOADS;
+    if (situation.get().machine().isReloadPending()) {
+      return WAIT_FOR_RELOAD;
     }
     Optional<Action> order = orders.get().action(name);
     Optional<Action> found = order.or(() -> catalog.action(name));
@@ -186,16 +186,21 @@ public final class SafetyGate implements ExecutionGate {
     Situation now = situation.get().forAction(order.isPresent());
     Decoded<SortedMap<String, String>> checked = ActionCatalog.check(action, parameters);
     return checked
-        .fold(good -> forbidden(self, action.risk(), self, roster, now), Optional::of)
+        .fold(
+            validParameters -> checkPermission(self, action.risk(), self, roster, now),
+            Optional::of)
         .<Verdict>map(Refuse::new)
-        .or(() -> brakes(action.risk(), isRehearsal(action, checked), roster.isPaused(), now))
+        .or(
+            () ->
+                checkPausesAndMode(
+                    action.risk(), isUnconfirmedDryRun(action, checked), roster.isPaused(), now))
         .or(() -> checkMachine(action, order.isPresent(), parallel, now))
-        .orElseGet(() -> run(checked, action, order.isPresent(), now.mode()));
+        .orElseGet(() -> runVerdict(checked, action, order.isPresent(), now.mode()));
   }
 
   /** Returns the mode of a rule. A node that is off does nothing, whatever a rule says. */
   private RemedyMode mode(String rule, Situation now) {
-    return now.mode() == RemedyMode.OFF ? RemedyMode.OFF : rehearsals.mode(rule).orElse(now.mode());
+    return now.mode() == RemedyMode.OFF ? RemedyMode.OFF : dryRuns.mode(rule).orElse(now.mode());
   }
 
   @Override
@@ -210,7 +215,7 @@ public final class SafetyGate implements ExecutionGate {
 
   @Override
   public boolean isEndless(TaskView task) {
-    return order(task).filter(ScriptTimeout::isNone).isPresent();
+    return order(task).filter(ScriptTimeout::isUnlimited).isPresent();
   }
 
   /**
@@ -240,34 +245,38 @@ public final class SafetyGate implements ExecutionGate {
     RemedyMode mode = mode(rule, situation.get());
     if (mode == RemedyMode.OFF || mode == RemedyMode.DRY_RUN) {
       return Optional.of(
-          rehearsals.mode(rule).filter(mode::equals).isPresent()
+          dryRuns.mode(rule).filter(mode::equals).isPresent()
               ? WaitCode.DRY_RUN_OF_RULE.reason()
               : WaitCode.DRY_RUN_OF_NODE.reason());
     }
     return catalog
         .action(action)
-        .flatMap(this::unconfirmed)
+        .flatMap(this::pendingConfirmation)
         .map(text -> WaitCode.DRY_RUN_UNCONFIRMED.reason().with("text", text));
   }
 
   /**
    * Whether the action is an unconfirmed dry run, which changes nothing and so needs no approval.
    */
-  private boolean isRehearsal(Action action, Decoded<SortedMap<String, String>> checked) {
-    return checked.fold(good -> rehearsals.unconfirmed(action, good).isPresent(), reason -> false);
+  private boolean isUnconfirmedDryRun(Action action, Decoded<SortedMap<String, String>> checked) {
+    return checked.fold(
+        validParameters -> dryRuns.pendingConfirmation(action, validParameters).isPresent(),
+        reason -> false);
   }
 
-  private Optional<String> unconfirmed(Action action) {
+  private Optional<String> pendingConfirmation(Action action) {
     return catalog
         .check(action.name(), new TreeMap<>())
-        .fold(good -> rehearsals.unconfirmed(action, good), reason -> Optional.empty());
+        .fold(
+            validParameters -> dryRuns.pendingConfirmation(action, validParameters),
+            reason -> Optional.empty());
   }
 
   Verdict judge(Request asked, Author self, Roster roster, Situation now, long wallMillis) {
     TaskView task = asked.task();
     Optional<TransferKind> transfer = TransferKind.of(task);
     if (transfer.isPresent() && asked.rule().isEmpty()) {
-      return transfer(asked, transfer.get(), self, roster, now.forAction(true), wallMillis);
+      return judgeTransfer(asked, transfer.get(), self, roster, now.forAction(true), wallMillis);
     }
     Optional<Action> order = asked.rule().isEmpty() ? order(task) : Optional.empty();
     Optional<Action> action = order.or(() -> catalog.action(asked.action()));
@@ -275,7 +284,7 @@ public final class SafetyGate implements ExecutionGate {
     if (asked.rule().isEmpty()
         && (action.isEmpty() || order.isPresent())
         && !RemoteCommands.isRemoteCommand(task)) {
-      Optional<Verdict> early = scriptAwaited(task, order, self, roster, now, wallMillis);
+      Optional<Verdict> early = checkScriptArrived(task, order, self, roster, now, wallMillis);
       if (early.isPresent()) {
         return early.get();
       }
@@ -291,31 +300,31 @@ public final class SafetyGate implements ExecutionGate {
     Situation situation = now.forAction(order.isPresent());
     RiskClass risk = action.get().risk();
     Optional<String> forbidden =
-        forbidden(task.creator(), risk, self, roster, situation)
-            .or(() -> forbidden(task.specEntry().author(), risk, self, roster, situation));
+        checkPermission(task.creator(), risk, self, roster, situation)
+            .or(() -> checkPermission(task.specEntry().author(), risk, self, roster, situation));
     if (forbidden.isPresent()) {
       return new Refuse(forbidden.get());
     }
-    return time(task, !own && risk.needsOperator(), wallMillis)
+    return checkExpiry(task, !own && risk.needsOperator(), wallMillis)
         .or(
             () ->
-                brakes(
+                checkPausesAndMode(
                     risk,
-                    asked.approved() || isRehearsal(action.get(), checked),
+                    asked.approved() || isUnconfirmedDryRun(action.get(), checked),
                     roster.isPaused(),
                     situation))
         .or(
             () ->
                 checkMachine(action.get(), order.isPresent(), false, situation)
-                    .map(wait -> refusedLater(asked, action.get(), situation).orElse(wait)))
+                    .map(wait -> eventualRefusal(asked, action.get(), situation).orElse(wait)))
         // Check the input last, because a node fetches the input only while nothing else holds the
         // command back.
         .or(
             () ->
                 order.isPresent() && RemoteCommands.isRemoteCommand(task)
-                    ? inputs.missing(task)
+                    ? inputs.checkInput(task)
                     : Optional.empty())
-        .orElseGet(() -> run(checked, action.get(), order.isPresent(), situation.mode()));
+        .orElseGet(() -> runVerdict(checked, action.get(), order.isPresent(), situation.mode()));
   }
 
   /**
@@ -323,7 +332,7 @@ public final class SafetyGate implements ExecutionGate {
    * to the same pauses and approval as an order. One that only reads needs no approval and ignores
    * pauses, during which users investigate problems.
    */
-  private static Verdict transfer(
+  private static Verdict judgeTransfer(
       Request asked,
       TransferKind kind,
       Author self,
@@ -331,22 +340,22 @@ public final class SafetyGate implements ExecutionGate {
       Situation now,
       long wallMillis) {
     TaskView task = asked.task();
-    boolean stranger =
+    boolean unauthorised =
         Stream.of(task.creator(), task.specEntry().author())
             .anyMatch(
                 author ->
                     // A lost node cannot be the other end of a transfer.
                     roster.lostMember(author).isPresent()
-                        || forbidden(author, RiskClass.R2, self, roster, now).isPresent());
-    if (stranger) {
+                        || checkPermission(author, RiskClass.R2, self, roster, now).isPresent());
+    if (unauthorised) {
       return new Refuse("only operators of a closed swarm may ask for logs and files");
     }
-    boolean brakes = kind == TransferKind.PUT || now.mode() == RemedyMode.OFF;
-    return time(task, false, wallMillis)
+    boolean pausesApply = kind == TransferKind.PUT || now.mode() == RemedyMode.OFF;
+    return checkExpiry(task, false, wallMillis)
         .or(
             () ->
-                brakes
-                    ? brakes(RiskClass.R2, asked.approved(), roster.isPaused(), now)
+                pausesApply
+                    ? checkPausesAndMode(RiskClass.R2, asked.approved(), roster.isPaused(), now)
                     : Optional.empty())
         .orElseGet(() -> new Run(asked.parameters(), false));
   }
@@ -355,7 +364,7 @@ public final class SafetyGate implements ExecutionGate {
    * Returns a wait verdict if the task's script is still arriving, but only if the task could run
    * here as an order.
    */
-  private Optional<Verdict> scriptAwaited(
+  private Optional<Verdict> checkScriptArrived(
       TaskView task,
       Optional<Action> order,
       Author self,
@@ -364,17 +373,17 @@ public final class SafetyGate implements ExecutionGate {
       long wallMillis) {
     boolean mayRun =
         (task.target().isPresent() || order.isPresent())
-            && forbidden(task.creator(), RiskClass.R2, self, roster, now).isEmpty()
-            && time(task, false, wallMillis).filter(Refuse.class::isInstance).isEmpty();
+            && checkPermission(task.creator(), RiskClass.R2, self, roster, now).isEmpty()
+            && checkExpiry(task, false, wallMillis).filter(Refuse.class::isInstance).isEmpty();
     return mayRun
         ? scripts
-            .awaited(task, order)
+            .waitReason(task, order)
             .map(text -> new Wait(WaitCode.WAIT_MACHINE.reason().with("text", text)))
         : Optional.empty();
   }
 
   /** Returns why this author may not request an action of this class here. */
-  private static Optional<String> forbidden(
+  private static Optional<String> checkPermission(
       Author author, RiskClass risk, Author self, Roster roster, Situation situation) {
     boolean own = author.equals(self);
     if (roster.isOpen() && !own) {
@@ -390,32 +399,36 @@ public final class SafetyGate implements ExecutionGate {
     }
     boolean operator = member.get().hasCapability(Capability.OPERATOR);
     if (risk.needsOperator() && !operator) {
-      return Optional.of(FailureText.noOperator(member.get().name().text(), risk.actions()));
+      return Optional.of(FailureText.noOperator(member.get().name().text(), risk.description()));
     }
     if (!member.get().hasCapability(risk.capability())) {
-      return Optional.of(FailureText.noCapability(member.get().name().text(), risk.actions()));
+      return Optional.of(FailureText.noCapability(member.get().name().text(), risk.description()));
     }
-    return operator ? Optional.empty() : notAccepted(member.get(), risk, situation.fromMembers());
+    return operator
+        ? Optional.empty()
+        : checkAcceptSetting(member.get(), risk, situation.fromMembers());
   }
 
   /**
    * Returns why this node's setting does not let a plain member request an action that the roster
    * allows.
    */
-  private static Optional<String> notAccepted(Member member, RiskClass risk, FromMembers setting) {
+  private static Optional<String> checkAcceptSetting(
+      Member member, RiskClass risk, FromMembers setting) {
     if (setting.allows(risk)) {
       return Optional.empty();
     }
-    return FromMembers.least(risk)
+    return FromMembers.minimumFor(risk)
         .map(
             least ->
                 FailureText.bySetting(
-                    setting.word(), risk.actions(), member.name().text(), least.word()));
+                    setting.word(), risk.description(), member.name().text(), least.word()));
   }
 
-  private static Optional<Verdict> time(TaskView task, boolean dated, long wallMillis) {
+  private static Optional<Verdict> checkExpiry(
+      TaskView task, boolean needsValidClock, long wallMillis) {
     long notAfter = task.spec().notAfterSeconds();
-    if (!WallTime.isPlausible(wallMillis) && (notAfter != 0 || dated)) {
+    if (!WallTime.isPlausible(wallMillis) && (notAfter != 0 || needsValidClock)) {
       return Optional.of(new Wait(WaitCode.WAIT_CLOCK.reason()));
     }
     return task.spec().isExpired(wallMillis)
@@ -423,11 +436,11 @@ public final class SafetyGate implements ExecutionGate {
         : Optional.empty();
   }
 
-  private static Optional<Verdict> brakes(
+  private static Optional<Verdict> checkPausesAndMode(
       RiskClass risk, boolean approved, boolean paused, Situation situation) {
-    if (situation.paused().isPresent()) {
+    if (situation.pauseReason().isPresent()) {
       return Optional.of(
-          new Wait(WaitCode.WAIT_NODE_PAUSED.reason().with("text", situation.paused().get())));
+          new Wait(WaitCode.WAIT_NODE_PAUSED.reason().with("text", situation.pauseReason().get())));
     }
     if (paused && risk != RiskClass.R0) {
       return Optional.of(new Wait(WaitCode.WAIT_SWARM_PAUSED.reason()));
@@ -455,9 +468,9 @@ public final class SafetyGate implements ExecutionGate {
     }
     Optional<String> hold =
         isCommand
-            ? machine.heldByOwner()
-            : machine.held(policy.precautions(action).restartsMachine());
-    return hold.or(() -> order ? machine.ordersHeld(parallel || isCommand) : Optional.empty())
+            ? machine.ownerHoldReason()
+            : machine.holdReason(policy.precautions(action).restartsMachine());
+    return hold.or(() -> order ? machine.orderHoldReason(parallel || isCommand) : Optional.empty())
         .map(text -> new Wait(WaitCode.WAIT_MACHINE.reason().with("text", text)));
   }
 
@@ -465,13 +478,13 @@ public final class SafetyGate implements ExecutionGate {
    * Returns the refusal that a user's task would get after waiting, if any. Tasks of rules wait
    * until the rate limit allows them.
    */
-  private Optional<Verdict> refusedLater(Request asked, Action action, Situation situation) {
+  private Optional<Verdict> eventualRefusal(Request asked, Action action, Situation situation) {
     return asked.rule().isPresent()
         ? Optional.empty()
         : situation.machine().refusal(action, policy.precautions(action)).map(Refuse::new);
   }
 
-  private Verdict run(
+  private Verdict runVerdict(
       Decoded<SortedMap<String, String>> checked, Action action, boolean order, RemedyMode mode) {
     return checked.fold(
         parameters ->
@@ -479,7 +492,7 @@ public final class SafetyGate implements ExecutionGate {
                 parameters,
                 action.risk() != RiskClass.R0
                     && (mode == RemedyMode.DRY_RUN
-                        || rehearsals.unconfirmed(action, parameters).isPresent()),
+                        || dryRuns.pendingConfirmation(action, parameters).isPresent()),
                 order),
         reason -> new Refuse(reason));
   }

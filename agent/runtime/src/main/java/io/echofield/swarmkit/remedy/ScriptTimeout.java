@@ -12,7 +12,7 @@ public final class ScriptTimeout {
   private ScriptTimeout() {}
 
   /** Whether an action is a script that may run for ever. */
-  public static boolean isNone(Action action) {
+  public static boolean isUnlimited(Action action) {
     return Long.toString(NONE_MILLIS).equals(action.fixed().get(PARAMETER));
   }
 }

@@ -21,19 +21,19 @@ import java.util.regex.Pattern;
  * valid.
  */
 public final class TimeSpan {
-  private static final String BLANKS = "[\\s\\p{Zs}]*";
+  private static final String SPACES = "[\\s\\p{Zs}]*";
 
   /** A number with an optional unit. */
   private static final Pattern PART =
       Pattern.compile(
-          "([0-9]{1,9}(?:\\.[0-9]{1,3})?)" + BLANKS + "([A-Za-z]*)" + BLANKS + "(?![.,:])");
+          "([0-9]{1,9}(?:\\.[0-9]{1,3})?)" + SPACES + "([A-Za-z]*)" + SPACES + "(?![.,:])");
 
   private static final Pattern ISO = Pattern.compile("(?i)P[0-9DTHMS.]+");
 
   /**
    * Matches a span with the ambiguous unit {@code M} (minutes or months); group 1 is the number.
    */
-  private static final Pattern MONTHS = Pattern.compile("P?([0-9]{1,9})" + BLANKS + "M");
+  private static final Pattern MONTHS = Pattern.compile("P?([0-9]{1,9})" + SPACES + "M");
 
   private static final long HOUR_MILLIS = 3_600_000;
 
@@ -60,7 +60,7 @@ public final class TimeSpan {
       String span = text.strip();
       return ISO.matcher(span).matches()
           ? OptionalLong.of(exactMillis(Duration.parse(span)))
-          : sum(span);
+          : sumParts(span);
     } catch (DateTimeException | ArithmeticException e) {
       return OptionalLong.empty(); // The span overflows or has a fraction of a millisecond.
     }
@@ -80,24 +80,24 @@ public final class TimeSpan {
     return BigDecimal.valueOf(span.toNanos()).movePointLeft(6).longValueExact();
   }
 
-  private static OptionalLong sum(String text) {
+  private static OptionalLong sumParts(String text) {
     Matcher part = PART.matcher(text);
     long millis = 0;
-    long above = Long.MAX_VALUE;
+    long previousUnit = Long.MAX_VALUE;
     int end = 0;
     while (end < text.length()) {
       if (!part.region(end, text.length()).lookingAt()) {
         return OptionalLong.empty();
       }
       boolean isLast = part.end() == text.length();
-      boolean mayBeMonths = part.group(2).equals("M") && isLast && above != HOUR_MILLIS;
+      boolean mayBeMonths = part.group(2).equals("M") && isLast && previousUnit != HOUR_MILLIS;
       long unit = unitMillis(part.group(2), end == 0 && isLast);
-      if (unit == 0 || unit >= above || mayBeMonths) {
+      if (unit == 0 || unit >= previousUnit || mayBeMonths) {
         return OptionalLong.empty();
       }
       BigDecimal span = new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit));
       millis += span.longValueExact();
-      above = unit;
+      previousUnit = unit;
       end = part.end();
     }
     return end == 0 ? OptionalLong.empty() : OptionalLong.of(millis);
@@ -108,9 +108,9 @@ public final class TimeSpan {
    * several parts.
    */
   private static long unitMillis(String word, boolean alone) {
-    String meant = word.isEmpty() && alone ? "s" : word;
+    String unitName = word.isEmpty() && alone ? "s" : word;
     return UNITS.stream()
-        .filter(unit -> unit.words().matcher(meant).matches())
+        .filter(unit -> unit.words().matcher(unitName).matches())
         .mapToLong(Unit::millis)
         .findFirst()
         .orElse(0);

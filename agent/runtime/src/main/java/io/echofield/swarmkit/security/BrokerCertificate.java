@@ -45,14 +45,14 @@ public final class BrokerCertificate {
   public static final String PASSWORD_NAME = "broker.password";
 
   private static final String ALIAS = "broker";
-  private static final String DAMAGED = "recovery file: damaged: copy it again";
+  private static final String DAMAGED_MESSAGE = "recovery file: damaged: copy it again";
   private static final int FILE_BYTES_MAX = 65_536;
   private static final int PASSWORD_RANDOM_BYTES = 24;
 
   /**
    * The loopback names that every certificate includes, for clients on the broker's own machine.
    */
-  private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "::1");
+  private static final List<String> LOOPBACK_NAMES = List.of("localhost", "127.0.0.1", "::1");
 
   // Set at construction.
   private final Path keyStore;
@@ -78,12 +78,12 @@ public final class BrokerCertificate {
    * @throws KeyException if a file is damaged, accessible to other users or cannot be written
    */
   public static synchronized BrokerCertificate loadOrCreate(Path keysFolder) throws KeyException {
-    PrivateFiles.folder(keysFolder);
+    PrivateFiles.ensureFolder(keysFolder);
     Path store = keysFolder.toAbsolutePath().resolve(STORE_NAME);
     Path passwordFile = store.resolveSibling(PASSWORD_NAME);
     Optional<String> password =
         PrivateFiles.read(passwordFile, FILE_BYTES_MAX)
-            .map(content -> FileText.lenient(content.toArray()).strip());
+            .map(content -> FileText.decodeLenient(content.toArray()).strip());
     Optional<Bytes> stored = PrivateFiles.read(store, FILE_BYTES_MAX);
     try {
       if (stored.isPresent()) {
@@ -98,9 +98,10 @@ public final class BrokerCertificate {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"));
       KeyPair key = generator.generateKeyPair();
-      BrokerCertificate made = new BrokerCertificate(store, chosen, key, pem(key), new TreeSet<>());
-      made.renew(new TreeSet<>());
-      return made;
+      BrokerCertificate created =
+          new BrokerCertificate(store, chosen, key, pem(key), new TreeSet<>());
+      created.renew(new TreeSet<>());
+      return created;
     } catch (GeneralSecurityException e) {
       throw new KeyException("cannot create the broker's key: " + e.getMessage(), e);
     }
@@ -117,12 +118,12 @@ public final class BrokerCertificate {
    */
   public synchronized boolean renew(SortedSet<String> namesAndAddresses) throws KeyException {
     SortedSet<String> wanted = HostNames.usable(namesAndAddresses);
-    wanted.addAll(HostNames.usable(LOOPBACK));
+    wanted.addAll(HostNames.usable(LOOPBACK_NAMES));
     if (wanted.equals(names)) {
       return false;
     }
     try {
-      write(keyStore, Map.of(ALIAS, certified(key, wanted)));
+      write(keyStore, Map.of(ALIAS, certify(key, wanted)));
     } catch (GeneralSecurityException | IOException e) {
       throw new KeyException("cannot renew the broker's certificate: " + e.getMessage(), e);
     }
@@ -130,7 +131,7 @@ public final class BrokerCertificate {
     return true;
   }
 
-  private static ServerKey certified(KeyPair key, SortedSet<String> hosts)
+  private static ServerKey certify(KeyPair key, SortedSet<String> hosts)
       throws GeneralSecurityException {
     return new ServerKey(
         key.getPrivate(), CertificateWriter.broker(key, hosts), List.copyOf(hosts));
@@ -143,7 +144,8 @@ public final class BrokerCertificate {
     for (Map.Entry<String, ServerKey> each : byAlias.entrySet()) {
       // Leave the CA certificate out: it would add 1 kB to each handshake.
       Certificate[] chain = {each.getValue().certificate()};
-      content.setKeyEntry(each.getKey(), each.getValue().secret(), password.toCharArray(), chain);
+      content.setKeyEntry(
+          each.getKey(), each.getValue().privateKey(), password.toCharArray(), chain);
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     content.store(bytes, password.toCharArray());
@@ -151,8 +153,8 @@ public final class BrokerCertificate {
   }
 
   /** Returns the keys of lost nodes that this node serves in addition to its own. */
-  private List<ServerKey> inherited() throws KeyException {
-    Path file = keyStore.resolveSibling(ServerKeys.INHERITED_NAME);
+  private List<ServerKey> inheritedKeys() throws KeyException {
+    Path file = keyStore.resolveSibling(ServerKeys.INHERITED_FILE_NAME);
     try {
       return Files.exists(file) ? ServerKey.read(file, password) : List.of();
     } catch (GeneralSecurityException | IOException e) {
@@ -173,14 +175,14 @@ public final class BrokerCertificate {
     }
     KeyPair lost = parse(exported);
     Bytes pin = KeyPin.pinOf(lost.getPublic());
-    SortedSet<String> dialled = HostNames.usable(hosts.apply(pin));
-    dialled.removeAll(HostNames.usable(LOOPBACK));
-    dialled.add("inherited.invalid"); // RFC 5280 forbids an empty list of names.
+    SortedSet<String> hostNames = HostNames.usable(hosts.apply(pin));
+    hostNames.removeAll(HostNames.usable(LOOPBACK_NAMES));
+    hostNames.add("inherited.invalid"); // RFC 5280 forbids an empty list of names.
     Map<String, ServerKey> all = new TreeMap<>();
-    inherited().forEach(earlier -> all.put(earlier.pin().hex(), earlier));
+    inheritedKeys().forEach(earlier -> all.put(earlier.pin().hex(), earlier));
     try {
-      all.put(pin.hex(), certified(lost, dialled));
-      write(keyStore.resolveSibling(ServerKeys.INHERITED_NAME), all);
+      all.put(pin.hex(), certify(lost, hostNames));
+      write(keyStore.resolveSibling(ServerKeys.INHERITED_FILE_NAME), all);
     } catch (GeneralSecurityException | IOException e) {
       throw new KeyException("cannot store the lost broker's key: " + e.getMessage(), e);
     }
@@ -193,8 +195,8 @@ public final class BrokerCertificate {
   public List<String> exportAll() throws KeyException {
     return Stream.concat(
             Stream.of(key),
-            inherited().stream()
-                .map(one -> new KeyPair(one.certificate().getPublicKey(), one.secret())))
+            inheritedKeys().stream()
+                .map(one -> new KeyPair(one.certificate().getPublicKey(), one.privateKey())))
         .map(BrokerCertificate::export)
         .toList();
   }
@@ -218,7 +220,7 @@ public final class BrokerCertificate {
       new BrokerCertificate(old.keyStore, old.password, key, pem(key), new TreeSet<>())
           .renew(old.names());
     } catch (GeneralSecurityException e) {
-      throw new KeyException(DAMAGED, e);
+      throw new KeyException(DAMAGED_MESSAGE, e);
     }
   }
 
@@ -231,7 +233,7 @@ public final class BrokerCertificate {
           keys.generatePublic(new X509EncodedKeySpec(bytes.decode(parts[0]))),
           keys.generatePrivate(new PKCS8EncodedKeySpec(bytes.decode(parts[parts.length - 1]))));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw new KeyException(DAMAGED, e);
+      throw new KeyException(DAMAGED_MESSAGE, e);
     }
   }
 
@@ -265,7 +267,7 @@ public final class BrokerCertificate {
 
   /** Returns {@link #pin}, and then those of the inherited keys. */
   public List<Bytes> allPins() throws KeyException {
-    return Stream.concat(Stream.of(pin()), inherited().stream().map(ServerKey::pin)).toList();
+    return Stream.concat(Stream.of(pin()), inheritedKeys().stream().map(ServerKey::pin)).toList();
   }
 
   private static BrokerCertificate load(Path store, Bytes stored, String password)

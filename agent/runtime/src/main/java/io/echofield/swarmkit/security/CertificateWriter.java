@@ -22,8 +22,8 @@ import java.util.SortedSet;
  * <p>The JDK has no public class for this. Stateless.
  */
 final class CertificateWriter {
-  private static final String AUTHORITY = "EchoField broker authority";
-  private static final String BROKER = "EchoField broker";
+  private static final String AUTHORITY_NAME = "EchoField broker authority";
+  private static final String BROKER_NAME = "EchoField broker";
   private static final byte[] ECDSA_SHA256 =
       Der.sequence(Der.objectId(0x2a, 0x86, 0x48, 0xce, 0x3d, 4, 3, 2));
 
@@ -51,7 +51,7 @@ final class CertificateWriter {
   static X509Certificate authority(KeyPair key) throws GeneralSecurityException {
     byte[] mayBeAuthority = Der.sequence(TRUE);
     byte[] keyCertSign = Der.value(Der.BIT_STRING, (byte) 2, (byte) 4);
-    return signed(key, AUTHORITY, mayBeAuthority, keyCertSign, new byte[0]);
+    return sign(key, AUTHORITY_NAME, mayBeAuthority, keyCertSign, new byte[0]);
   }
 
   /**
@@ -61,12 +61,12 @@ final class CertificateWriter {
       throws GeneralSecurityException {
     byte[][] all = names.stream().map(CertificateWriter::alternativeName).toArray(byte[][]::new);
     byte[] digitalSignature = Der.value(Der.BIT_STRING, (byte) 7, (byte) 0x80);
-    byte[] bound = extension(SUBJECT_ALTERNATIVE_NAME, false, Der.sequence(all));
-    return signed(key, BROKER, Der.sequence(), digitalSignature, bound);
+    byte[] alternativeNames = extension(SUBJECT_ALTERNATIVE_NAME, false, Der.sequence(all));
+    return sign(key, BROKER_NAME, Der.sequence(), digitalSignature, alternativeNames);
   }
 
-  private static X509Certificate signed(
-      KeyPair key, String subject, byte[] constraints, byte[] usage, byte[] further)
+  private static X509Certificate sign(
+      KeyPair key, String subject, byte[] constraints, byte[] usage, byte[] extraExtensions)
       throws GeneralSecurityException {
     byte[] keyId = Arrays.copyOf(KeyPin.pinOf(key.getPublic()).toArray(), KEY_ID_BYTES);
     byte[] extensions =
@@ -75,14 +75,14 @@ final class CertificateWriter {
             extension(AUTHORITY_KEY_ID, false, Der.sequence(Der.value(0x80, keyId))),
             extension(BASIC_CONSTRAINTS, true, constraints),
             extension(KEY_USAGE, true, usage),
-            further);
+            extraExtensions);
     BigInteger serial = new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(SERIAL_BITS);
     byte[] body =
         Der.sequence(
             Der.value(0xa0, Der.value(Der.INTEGER, (byte) 2)),
             Der.value(Der.INTEGER, serial.toByteArray()),
             ECDSA_SHA256,
-            name(AUTHORITY),
+            name(AUTHORITY_NAME),
             VALIDITY,
             name(subject),
             key.getPublic().getEncoded(),
@@ -91,10 +91,10 @@ final class CertificateWriter {
     signature.initSign(key.getPrivate());
     signature.update(body);
     byte[] bits = Der.value(Der.BIT_STRING, Der.join(new byte[1], signature.sign()));
-    byte[] whole = Der.sequence(body, ECDSA_SHA256, bits);
+    byte[] encoded = Der.sequence(body, ECDSA_SHA256, bits);
     return (X509Certificate)
         CertificateFactory.getInstance("X.509")
-            .generateCertificate(new ByteArrayInputStream(whole));
+            .generateCertificate(new ByteArrayInputStream(encoded));
   }
 
   /**

@@ -43,7 +43,7 @@ final class CurveField {
   }
 
   /** Returns the canonical value, from 0 to the prime - 1. */
-  static BigInteger number(int[] limbs) {
+  static BigInteger toBigInteger(int[] limbs) {
     BigInteger number = BigInteger.ZERO;
     for (int i = LIMBS - 2; i >= 0; i -= 2) {
       long pair = ((long) limbs[i + 1] << BITS) + limbs[i];
@@ -52,15 +52,15 @@ final class CurveField {
     return number.mod(PRIME);
   }
 
-  static void plus(int[] a, int[] b, int[] to) {
+  static void plus(int[] a, int[] b, int[] result) {
     for (int i = 0; i < LIMBS; i++) {
-      to[i] = a[i] + b[i];
+      result[i] = a[i] + b[i];
     }
   }
 
-  static void minus(int[] a, int[] b, int[] to) {
+  static void minus(int[] a, int[] b, int[] result) {
     for (int i = 0; i < LIMBS; i++) {
-      to[i] = a[i] - b[i];
+      result[i] = a[i] - b[i];
     }
   }
 
@@ -84,7 +84,7 @@ final class CurveField {
    * Multiplies two field elements. Unrolled by hand, because the C1 compiler that agents use does
    * not unroll loops.
    */
-  static void times(int[] a, int[] b, int[] to) {
+  static void times(int[] a, int[] b, int[] result) {
     long a0 = a[0];
     long a1 = a[1];
     long a2 = a[2];
@@ -150,16 +150,16 @@ final class CurveField {
     c8 += (c7 >> BITS) + WRAP * (c18 & MASK);
     c9 += (c8 >> BITS) + WRAP * (c18 >> BITS);
     long lowest = (c0 & MASK) + WRAP * (c9 >> BITS);
-    to[0] = (int) (lowest & MASK);
-    to[1] = (int) ((c1 & MASK) + (lowest >> BITS));
-    to[2] = (int) (c2 & MASK);
-    to[3] = (int) (c3 & MASK);
-    to[4] = (int) (c4 & MASK);
-    to[5] = (int) (c5 & MASK);
-    to[6] = (int) (c6 & MASK);
-    to[7] = (int) (c7 & MASK);
-    to[8] = (int) (c8 & MASK);
-    to[9] = (int) (c9 & MASK);
+    result[0] = (int) (lowest & MASK);
+    result[1] = (int) ((c1 & MASK) + (lowest >> BITS));
+    result[2] = (int) (c2 & MASK);
+    result[3] = (int) (c3 & MASK);
+    result[4] = (int) (c4 & MASK);
+    result[5] = (int) (c5 & MASK);
+    result[6] = (int) (c6 & MASK);
+    result[7] = (int) (c7 & MASK);
+    result[8] = (int) (c8 & MASK);
+    result[9] = (int) (c9 & MASK);
   }
 
   /**
@@ -202,10 +202,10 @@ final class CurveField {
         lowG >>= 1;
         delta = 1 + (delta ^ swap) - swap;
       }
-      int[] nextF = combined(u, f, v, g);
-      int[] nextD = combined(u, d, v, e);
-      g = combined(q, f, r, g);
-      e = combined(q, d, r, e);
+      int[] nextF = linearCombination(u, f, v, g);
+      int[] nextD = linearCombination(u, d, v, e);
+      g = linearCombination(q, f, r, g);
+      e = linearCombination(q, d, r, e);
       f = nextF;
       d = nextD;
     }
@@ -216,18 +216,18 @@ final class CurveField {
    * Returns (u·a + v·b + m·prime) / 2^26, with the smallest non-negative m that leaves no
    * remainder. Only its top limb may be negative.
    */
-  private static int[] combined(long u, int[] a, long v, int[] b) {
-    int[] to = new int[LIMBS];
+  private static int[] linearCombination(long u, int[] a, long v, int[] b) {
+    int[] result = new int[LIMBS];
     long sum = u * a[0] + v * b[0];
     long m = (sum * INVERSE_OF_19) & MASK;
     sum -= 19 * m;
     for (int i = 1; i < LIMBS; i++) {
       sum = (sum >> BITS) + u * a[i] + v * b[i];
-      to[i - 1] = (int) (sum & MASK);
+      result[i - 1] = (int) (sum & MASK);
     }
     sum += m << TOP_BITS;
-    to[LIMBS - 2] = (int) (sum & MASK);
-    to[LIMBS - 1] = (int) (sum >> BITS);
-    return to;
+    result[LIMBS - 2] = (int) (sum & MASK);
+    result[LIMBS - 1] = (int) (sum >> BITS);
+    return result;
   }
 }

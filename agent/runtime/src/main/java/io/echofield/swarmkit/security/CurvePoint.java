@@ -76,18 +76,18 @@ final class CurvePoint {
       int[] sum = new int[LIMBS];
       int[] difference = new int[LIMBS];
       plusAndMinus(y, x, sum, difference);
-      System.arraycopy(sum, 0, limbs, at(factor, SUM), LIMBS);
-      System.arraycopy(difference, 0, limbs, at(factor, DIFFERENCE), LIMBS);
-      System.arraycopy(times(times(x, y), TWO_D), 0, limbs, at(factor, PRODUCT), LIMBS);
+      System.arraycopy(sum, 0, limbs, offsetOf(factor, SUM), LIMBS);
+      System.arraycopy(difference, 0, limbs, offsetOf(factor, DIFFERENCE), LIMBS);
+      System.arraycopy(times(times(x, y), TWO_D), 0, limbs, offsetOf(factor, PRODUCT), LIMBS);
     }
 
     private void read(int factor, int[] sum, int[] difference, int[] product) {
-      System.arraycopy(limbs, at(factor, SUM), sum, 0, LIMBS);
-      System.arraycopy(limbs, at(factor, DIFFERENCE), difference, 0, LIMBS);
-      System.arraycopy(limbs, at(factor, PRODUCT), product, 0, LIMBS);
+      System.arraycopy(limbs, offsetOf(factor, SUM), sum, 0, LIMBS);
+      System.arraycopy(limbs, offsetOf(factor, DIFFERENCE), difference, 0, LIMBS);
+      System.arraycopy(limbs, offsetOf(factor, PRODUCT), product, 0, LIMBS);
     }
 
-    private static int at(int factor, int part) {
+    private static int offsetOf(int factor, int part) {
       return ((factor - 1) * PARTS + part) * LIMBS;
     }
   }
@@ -103,9 +103,9 @@ final class CurvePoint {
    * a curve point.
    */
   static Optional<Multiples> decode(Bytes encoded) {
-    BigInteger whole = littleEndian(encoded.toArray());
-    boolean odd = whole.testBit(SIGN_BIT);
-    BigInteger y = whole.clearBit(SIGN_BIT);
+    BigInteger value = littleEndian(encoded.toArray());
+    boolean odd = value.testBit(SIGN_BIT);
+    BigInteger y = value.clearBit(SIGN_BIT);
     BigInteger y2 = y.multiply(y);
     BigInteger x2 =
         y2.subtract(BigInteger.ONE)
@@ -135,8 +135,8 @@ final class CurvePoint {
   /** Returns the encoding of RFC 8032 section 5.1.2, as a number. */
   BigInteger encoded() {
     int[] inverse = CurveField.inverse(z);
-    BigInteger own = CurveField.number(times(y, inverse));
-    return CurveField.number(times(x, inverse)).testBit(0) ? own.setBit(SIGN_BIT) : own;
+    BigInteger own = CurveField.toBigInteger(times(y, inverse));
+    return CurveField.toBigInteger(times(x, inverse)).testBit(0) ? own.setBit(SIGN_BIT) : own;
   }
 
   /** Returns whether these bytes are the encoding of this point. */

@@ -26,7 +26,7 @@ public final class Ed25519Keys {
 
   private Ed25519Keys() {}
 
-  static Bytes raw(PublicKey key) {
+  static Bytes rawBytes(PublicKey key) {
     byte[] encoded = key.getEncoded();
     return Bytes.copyOf(encoded, X509_PREFIX.size(), encoded.length);
   }
@@ -45,7 +45,7 @@ public final class Ed25519Keys {
     }
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance(ALGORITHM);
-      generator.initialize(NamedParameterSpec.ED25519, new OneSeed(seed));
+      generator.initialize(NamedParameterSpec.ED25519, new FixedSeedRandom(seed));
       KeyPair pair = generator.generateKeyPair();
       byte[] used = ((EdECPrivateKey) pair.getPrivate()).getBytes().orElseThrow();
       if (!Arrays.equals(used, seed.toArray())) {
@@ -59,11 +59,11 @@ public final class Ed25519Keys {
   }
 
   /** A random source that returns one seed, once. */
-  private static final class OneSeed extends SecureRandom {
+  private static final class FixedSeedRandom extends SecureRandom {
     private static final long serialVersionUID = 1L;
     private final transient Bytes seed;
 
-    OneSeed(Bytes seed) {
+    FixedSeedRandom(Bytes seed) {
       this.seed = seed;
     }
 

@@ -27,7 +27,7 @@ public final class Ed25519Signer implements Signer {
     KeyPair pair = Ed25519Keys.pairOf(seed);
     this.seed = seed;
     this.privateKey = pair.getPrivate();
-    this.publicKey = Ed25519Keys.raw(pair.getPublic());
+    this.publicKey = Ed25519Keys.rawBytes(pair.getPublic());
     this.author = Ed25519Verifier.keyId(publicKey);
   }
 

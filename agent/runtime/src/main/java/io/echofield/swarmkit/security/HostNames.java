@@ -30,11 +30,11 @@ final class HostNames {
    */
   static NavigableSet<String> usable(Collection<String> names) {
     NavigableSet<String> usable = new TreeSet<>();
-    names.forEach(name -> spelling(name).ifPresent(usable::add));
+    names.forEach(name -> canonicalise(name).ifPresent(usable::add));
     return usable;
   }
 
-  private static Optional<String> spelling(String text) {
+  private static Optional<String> canonicalise(String text) {
     String bare = text.split("%", 2)[0];
     if (isAddress(bare)) {
       try {

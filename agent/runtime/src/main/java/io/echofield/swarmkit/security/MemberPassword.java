@@ -28,7 +28,7 @@ public final class MemberPassword {
    *     KeyPin#pinOf}
    */
   public static String of(Signer member, Bytes brokerPin, NodeId node) {
-    return member.sign(statement(brokerPin, node)).base64Url();
+    return member.sign(signedMessage(brokerPin, node)).base64Url();
   }
 
   /**
@@ -40,14 +40,14 @@ public final class MemberPassword {
       Bytes memberPublicKey, Bytes brokerPin, NodeId node, String password) {
     try {
       Bytes signature = Bytes.copyOf(Base64.getUrlDecoder().decode(password));
-      return VERIFIER.verify(memberPublicKey, statement(brokerPin, node), signature);
+      return VERIFIER.verify(memberPublicKey, signedMessage(brokerPin, node), signature);
     } catch (IllegalArgumentException e) {
       // Treat invalid Base64url like any other wrong password.
       return false;
     }
   }
 
-  private static Bytes statement(Bytes brokerPin, NodeId node) {
+  private static Bytes signedMessage(Bytes brokerPin, NodeId node) {
     String text = PURPOSE + "\n" + brokerPin.base64Url() + "\n" + node.text();
     return Bytes.copyOf(text.getBytes(StandardCharsets.UTF_8));
   }

@@ -23,7 +23,7 @@ import java.util.Set;
  * @param owner the file's owner; compared by user ID, since one user may have two names
  */
 public record OwnedText(String text, UserPrincipal owner) {
-  private static final Set<OpenOption> READ =
+  private static final Set<OpenOption> READ_OPTIONS =
       Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
 
   /**
@@ -55,7 +55,7 @@ public record OwnedText(String text, UserPrincipal owner) {
     if (!attributes.isRegularFile()) {
       throw new FileSystemException(file.toString(), null, "not a regular file");
     }
-    try (InputStream stream = Channels.newInputStream(folder.newByteChannel(name, READ))) {
+    try (InputStream stream = Channels.newInputStream(folder.newByteChannel(name, READ_OPTIONS))) {
       return new OwnedText(PrivateText.read(stream, file, bytesMax), attributes.owner());
     }
   }

@@ -40,26 +40,26 @@ final class PointTables {
   static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** The cache shared by this process. It runs a thread only while a wide table exists. */
-  static final PointTables SHARED = new PointTables(System::nanoTime, PointTables::afterAPeriod);
+  static final PointTables SHARED = new PointTables(System::nanoTime, PointTables::runAfterPeriod);
 
   private final LongSupplier clockNanos;
-  private final Executor later;
-  private final Semaphore wideLeft = new Semaphore(WIDE_MAX);
+  private final Executor delayedExecutor;
+  private final Semaphore widePermits = new Semaphore(WIDE_MAX);
 
   // LRU cache; guarded by itself
-  private final Map<Bytes, Kept> points = BoundedMap.lru(POINTS_MAX);
+  private final Map<Bytes, CachedTables> tablesByPoint = BoundedMap.lru(POINTS_MAX);
 
   /**
    * Creates an empty set of tables.
    *
-   * @param later runs a task after a delay of about one period
+   * @param delayedExecutor runs a task after a delay of about one period
    */
-  PointTables(LongSupplier clockNanos, Executor later) {
+  PointTables(LongSupplier clockNanos, Executor delayedExecutor) {
     this.clockNanos = clockNanos;
-    this.later = later;
+    this.delayedExecutor = delayedExecutor;
   }
 
-  private static void afterAPeriod(Runnable work) {
+  private static void runAfterPeriod(Runnable work) {
     Daemons.start(
         "signature-table",
         () -> {
@@ -73,53 +73,53 @@ final class PointTables {
    * encoding of a point.
    */
   Optional<PointTable> of(Bytes encoded) {
-    Kept known;
-    synchronized (points) {
-      known = points.get(encoded);
+    CachedTables known;
+    synchronized (tablesByPoint) {
+      known = tablesByPoint.get(encoded);
     }
     return known != null
         ? Optional.of(known.use())
-        : CurvePoint.decode(encoded).map(point -> keep(encoded, new Kept(point)).use());
+        : CurvePoint.decode(encoded).map(point -> cache(encoded, new CachedTables(point)).use());
   }
 
-  private Kept keep(Bytes encoded, Kept built) {
-    synchronized (points) {
-      Kept earlier = points.putIfAbsent(encoded, built);
+  private CachedTables cache(Bytes encoded, CachedTables built) {
+    synchronized (tablesByPoint) {
+      CachedTables earlier = tablesByPoint.putIfAbsent(encoded, built);
       return earlier == null ? built : earlier;
     }
   }
 
   /** The tables of one point. */
-  private final class Kept {
+  private final class CachedTables {
     private final CurvePoint.Multiples point;
     private final PointTable narrow;
-    private volatile PointTable best;
+    private volatile PointTable currentTable;
 
     // guarded by this; while the table is wide, only review() begins a period
     private long periodStartNanos = clockNanos.getAsLong();
     private int uses;
     private boolean wide;
 
-    Kept(CurvePoint.Multiples point) {
+    CachedTables(CurvePoint.Multiples point) {
       this.point = point;
       this.narrow = PointTable.narrow(point);
-      this.best = narrow;
+      this.currentTable = narrow;
     }
 
     PointTable use() {
-      if (becomesWide()) {
-        best = PointTable.wide(point);
-        later.execute(this::review);
+      if (tryPromote()) {
+        currentTable = PointTable.wide(point);
+        delayedExecutor.execute(this::review);
       }
-      return best;
+      return currentTable;
     }
 
-    private synchronized boolean becomesWide() {
+    private synchronized boolean tryPromote() {
       if (!wide && clockNanos.getAsLong() - periodStartNanos > PERIOD_NANOS) {
         beginPeriod();
       }
       uses++;
-      if (wide || uses < BUSY_USES || !wideLeft.tryAcquire()) {
+      if (wide || uses < BUSY_USES || !widePermits.tryAcquire()) {
         return false;
       }
       wide = true;
@@ -131,10 +131,10 @@ final class PointTables {
       wide = uses >= BUSY_USES;
       beginPeriod();
       if (wide) {
-        later.execute(this::review);
+        delayedExecutor.execute(this::review);
       } else {
-        best = narrow;
-        wideLeft.release();
+        currentTable = narrow;
+        widePermits.release();
       }
     }
 

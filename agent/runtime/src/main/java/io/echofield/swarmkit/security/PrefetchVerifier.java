@@ -25,7 +25,7 @@ public final class PrefetchVerifier implements Verifier {
   static final int CHECKS_MAX = 8_192;
 
   /** Number of signatures per background task. Fewer are not worth waking a thread. */
-  static final int PORTION_CHECKS = 16;
+  static final int BATCH_SIZE = 16;
 
   /**
    * Maximum number of background threads. More threads would only wait for the one that merges the
@@ -35,11 +35,11 @@ public final class PrefetchVerifier implements Verifier {
 
   private static final long IDLE_SECONDS = 2;
 
-  private final Verifier verifier;
-  private final ThreadPoolExecutor others;
+  private final Verifier delegate;
+  private final ThreadPoolExecutor executor;
 
   // guarded by itself; by signature
-  private final Map<Bytes, Check> ahead = BoundedMap.fifo(CHECKS_MAX);
+  private final Map<Bytes, Check> checkBySignature = BoundedMap.fifo(CHECKS_MAX);
 
   private record Check(SignatureCheck expected, Future<List<Boolean>> results, int index) {}
 
@@ -48,69 +48,70 @@ public final class PrefetchVerifier implements Verifier {
    *
    * @param cores number of CPU cores; with one core, nothing is prefetched
    */
-  public PrefetchVerifier(Verifier verifier, int cores) {
-    this.verifier = verifier;
-    this.others =
+  public PrefetchVerifier(Verifier delegate, int cores) {
+    this.delegate = delegate;
+    this.executor =
         new ThreadPoolExecutor(
             THREADS_MAX,
             THREADS_MAX,
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            Daemons.named("signatures"));
-    others.allowCoreThreadTimeOut(true);
+            Daemons.threadFactory("signatures"));
+    executor.allowCoreThreadTimeOut(true);
     if (cores < 2) {
-      others.shutdown();
+      executor.shutdown();
     }
   }
 
   @Override
   public void preverify(List<SignatureCheck> checks) {
-    if (checks.size() < PORTION_CHECKS || others.isShutdown()) {
+    if (checks.size() < BATCH_SIZE || executor.isShutdown()) {
       return;
     }
-    for (int from = 0; from < checks.size(); from += PORTION_CHECKS) {
-      begin(checks.subList(from, Math.min(checks.size(), from + PORTION_CHECKS)));
+    for (int from = 0; from < checks.size(); from += BATCH_SIZE) {
+      submit(checks.subList(from, Math.min(checks.size(), from + BATCH_SIZE)));
     }
   }
 
-  private void begin(List<SignatureCheck> portion) {
-    Future<List<Boolean>> results = others.submit(() -> portion.stream().map(this::now).toList());
-    synchronized (ahead) {
-      for (int i = 0; i < portion.size(); i++) {
-        ahead.put(portion.get(i).signature(), new Check(portion.get(i), results, i));
+  private void submit(List<SignatureCheck> batch) {
+    Future<List<Boolean>> results =
+        executor.submit(() -> batch.stream().map(this::verifyNow).toList());
+    synchronized (checkBySignature) {
+      for (int i = 0; i < batch.size(); i++) {
+        checkBySignature.put(batch.get(i).signature(), new Check(batch.get(i), results, i));
       }
     }
   }
 
-  private boolean now(SignatureCheck expected) {
-    return verifier.verify(expected.publicKey(), expected.message(), expected.signature());
+  private boolean verifyNow(SignatureCheck expected) {
+    return delegate.verify(expected.publicKey(), expected.message(), expected.signature());
   }
 
   @Override
   public boolean verify(Bytes publicKey, Bytes message, Bytes signature) {
     SignatureCheck expected = new SignatureCheck(publicKey, message, signature);
-    Optional<Check> begun = take(signature).filter(check -> check.expected().equals(expected));
-    if (begun.isPresent()) {
+    Optional<Check> prefetched = take(signature).filter(check -> check.expected().equals(expected));
+    if (prefetched.isPresent()) {
       try {
-        return begun.get().results().get().get(begun.get().index());
+        return prefetched.get().results().get().get(prefetched.get().index());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt(); // Fall back to verifying on this thread.
       } catch (ExecutionException e) {
         throw new IllegalStateException("cannot verify a signature", e.getCause());
       }
     }
-    return now(expected);
+    return verifyNow(expected);
   }
 
   private Optional<Check> take(Bytes signature) {
-    synchronized (ahead) {
-      return Optional.ofNullable(ahead.remove(signature));
+    synchronized (checkBySignature) {
+      return Optional.ofNullable(checkBySignature.remove(signature));
     }
   }
 
   @Override
   public Author author(Bytes publicKey) {
-    return verifier.author(publicKey);
+    return delegate.author(publicKey);
   }
 }

@@ -26,16 +26,16 @@ public final class PrivateFiles {
    *
    * @throws KeyException if the folder is accessible to other users or cannot be created
    */
-  public static void folder(Path folder) throws KeyException {
+  public static void ensureFolder(Path folder) throws KeyException {
     try {
       if (!Files.exists(folder)) {
         AtomicFile.createFolders(folderOf(folder));
-        AtomicFile.createFolders(folder, UnixPermissions.forNew(folder, "rwx------"));
+        AtomicFile.createFolders(folder, UnixPermissions.creationAttributes(folder, "rwx------"));
       }
     } catch (IOException e) {
-      throw new KeyException("cannot create the keys folder " + folder + ": " + why(e), e);
+      throw new KeyException("cannot create the keys folder " + folder + ": " + describe(e), e);
     }
-    refuseOpen(folder, "700");
+    requirePrivate(folder, "700");
   }
 
   /**
@@ -49,8 +49,8 @@ public final class PrivateFiles {
     if (!Files.exists(file)) {
       return Optional.empty();
     }
-    refuseOpen(folderOf(file), "700");
-    refuseOpen(file, "600");
+    requirePrivate(folderOf(file), "700");
+    requirePrivate(file, "600");
     try {
       long size = Files.size(file);
       if (size > bytesMax) {
@@ -59,7 +59,7 @@ public final class PrivateFiles {
       }
       return Optional.of(Bytes.copyOf(Files.readAllBytes(file)));
     } catch (IOException e) {
-      throw new KeyException("cannot read " + file + ": " + why(e), e);
+      throw new KeyException("cannot read " + file + ": " + describe(e), e);
     }
   }
 
@@ -70,32 +70,33 @@ public final class PrivateFiles {
    */
   public static void write(Path file, Bytes content) throws KeyException {
     Path folder = folderOf(file);
-    folder(folder);
-    try (AtomicFile draft = AtomicFile.beside(file, UnixPermissions.forNew(file, "rw-------"))) {
+    ensureFolder(folder);
+    try (AtomicFile draft =
+        AtomicFile.beside(file, UnixPermissions.creationAttributes(file, "rw-------"))) {
       draft.out().write(content.toArray());
       draft.commit(file);
     } catch (IOException e) {
-      throw new KeyException("cannot write " + file + ": " + why(e), e);
+      throw new KeyException("cannot write " + file + ": " + describe(e), e);
     }
   }
 
-  private static void refuseOpen(Path path, String mode) throws KeyException {
-    if (!UnixPermissions.areKnown(path)) {
+  private static void requirePrivate(Path path, String mode) throws KeyException {
+    if (!UnixPermissions.areSupported(path)) {
       return;
     }
     try {
       Path folder = Files.isDirectory(path) ? path : folderOf(path);
-      if (UnixPermissions.isOpen(path) && UnixPermissions.areKept(folder)) {
+      if (UnixPermissions.isAccessibleToOthers(path) && UnixPermissions.areStored(folder)) {
         String text = PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
         throw new KeyException(
             path
                 + " is open to others ("
                 + text
                 + "); if nobody else can have read it, type: "
-                + ThisUser.chmod(mode, path));
+                + ThisUser.chmodCommand(mode, path));
       }
     } catch (IOException e) {
-      throw new KeyException("cannot read the permissions of " + path + ": " + why(e), e);
+      throw new KeyException("cannot read the permissions of " + path + ": " + describe(e), e);
     }
   }
 
@@ -107,7 +108,7 @@ public final class PrivateFiles {
    * Describes an I/O error. Includes the class name, because most {@code java.nio.file} exceptions
    * have only the path as their message.
    */
-  private static String why(IOException e) {
+  private static String describe(IOException e) {
     return e instanceof NoSuchFileException
         ? "no such file or folder"
         : e.getClass().getSimpleName() + " " + e.getMessage();

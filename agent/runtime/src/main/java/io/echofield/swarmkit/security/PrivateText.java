@@ -24,7 +24,7 @@ import java.util.Set;
  * File systems without such permissions are used without them.
  */
 public final class PrivateText {
-  private static final Set<PosixFilePermission> WRITE_OF_OTHERS =
+  private static final Set<PosixFilePermission> GROUP_OR_OTHERS_WRITE =
       EnumSet.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE);
 
   private PrivateText() {}
@@ -34,19 +34,19 @@ public final class PrivateText {
    *
    * @throws AccessDeniedException if it exists and other users may write to it
    */
-  public static void folder(Path folder) throws IOException {
-    AtomicFile.createFolders(folder, UnixPermissions.forNew(folder, "rwx------"));
+  public static void ensureFolder(Path folder) throws IOException {
+    AtomicFile.createFolders(folder, UnixPermissions.creationAttributes(folder, "rwx------"));
     if (othersMayWrite(folder)) {
       throw new AccessDeniedException(
           folder.toString(),
           null,
-          "other users may write to it; type: " + ThisUser.chmod("700", folder));
+          "other users may write to it; type: " + ThisUser.chmodCommand("700", folder));
     }
   }
 
   public static boolean othersMayWrite(Path folder) throws IOException {
-    return UnixPermissions.areKnown(folder)
-        && !Collections.disjoint(WRITE_OF_OTHERS, Files.getPosixFilePermissions(folder));
+    return UnixPermissions.areSupported(folder)
+        && !Collections.disjoint(GROUP_OR_OTHERS_WRITE, Files.getPosixFilePermissions(folder));
   }
 
   /** Replaces a file atomically, and returns when it is durable. */
@@ -56,9 +56,9 @@ public final class PrivateText {
 
   /** Replaces a file without syncing its folder, so a power cut may bring the old text back. */
   public static void writeCache(Path file, String text) throws IOException {
-    try (AtomicFile draft = draft(file)) {
+    try (AtomicFile draft = createTemporary(file)) {
       draft.out().write(text.getBytes(StandardCharsets.UTF_8));
-      draft.commitCache(file);
+      draft.commitWithoutFolderSync(file);
     }
   }
 
@@ -87,23 +87,23 @@ public final class PrivateText {
   }
 
   /** Produces a file's text from the path of its temporary file. */
-  public interface Maker {
+  public interface TextSupplier {
     String text(Path temporary) throws IOException;
   }
 
   /**
-   * Like {@link #write(Path, String)}; {@code maker} gets the path of the new, still empty file,
+   * Like {@link #write(Path, String)}; {@code supplier} gets the path of the new, still empty file,
    * which keeps its inode when it is moved into place.
    */
-  public static void write(Path file, Maker maker) throws IOException {
-    try (AtomicFile draft = draft(file)) {
-      draft.out().write(maker.text(draft.path()).getBytes(StandardCharsets.UTF_8));
+  public static void write(Path file, TextSupplier supplier) throws IOException {
+    try (AtomicFile draft = createTemporary(file)) {
+      draft.out().write(supplier.text(draft.path()).getBytes(StandardCharsets.UTF_8));
       draft.commit(file);
     }
   }
 
-  private static AtomicFile draft(Path file) throws IOException {
-    return AtomicFile.beside(file, UnixPermissions.forNew(file, "rw-------"));
+  private static AtomicFile createTemporary(Path file) throws IOException {
+    return AtomicFile.beside(file, UnixPermissions.creationAttributes(file, "rw-------"));
   }
 
   /**

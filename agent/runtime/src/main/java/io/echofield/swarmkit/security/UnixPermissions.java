@@ -16,7 +16,7 @@ import java.util.Set;
  * {@code chmod} changes nothing, often without an error.
  */
 public final class UnixPermissions {
-  private static final Set<PosixFilePermission> OF_OTHERS =
+  private static final Set<PosixFilePermission> GROUP_AND_OTHERS =
       EnumSet.complementOf(
           EnumSet.of(
               PosixFilePermission.OWNER_READ,
@@ -26,7 +26,7 @@ public final class UnixPermissions {
   private UnixPermissions() {}
 
   /** Whether the file system of this path has permissions; FAT on Linux claims to. */
-  public static boolean areKnown(Path path) {
+  public static boolean areSupported(Path path) {
     return path.getFileSystem().supportedFileAttributeViews().contains("posix");
   }
 
@@ -34,19 +34,19 @@ public final class UnixPermissions {
    * Returns the attributes for creating a file or folder with these permissions on the path's file
    * system; none if it does not support them.
    *
-   * @param rights a string such as {@code rw-------}
+   * @param permissions a string such as {@code rw-------}
    */
-  public static FileAttribute<?>[] forNew(Path near, String rights) {
-    return areKnown(near)
+  public static FileAttribute<?>[] creationAttributes(Path path, String permissions) {
+    return areSupported(path)
         ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(rights))
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
         }
         : new FileAttribute<?>[0];
   }
 
   /** Whether other users have any access to a file or folder. */
-  static boolean isOpen(Path path) throws IOException {
-    return Files.getPosixFilePermissions(path).stream().anyMatch(OF_OTHERS::contains);
+  static boolean isAccessibleToOthers(Path path) throws IOException {
+    return Files.getPosixFilePermissions(path).stream().anyMatch(GROUP_AND_OTHERS::contains);
   }
 
   /**
@@ -54,12 +54,12 @@ public final class UnixPermissions {
    *
    * @return true also if no file can be created there
    */
-  static boolean areKept(Path folder) {
+  static boolean areStored(Path folder) {
     try {
       // The JDK creates temporary files with owner-only permissions.
       Path trial = Files.createTempFile(folder, "rights", null);
       try {
-        return !isOpen(trial);
+        return !isAccessibleToOthers(trial);
       } finally {
         Files.delete(trial);
       }
@@ -70,6 +70,6 @@ public final class UnixPermissions {
 
   /** Whether others can read this folder because its file system stores no permissions. */
   public static boolean areMissing(Path folder) throws IOException {
-    return areKnown(folder) && isOpen(folder) && !areKept(folder);
+    return areSupported(folder) && isAccessibleToOthers(folder) && !areStored(folder);
   }
 }

@@ -24,7 +24,7 @@ public final class X25519Keys {
   public static final int KEY_BYTES = 32;
 
   /** The base point: RFC 7748 section 4.1. */
-  private static final Bytes BASE = little(BigInteger.valueOf(9));
+  private static final Bytes BASE = toLittleEndian(BigInteger.valueOf(9));
 
   private static final String ALGORITHM = "X25519";
 
@@ -39,12 +39,12 @@ public final class X25519Keys {
     if (publicKey.size() != KEY_BYTES) {
       throw new InvalidKeyException("a public key must have " + KEY_BYTES + " bytes");
     }
-    BigInteger y = number(publicKey); // drops the sign bit of x
+    BigInteger y = fromLittleEndian(publicKey); // drops the sign bit of x
     if (y.compareTo(PRIME) >= 0 || y.equals(BigInteger.ONE)) {
       throw new InvalidKeyException("this public key gives no shared secret");
     }
     BigInteger inverse = BigInteger.ONE.subtract(y).modInverse(PRIME);
-    return little(BigInteger.ONE.add(y).multiply(inverse).mod(PRIME));
+    return toLittleEndian(BigInteger.ONE.add(y).multiply(inverse).mod(PRIME));
   }
 
   /**
@@ -78,7 +78,8 @@ public final class X25519Keys {
       PrivateKey own =
           keys.generatePrivate(new XECPrivateKeySpec(NamedParameterSpec.X25519, secret.toArray()));
       PublicKey other =
-          keys.generatePublic(new XECPublicKeySpec(NamedParameterSpec.X25519, number(publicKey)));
+          keys.generatePublic(
+              new XECPublicKeySpec(NamedParameterSpec.X25519, fromLittleEndian(publicKey)));
       KeyAgreement agreement = KeyAgreement.getInstance(ALGORITHM);
       agreement.init(own);
       agreement.doPhase(other, true);
@@ -91,11 +92,11 @@ public final class X25519Keys {
   }
 
   /** Decodes a little-endian number, ignoring the highest bit (RFC 7748 section 5). */
-  private static BigInteger number(Bytes little) {
+  private static BigInteger fromLittleEndian(Bytes little) {
     return CurvePoint.littleEndian(little.toArray()).clearBit(Byte.SIZE * little.size() - 1);
   }
 
-  private static Bytes little(BigInteger number) {
+  private static Bytes toLittleEndian(BigInteger number) {
     byte[] big = number.toByteArray();
     byte[] little = new byte[KEY_BYTES];
     for (int i = 0; i < Math.min(big.length, KEY_BYTES); i++) {

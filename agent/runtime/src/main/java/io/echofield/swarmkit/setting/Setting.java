@@ -88,7 +88,7 @@ public sealed interface Setting<T> {
   /** Declares an integer setting from {@code min}, which must not be negative, to {@code max}. */
   static Single<Integer> number(String name, int byDefault, int min, int max) {
     return new Single<>(
-        name, byDefault, text -> ValueReader.whole(text, min, max), String::valueOf);
+        name, byDefault, text -> ValueReader.integer(text, min, max), String::valueOf);
   }
 
   /** Declares a duration such as {@code 30s}; all values are milliseconds. */

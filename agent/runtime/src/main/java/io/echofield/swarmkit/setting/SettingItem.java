@@ -19,12 +19,12 @@ public interface SettingItem {
   <T> Optional<T> value(String key, Function<String, Decoded<T>> parser);
 
   /**
-   * Returns the value of a required key. If it is missing, reports an error with {@code next} as
+   * Returns the value of a required key. If it is missing, reports an error with {@code advice} as
    * the advice.
    */
-  default <T> Optional<T> required(String key, Function<String, Decoded<T>> parser, String next) {
+  default <T> Optional<T> required(String key, Function<String, Decoded<T>> parser, String advice) {
     if (!has(key)) {
-      fault(key, "is missing; " + next);
+      reportError(key, "is missing; " + advice);
     }
     return value(key, parser);
   }
@@ -33,7 +33,7 @@ public interface SettingItem {
   <T> List<T> values(String key, int itemsMax, Function<String, Decoded<T>> parser);
 
   /** Returns the keys nested under a key; empty if it is missing or has a plain value. */
-  Optional<List<String>> keysBelow(String key);
+  Optional<List<String>> childKeys(String key);
 
   /** Returns the names and values below a key, such as {@code params: {size: 3}}. */
   <T> SortedMap<String, T> pairs(
@@ -43,8 +43,8 @@ public interface SettingItem {
       Function<String, Decoded<T>> parser);
 
   /** Reports an error in the item as a whole, in the form "problem; advice". */
-  void fault(String reason);
+  void reportError(String reason);
 
-  /** As {@link #fault(String)}, for one key. */
-  void fault(String key, String reason);
+  /** As {@link #reportError(String)}, for one key. */
+  void reportError(String key, String reason);
 }

@@ -9,20 +9,20 @@ public final class SettingValues {
   public static final SettingValues DEFAULTS = new SettingValues(Map.of());
 
   /** Values by setting name. Defaults are omitted, so that equal settings are equal objects. */
-  private final Map<String, Object> values;
+  private final Map<String, Object> valueByName;
 
-  private SettingValues(Map<String, Object> values) {
-    this.values = values;
+  private SettingValues(Map<String, Object> valueByName) {
+    this.valueByName = valueByName;
   }
 
   @SuppressWarnings("unchecked") // only `with` stores values, and names are unique
   public <T> T get(Setting<T> setting) {
-    return (T) values.getOrDefault(setting.name(), setting.byDefault());
+    return (T) valueByName.getOrDefault(setting.name(), setting.byDefault());
   }
 
   /** Returns a copy in which a setting has this value. */
   public <T> SettingValues with(Setting<T> setting, T value) {
-    Map<String, Object> changed = new TreeMap<>(values);
+    Map<String, Object> changed = new TreeMap<>(valueByName);
     if (value.equals(setting.byDefault())) {
       changed.remove(setting.name());
     } else {
@@ -33,17 +33,17 @@ public final class SettingValues {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof SettingValues that && values.equals(that.values);
+    return other instanceof SettingValues that && valueByName.equals(that.valueByName);
   }
 
   @Override
   public int hashCode() {
-    return values.hashCode();
+    return valueByName.hashCode();
   }
 
   /** Returns only the names of the settings, because a value may be a secret. */
   @Override
   public String toString() {
-    return values.keySet().toString();
+    return valueByName.keySet().toString();
   }
 }

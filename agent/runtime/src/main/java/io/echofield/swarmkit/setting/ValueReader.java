@@ -27,18 +27,18 @@ public final class ValueReader {
    * Regular expression for the spaces before a unit. It does not backtrack, so each run of spaces
    * is tried once.
    */
-  public static final String BLANKS = "(?<![\\s\\p{Zs}])[\\s\\p{Zs}]*+";
+  public static final String SPACES = "(?<![\\s\\p{Zs}])[\\s\\p{Zs}]*+";
 
   /** Regular expression for a per cent sign after a number. */
-  public static final String PER_CENT = BLANKS + "%";
+  public static final String PER_CENT = SPACES + "%";
 
   private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,9}(\\.[0-9]{1,3})?");
-  private static final Pattern WHOLE = Pattern.compile("[0-9]{1,9}");
+  private static final Pattern INTEGER = Pattern.compile("[0-9]{1,9}");
   private static final Pattern TOPIC_PREFIX = Pattern.compile("[^\\p{C}+#$][^\\p{C}+#]{0,199}");
   private static final Pattern LEVEL = Pattern.compile("[a-z0-9-]+");
 
   /** The keywords that mean "disabled". */
-  private static final List<String> NO = List.of("off", "none");
+  private static final List<String> DISABLED_KEYWORDS = List.of("off", "none");
 
   private static final Pattern SEPARATOR = Pattern.compile("[\\s,]+");
 
@@ -49,13 +49,14 @@ public final class ValueReader {
     OptionalLong millis = TimeSpan.millis(text);
     if (millis.isEmpty()) {
       return refused(
-          "a duration, not " + Wording.shown(text),
+          "a duration, not " + Wording.quote(text),
           TimeSpan.advice(text).orElse("write it like 30s, 5m or 2h"));
     }
     if (millis.getAsLong() < minMillis || millis.getAsLong() > maxMillis) {
       String range = Spans.text(minMillis) + " to " + Spans.text(maxMillis);
-      String next = millis.getAsLong() < minMillis ? Spans.text(minMillis) : Spans.text(maxMillis);
-      return refused(range + ", not " + Wording.shown(text), "write " + next);
+      String advice =
+          millis.getAsLong() < minMillis ? Spans.text(minMillis) : Spans.text(maxMillis);
+      return refused(range + ", not " + Wording.quote(text), "write " + advice);
     }
     return new Decoded.Accepted<>(millis.getAsLong());
   }
@@ -64,14 +65,14 @@ public final class ValueReader {
     return YesNo.of(text)
         .<Decoded<Boolean>>map(Decoded.Accepted::new)
         .orElseGet(
-            () -> refused("true or false, not " + Wording.shown(text), "write one of these words"));
+            () -> refused("true or false, not " + Wording.quote(text), "write one of these words"));
   }
 
-  public static Decoded<Integer> whole(String text, int min, int max) {
-    int number = WHOLE.matcher(text).matches() ? Integer.parseInt(text) : -1;
+  public static Decoded<Integer> integer(String text, int min, int max) {
+    int number = INTEGER.matcher(text).matches() ? Integer.parseInt(text) : -1;
     if (number < min || number > max) {
       return refused(
-          "a whole number from " + min + " to " + max + ", not " + Wording.shown(text),
+          "a whole number from " + min + " to " + max + ", not " + Wording.quote(text),
           "use a number in this range");
     }
     return new Decoded.Accepted<>(number);
@@ -85,18 +86,18 @@ public final class ValueReader {
   public static Decoded<Long> decimal(String written, long min, long max, String unit) {
     String text = written.replaceFirst(unit + "$", "");
     if (!DECIMAL.matcher(text).matches()
-        || milli(text) < min * 1_000
-        || milli(text) > max * 1_000) {
+        || toThousandths(text) < min * 1_000
+        || toThousandths(text) > max * 1_000) {
       return refused(
-          "a number from " + min + " to " + max + ", not " + Wording.shown(written),
+          "a number from " + min + " to " + max + ", not " + Wording.quote(written),
           "write it with at most three decimals and without a unit");
     }
-    return new Decoded.Accepted<>(milli(text));
+    return new Decoded.Accepted<>(toThousandths(text));
   }
 
-  public static Decoded<String> someText(String text) {
+  public static Decoded<String> nonBlank(String text) {
     return text.isBlank()
-        ? refused("a non-empty string, not " + Wording.shown(text), "set a value or remove the key")
+        ? refused("a non-empty string, not " + Wording.quote(text), "set a value or remove the key")
         : new Decoded.Accepted<>(text);
   }
 
@@ -106,7 +107,7 @@ public final class ValueReader {
           "1 to "
               + NodeId.CHARACTERS_MAX
               + " characters of a-z, 0-9 and - (not first), not "
-              + Wording.shown(text),
+              + Wording.quote(text),
           "write for example `" + NodeId.nearest(text) + "`");
     }
     return new Decoded.Accepted<>(new NodeId(text));
@@ -128,10 +129,10 @@ public final class ValueReader {
   }
 
   /** Parses one level of an MQTT topic. */
-  public static Decoded<String> level(String text, int charactersMax) {
+  public static Decoded<String> topicLevel(String text, int charactersMax) {
     if (text.length() > charactersMax || !LEVEL.matcher(text).matches()) {
       return refused(
-          "1 to " + charactersMax + " characters of a-z, 0-9 and -, not " + Wording.shown(text),
+          "1 to " + charactersMax + " characters of a-z, 0-9 and -, not " + Wording.quote(text),
           "choose another name");
     }
     return new Decoded.Accepted<>(text);
@@ -141,22 +142,27 @@ public final class ValueReader {
    * Parses one of the given keywords. YAML tools turn {@code off} into {@code false}, so any false
    * value selects {@code off} or {@code none}, if that is a keyword.
    */
-  public static <E> Decoded<E> word(String text, Map<String, E> words) {
-    E meant = words.get(text);
-    if (meant == null && YesNo.of(text).equals(Optional.of(false))) {
-      meant = NO.stream().map(words::get).filter(Objects::nonNull).findFirst().orElse(null);
+  public static <E> Decoded<E> keyword(String text, Map<String, E> words) {
+    E value = words.get(text);
+    if (value == null && YesNo.of(text).equals(Optional.of(false))) {
+      value =
+          DISABLED_KEYWORDS.stream()
+              .map(words::get)
+              .filter(Objects::nonNull)
+              .findFirst()
+              .orElse(null);
     }
-    return meant == null
+    return value == null
         ? refused(
-            "one of " + String.join(", ", words.keySet()) + ", not " + Wording.shown(text),
-            Wording.misspelt(text, words.keySet())
+            "one of " + String.join(", ", words.keySet()) + ", not " + Wording.quote(text),
+            Wording.correctionFor(text, words.keySet())
                 .map(word -> "the nearest is `" + word + "`")
                 .orElse("write one of these words"))
-        : new Decoded.Accepted<>(meant);
+        : new Decoded.Accepted<>(value);
   }
 
   /** Returns an enum's constants by keyword, in declaration order. */
-  public static <E extends Enum<E>> Map<String, E> words(
+  public static <E extends Enum<E>> Map<String, E> keywords(
       Class<E> type, Function<E, String> wordOf) {
     Map<String, E> words = new LinkedHashMap<>();
     for (E each : type.getEnumConstants()) {
@@ -165,20 +171,21 @@ public final class ValueReader {
     return words;
   }
 
-  private static long milli(String decimal) {
+  private static long toThousandths(String decimal) {
     return new BigDecimal(decimal).movePointRight(3).longValueExact();
   }
 
   /** Accepts a string that matches the pattern; see {@link #refused} for the other arguments. */
-  public static Decoded<String> matching(String text, Pattern form, String what, String next) {
-    return form.matcher(text).matches()
+  public static Decoded<String> matching(
+      String text, Pattern pattern, String expected, String advice) {
+    return pattern.matcher(text).matches()
         ? new Decoded.Accepted<>(text)
-        : refused(what + ", not " + Wording.shown(text), next);
+        : refused(expected + ", not " + Wording.quote(text), advice);
   }
 
   /** Returns an error that says what a value must be, and what to do. */
-  public static <T> Decoded<T> refused(String what, String next) {
-    return new Decoded.Rejected<>("must be " + what + "; " + next);
+  public static <T> Decoded<T> refused(String expected, String advice) {
+    return new Decoded.Rejected<>("must be " + expected + "; " + advice);
   }
 
   /** Parses the topic levels that precede the swarm's topics. A trailing slash is allowed. */
@@ -188,7 +195,7 @@ public final class ValueReader {
         ? new Decoded.Accepted<>(prefix)
         : new Decoded.Rejected<>(
             "must be topic levels without + and #, at most 200 characters, not "
-                + Wording.shown(text)
+                + Wording.quote(text)
                 + "; write them like fleet/alpha");
   }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /** Helpers for error messages: quotes user input and suggests corrections. */
 public final class Wording {
   /** Maximum length of quoted user input; longer input is truncated. */
-  private static final int SHOWN_CHARACTERS_MAX = 60;
+  private static final int QUOTED_CHARACTERS_MAX = 60;
 
   /**
    * Matches a URL that may contain secrets. Only its scheme and host (groups 1 and 2), or its
@@ -32,7 +32,7 @@ public final class Wording {
    * Quotes user input in backticks, on one line, truncated, and without control characters or the
    * secret parts of URLs.
    */
-  public static String shown(String text) {
+  public static String quote(String text) {
     String line =
         ADDRESS
             .matcher(Texts.withoutControls(text))
@@ -42,8 +42,8 @@ public final class Wording {
                         found.group(3) == null
                             ? found.group(1) + found.group(2) + "/..."
                             : found.group(3) + "..."));
-    boolean cut = line.length() > SHOWN_CHARACTERS_MAX;
-    return "`" + (cut ? line.substring(0, SHOWN_CHARACTERS_MAX) + "..." : line) + "`";
+    boolean truncated = line.length() > QUOTED_CHARACTERS_MAX;
+    return "`" + (truncated ? line.substring(0, QUOTED_CHARACTERS_MAX) + "..." : line) + "`";
   }
 
   /**
@@ -60,7 +60,7 @@ public final class Wording {
    * limit is strict because users trust a suggestion, and a merely similar word may mean the
    * opposite.
    */
-  public static Optional<String> misspelt(String word, Collection<String> known) {
+  public static Optional<String> correctionFor(String word, Collection<String> known) {
     return nearest(word, known).filter(other -> distance(word, other) <= 1);
   }
 
@@ -69,10 +69,14 @@ public final class Wording {
    * starts with the input.
    */
   public static Optional<String> similar(String word, Collection<String> known) {
-    String plain = plain(word);
+    String normalised = normalise(word);
     return nearest(word, known)
-        .filter(other -> 2 * distance(word, other) < plain.length())
-        .or(() -> known.stream().filter(other -> plain(other).startsWith(plain)).findFirst());
+        .filter(other -> 2 * distance(word, other) < normalised.length())
+        .or(
+            () ->
+                known.stream()
+                    .filter(other -> normalise(other).startsWith(normalised))
+                    .findFirst());
   }
 
   /** Whether one word is the other with a negating prefix, such as {@code insecure}. */
@@ -84,11 +88,11 @@ public final class Wording {
    * Removes case and separators, so that {@code nodeId}, {@code node-id} and {@code NODE_ID} all
    * match {@code node_id}.
    */
-  private static String plain(String word) {
+  private static String normalise(String word) {
     return word.toLowerCase(Locale.ROOT).replaceAll("[-_. ]", "");
   }
 
   private static int distance(String one, String other) {
-    return DidYouMean.distance(plain(one), plain(other));
+    return DidYouMean.distance(normalise(one), normalise(other));
   }
 }

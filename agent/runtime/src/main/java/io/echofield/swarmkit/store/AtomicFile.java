@@ -24,26 +24,26 @@ import java.util.stream.Stream;
  * <p>The static methods return when their change is durable.
  */
 public final class AtomicFile implements Closeable {
-  private final Path draft;
+  private final Path tempFile;
   private final FileChannel channel;
   private boolean committed;
 
   /** Creates an empty temporary file, replacing any that a killed process left behind. */
-  public AtomicFile(Path draft, FileAttribute<?>... rights) throws IOException {
-    Files.deleteIfExists(draft);
-    this.draft = draft;
+  public AtomicFile(Path tempFile, FileAttribute<?>... attributes) throws IOException {
+    Files.deleteIfExists(tempFile);
+    this.tempFile = tempFile;
     // CREATE_NEW never follows a symbolic link that another user created under this name.
-    this.channel = FileChannel.open(draft, Set.of(CREATE_NEW, WRITE), rights);
+    this.channel = FileChannel.open(tempFile, Set.of(CREATE_NEW, WRITE), attributes);
   }
 
   /** Creates the temporary file {@code FILE.new}. */
-  public static AtomicFile beside(Path file, FileAttribute<?>... rights) throws IOException {
-    return new AtomicFile(file.resolveSibling(file.getFileName() + ".new"), rights);
+  public static AtomicFile beside(Path file, FileAttribute<?>... attributes) throws IOException {
+    return new AtomicFile(file.resolveSibling(file.getFileName() + ".new"), attributes);
   }
 
   /** Replaces a file atomically, using a temporary file in the same folder. */
-  public static void write(Path draft, Path file, byte[] content) throws IOException {
-    try (AtomicFile fresh = new AtomicFile(draft)) {
+  public static void write(Path tempFile, Path file, byte[] content) throws IOException {
+    try (AtomicFile fresh = new AtomicFile(tempFile)) {
       fresh.out().write(content);
       fresh.commit(file);
     }
@@ -52,35 +52,35 @@ public final class AtomicFile implements Closeable {
   /** Renames a file within its folder, replacing any existing target. Its content is not synced. */
   public static void rename(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    syncName(to);
+    syncParent(to);
   }
 
   /** Deletes a file; returns whether it existed. */
   public static boolean delete(Path file) throws IOException {
     boolean existed = Files.deleteIfExists(file);
     if (existed) {
-      syncName(file);
+      syncParent(file);
     }
     return existed;
   }
 
   /** Creates a folder and any missing parents. */
-  public static void createFolders(Path folder, FileAttribute<?>... rights) throws IOException {
+  public static void createFolders(Path folder, FileAttribute<?>... attributes) throws IOException {
     List<Path> missing =
         Stream.iterate(folder.toAbsolutePath(), Objects::nonNull, Path::getParent)
             .takeWhile(each -> !Files.isDirectory(each))
             .toList();
     if (!missing.isEmpty()) {
-      Files.createDirectories(folder, rights);
+      Files.createDirectories(folder, attributes);
     }
     for (Path each : missing) {
-      syncName(each);
+      syncParent(each);
     }
   }
 
   /** Returns the path of the temporary file, which keeps its inode when it is committed. */
   public Path path() {
-    return draft;
+    return tempFile;
   }
 
   /** Returns an unbuffered stream to the temporary file. Do not close it. */
@@ -95,15 +95,15 @@ public final class AtomicFile implements Closeable {
 
   /** Gives the temporary file its final name in the same folder; returns when that is durable. */
   public void commit(Path file) throws IOException {
-    commitCache(file);
-    syncName(file);
+    commitWithoutFolderSync(file);
+    syncParent(file);
   }
 
   /** Commits without syncing the folder, so a power cut may bring the old content back. */
-  public void commitCache(Path file) throws IOException {
+  public void commitWithoutFolderSync(Path file) throws IOException {
     sync(); // Sync before the rename, or a power cut could leave the file without its content.
     channel.close();
-    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
     committed = true;
   }
 
@@ -111,12 +111,12 @@ public final class AtomicFile implements Closeable {
   public void close() throws IOException {
     try (channel) {
       if (!committed) {
-        Files.deleteIfExists(draft);
+        Files.deleteIfExists(tempFile);
       }
     }
   }
 
-  private static void syncName(Path file) throws IOException {
+  private static void syncParent(Path file) throws IOException {
     FolderSync.force(file.toAbsolutePath().getParent());
   }
 }

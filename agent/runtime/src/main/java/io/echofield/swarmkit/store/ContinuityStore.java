@@ -10,12 +10,12 @@ import java.io.IOException;
  */
 public interface ContinuityStore {
   /** Returns the record as it is now; an unreadable one is reported as damaged. Never throws. */
-  ContinuityFound look();
+  ContinuityFound load();
 
   /**
    * Replaces the record durably and atomically.
    *
    * @throws IOException if the new record is not durable; the old one may still be there
    */
-  void keep(Continuity record) throws IOException;
+  void save(Continuity record) throws IOException;
 }

@@ -27,7 +27,7 @@ public final class FolderSync {
     } catch (AccessDeniedException e) {
       // The folder cannot be listed, or the system is Windows.
     } catch (IOException e) {
-      if (!neverSyncs(folder)) {
+      if (!isFolderSyncUnsupported(folder)) {
         throw e;
       }
     }
@@ -38,16 +38,16 @@ public final class FolderSync {
    * this from a failing disk only by a translated message; but this error is permanent, and files
    * can still be synced.
    */
-  private static boolean neverSyncs(Path folder) {
+  private static boolean isFolderSyncUnsupported(Path folder) {
     try {
       sync(folder, StandardOpenOption.READ);
       return false;
     } catch (IOException again) {
-      return syncsFiles(folder);
+      return canSyncFiles(folder);
     }
   }
 
-  private static boolean syncsFiles(Path folder) {
+  private static boolean canSyncFiles(Path folder) {
     try {
       Path trial = Files.createTempFile(folder, ".sync", null);
       try {
@@ -62,8 +62,8 @@ public final class FolderSync {
     }
   }
 
-  private static void sync(Path path, StandardOpenOption how) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, how)) {
+  private static void sync(Path path, StandardOpenOption mode) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, mode)) {
       channel.force(true);
     }
   }

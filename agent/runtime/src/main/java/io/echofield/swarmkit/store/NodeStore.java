@@ -49,12 +49,12 @@ public interface NodeStore extends AutoCloseable {
    *
    * @throws StoreException if there is no space for it; nothing has changed then
    */
-  default Compacted compact() throws StoreException {
-    return new Compacted(sizeBytes(), sizeBytes());
+  default CompactionResult compact() throws StoreException {
+    return new CompactionResult(sizeBytes(), sizeBytes());
   }
 
   /** The store's size on disk before and after a compaction. */
-  record Compacted(long bytesBefore, long bytesAfter) {}
+  record CompactionResult(long bytesBefore, long bytesAfter) {}
 
   /**
    * Ensures that there is space for a commit of these writes, and changes nothing else.
@@ -66,11 +66,11 @@ public interface NodeStore extends AutoCloseable {
   /**
    * Checks whether the disk accepts writes now; changes no stored data.
    *
-   * @param byWriting whether to make a few bytes durable; otherwise only the file system is asked,
+   * @param testWrite whether to make a few bytes durable; otherwise only the file system is asked,
    *     which does not wake a sleeping disk
    * @throws StoreException if the disk refuses writes; stored data can still be read
    */
-  default void checkDisk(boolean byWriting) throws StoreException {}
+  default void checkDisk(boolean testWrite) throws StoreException {}
 
   /** Returns the files in use that are no longer in the folder. Thread-safe; takes no lock. */
   default List<Path> lostFiles() {

@@ -29,10 +29,10 @@ public final class CallThreads implements Executor {
   public static final int CALLS_MAX = 128;
 
   /** How long a request may wait for its client while other requests wait for a thread. */
-  public static final long PATIENCE_MILLIS = 5_000;
+  public static final long SLOW_CLIENT_TIMEOUT_MILLIS = 5_000;
 
   private static final long IDLE_MILLIS = 10_000;
-  private static final long LAST_PATIENCE_NANOS = 1_000_000_000;
+  private static final long SHUTDOWN_CLIENT_TIMEOUT_NANOS = 1_000_000_000;
 
   /**
    * Stack size of the pool's threads, as the launcher sets it. Programs that embed an agent have a
@@ -43,24 +43,24 @@ public final class CallThreads implements Executor {
   // Set at construction.
   private final String name;
   private final int callsMax;
-  private final long patienceNanos;
+  private final long slowClientTimeoutNanos;
 
   // Guarded by this.
-  private final Deque<Runnable> waiting = new ArrayDeque<>();
+  private final Deque<Runnable> queue = new ArrayDeque<>();
   private final Set<CallThread> threads = new LinkedHashSet<>();
-  private int idle;
-  private boolean looks;
+  private int idleThreads;
+  private boolean checkScheduled;
   private boolean closed;
 
   /** Creates a pool whose threads have the given name. */
   public CallThreads(String name) {
-    this(name, CALLS_MAX, PATIENCE_MILLIS);
+    this(name, CALLS_MAX, SLOW_CLIENT_TIMEOUT_MILLIS);
   }
 
-  CallThreads(String name, int callsMax, long patienceMillis) {
+  CallThreads(String name, int callsMax, long slowClientTimeoutMillis) {
     this.name = name;
     this.callsMax = callsMax;
-    this.patienceNanos = TimeUnit.MILLISECONDS.toNanos(patienceMillis);
+    this.slowClientTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(slowClientTimeoutMillis);
   }
 
   /**
@@ -68,16 +68,16 @@ public final class CallThreads implements Executor {
    * client. This part is never interrupted, because an interrupt would close the files that it
    * reads.
    */
-  public static <T> T work(Supplier<T> part) {
+  public static <T> T runUninterrupted(Supplier<T> part) {
     if (!(Thread.currentThread() instanceof CallThread thread)) {
       return part.get();
     }
-    boolean outermost = thread.works();
+    boolean outermost = thread.markWorking();
     try {
       return part.get();
     } finally {
       if (outermost) {
-        thread.waits();
+        thread.markWaiting();
       }
     }
   }
@@ -93,20 +93,20 @@ public final class CallThreads implements Executor {
     if (closed) {
       throw new RejectedExecutionException("the port is closed");
     }
-    if (idle == 0 && threads.size() >= callsMax) {
+    if (idleThreads == 0 && threads.size() >= callsMax) {
       // Serve the newest request first, so that its wait does not grow with the number of slow
       // clients.
-      waiting.addFirst(call);
-      makeRoom();
+      queue.addFirst(call);
+      abortSlowCalls();
       return;
     }
-    waiting.addLast(call);
-    if (idle >= waiting.size()) {
+    queue.addLast(call);
+    if (idleThreads >= queue.size()) {
       notify();
     } else if (threads.size() < callsMax) {
       startThread();
     } else {
-      makeRoom();
+      abortSlowCalls();
     }
   }
 
@@ -119,80 +119,80 @@ public final class CallThreads implements Executor {
       // The system allows no more threads, so make do with the existing ones.
       threads.remove(thread);
       if (threads.isEmpty()) {
-        waiting.clear();
+        queue.clear();
         throw e;
       }
-      makeRoom();
+      abortSlowCalls();
     }
   }
 
   /** Aborts up to one slow request for each queued one, and schedules the next check. */
-  private synchronized void makeRoom() {
+  private synchronized void abortSlowCalls() {
     long now = System.nanoTime();
     List<CallThread> slow =
         threads.stream()
-            .filter(thread -> thread.waits)
-            .sorted(Comparator.comparingLong(thread -> thread.sinceNanos - now))
-            .limit(waiting.size())
+            .filter(thread -> thread.waitingForClient)
+            .sorted(Comparator.comparingLong(thread -> thread.waitStartNanos - now))
+            .limit(queue.size())
             .toList();
     for (CallThread thread : slow) {
-      long left = thread.sinceNanos + patienceNanos - now;
+      long left = thread.waitStartNanos + slowClientTimeoutNanos - now;
       if (left > 0) {
-        lookAgain(left);
+        scheduleCheck(left);
         return;
       }
-      thread.endCall();
+      thread.abortCall();
     }
-    if (!waiting.isEmpty()) {
-      lookAgain(patienceNanos);
+    if (!queue.isEmpty()) {
+      scheduleCheck(slowClientTimeoutNanos);
     }
   }
 
-  private void lookAgain(long nanos) {
-    if (!looks) {
-      looks = true;
+  private void scheduleCheck(long nanos) {
+    if (!checkScheduled) {
+      checkScheduled = true;
       CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
-          .execute(this::look);
+          .execute(this::runCheck);
     }
   }
 
-  private synchronized void look() {
-    looks = false;
-    if (!waiting.isEmpty()) {
-      makeRoom();
+  private synchronized void runCheck() {
+    checkScheduled = false;
+    if (!queue.isEmpty()) {
+      abortSlowCalls();
     }
   }
 
   /** Returns the next call for a thread; empty if the thread is no longer needed. */
   private synchronized Optional<Runnable> next(CallThread thread) {
-    thread.waits = false;
+    thread.waitingForClient = false;
     // Clear an interrupt that was meant for the previous request.
     boolean unused = Thread.interrupted();
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
-    idle++;
+    idleThreads++;
     try {
       long left = end - System.nanoTime();
-      while (waiting.isEmpty() && !closed && left > 0) {
+      while (queue.isEmpty() && !closed && left > 0) {
         TimeUnit.NANOSECONDS.timedWait(this, left);
         left = end - System.nanoTime();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The pool is being closed.
     } finally {
-      idle--;
+      idleThreads--;
     }
-    Optional<Runnable> call = Optional.ofNullable(waiting.poll());
-    thread.sinceNanos = System.nanoTime();
-    thread.waits = call.isPresent();
+    Optional<Runnable> call = Optional.ofNullable(queue.poll());
+    thread.waitStartNanos = System.nanoTime();
+    thread.waitingForClient = call.isPresent();
     return call;
   }
 
-  private synchronized void ended(CallThread thread) {
+  private synchronized void onThreadExit(CallThread thread) {
     threads.remove(thread);
     if (closed) {
       notifyAll();
     }
-    if (!waiting.isEmpty()) {
+    if (!queue.isEmpty()) {
       startThread(); // Replace a thread that died from an exception.
     }
   }
@@ -208,11 +208,11 @@ public final class CallThreads implements Executor {
     notifyAll();
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     while (!threads.isEmpty() && System.nanoTime() - end < 0) {
-      long slow = System.nanoTime() - LAST_PATIENCE_NANOS;
+      long slow = System.nanoTime() - SHUTDOWN_CLIENT_TIMEOUT_NANOS;
       threads.stream()
-          .filter(thread -> thread.waits && thread.sinceNanos - slow < 0)
-          .forEach(CallThread::endCall);
-      TimeUnit.NANOSECONDS.timedWait(this, LAST_PATIENCE_NANOS / 10);
+          .filter(thread -> thread.waitingForClient && thread.waitStartNanos - slow < 0)
+          .forEach(CallThread::abortCall);
+      TimeUnit.NANOSECONDS.timedWait(this, SHUTDOWN_CLIENT_TIMEOUT_NANOS / 10);
     }
     return threads.isEmpty();
   }
@@ -220,7 +220,7 @@ public final class CallThreads implements Executor {
   /** Accepts no more calls, and interrupts the current ones. */
   public synchronized void close() {
     closed = true;
-    waiting.clear();
+    queue.clear();
     notifyAll();
     threads.forEach(Thread::interrupt);
   }
@@ -232,8 +232,8 @@ public final class CallThreads implements Executor {
 
   private final class CallThread extends Thread {
     // guarded by the pool
-    private long sinceNanos;
-    private boolean waits;
+    private long waitStartNanos;
+    private boolean waitingForClient;
 
     CallThread() {
       super(null, null, name, STACK_BYTES);
@@ -247,30 +247,30 @@ public final class CallThreads implements Executor {
           call.get().run();
         }
       } finally {
-        ended(this);
+        onThreadExit(this);
       }
     }
 
     /** Closes the connection that the thread reads or writes. */
-    private void endCall() {
-      waits = false;
+    private void abortCall() {
+      waitingForClient = false;
       interrupt();
     }
 
     /** Marks the thread as working, and returns whether it was waiting for its client until now. */
-    private boolean works() {
+    private boolean markWorking() {
       synchronized (CallThreads.this) {
-        boolean before = waits;
-        waits = false;
+        boolean before = waitingForClient;
+        waitingForClient = false;
         // Clear a pending abort: the request has arrived in full, so the client gets its response.
         return Thread.interrupted() || before;
       }
     }
 
-    private void waits() {
+    private void markWaiting() {
       synchronized (CallThreads.this) {
-        sinceNanos = System.nanoTime();
-        waits = true;
+        waitStartNanos = System.nanoTime();
+        waitingForClient = true;
       }
     }
   }

@@ -57,7 +57,7 @@ public final class HttpPort {
       CallThreads threads,
       Predicate<InetAddress> callers)
       throws IOException {
-    limitServers();
+    configureJdkServer();
     if (tls.isEmpty()) {
       HttpServer plain = HttpServer.create(address, 0);
       plain.setExecutor(threads);
@@ -65,8 +65,8 @@ public final class HttpPort {
     }
     tls.get().getServerSessionContext().setSessionCacheSize(CONNECTIONS_MAX);
     boolean direct = address.getAddress() != null && address.getAddress().isLoopbackAddress();
-    InetSocketAddress inside = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    HttpsServer secure = HttpsServer.create(direct ? address : inside, 0);
+    InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    HttpsServer secure = HttpsServer.create(direct ? address : loopback, 0);
     secure.setHttpsConfigurator(new HttpsConfigurator(tls.get()));
     secure.setExecutor(threads);
     try {
@@ -74,7 +74,7 @@ public final class HttpPort {
           secure,
           direct
               ? Optional.empty()
-              : Optional.of(Relay.bind(address, secure.getAddress()).only(callers)));
+              : Optional.of(Relay.bind(address, secure.getAddress()).restrictTo(callers)));
     } catch (IOException | RuntimeException e) {
       secure.stop(0);
       throw e;
@@ -115,17 +115,17 @@ public final class HttpPort {
    * Sets the JDK server's limits as system properties. {@link #bind} also does this. Call it before
    * creating a TLS context, because the JDK reads one of the properties at that point.
    */
-  public static void limitServers() {
+  public static void configureJdkServer() {
     // With TCP_NODELAY, responses take 1 ms instead of 45: by default the JDK's server waits for
     // delayed acknowledgements.
     System.setProperty("sun.net.httpserver.nodelay", "true");
-    Properties given = System.getProperties();
-    given.putIfAbsent("jdk.httpserver.maxConnections", String.valueOf(CONNECTIONS_MAX));
-    given.putIfAbsent("sun.net.httpserver.maxReqTime", String.valueOf(CALL_SECONDS_MAX));
-    given.putIfAbsent("sun.net.httpserver.idleInterval", String.valueOf(IDLE_SECONDS_MAX));
+    Properties properties = System.getProperties();
+    properties.putIfAbsent("jdk.httpserver.maxConnections", String.valueOf(CONNECTIONS_MAX));
+    properties.putIfAbsent("sun.net.httpserver.maxReqTime", String.valueOf(CALL_SECONDS_MAX));
+    properties.putIfAbsent("sun.net.httpserver.idleInterval", String.valueOf(IDLE_SECONDS_MAX));
     // By default a thread wakes every second to look for calls that take too long.
-    given.putIfAbsent("sun.net.httpserver.timerMillis", "10000");
+    properties.putIfAbsent("sun.net.httpserver.timerMillis", "10000");
     // Sessions in memory halve the bytes of a resumed TLS handshake: a ticket has 1 kB.
-    given.putIfAbsent("jdk.tls.server.enableSessionTicketExtension", "false");
+    properties.putIfAbsent("jdk.tls.server.enableSessionTicketExtension", "false");
   }
 }

@@ -14,16 +14,16 @@ public final class HttpText {
   }
 
   /** Returns the value of an HTTP Basic authorisation header. */
-  public static String basicLogin(String user, String password) {
-    byte[] both = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
-    return "Basic " + Base64.getEncoder().encodeToString(both);
+  public static String basicAuth(String user, String password) {
+    byte[] credentials = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
+    return "Basic " + Base64.getEncoder().encodeToString(credentials);
   }
 
   /**
    * Decodes percent escapes, but does not turn a plus into a space. A string with an invalid escape
    * is returned unchanged.
    */
-  public static String decoded(String text) {
+  public static String decode(String text) {
     try {
       return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {

@@ -17,14 +17,14 @@ public record LoginPage(String url, String site, boolean certain) {
   public static final String REASON = "this network asks for a login first";
 
   /** Hint to append to a certificate error, which is how a captive portal shows itself over TLS. */
-  public static final String MAYBE =
+  public static final String CAPTIVE_PORTAL_HINT =
       "; if the network here asks for a login, any http:// page in a browser shows it";
 
   /** "Network Authentication Required". Source: RFC 6585 section 6. */
   private static final int LOGIN_REQUIRED = 511;
 
   /** The HTTP statuses of temporary redirects. A server that has moved uses permanent ones. */
-  private static final Set<Integer> TEMPORARY = Set.of(302, 303, 307);
+  private static final Set<Integer> TEMPORARY_REDIRECTS = Set.of(302, 303, 307);
 
   private static final int URL_CHARACTERS_MAX = 200;
 
@@ -33,17 +33,17 @@ public record LoginPage(String url, String site, boolean certain) {
    * temporary redirect to another host without TLS. With TLS, only the real server can respond.
    *
    * @param location the redirect target, as received
-   * @param asked the requested address, with any scheme
+   * @param requestedUrl the requested address, with any scheme
    */
-  public static Optional<LoginPage> of(int status, Optional<String> location, String asked) {
-    Optional<URI> server = uri(asked);
-    Optional<URI> page = location.flatMap(LoginPage::uri).filter(LoginPage::isWeb);
+  public static Optional<LoginPage> of(int status, Optional<String> location, String requestedUrl) {
+    Optional<URI> server = parseUri(requestedUrl);
+    Optional<URI> page = location.flatMap(LoginPage::parseUri).filter(LoginPage::isWeb);
     if (status == LOGIN_REQUIRED) {
       // Without a location, any plain HTTP address leads to the login page.
-      return page.or(() -> server.map(LoginPage::plain)).map(to -> page(to, true));
+      return page.or(() -> server.map(LoginPage::toPlainHttp)).map(to -> page(to, true));
     }
     boolean plain = server.filter(from -> from.getScheme().matches("http|ws")).isPresent();
-    if (!TEMPORARY.contains(status) || !plain) {
+    if (!TEMPORARY_REDIRECTS.contains(status) || !plain) {
       return Optional.empty();
     }
     return page.filter(to -> !to.getHost().equalsIgnoreCase(server.orElseThrow().getHost()))
@@ -55,20 +55,20 @@ public record LoginPage(String url, String site, boolean certain) {
     return new LoginPage(printable(page.toString()), printable(site), certain);
   }
 
-  private static URI plain(URI any) {
-    return URI.create("http://" + any.getRawAuthority());
+  private static URI toPlainHttp(URI address) {
+    return URI.create("http://" + address.getRawAuthority());
   }
 
   /**
    * Returns advice for the user.
    *
-   * @param user the component that requested the address, such as "the link"
+   * @param requester the component that requested the address, such as "the link"
    */
-  public String next(String user) {
+  public String advice(String requester) {
     return "open "
         + url
         + " in a browser"
-        + (certain ? "" : "; if it asks for no login, give " + user + " that address");
+        + (certain ? "" : "; if it asks for no login, give " + requester + " that address");
   }
 
   /** Makes an address from the network safe for a line of the log or a terminal. */
@@ -79,14 +79,15 @@ public record LoginPage(String url, String site, boolean certain) {
         : text.substring(0, URL_CHARACTERS_MAX) + "...";
   }
 
-  private static Optional<URI> uri(String text) {
+  private static Optional<URI> parseUri(String text) {
     try {
       URI uri = URI.create(text.strip());
-      return Optional.of(uri).filter(any -> any.getScheme() != null && any.getHost() != null);
+      return Optional.of(uri)
+          .filter(address -> address.getScheme() != null && address.getHost() != null);
     } catch (IllegalArgumentException e) {
       // Login pages embed other URLs in their query, often without escaping them.
       int query = text.indexOf('?');
-      return query < 0 ? Optional.empty() : uri(text.substring(0, query));
+      return query < 0 ? Optional.empty() : parseUri(text.substring(0, query));
     }
   }
 

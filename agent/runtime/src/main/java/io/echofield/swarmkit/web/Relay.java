@@ -31,20 +31,20 @@ import java.util.function.Predicate;
 final class Relay {
   private static final int BUFFER_BYTES = 32_768;
 
-  /** Interval at which connections are checked against {@link #REST_NANOS_MAX}. */
-  private static final long LOOK_MILLIS = 5_000;
+  /** Interval at which connections are checked against {@link #DRAIN_NANOS_MAX}. */
+  private static final long CHECK_INTERVAL_MILLIS = 5_000;
 
   /**
    * How long a client may take to read the remaining data after the server has closed the
    * connection.
    */
-  private static final long REST_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
+  private static final long DRAIN_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
   /** How long clients may take to read the remaining data when the relay is closed. */
-  private static final long LAST_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long SHUTDOWN_DRAIN_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** Backoff after an I/O error, such as too many open files. */
-  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   // Set at construction.
   private final InetSocketAddress server;
@@ -54,9 +54,9 @@ final class Relay {
 
   // confined to the relay's thread
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
-  private final Set<Pair> pairs = new HashSet<>();
+  private final Set<ConnectionPair> pairs = new HashSet<>();
 
-  private volatile Predicate<InetAddress> callers = any -> true;
+  private volatile Predicate<InetAddress> clientFilter = any -> true;
   private volatile boolean closing;
 
   private Relay(ServerSocketChannel listener, Selector selector, InetSocketAddress server) {
@@ -88,8 +88,8 @@ final class Relay {
   /**
    * Restricts the relay to the accepted client addresses. Other connections are closed immediately.
    */
-  Relay only(Predicate<InetAddress> accepted) {
-    callers = accepted;
+  Relay restrictTo(Predicate<InetAddress> accepted) {
+    clientFilter = accepted;
     return this;
   }
 
@@ -108,34 +108,36 @@ final class Relay {
   void close() {
     closing = true;
     selector.wakeup();
-    Daemons.awaitEnd(thread, TimeUnit.NANOSECONDS.toMillis(4 * LAST_NANOS_MAX));
+    Daemons.awaitEnd(thread, TimeUnit.NANOSECONDS.toMillis(4 * SHUTDOWN_DRAIN_NANOS_MAX));
   }
 
   private void run() {
     try (selector;
         listener) {
       while (!closing) {
-        turn(LOOK_MILLIS);
-        long late = System.nanoTime() - REST_NANOS_MAX;
-        List.copyOf(pairs).stream().filter(pair -> pair.hasRestSince(late)).forEach(Pair::close);
+        selectOnce(CHECK_INTERVAL_MILLIS);
+        long late = System.nanoTime() - DRAIN_NANOS_MAX;
+        List.copyOf(pairs).stream()
+            .filter(pair -> pair.serverClosedBefore(late))
+            .forEach(ConnectionPair::close);
       }
       listener.close();
-      long end = System.nanoTime() + LAST_NANOS_MAX;
+      long end = System.nanoTime() + SHUTDOWN_DRAIN_NANOS_MAX;
       while (!pairs.isEmpty() && System.nanoTime() - end < 0) {
-        turn(TimeUnit.NANOSECONDS.toMillis(LAST_NANOS_MAX) / 10);
+        selectOnce(TimeUnit.NANOSECONDS.toMillis(SHUTDOWN_DRAIN_NANOS_MAX) / 10);
       }
     } catch (IOException e) {
       // Only closing failed, which frees the address all the same.
     } finally {
-      List.copyOf(pairs).forEach(Pair::close);
+      List.copyOf(pairs).forEach(ConnectionPair::close);
     }
   }
 
-  private void turn(long millisMax) {
+  private void selectOnce(long millisMax) {
     try {
       int unused = selector.select(millisMax);
     } catch (IOException e) {
-      LockSupport.parkNanos(PAUSE_NANOS); // Back off to avoid a busy loop.
+      LockSupport.parkNanos(BACKOFF_NANOS); // Back off to avoid a busy loop.
       return;
     }
     Set<SelectionKey> ready = selector.selectedKeys();
@@ -143,7 +145,7 @@ final class Relay {
       if (!key.isValid()) {
         continue; // The channel was closed together with its other end.
       }
-      if (key.attachment() instanceof End end) {
+      if (key.attachment() instanceof Endpoint end) {
         end.pair.serve(end);
       } else if (!closing) {
         accept();
@@ -154,43 +156,43 @@ final class Relay {
 
   private void accept() {
     try {
-      SocketChannel caller = listener.accept();
-      if (caller != null && callers.test(caller.socket().getInetAddress())) {
-        pairs.add(new Pair(caller));
-      } else if (caller != null) {
-        caller.close();
+      SocketChannel client = listener.accept();
+      if (client != null && clientFilter.test(client.socket().getInetAddress())) {
+        pairs.add(new ConnectionPair(client));
+      } else if (client != null) {
+        client.close();
       }
     } catch (IOException e) {
-      LockSupport.parkNanos(PAUSE_NANOS);
+      LockSupport.parkNanos(BACKOFF_NANOS);
     }
   }
 
   /** A client connection and the matching connection to the server. */
-  private final class Pair {
-    private final End caller;
-    private final End called;
-    private long endedNanos;
+  private final class ConnectionPair {
+    private final Endpoint client;
+    private final Endpoint upstream;
+    private long inputClosedNanos;
 
     /** Connects to the server. Closes the client's connection if that fails. */
-    Pair(SocketChannel channel) throws IOException {
-      SocketChannel further = null;
+    ConnectionPair(SocketChannel channel) throws IOException {
+      SocketChannel upstreamChannel = null;
       try {
-        further = SocketChannel.open();
-        caller = new End(this, channel);
-        called = new End(this, further);
-        called.connected = further.connect(server);
-        caller.connected = true;
+        upstreamChannel = SocketChannel.open();
+        client = new Endpoint(this, channel);
+        upstream = new Endpoint(this, upstreamChannel);
+        upstream.connected = upstreamChannel.connect(server);
+        client.connected = true;
         update();
       } catch (IOException | RuntimeException e) {
         channel.close();
-        if (further != null) {
-          further.close();
+        if (upstreamChannel != null) {
+          upstreamChannel.close();
         }
         throw e;
       }
     }
 
-    void serve(End end) {
+    void serve(Endpoint end) {
       try {
         if (!end.connected) {
           end.connected = end.channel.finishConnect();
@@ -207,15 +209,15 @@ final class Relay {
       }
     }
 
-    private End other(End end) {
-      return end == caller ? called : caller;
+    private Endpoint other(Endpoint end) {
+      return end == client ? upstream : client;
     }
 
-    private void read(End from, End to) throws IOException {
+    private void read(Endpoint from, Endpoint to) throws IOException {
       buffer.clear();
       if (from.channel.read(buffer) < 0) {
-        from.ended = true;
-        endedNanos = System.nanoTime();
+        from.inputClosed = true;
+        inputClosedNanos = System.nanoTime();
         return;
       }
       buffer.flip();
@@ -226,51 +228,51 @@ final class Relay {
     }
 
     private void update() throws IOException {
-      for (End end : List.of(caller, called)) {
-        End from = other(end);
-        if (from.ended && !end.shut && end.connected && !end.unsent.hasRemaining()) {
-          end.shut = true;
+      for (Endpoint end : List.of(client, upstream)) {
+        Endpoint from = other(end);
+        if (from.inputClosed && !end.outputClosed && end.connected && !end.unsent.hasRemaining()) {
+          end.outputClosed = true;
           end.channel.shutdownOutput();
         }
       }
-      if (caller.shut) {
+      if (client.outputClosed) {
         close();
         return;
       }
-      caller.update(called);
-      called.update(caller);
+      client.update(upstream);
+      upstream.update(client);
     }
 
     /** Whether the server has closed the connection before this time. */
-    boolean hasRestSince(long nanos) {
-      return called.ended && endedNanos - nanos < 0;
+    boolean serverClosedBefore(long nanos) {
+      return upstream.inputClosed && inputClosedNanos - nanos < 0;
     }
 
     void close() {
       pairs.remove(this);
-      Sockets.close(caller.channel);
-      Sockets.close(called.channel);
+      Sockets.close(client.channel);
+      Sockets.close(upstream.channel);
     }
   }
 
-  private final class End {
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+  private final class Endpoint {
+    private static final ByteBuffer EMPTY_BUFFER = ByteBuffer.allocate(0);
 
-    private final Pair pair;
+    private final ConnectionPair pair;
     private final SocketChannel channel;
     private final SelectionKey key;
     private boolean connected;
 
     /** Bytes from the other end that have not been written to this channel yet. */
-    private ByteBuffer unsent = NOTHING;
+    private ByteBuffer unsent = EMPTY_BUFFER;
 
     /** Whether this channel has reached the end of its input. */
-    private boolean ended;
+    private boolean inputClosed;
 
     /** Whether this channel's output has been shut down. */
-    private boolean shut;
+    private boolean outputClosed;
 
-    End(Pair pair, SocketChannel channel) throws IOException {
+    Endpoint(ConnectionPair pair, SocketChannel channel) throws IOException {
       this.pair = pair;
       this.channel = channel;
       channel.configureBlocking(false);
@@ -278,13 +280,13 @@ final class Relay {
       this.key = channel.register(selector, 0, this);
     }
 
-    boolean mayRead(End to) {
-      return connected && !ended && to.connected && !to.unsent.hasRemaining();
+    boolean mayRead(Endpoint to) {
+      return connected && !inputClosed && to.connected && !to.unsent.hasRemaining();
     }
 
-    void update(End other) {
+    void update(Endpoint other) {
       if (!unsent.hasRemaining()) {
-        unsent = NOTHING;
+        unsent = EMPTY_BUFFER;
       }
       key.interestOps(
           (connected ? 0 : SelectionKey.OP_CONNECT)

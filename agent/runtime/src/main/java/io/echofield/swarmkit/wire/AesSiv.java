@@ -20,33 +20,33 @@ public final class AesSiv {
   /** Number of bytes that encryption adds to a message: the IV, which is also its tag. */
   public static final int TAG_BYTES = 16;
 
-  private static final int BLOCK = 16;
+  private static final int BLOCK_BYTES = 16;
 
   // Guarded by this.
   private final Cipher cbc;
   private final Cipher ctr;
 
   private final SecretKeySpec ctrKey;
-  private final byte[] wholeSubkey;
+  private final byte[] fullBlockSubkey;
   private final byte[] paddedSubkey;
-  private final byte[] start;
+  private final byte[] zeroBlockMac;
 
   /** Creates a cipher from a 32-byte key. The first half is for CMAC, the second for CTR. */
   public AesSiv(Bytes key) {
-    byte[] both = key.toArray();
+    byte[] keyBytes = key.toArray();
     try {
       cbc = Cipher.getInstance("AES/CBC/NoPadding");
       cbc.init(
           Cipher.ENCRYPT_MODE,
-          new SecretKeySpec(both, 0, BLOCK, "AES"),
-          new IvParameterSpec(new byte[BLOCK]));
+          new SecretKeySpec(keyBytes, 0, BLOCK_BYTES, "AES"),
+          new IvParameterSpec(new byte[BLOCK_BYTES]));
       ctr = Cipher.getInstance("AES/CTR/NoPadding");
-      ctrKey = new SecretKeySpec(both, BLOCK, BLOCK, "AES");
-      wholeSubkey = doubled(cbc.doFinal(new byte[BLOCK]));
-      paddedSubkey = doubled(wholeSubkey);
-      start = cmac(new byte[BLOCK]);
+      ctrKey = new SecretKeySpec(keyBytes, BLOCK_BYTES, BLOCK_BYTES, "AES");
+      fullBlockSubkey = doubled(cbc.doFinal(new byte[BLOCK_BYTES]));
+      paddedSubkey = doubled(fullBlockSubkey);
+      zeroBlockMac = cmac(new byte[BLOCK_BYTES]);
     } catch (GeneralSecurityException e) {
-      throw missing(e);
+      throw aesUnavailable(e);
     }
   }
 
@@ -57,7 +57,7 @@ public final class AesSiv {
       byte[] tag = s2v(associated.toArray(), text);
       return Bytes.copyOf(tag).concat(Bytes.copyOf(counterMode(tag, text)));
     } catch (GeneralSecurityException e) {
-      throw missing(e);
+      throw aesUnavailable(e);
     }
   }
 
@@ -73,7 +73,7 @@ public final class AesSiv {
           ? Optional.of(Bytes.copyOf(text))
           : Optional.empty();
     } catch (GeneralSecurityException e) {
-      throw missing(e);
+      throw aesUnavailable(e);
     }
   }
 
@@ -88,30 +88,34 @@ public final class AesSiv {
 
   /** Computes S2V for one associated string (RFC 5297 section 2.4). */
   private byte[] s2v(byte[] associated, byte[] text) throws GeneralSecurityException {
-    byte[] sum = xorEnd(doubled(start), cmac(associated));
+    byte[] sum = xorEnd(doubled(zeroBlockMac), cmac(associated));
     return cmac(
-        text.length >= BLOCK ? xorEnd(text.clone(), sum) : xorEnd(padded(text), doubled(sum)));
+        text.length >= BLOCK_BYTES
+            ? xorEnd(text.clone(), sum)
+            : xorEnd(padded(text), doubled(sum)));
   }
 
   /** Computes AES-CMAC (RFC 4493). Each call of the cipher restarts with the zero IV. */
   private byte[] cmac(byte[] message) throws GeneralSecurityException {
-    boolean whole = message.length > 0 && message.length % BLOCK == 0;
+    boolean fullBlocks = message.length > 0 && message.length % BLOCK_BYTES == 0;
     byte[] chain =
         cbc.doFinal(
-            whole ? xorEnd(message.clone(), wholeSubkey) : xorEnd(padded(message), paddedSubkey));
-    return Arrays.copyOfRange(chain, chain.length - BLOCK, chain.length);
+            fullBlocks
+                ? xorEnd(message.clone(), fullBlockSubkey)
+                : xorEnd(padded(message), paddedSubkey));
+    return Arrays.copyOfRange(chain, chain.length - BLOCK_BYTES, chain.length);
   }
 
   private static byte[] padded(byte[] message) {
-    byte[] blocks = Arrays.copyOf(message, (message.length / BLOCK + 1) * BLOCK);
+    byte[] blocks = Arrays.copyOf(message, (message.length / BLOCK_BYTES + 1) * BLOCK_BYTES);
     blocks[message.length] = (byte) 0x80;
     return blocks;
   }
 
   /** XORs {@code block} into the end of {@code target}, and returns {@code target}. */
   private static byte[] xorEnd(byte[] target, byte[] block) {
-    for (int i = 0; i < BLOCK; i++) {
-      target[target.length - BLOCK + i] ^= block[i];
+    for (int i = 0; i < BLOCK_BYTES; i++) {
+      target[target.length - BLOCK_BYTES + i] ^= block[i];
     }
     return target;
   }
@@ -121,13 +125,13 @@ public final class AesSiv {
     ByteBuffer in = ByteBuffer.wrap(block);
     long high = in.getLong();
     long low = in.getLong();
-    return ByteBuffer.allocate(BLOCK)
+    return ByteBuffer.allocate(BLOCK_BYTES)
         .putLong((high << 1) | (low >>> 63))
         .putLong((low << 1) ^ ((high >> 63) & 0x87))
         .array();
   }
 
-  private static IllegalStateException missing(GeneralSecurityException e) {
+  private static IllegalStateException aesUnavailable(GeneralSecurityException e) {
     return new IllegalStateException("AES is part of every JDK", e);
   }
 }

@@ -62,7 +62,7 @@ final class BodyFromProto {
   private static Body create(Create proto) throws InvalidBytes {
     Limits.require(ActionName.isLegal(proto.getAction()), "action name illegal");
     Limits.require(proto.getRepeat() != Repeat.UNRECOGNIZED, "repeat unknown");
-    Limits.count(proto.getLabelsCount(), LABELS_MAX, "labels");
+    Limits.checkCount(proto.getLabelsCount(), LABELS_MAX, "labels");
     for (String label : proto.getLabelsList()) {
       Limits.require(LABEL.matcher(label).matches(), "label illegal");
     }
@@ -71,14 +71,14 @@ final class BodyFromProto {
             ? Optional.empty()
             : Optional.of(Limits.author(proto.getTarget(), "target"));
     return new Body.Create(
-        Limits.exactly(proto.getSalt(), Body.Create.SALT_BYTES, "salt"),
+        Limits.fixedBytes(proto.getSalt(), Body.Create.SALT_BYTES, "salt"),
         new ActionName(proto.getAction()),
         target,
         proto.getTargetEpoch(),
         spec(proto.getSpec(), 1, 1),
         proto.getRepeat() == Repeat.REPEAT_EXCLUSIVE,
         List.copyOf(proto.getLabelsList()),
-        Limits.exactlyOrNone(proto.getAfter(), TaskId.BYTES, "after"));
+        Limits.fixedBytesOrEmpty(proto.getAfter(), TaskId.BYTES, "after"));
   }
 
   private static Spec spec(io.echofield.swarmkit.wire.v1.Spec proto, int versionMin, int versionMax)
@@ -98,10 +98,10 @@ final class BodyFromProto {
               Body.TEXT_BYTES_MAX,
               "parameter value"));
     }
-    int attempts = Limits.between(proto.getMaxAttempts(), 0, ATTEMPTS_MAX, "attempts");
+    int attempts = Limits.inRange(proto.getMaxAttempts(), 0, ATTEMPTS_MAX, "attempts");
     return new Spec(
-        Limits.between(proto.getVersion(), versionMin, versionMax, "spec version"),
-        Limits.between(proto.getPriority(), 0, PRIORITY_MAX, "priority"),
+        Limits.inRange(proto.getVersion(), versionMin, versionMax, "spec version"),
+        Limits.inRange(proto.getPriority(), 0, PRIORITY_MAX, "priority"),
         Limits.unsigned(proto.getNotAfter()),
         Math.max(1, attempts), // 0 in the schema means 1
         parameters);
@@ -129,7 +129,7 @@ final class BodyFromProto {
   }
 
   private static Body epochStart(EpochStart proto) throws InvalidBytes {
-    Limits.count(proto.getEarlierCount(), Body.EpochStart.EARLIER_MAX, "earlier epochs");
+    Limits.checkCount(proto.getEarlierCount(), Body.EpochStart.EARLIER_MAX, "earlier epochs");
     List<Body.EpochStart.EarlierEpoch> earlier = new ArrayList<>(proto.getEarlierCount());
     for (EpochStart.Earlier one : proto.getEarlierList()) {
       earlier.add(new Body.EpochStart.EarlierEpoch(one.getEpoch(), Limits.unsigned(one.getSeq())));
@@ -139,10 +139,10 @@ final class BodyFromProto {
   }
 
   private static int gen(int field, int min) throws InvalidBytes {
-    return Limits.between(field, min, Body.Life.GEN_MAX, "gen");
+    return Limits.inRange(field, min, Body.Life.GEN_MAX, "gen");
   }
 
   private static int term(int field) throws InvalidBytes {
-    return Limits.between(field, 1, Body.Life.TERM_MAX, "term");
+    return Limits.inRange(field, 1, Body.Life.TERM_MAX, "term");
   }
 }

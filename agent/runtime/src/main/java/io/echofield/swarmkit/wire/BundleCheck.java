@@ -44,12 +44,12 @@ public final class BundleCheck {
   /**
    * The valid part of a file.
    *
-   * @param goodBytes length of the valid prefix; the rest must be ignored
-   * @param more whether another file follows this one
+   * @param validBytes length of the valid prefix; the rest must be ignored
+   * @param hasNextFile whether another file follows this one
    * @param fault why the valid part ends before the file does
    */
-  public record Extent(long goodBytes, boolean more, Optional<BundleReader.Broken> fault) {
-    public boolean whole() {
+  public record Extent(long validBytes, boolean hasNextFile, Optional<BundleReader.Broken> fault) {
+    public boolean isIntact() {
       return fault.isEmpty();
     }
   }
@@ -60,12 +60,12 @@ public final class BundleCheck {
   private static final int HEADS_MAX = 1_024;
 
   /** Receives records one by one. */
-  public interface Pieces {
+  public interface RecordConsumer {
     /**
      * Receives a record for {@link BundlePiece#decode}. {@code offset} is the number of bytes read
      * so far.
      */
-    void take(Bytes payload, long offset) throws IOException;
+    void accept(Bytes payload, long offset) throws IOException;
   }
 
   /**
@@ -73,8 +73,8 @@ public final class BundleCheck {
    *
    * @throws IOException if it cannot be read
    */
-  public static Decoded<BundleHead> head(InputStream in) throws IOException {
-    return InvalidBytes.decode("its first record is malformed", new BundleRecords(in)::head);
+  public static Decoded<BundleHead> readHead(InputStream in) throws IOException {
+    return InvalidBytes.decode("its first record is malformed", new BundleRecords(in)::readHead);
   }
 
   /**
@@ -84,40 +84,40 @@ public final class BundleCheck {
    */
   public Extent check(InputStream in) throws IOException {
     BundleRecords records = new BundleRecords(in);
-    long good = 0;
+    long validLength = 0;
     try {
-      records.head();
+      records.readHead();
       while (true) {
         byte[] before = records.digest();
-        BundleRecords.Piece record = records.next();
+        BundleRecords.RawRecord record = records.next();
         boolean end = record.field() == BundleRecord.END_FIELD_NUMBER;
         if (end || record.field() == BundleRecord.CHECKPOINT_FIELD_NUMBER) {
-          BundleReader.Whole signed =
+          BundleReader.Intact signed =
               BundleRecords.signature(BundleEnd.parseFrom(record.body()), before);
-          Limits.require(isMakers(signed), "it was not signed by its maker");
-          good = records.offset();
+          Limits.require(isSignedByMaker(signed), "it was not signed by its maker");
+          validLength = records.offset();
           if (end) {
             records.requireEnd();
-            return new Extent(good, signed.more(), Optional.empty());
+            return new Extent(validLength, signed.hasNextFile(), Optional.empty());
           }
         } else if (makerKey.isEmpty()) {
-          good = records.offset();
+          validLength = records.offset();
         }
         progress.accept(records.offset());
       }
     } catch (InvalidProtocolBufferException e) {
-      return broken(good, records, "a record is malformed");
+      return broken(validLength, records, "a record is malformed");
     } catch (InvalidBytes refusal) {
-      return broken(good, records, refusal.getMessage());
+      return broken(validLength, records, refusal.getMessage());
     }
   }
 
-  private static Extent broken(long good, BundleRecords records, String reason) {
+  private static Extent broken(long validLength, BundleRecords records, String reason) {
     return new Extent(
-        good, false, Optional.of(new BundleReader.Broken(records.recordAt(), reason)));
+        validLength, false, Optional.of(new BundleReader.Broken(records.recordOffset(), reason)));
   }
 
-  private boolean isMakers(BundleReader.Whole signed) {
+  private boolean isSignedByMaker(BundleReader.Intact signed) {
     return makerKey.isEmpty()
         || verifier.verify(
             makerKey.get(), hash.bundleSignInput(signed.sha256()), signed.signature());
@@ -129,15 +129,16 @@ public final class BundleCheck {
    *
    * @throws IOException if the file cannot be read or has changed since it was checked
    */
-  public static void pieces(InputStream in, long goodBytes, Pieces pieces) throws IOException {
+  public static void forEachRecord(InputStream in, long validBytes, RecordConsumer consumer)
+      throws IOException {
     BundleRecords records = new BundleRecords(in);
     List<Bytes> heads = new ArrayList<>();
     try {
-      if (goodBytes > 0) {
-        records.head();
+      if (validBytes > 0) {
+        records.readHead();
       }
-      while (records.offset() < goodBytes) {
-        BundleRecords.Piece record = records.next();
+      while (records.offset() < validBytes) {
+        BundleRecords.RawRecord record = records.next();
         Bytes payload = Bytes.copyOf(record.payload());
         if (record.field() == BundleRecord.HEADS_FIELD_NUMBER) {
           if (heads.size() < HEADS_MAX) {
@@ -145,11 +146,11 @@ public final class BundleCheck {
           }
         } else if (record.field() != BundleRecord.END_FIELD_NUMBER
             && record.field() != BundleRecord.CHECKPOINT_FIELD_NUMBER) {
-          pieces.take(payload, records.offset());
+          consumer.accept(payload, records.offset());
         }
       }
       for (Bytes payload : heads) {
-        pieces.take(payload, records.offset());
+        consumer.accept(payload, records.offset());
       }
     } catch (InvalidBytes refusal) {
       throw new IOException("the file changed while it was read: " + refusal.getMessage());

@@ -14,5 +14,5 @@ import java.util.Optional;
 public record BundleHead(
     SwarmId swarm, BundleManifest manifest, Optional<Bytes> keyId, List<Bytes> wrappedKeys) {
   /** The error for a file that does not start like a bundle. */
-  static final String NO_BUNDLE = "it is not a bundle";
+  static final String NOT_A_BUNDLE = "it is not a bundle";
 }

@@ -19,14 +19,14 @@ import java.util.Optional;
  */
 public record BundlePiece(
     List<Entry> entries, Optional<HeadSig> proof, Optional<Message.Heads> heads) {
-  private static final BundlePiece NOTHING =
+  private static final BundlePiece EMPTY =
       new BundlePiece(List.of(), Optional.empty(), Optional.empty());
 
   public BundlePiece {
     entries = List.copyOf(entries);
   }
 
-  /** Decodes a record from {@link BundleCheck#pieces}. Never throws. */
+  /** Decodes a record from {@link BundleCheck#forEachRecord}. Never throws. */
   public static Decoded<BundlePiece> decode(Bytes payload, EntryCodec codec) {
     return decode(payload, codec, Optional.empty());
   }
@@ -35,7 +35,7 @@ public record BundlePiece(
   public static Decoded<BundlePiece> decode(
       Bytes payload, EntryCodec codec, Optional<Bytes> frameKey) {
     try {
-      BundleRecords.Piece record = BundleRecords.Piece.of(payload.toArray());
+      BundleRecords.RawRecord record = BundleRecords.RawRecord.of(payload.toArray());
       return new Decoded.Accepted<>(read(record, codec, frameKey.map(KeyPurpose.FILES::cipher)));
     } catch (InvalidBytes refusal) {
       return new Decoded.Rejected<>(refusal.getMessage());
@@ -45,22 +45,22 @@ public record BundlePiece(
     }
   }
 
-  static BundlePiece read(BundleRecords.Piece record, EntryCodec codec, Optional<AesSiv> cipher)
+  static BundlePiece read(BundleRecords.RawRecord record, EntryCodec codec, Optional<AesSiv> cipher)
       throws InvalidBytes, IOException {
     if (record.field() != BundleRecord.ENCRYPTED_FIELD_NUMBER) {
       return read(record, codec);
     } else if (cipher.isEmpty()) {
-      return NOTHING;
+      return EMPTY;
     }
     Bytes plain =
         cipher
             .get()
             .decrypt(Bytes.EMPTY, Bytes.copyOf(record.body()))
             .orElseThrow(() -> new InvalidBytes("a record cannot be decrypted"));
-    return read(BundleRecords.Piece.of(plain.toArray()), codec);
+    return read(BundleRecords.RawRecord.of(plain.toArray()), codec);
   }
 
-  private static BundlePiece read(BundleRecords.Piece record, EntryCodec codec)
+  private static BundlePiece read(BundleRecords.RawRecord record, EntryCodec codec)
       throws InvalidBytes, InvalidProtocolBufferException {
     return switch (record.field()) {
       case BundleRecord.HEADS_FIELD_NUMBER -> {
@@ -76,8 +76,8 @@ public record BundlePiece(
       case BundleRecord.ENTRIES_DEFLATED_FIELD_NUMBER ->
           of(
               EntryLists.readEntries(
-                  RawDeflate.inflated(record.body(), "a compressed record"), codec));
-      case BundleRecord.CHECKPOINT_FIELD_NUMBER -> NOTHING;
+                  RawDeflate.inflate(record.body(), "a compressed record"), codec));
+      case BundleRecord.CHECKPOINT_FIELD_NUMBER -> EMPTY;
       default -> throw new InvalidBytes("a record has an unexpected type");
     };
   }

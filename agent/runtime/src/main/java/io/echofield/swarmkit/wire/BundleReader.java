@@ -46,9 +46,9 @@ public final class BundleReader {
 
   /**
    * The result for an intact file. {@code signature} is the creator's signature of the digest, for
-   * a caller that knows the key; {@code more} is true if another file follows.
+   * a caller that knows the key; {@code hasNextFile} is true if another file follows.
    */
-  public record Whole(Bytes sha256, Bytes signature, boolean more) implements End {}
+  public record Intact(Bytes sha256, Bytes signature, boolean hasNextFile) implements End {}
 
   /** The result for a file that is valid only up to the given offset. */
   public record Broken(long offset, String reason) implements End {}
@@ -75,7 +75,7 @@ public final class BundleReader {
    */
   public End read(Visitor visitor, Function<BundleHead, Optional<Bytes>> keys) throws IOException {
     try {
-      BundleHead head = records.head();
+      BundleHead head = records.readHead();
       Limits.require(head.swarm().equals(swarm), "it belongs to another swarm");
       Optional<AesSiv> cipher =
           head.keyId().flatMap(id -> keys.apply(head)).map(KeyPurpose.FILES::cipher);
@@ -85,23 +85,23 @@ public final class BundleReader {
       visitor.manifest(head.manifest());
       while (true) {
         byte[] before = records.digest();
-        BundleRecords.Piece record = records.next();
+        BundleRecords.RawRecord record = records.next();
         if (record.field() == BundleRecord.END_FIELD_NUMBER) {
-          Whole end = BundleRecords.signature(BundleEnd.parseFrom(record.body()), before);
+          Intact end = BundleRecords.signature(BundleEnd.parseFrom(record.body()), before);
           records.requireEnd();
           return end;
         }
-        give(BundlePiece.read(record, entries, cipher), visitor);
+        deliver(BundlePiece.read(record, entries, cipher), visitor);
       }
     } catch (InvalidProtocolBufferException e) {
       // Omit the parser's message: a position within the record would not help the user.
-      return new Broken(records.recordAt(), "a record is malformed");
+      return new Broken(records.recordOffset(), "a record is malformed");
     } catch (InvalidBytes refusal) {
-      return new Broken(records.recordAt(), refusal.getMessage());
+      return new Broken(records.recordOffset(), refusal.getMessage());
     }
   }
 
-  private static void give(BundlePiece piece, Visitor visitor) {
+  private static void deliver(BundlePiece piece, Visitor visitor) {
     // Skip the creator's heads: only reconciliation needs them.
     piece.proof().ifPresent(visitor::proof);
     if (!piece.entries().isEmpty()) {

@@ -31,7 +31,7 @@ final class BundleRecords {
   private final InputStream in;
   private final MessageDigest digest = SwarmHash.sha256();
   private long offset;
-  private long recordAt;
+  private long recordOffset;
 
   /** Creates a reader. {@code in} should be buffered. */
   BundleRecords(InputStream in) {
@@ -45,8 +45,8 @@ final class BundleRecords {
    * @param payload the whole record without its length and checksum
    */
   @SuppressWarnings("ArrayRecordComponent")
-  record Piece(int field, byte[] body, byte[] payload) {
-    static Piece of(byte[] payload) throws IOException, InvalidBytes {
+  record RawRecord(int field, byte[] body, byte[] payload) {
+    static RawRecord of(byte[] payload) throws IOException, InvalidBytes {
       CodedInputStream record = CodedInputStream.newInstance(payload);
       int tag = record.readTag();
       Limits.require(
@@ -54,17 +54,19 @@ final class BundleRecords {
           "a record is malformed");
       byte[] body = record.readByteArray();
       Limits.require(record.isAtEnd(), "a record is malformed");
-      return new Piece(WireFormat.getTagFieldNumber(tag), body, payload);
+      return new RawRecord(WireFormat.getTagFieldNumber(tag), body, payload);
     }
   }
 
   /** Reads the beginning of a bundle. */
-  BundleHead head() throws IOException, InvalidBytes {
-    Limits.require(BundleReader.isBundle(bytes(BundleFormat.MAGIC.length)), BundleHead.NO_BUNDLE);
-    return head(next());
+  BundleHead readHead() throws IOException, InvalidBytes {
+    Limits.require(
+        BundleReader.isBundle(readBytes(BundleFormat.MAGIC.length)), BundleHead.NOT_A_BUNDLE);
+    return readHead(next());
   }
 
-  private static BundleHead head(Piece record) throws InvalidBytes, InvalidProtocolBufferException {
+  private static BundleHead readHead(RawRecord record)
+      throws InvalidBytes, InvalidProtocolBufferException {
     Limits.require(
         record.field() == BundleRecord.MANIFEST_FIELD_NUMBER, "it does not begin with a manifest");
     io.echofield.swarmkit.wire.v1.BundleManifest manifest =
@@ -76,41 +78,42 @@ final class BundleRecords {
             "it has version %d, this program knows %d",
             Integer.toUnsignedLong(manifest.getVersion()), BundleFormat.ENCRYPTED_VERSION));
     return new BundleHead(
-        new SwarmId(Limits.exactly(manifest.getSwarmId(), SwarmId.BYTES, "swarm id")),
+        new SwarmId(Limits.fixedBytes(manifest.getSwarmId(), SwarmId.BYTES, "swarm id")),
         new BundleManifest(
-            new Author(Limits.exactly(manifest.getMaker(), Author.BYTES, "maker")),
+            new Author(Limits.fixedBytes(manifest.getMaker(), Author.BYTES, "maker")),
             Limits.time(manifest.getHlc()),
             Limits.unsigned(manifest.getEntries()),
             Limits.unsigned(manifest.getVolume()),
             NodeId.isLegal(manifest.getName()) ? manifest.getName() : ""),
         encrypted
-            ? Optional.of(Limits.exactly(manifest.getKeyId(), KeyPurpose.ID_BYTES, "key id"))
+            ? Optional.of(Limits.fixedBytes(manifest.getKeyId(), KeyPurpose.ID_BYTES, "key id"))
             : Optional.empty(),
         manifest.getWrappedKeysList().stream().limit(WRAPPED_KEYS_MAX).map(Limits::bytes).toList());
   }
 
-  Piece next() throws IOException, InvalidBytes {
-    recordAt = offset;
-    ByteBuffer header = ByteBuffer.wrap(bytes(BundleFormat.RECORD_HEADER_BYTES));
+  RawRecord next() throws IOException, InvalidBytes {
+    recordOffset = offset;
+    ByteBuffer header = ByteBuffer.wrap(readBytes(BundleFormat.RECORD_HEADER_BYTES));
     int length = header.getInt();
     Limits.require(
         length > 0 && length <= BundleFormat.RECORD_BYTES_MAX, "a record has a wrong length");
-    byte[] payload = bytes(length);
+    byte[] payload = readBytes(length);
     Limits.require(header.getInt() == BundleFormat.crc(payload), "a record is damaged");
-    return Piece.of(payload);
+    return RawRecord.of(payload);
   }
 
   /**
    * Returns the signature in a checkpoint or end record, after checking its digest.
    *
-   * @param before {@link #digest} before the record was read
+   * @param expectedDigest {@link #digest} before the record was read
    */
-  static BundleReader.Whole signature(BundleEnd end, byte[] before) throws InvalidBytes {
-    Bytes signed = Limits.exactly(end.getSha256(), before.length, "digest");
-    Limits.require(signed.equals(Bytes.copyOf(before)), "its digest does not match its content");
-    return new BundleReader.Whole(
+  static BundleReader.Intact signature(BundleEnd end, byte[] expectedDigest) throws InvalidBytes {
+    Bytes signed = Limits.fixedBytes(end.getSha256(), expectedDigest.length, "digest");
+    Limits.require(
+        signed.equals(Bytes.copyOf(expectedDigest)), "its digest does not match its content");
+    return new BundleReader.Intact(
         signed,
-        Limits.exactly(end.getSignature(), FrameEnvelope.SIGNATURE_BYTES, "signature"),
+        Limits.fixedBytes(end.getSignature(), FrameEnvelope.SIGNATURE_BYTES, "signature"),
         end.getMore());
   }
 
@@ -130,11 +133,11 @@ final class BundleRecords {
   }
 
   /** Returns the offset of the last record. */
-  long recordAt() {
-    return recordAt;
+  long recordOffset() {
+    return recordOffset;
   }
 
-  private byte[] bytes(int count) throws IOException, InvalidBytes {
+  private byte[] readBytes(int count) throws IOException, InvalidBytes {
     byte[] bytes = in.readNBytes(count);
     Limits.require(bytes.length == count, "it ends too early");
     digest.update(bytes);

@@ -36,9 +36,9 @@ public final class BundleWriter {
   private final SwarmHash hash;
   private final Signer maker;
   private final MessageDigest digest = SwarmHash.sha256();
-  private final List<Entry> waiting = new ArrayList<>();
+  private final List<Entry> bufferedEntries = new ArrayList<>();
   private final Optional<AesSiv> cipher;
-  private int waitingBytes;
+  private int bufferedBytes;
   private long writtenBytes;
 
   /** Starts an unencrypted bundle. {@code out} should be buffered; the writer does not close it. */
@@ -61,8 +61,8 @@ public final class BundleWriter {
     this.out = out;
     this.hash = hash;
     this.maker = maker;
-    put(BundleFormat.MAGIC);
-    record(
+    writeRaw(BundleFormat.MAGIC);
+    writeRecord(
         BundleRecord.newBuilder()
             .setManifest(
                 io.echofield.swarmkit.wire.v1.BundleManifest.newBuilder()
@@ -86,21 +86,24 @@ public final class BundleWriter {
   }
 
   /** Writes heads; at most as many items as a HEADS message may have. */
-  public void heads(Message.Heads heads) throws IOException {
-    content(BundleRecord.newBuilder().setHeads(MessageToProto.proto(heads)).build().toByteArray());
+  public void writeHeads(Message.Heads heads) throws IOException {
+    writeConfidential(
+        BundleRecord.newBuilder().setHeads(MessageToProto.proto(heads)).build().toByteArray());
   }
 
-  public void proof(HeadSig proof) throws IOException {
-    content(BundleRecord.newBuilder().setHeadSig(PartsWire.toProto(proof)).build().toByteArray());
+  public void writeProof(HeadSig proof) throws IOException {
+    writeConfidential(
+        BundleRecord.newBuilder().setHeadSig(PartsWire.toProto(proof)).build().toByteArray());
   }
 
-  public void entry(Entry entry) throws IOException {
+  public void writeEntry(Entry entry) throws IOException {
     int bytes = entry.canonical().size() + ENTRY_OVERHEAD_BYTES;
-    if (waitingBytes + bytes > ENTRIES_BYTES_MAX || waiting.size() == FrameBounds.ENTRIES_MAX) {
+    if (bufferedBytes + bytes > ENTRIES_BYTES_MAX
+        || bufferedEntries.size() == FrameBounds.ENTRIES_MAX) {
       flushEntries();
     }
-    waiting.add(entry);
-    waitingBytes += bytes;
+    bufferedEntries.add(entry);
+    bufferedBytes += bytes;
   }
 
   /**
@@ -108,7 +111,7 @@ public final class BundleWriter {
    */
   public void checkpoint() throws IOException {
     flushEntries();
-    record(BundleRecord.newBuilder().setCheckpoint(signed(false)).build());
+    writeRecord(BundleRecord.newBuilder().setCheckpoint(signDigest(false)).build());
   }
 
   /** Writes the end of the bundle; nothing may follow. */
@@ -116,41 +119,41 @@ public final class BundleWriter {
     end(false);
   }
 
-  /** Like {@link #end()}. Set {@code more} if another file follows. */
-  public void end(boolean more) throws IOException {
+  /** Like {@link #end()}. Set {@code hasNextFile} if another file follows. */
+  public void end(boolean hasNextFile) throws IOException {
     flushEntries();
-    record(BundleRecord.newBuilder().setEnd(signed(more)).build());
+    writeRecord(BundleRecord.newBuilder().setEnd(signDigest(hasNextFile)).build());
   }
 
-  private BundleEnd signed(boolean more) {
+  private BundleEnd signDigest(boolean hasNextFile) {
     // The digest continues after a checkpoint.
     Bytes sha256 = Bytes.copyOf(SwarmHash.peekDigest(digest));
     return BundleEnd.newBuilder()
         .setSha256(Limits.proto(sha256))
         .setSignature(Limits.proto(maker.sign(hash.bundleSignInput(sha256))))
-        .setMore(more)
+        .setMore(hasNextFile)
         .build();
   }
 
   /** Returns the number of bytes written, excluding buffered entries. */
-  public long bytes() {
+  public long bytesWritten() {
     return writtenBytes;
   }
 
   private void flushEntries() throws IOException {
     Map<Boolean, List<Entry>> readable =
-        waiting.stream()
+        bufferedEntries.stream()
             .collect(
                 Collectors.partitioningBy(
                     entry -> cipher.isEmpty() || entry.body() instanceof Body.RosterItem));
     if (!readable.get(true).isEmpty()) {
-      record(payload(readable.get(true)));
+      writeRecord(payload(readable.get(true)));
     }
     if (!readable.get(false).isEmpty()) {
-      content(payload(readable.get(false)));
+      writeConfidential(payload(readable.get(false)));
     }
-    waiting.clear();
-    waitingBytes = 0;
+    bufferedEntries.clear();
+    bufferedBytes = 0;
   }
 
   /**
@@ -158,9 +161,9 @@ public final class BundleWriter {
    * and re-encoded message may differ from the authors' bytes. Compressed if that is shorter:
    * signatures and salts do not shrink, the rest does.
    */
-  private static byte[] payload(List<Entry> some) {
-    byte[] entries = EntryLists.entries(some);
-    byte[] deflated = RawDeflate.deflated(entries, RawDeflate.SMALL);
+  private static byte[] payload(List<Entry> batch) {
+    byte[] entries = EntryLists.entries(batch);
+    byte[] deflated = RawDeflate.deflate(entries, RawDeflate.COMPACT_LEVEL);
     return EntryLists.write(
         record -> {
           if (deflated.length < entries.length) {
@@ -172,35 +175,35 @@ public final class BundleWriter {
   }
 
   /** Writes a record that only members may read. */
-  private void content(byte[] payload) throws IOException {
+  private void writeConfidential(byte[] payload) throws IOException {
     if (cipher.isEmpty()) {
-      record(payload);
+      writeRecord(payload);
     } else {
       Bytes encrypted = cipher.get().encrypt(Bytes.EMPTY, Bytes.copyOf(payload));
-      record(BundleRecord.newBuilder().setEncrypted(Limits.proto(encrypted)).build());
+      writeRecord(BundleRecord.newBuilder().setEncrypted(Limits.proto(encrypted)).build());
     }
   }
 
-  private void record(BundleRecord record) throws IOException {
-    record(record.toByteArray());
+  private void writeRecord(BundleRecord record) throws IOException {
+    writeRecord(record.toByteArray());
   }
 
-  private void record(byte[] payload) throws IOException {
+  private void writeRecord(byte[] payload) throws IOException {
     if (payload.length > BundleFormat.RECORD_BYTES_MAX) {
       throw new IllegalArgumentException(
           Texts.format(
               "a bundle record must have at most %d bytes but had %d",
               BundleFormat.RECORD_BYTES_MAX, payload.length));
     }
-    put(
+    writeRaw(
         ByteBuffer.allocate(BundleFormat.RECORD_HEADER_BYTES)
             .putInt(payload.length)
             .putInt(BundleFormat.crc(payload))
             .array());
-    put(payload);
+    writeRaw(payload);
   }
 
-  private void put(byte[] bytes) throws IOException {
+  private void writeRaw(byte[] bytes) throws IOException {
     digest.update(bytes);
     out.write(bytes);
     writtenBytes += bytes.length;

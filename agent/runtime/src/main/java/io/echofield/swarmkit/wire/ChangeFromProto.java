@@ -76,7 +76,7 @@ final class ChangeFromProto {
 
   private static Write digest(StoredLive proto) throws InvalidBytes {
     Limits.require(proto.getCount() >= 0, "count out of range");
-    IdSum sum = IdSum.of(Limits.exactly(proto.getSum(), IdSum.BYTES, "sum"));
+    IdSum sum = IdSum.of(Limits.fixedBytes(proto.getSum(), IdSum.BYTES, "sum"));
     return new Write.Digest(new LiveDigest(proto.getCount(), sum));
   }
 
@@ -97,7 +97,7 @@ final class ChangeFromProto {
   }
 
   private static TaskKey key(ByteString field) throws InvalidBytes {
-    return new TaskKey(Limits.exactly(field, TaskKey.BYTES, "task key"));
+    return new TaskKey(Limits.fixedBytes(field, TaskKey.BYTES, "task key"));
   }
 
   private static long arrival(long field, long min) throws InvalidBytes {

@@ -11,7 +11,10 @@ import java.util.Optional;
  * enrol.proto}; only the lengths of keys are checked.
  */
 public sealed interface EnrolMessage {
-  /** A machine with an invitation asks to become a member; {@code sealed} holds a {@link Wish}. */
+  /**
+   * A machine with an invitation asks to become a member; {@code sealed} holds a {@link
+   * JoinDetails}.
+   */
   record JoinRequest(Bytes invitation, Bytes nonce, Bytes sealed) implements EnrolMessage {}
 
   /** Answers a join request; {@code sealed} holds a {@link Grant}. */
@@ -38,7 +41,7 @@ public sealed interface EnrolMessage {
    * @param session the session of the machine's agent, or 0 if none is running; earlier releases
    *     send none
    */
-  record Wish(
+  record JoinDetails(
       String name,
       Bytes publicKey,
       Optional<SwarmId> swarm,

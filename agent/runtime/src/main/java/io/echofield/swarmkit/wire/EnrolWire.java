@@ -102,17 +102,17 @@ public final class EnrolWire {
         KeyRequest request = enrolment.getKeyRequest();
         yield new EnrolMessage.KeyRequest(
             Limits.author(request.getAuthor(), "author"),
-            Limits.between(request.getRosterVersion(), 0, Integer.MAX_VALUE, "roster version"),
-            Limits.between(request.getRosterItems(), 0, Integer.MAX_VALUE, "roster items"),
-            Limits.exactly(request.getNonce(), EnrolMessage.KeyRequest.NONCE_BYTES, "nonce"),
-            Limits.exactly(request.getSignature(), SIGNATURE_BYTES, "signature"));
+            Limits.inRange(request.getRosterVersion(), 0, Integer.MAX_VALUE, "roster version"),
+            Limits.inRange(request.getRosterItems(), 0, Integer.MAX_VALUE, "roster items"),
+            Limits.fixedBytes(request.getNonce(), EnrolMessage.KeyRequest.NONCE_BYTES, "nonce"),
+            Limits.fixedBytes(request.getSignature(), SIGNATURE_BYTES, "signature"));
       }
       case KEY_ANSWER -> {
         KeyAnswer answer = enrolment.getKeyAnswer();
         Limits.require(answer.getEntriesCount() > 0, "key answer without entries");
-        Limits.count(answer.getEntriesCount(), FrameBounds.ENTRIES_MAX, "entries");
+        Limits.checkCount(answer.getEntriesCount(), FrameBounds.ENTRIES_MAX, "entries");
         yield new EnrolMessage.KeyAnswer(
-            Limits.between(answer.getRosterVersion(), 1, Integer.MAX_VALUE, "roster version"),
+            Limits.inRange(answer.getRosterVersion(), 1, Integer.MAX_VALUE, "roster version"),
             answer.getEntriesList().stream().map(Limits::bytes).toList());
       }
       case BODY_NOT_SET -> throw new InvalidBytes("enrolment message unknown");
@@ -120,39 +120,39 @@ public final class EnrolWire {
   }
 
   /** Returns the content of {@link EnrolMessage.JoinRequest#sealed} before it is encrypted. */
-  public static Bytes encode(EnrolMessage.Wish wish) {
+  public static Bytes encode(EnrolMessage.JoinDetails details) {
     JoinWish.Builder built =
         JoinWish.newBuilder()
-            .setName(wish.name())
-            .setPublicKey(Limits.proto(wish.publicKey()))
-            .setSwarmId(Limits.proto(wish.swarm().map(SwarmId::bytes).orElse(Bytes.EMPTY)))
-            .setSignature(Limits.proto(wish.signature()))
-            .setReadsEncrypted(wish.readsEncrypted())
-            .setKnowsFloors(wish.knowsFloors());
-    wish.session().map(Long::intValue).ifPresent(built::setSession);
+            .setName(details.name())
+            .setPublicKey(Limits.proto(details.publicKey()))
+            .setSwarmId(Limits.proto(details.swarm().map(SwarmId::bytes).orElse(Bytes.EMPTY)))
+            .setSignature(Limits.proto(details.signature()))
+            .setReadsEncrypted(details.readsEncrypted())
+            .setKnowsFloors(details.knowsFloors());
+    details.session().map(Long::intValue).ifPresent(built::setSession);
     return Bytes.copyOf(built.build().toByteArray());
   }
 
-  /** Decodes the bytes of {@link #encode(EnrolMessage.Wish)}. */
-  public static Decoded<EnrolMessage.Wish> decodeWish(Bytes content) {
-    return InvalidBytes.decode("join request malformed", () -> readWish(content));
+  /** Decodes the bytes of {@link #encode(EnrolMessage.JoinDetails)}. */
+  public static Decoded<EnrolMessage.JoinDetails> decodeJoinDetails(Bytes content) {
+    return InvalidBytes.decode("join request malformed", () -> readJoinDetails(content));
   }
 
-  private static EnrolMessage.Wish readWish(Bytes content)
+  private static EnrolMessage.JoinDetails readJoinDetails(Bytes content)
       throws InvalidBytes, InvalidProtocolBufferException {
-    JoinWish wish = JoinWish.parseFrom(content.toArray());
-    return new EnrolMessage.Wish(
-        wish.getName(),
-        Limits.exactly(wish.getPublicKey(), PUBLIC_KEY_BYTES, "public key"),
-        wish.getSwarmId().isEmpty()
+    JoinWish details = JoinWish.parseFrom(content.toArray());
+    return new EnrolMessage.JoinDetails(
+        details.getName(),
+        Limits.fixedBytes(details.getPublicKey(), PUBLIC_KEY_BYTES, "public key"),
+        details.getSwarmId().isEmpty()
             ? Optional.empty()
             : Optional.of(
-                new SwarmId(Limits.exactly(wish.getSwarmId(), SwarmId.BYTES, "swarm id"))),
-        Limits.exactly(wish.getSignature(), SIGNATURE_BYTES, "signature"),
-        wish.getReadsEncrypted(),
-        wish.getKnowsFloors(),
-        wish.hasSession()
-            ? Optional.of(Integer.toUnsignedLong(wish.getSession()))
+                new SwarmId(Limits.fixedBytes(details.getSwarmId(), SwarmId.BYTES, "swarm id"))),
+        Limits.fixedBytes(details.getSignature(), SIGNATURE_BYTES, "signature"),
+        details.getReadsEncrypted(),
+        details.getKnowsFloors(),
+        details.hasSession()
+            ? Optional.of(Integer.toUnsignedLong(details.getSession()))
             : Optional.empty());
   }
 
@@ -193,7 +193,7 @@ public final class EnrolWire {
         grant.getTopicRoot(),
         key(grant.getSwarmId(), 16, refused, "swarm id"),
         key(grant.getSwarmKey(), 32, refused, "swarm key"),
-        Limits.between(grant.getKeyVersion(), 0, Integer.MAX_VALUE, "key version"),
+        Limits.inRange(grant.getKeyVersion(), 0, Integer.MAX_VALUE, "key version"),
         key(grant.getAuthority(), PUBLIC_KEY_BYTES, refused, "authority"),
         grant.getInvitedBy(),
         grant.getLinksList(),
@@ -203,6 +203,8 @@ public final class EnrolWire {
 
   private static Bytes key(ByteString field, int bytes, boolean refused, String what)
       throws InvalidBytes {
-    return refused ? Limits.exactlyOrNone(field, bytes, what) : Limits.exactly(field, bytes, what);
+    return refused
+        ? Limits.fixedBytesOrEmpty(field, bytes, what)
+        : Limits.fixedBytes(field, bytes, what);
   }
 }

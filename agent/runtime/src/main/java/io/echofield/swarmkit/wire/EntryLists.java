@@ -47,9 +47,9 @@ final class EntryLists {
   }
 
   /** Returns the bytes of an ENTRIES message, compressed if that is shorter. */
-  static byte[] entriesShort(List<Entry> entries) {
+  static byte[] compressedEntries(List<Entry> entries) {
     byte[] plain = entries(entries);
-    return write(out -> writeShort(out, plain, ENTRIES_DEFLATED_FIELD));
+    return write(out -> writeCompressedIfShorter(out, plain, ENTRIES_DEFLATED_FIELD));
   }
 
   /**
@@ -58,31 +58,31 @@ final class EntryLists {
    * @throws IllegalArgumentException if the list is empty or not consecutive in one log
    */
   static byte[] delta(List<Entry> entries) {
-    byte[] plain = rests(entries);
+    byte[] plain = withoutHeaders(entries);
     return write(
         out -> {
-          writePlace(out, entries.get(0));
+          writeLogPosition(out, entries.get(0));
           out.writeRawBytes(plain);
         });
   }
 
   /** Returns the bytes of a DELTA message, compressed if that is shorter. */
-  static byte[] deltaShort(List<Entry> entries) {
-    byte[] plain = rests(entries);
+  static byte[] compressedDelta(List<Entry> entries) {
+    byte[] plain = withoutHeaders(entries);
     return write(
         out -> {
-          writePlace(out, entries.get(0));
-          writeShort(out, plain, DELTA_DEFLATED_FIELD);
+          writeLogPosition(out, entries.get(0));
+          writeCompressedIfShorter(out, plain, DELTA_DEFLATED_FIELD);
         });
   }
 
-  private static void writePlace(CodedOutputStream out, Entry first) throws IOException {
+  private static void writeLogPosition(CodedOutputStream out, Entry first) throws IOException {
     out.writeMessage(DELTA_LOG_FIELD, PartsWire.toProto(first.log()));
     out.writeUInt32(DELTA_FIRST_SEQ_FIELD, (int) first.seq());
   }
 
   /** Returns the entries of a DELTA without their headers. */
-  private static byte[] rests(List<Entry> entries) {
+  private static byte[] withoutHeaders(List<Entry> entries) {
     FrameBounds.require(entries.size(), FrameBounds.ENTRIES_MAX, "entries");
     if (entries.isEmpty()) {
       throw new IllegalArgumentException("a delta must have at least one entry");
@@ -96,16 +96,16 @@ final class EntryLists {
               throw new IllegalArgumentException(
                   "a delta must have consecutive entries of one log");
             }
-            out.writeByteArray(DELTA_ENTRIES_FIELD, EntryHeader.rest(entry).toArray());
+            out.writeByteArray(DELTA_ENTRIES_FIELD, EntryHeader.withoutHeader(entry).toArray());
           }
         });
   }
 
-  private static void writeShort(CodedOutputStream out, byte[] plain, int deflatedField)
-      throws IOException {
+  private static void writeCompressedIfShorter(
+      CodedOutputStream out, byte[] plain, int deflatedField) throws IOException {
     byte[] deflated =
         plain.length <= RawDeflate.CONTENT_BYTES_MAX
-            ? RawDeflate.deflated(plain, RawDeflate.QUICK)
+            ? RawDeflate.deflate(plain, RawDeflate.FAST_LEVEL)
             : plain;
     if (CodedOutputStream.computeByteArraySize(deflatedField, deflated) < plain.length) {
       out.writeByteArray(deflatedField, deflated);
@@ -115,7 +115,7 @@ final class EntryLists {
   }
 
   static List<Entry> readEntries(byte[] body, EntryCodec codec) throws InvalidBytes {
-    Slices slices = Slices.read(body, ENTRIES_FIELD, ENTRIES_DEFLATED_FIELD);
+    RawFields slices = RawFields.read(body, ENTRIES_FIELD, ENTRIES_DEFLATED_FIELD);
     List<Entry> entries = new ArrayList<>(slices.entries.size());
     for (byte[] canonical : slices.entries) {
       entries.add(decode(Bytes.copyOf(canonical), codec));
@@ -124,7 +124,7 @@ final class EntryLists {
   }
 
   static List<Entry> readDelta(byte[] body, EntryCodec codec) throws InvalidBytes {
-    Slices slices = Slices.read(body, DELTA_ENTRIES_FIELD, DELTA_DEFLATED_FIELD);
+    RawFields slices = RawFields.read(body, DELTA_ENTRIES_FIELD, DELTA_DEFLATED_FIELD);
     LogId log = slices.log();
     long firstSeq = Limits.seq(slices.firstSeq);
     Limits.require(!slices.entries.isEmpty(), "delta without entries");
@@ -144,12 +144,12 @@ final class EntryLists {
   }
 
   /** Writes the fields of one message. */
-  interface Fields {
+  interface FieldWriter {
     void writeTo(CodedOutputStream out) throws IOException;
   }
 
   /** Returns the bytes of these fields. */
-  static byte[] write(Fields fields) {
+  static byte[] write(FieldWriter fields) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     CodedOutputStream out = CodedOutputStream.newInstance(bytes);
     try {
@@ -164,18 +164,18 @@ final class EntryLists {
   /**
    * The fields of a DELTA or ENTRIES message with unchanged entries; unknown fields are skipped.
    */
-  private static final class Slices {
+  private static final class RawFields {
     private final List<byte[]> entries = new ArrayList<>();
     private byte[] log = new byte[0];
     private byte[] deflated = new byte[0];
     private int firstSeq;
 
-    static Slices read(byte[] body, int entriesField, int deflatedField) throws InvalidBytes {
-      Slices slices = new Slices();
+    static RawFields read(byte[] body, int entriesField, int deflatedField) throws InvalidBytes {
+      RawFields slices = new RawFields();
       try {
         CodedInputStream in = CodedInputStream.newInstance(body);
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-          slices.field(in, tag, entriesField, deflatedField);
+          slices.readField(in, tag, entriesField, deflatedField);
         }
         if (slices.deflated.length > 0) {
           Limits.require(slices.entries.isEmpty(), "entries both plain and compressed");
@@ -191,7 +191,7 @@ final class EntryLists {
     }
 
     private void inflate(int entriesField) throws IOException, InvalidBytes {
-      CodedInputStream in = CodedInputStream.newInstance(RawDeflate.inflated(deflated, COMPRESSED));
+      CodedInputStream in = CodedInputStream.newInstance(RawDeflate.inflate(deflated, COMPRESSED));
       for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
         Limits.require(
             tag == tag(entriesField, WireFormat.WIRETYPE_LENGTH_DELIMITED),
@@ -201,7 +201,7 @@ final class EntryLists {
     }
 
     private void add(byte[] entry) throws InvalidBytes {
-      Limits.count(entries.size() + 1, FrameBounds.ENTRIES_MAX, "entries");
+      Limits.checkCount(entries.size() + 1, FrameBounds.ENTRIES_MAX, "entries");
       entries.add(entry);
     }
 
@@ -214,7 +214,7 @@ final class EntryLists {
       }
     }
 
-    private void field(CodedInputStream in, int tag, int entriesField, int deflatedField)
+    private void readField(CodedInputStream in, int tag, int entriesField, int deflatedField)
         throws IOException, InvalidBytes {
       if (tag == tag(entriesField, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
         add(in.readByteArray());

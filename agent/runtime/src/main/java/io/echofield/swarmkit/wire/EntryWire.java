@@ -34,7 +34,7 @@ public final class EntryWire implements EntryCodec {
     if (!signer.author().equals(draft.log().author())) {
       throw new IllegalArgumentException("an entry must be composed by the author of its log");
     }
-    Bytes unsigned = EntryHeader.write(draft.log(), draft.seq()).concat(rest(draft));
+    Bytes unsigned = EntryHeader.write(draft.log(), draft.seq()).concat(encodeWithoutHeader(draft));
     Bytes canonical =
         draft.body().requiresSignature() ? appendSignature(unsigned, signer) : unsigned;
     if (canonical.size() > Entry.BYTES_MAX) {
@@ -66,7 +66,7 @@ public final class EntryWire implements EntryCodec {
     Limits.require(canonical.size() <= Entry.BYTES_MAX, "entry too large");
     byte[] array = canonical.toArray();
     EntryHeader header = EntryHeader.read(array);
-    StrictSyntax.check(EntryShape.ENTRY, array, header.bytes(), EntryHeader.fields());
+    StrictSyntax.check(EntryShape.ENTRY, array, header.bytes(), EntryHeader.fieldMask());
     io.echofield.swarmkit.wire.v1.Entry proto =
         io.echofield.swarmkit.wire.v1.Entry.parser()
             .parseFrom(array, header.bytes(), array.length - header.bytes());
@@ -113,7 +113,7 @@ public final class EntryWire implements EntryCodec {
         .concat(signer.sign(hash.entrySignInput(unsigned)));
   }
 
-  private static Bytes rest(Draft draft) {
+  private static Bytes encodeWithoutHeader(Draft draft) {
     io.echofield.swarmkit.wire.v1.Entry.Builder rest =
         io.echofield.swarmkit.wire.v1.Entry.newBuilder()
             .setGroup(draft.group())

@@ -18,8 +18,8 @@ final class EnumWire {
   }
 
   /** As {@link #find}, but refuses a value that this version does not write. */
-  static <E, P> E read(P proto, E[] values, Function<E, P> toProto, String what)
+  static <E, P> E read(P proto, E[] values, Function<E, P> toProto, String fieldName)
       throws InvalidBytes {
-    return find(proto, values, toProto).orElseThrow(() -> new InvalidBytes(what + " unknown"));
+    return find(proto, values, toProto).orElseThrow(() -> new InvalidBytes(fieldName + " unknown"));
   }
 }

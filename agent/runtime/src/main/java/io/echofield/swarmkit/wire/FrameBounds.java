@@ -11,7 +11,7 @@ final class FrameBounds {
   static final int LEASES_MAX = 64;
 
   /** Maximum number of relayed nodes in one beacon. */
-  static final int FAR_MAX = 64;
+  static final int RELAYED_NODES_MAX = 64;
 
   static final int HEADS_ITEMS_MAX = 1_024;
 
@@ -44,10 +44,10 @@ final class FrameBounds {
   private FrameBounds() {}
 
   /** Checks the item count of an outgoing message. */
-  static void require(int items, int max, String what) {
+  static void require(int items, int max, String itemName) {
     if (items > max) {
       throw new IllegalArgumentException(
-          "at most " + max + " " + what + " fit a message but there were " + items);
+          "at most " + max + " " + itemName + " fit a message but there were " + items);
     }
   }
 }

@@ -41,11 +41,11 @@ record FrameEnvelope(
    * Reads everything before the MAC. Skips unknown fields, so that a later version may add some;
    * refuses a second body.
    *
-   * @param covered the frame without its last 9 bytes
+   * @param macInput the frame without its last 9 bytes
    */
-  static FrameEnvelope read(byte[] covered) throws InvalidBytes {
+  static FrameEnvelope read(byte[] macInput) throws InvalidBytes {
     try {
-      return new Reader(CodedInputStream.newInstance(covered), covered).read();
+      return new Reader(CodedInputStream.newInstance(macInput), macInput).read();
     } catch (InvalidProtocolBufferException e) {
       // Omit the parser's message: a position in a peer's bytes would not help.
       throw new InvalidBytes("frame malformed");
@@ -56,7 +56,7 @@ record FrameEnvelope(
 
   private static final class Reader {
     private final CodedInputStream in;
-    private final byte[] covered;
+    private final byte[] macInput;
     private int version;
     private Bytes sender = Bytes.EMPTY;
     private int kind;
@@ -64,16 +64,16 @@ record FrameEnvelope(
     private Bytes signature = Bytes.EMPTY;
     private int signedBytes;
 
-    Reader(CodedInputStream in, byte[] covered) {
+    Reader(CodedInputStream in, byte[] macInput) {
       this.in = in;
-      this.covered = covered;
+      this.macInput = macInput;
     }
 
     FrameEnvelope read() throws IOException, InvalidBytes {
-      int at = 0;
+      int offset = 0;
       for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-        field(tag, at);
-        at = in.getTotalBytesRead();
+        readField(tag, offset);
+        offset = in.getTotalBytesRead();
       }
       Limits.require(version == VERSION, "frame version unknown");
       Limits.require(sender.isEmpty() || sender.size() == Author.BYTES, "sender malformed");
@@ -86,7 +86,7 @@ record FrameEnvelope(
           signedBytes);
     }
 
-    private void field(int tag, int at) throws IOException, InvalidBytes {
+    private void readField(int tag, int offset) throws IOException, InvalidBytes {
       int number = WireFormat.getTagFieldNumber(tag);
       int wireType = WireFormat.getTagWireType(tag);
       if (number == VERSION_FIELD && wireType == WireFormat.WIRETYPE_VARINT) {
@@ -94,7 +94,7 @@ record FrameEnvelope(
       } else if (number == SENDER_FIELD && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
         sender = Bytes.copyOf(in.readByteArray());
       } else if (number == SIGNATURE_FIELD) {
-        signature(at);
+        signature(offset);
       } else if (FrameBodies.isBody(number) && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
         Limits.require(kind == 0, "two bodies");
         kind = number;
@@ -106,14 +106,14 @@ record FrameEnvelope(
     }
 
     /** Reads the signature, which must be the last field before the MAC. */
-    private void signature(int at) throws IOException, InvalidBytes {
+    private void signature(int offset) throws IOException, InvalidBytes {
       Limits.require(
-          at == covered.length - SIGNATURE_FIELD_BYTES
-              && covered[at] == SIGNATURE_TAG
-              && covered[at + 1] == SIGNATURE_BYTES,
+          offset == macInput.length - SIGNATURE_FIELD_BYTES
+              && macInput[offset] == SIGNATURE_TAG
+              && macInput[offset + 1] == SIGNATURE_BYTES,
           "signature not the last field before the MAC");
       signature = Bytes.copyOf(in.readByteArray());
-      signedBytes = at;
+      signedBytes = offset;
     }
   }
 }

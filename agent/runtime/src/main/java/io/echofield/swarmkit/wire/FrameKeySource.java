@@ -9,8 +9,8 @@ public interface FrameKeySource extends Supplier<FrameKeys> {
    * Called when a frame with one of {@link FrameKeys#accepted} arrives: other members already use
    * that key.
    */
-  default void acceptedHeard() {}
+  default void onAcceptedKeyUsed() {}
 
   /** Called when a valid encrypted frame arrives, although this node does not encrypt yet. */
-  default void encryptedHeard() {}
+  default void onEncryptedFrame() {}
 }

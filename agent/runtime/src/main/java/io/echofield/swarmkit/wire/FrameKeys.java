@@ -32,7 +32,7 @@ public record FrameKeys(
   }
 
   /** Returns the same keys, with encryption. */
-  public FrameKeys encrypting() {
+  public FrameKeys withEncryption() {
     return new FrameKeys(current, accepted, earlier, true);
   }
 

@@ -47,7 +47,7 @@ public final class FrameWire implements FrameCodec {
    * Frame size, that of the largest radio frame, up to which trial compression determines how many
    * entries fit. That takes 20 µs per entry.
    */
-  private static final int FILLED_FRAME_BYTES_MAX = 1_024;
+  private static final int TRIAL_COMPRESSION_BYTES_MAX = 1_024;
 
   private static final int FRAME_BYTES_MIN = 2 + FrameEnvelope.MAC_FIELD_BYTES;
 
@@ -65,7 +65,7 @@ public final class FrameWire implements FrameCodec {
   private final FrameCipher cipher = new FrameCipher();
 
   /** Codec of the open swarm on the same topics, to distinguish its frames from foreign ones. */
-  private final Optional<FrameWire> open;
+  private final Optional<FrameWire> openSwarmCodec;
 
   /**
    * Creates a codec that reads every frame and writes uncompressed ones, so that a message gives
@@ -75,7 +75,7 @@ public final class FrameWire implements FrameCodec {
    * @param self sender of every frame
    */
   public FrameWire(SwarmHash hash, Bytes frameKey, Author self, EntryCodec entries) {
-    this(hash, fixed(frameKey), self, entries, false, Optional.empty());
+    this(hash, fixedKeys(frameKey), self, entries, false, Optional.empty());
   }
 
   /**
@@ -91,16 +91,16 @@ public final class FrameWire implements FrameCodec {
       Author self,
       EntryCodec entries,
       boolean compressing,
-      Optional<FrameWire> open) {
+      Optional<FrameWire> openSwarmCodec) {
     this.hash = hash;
     this.keys = keys;
     this.self = self;
     this.entries = entries;
     this.compressing = compressing;
-    this.open = open;
+    this.openSwarmCodec = openSwarmCodec;
   }
 
-  private static FrameKeySource fixed(Bytes frameKey) {
+  private static FrameKeySource fixedKeys(Bytes frameKey) {
     FrameKeys keys = FrameKeys.of(frameKey);
     return () -> keys;
   }
@@ -110,14 +110,14 @@ public final class FrameWire implements FrameCodec {
    * number may differ between machines; the decoded message does not.
    */
   public FrameWire compressing() {
-    return new FrameWire(hash, keys, self, entries, true, open);
+    return new FrameWire(hash, keys, self, entries, true, openSwarmCodec);
   }
 
   /**
    * Returns this codec of a closed swarm, extended to recognise frames of an open one on the same
    * topics.
    */
-  public FrameWire beside(SwarmHash openHash, Bytes openFrameKey) {
+  public FrameWire recognisingOpenSwarm(SwarmHash openHash, Bytes openFrameKey) {
     FrameWire other = new FrameWire(openHash, openFrameKey, self, entries);
     return new FrameWire(hash, keys, self, entries, compressing, Optional.of(other));
   }
@@ -130,8 +130,8 @@ public final class FrameWire implements FrameCodec {
    */
   @Override
   public Bytes encode(Message message, Optional<Signer> signer) {
-    Bytes unsigned = unsigned(message.accept(new MessageToProto(compressing)));
-    Bytes covered = signer.map(key -> signed(unsigned, key)).orElse(unsigned);
+    Bytes unsigned = encodeUnsigned(message.accept(new MessageToProto(compressing)));
+    Bytes covered = signer.map(key -> appendSignature(unsigned, key)).orElse(unsigned);
     Bytes frame = protect(covered, false, isRoster(message));
     if (frame.size() > FRAME_BYTES_MAX) {
       throw new IllegalArgumentException(
@@ -143,7 +143,7 @@ public final class FrameWire implements FrameCodec {
   /** Returns a frame that carries an encoded part of a health history message. */
   Bytes withHistory(byte[] part) {
     Bytes covered =
-        unsigned(
+        encodeUnsigned(
             new FrameBodies.Body(FrameBodies.ENTRIES, Bytes.EMPTY),
             new FrameBodies.Body(FrameEnvelope.HISTORY_FIELD, part));
     return protect(covered, true, false);
@@ -165,10 +165,10 @@ public final class FrameWire implements FrameCodec {
    * roster, which delivers the new key to members (K-18).
    */
   private Bytes protect(Bytes covered, boolean history, boolean roster) {
-    FrameKeys now = keys.get();
-    return now.encrypted()
-        ? cipher.encrypt(roster ? now.current() : now.newest(), covered, history)
-        : covered.concat(macField(now.current(), covered));
+    FrameKeys frameKeys = keys.get();
+    return frameKeys.encrypted()
+        ? cipher.encrypt(roster ? frameKeys.current() : frameKeys.newest(), covered, history)
+        : covered.concat(macField(frameKeys.current(), covered));
   }
 
   /** Returns the codec of transfers, which has the same keys. */
@@ -237,7 +237,7 @@ public final class FrameWire implements FrameCodec {
   @Override
   public int countFittingDelta(List<Entry> run, int frameBytesMax) {
     int count = FrameCodec.super.countFittingDelta(run, frameBytesMax);
-    if (compressing && frameBytesMax <= FILLED_FRAME_BYTES_MAX) {
+    if (compressing && frameBytesMax <= TRIAL_COMPRESSION_BYTES_MAX) {
       while (count < run.size()
           && encode(new Message.Delta(run.subList(0, count + 1)), Optional.empty()).size()
               <= frameBytesMax) {
@@ -263,7 +263,7 @@ public final class FrameWire implements FrameCodec {
   }
 
   private Frame read(Bytes frame) throws InvalidBytes {
-    Bytes covered = covered(frame);
+    Bytes covered = authenticate(frame);
     FrameEnvelope envelope = FrameEnvelope.read(covered.toArray());
     Message message = FrameBodies.read(envelope.kind(), envelope.body(), entries);
     Bytes signedPart =
@@ -277,28 +277,30 @@ public final class FrameWire implements FrameCodec {
    * Authenticates a frame and returns its plaintext without the MAC. Rejects frames from outside
    * the swarm.
    */
-  Bytes covered(Bytes frame) throws InvalidBytes {
+  Bytes authenticate(Bytes frame) throws InvalidBytes {
     Limits.require(frame.size() <= FRAME_BYTES_MAX, "frame too large");
     Limits.require(frame.size() >= FRAME_BYTES_MIN, "frame too short");
-    FrameKeys now = keys.get();
-    Optional<Bytes> current = opened(now.current(), frame);
-    Optional<Bytes> covered = current.or(() -> openedByAny(now.accepted(), frame));
+    FrameKeys frameKeys = keys.get();
+    Optional<Bytes> current = unprotect(frameKeys.current(), frame);
+    Optional<Bytes> covered = current.or(() -> unprotectWithAny(frameKeys.accepted(), frame));
     if (covered.isEmpty()) {
-      boolean earlier = openedByAny(now.earlier(), frame).isPresent();
+      boolean earlier = unprotectWithAny(frameKeys.earlier(), frame).isPresent();
       if (earlier
-          || open.flatMap(other -> other.opened(other.keys.get().current(), frame)).isPresent()) {
+          || openSwarmCodec
+              .flatMap(other -> other.unprotect(other.keys.get().current(), frame))
+              .isPresent()) {
         throw refusal(frame, earlier ? EARLIER_KEY : OPEN_SWARM);
       }
       throw new InvalidBytes(WRONG_MAC);
     }
     boolean encrypted = FrameCipher.isEncrypted(frame);
-    if (now.encrypted() && !encrypted) {
+    if (frameKeys.encrypted() && !encrypted) {
       throw refusal(frame, NOT_ENCRYPTED);
-    } else if (encrypted && !now.encrypted()) {
-      keys.encryptedHeard();
+    } else if (encrypted && !frameKeys.encrypted()) {
+      keys.onEncryptedFrame();
     }
     if (current.isEmpty()) {
-      keys.acceptedHeard();
+      keys.onAcceptedKeyUsed();
     }
     return covered.get();
   }
@@ -307,7 +309,7 @@ public final class FrameWire implements FrameCodec {
     return new InvalidBytes(senderOf(frame).equals(Optional.of(self)) ? OWN_EARLIER_KEY : reason);
   }
 
-  private Optional<Bytes> opened(Bytes key, Bytes frame) {
+  private Optional<Bytes> unprotect(Bytes key, Bytes frame) {
     if (FrameCipher.isEncrypted(frame)) {
       return cipher.decrypt(key, frame);
     }
@@ -316,11 +318,11 @@ public final class FrameWire implements FrameCodec {
     return macField(key, covered).equals(field) ? Optional.of(covered) : Optional.empty();
   }
 
-  private Optional<Bytes> openedByAny(List<Bytes> others, Bytes frame) {
-    return others.stream().flatMap(key -> opened(key, frame).stream()).findFirst();
+  private Optional<Bytes> unprotectWithAny(List<Bytes> others, Bytes frame) {
+    return others.stream().flatMap(key -> unprotect(key, frame).stream()).findFirst();
   }
 
-  private Bytes unsigned(FrameBodies.Body... fields) {
+  private Bytes encodeUnsigned(FrameBodies.Body... fields) {
     byte[] bytes =
         EntryLists.write(
             out -> {
@@ -333,7 +335,7 @@ public final class FrameWire implements FrameCodec {
     return Bytes.copyOf(bytes);
   }
 
-  private Bytes signed(Bytes unsigned, Signer signer) {
+  private Bytes appendSignature(Bytes unsigned, Signer signer) {
     if (!signer.author().equals(self)) {
       throw new IllegalArgumentException("a frame must be signed by its sender");
     }

@@ -77,7 +77,8 @@ final class HealingWire {
     Optional<TaskKey> task =
         proto.getTask().isEmpty()
             ? Optional.empty()
-            : Optional.of(new TaskKey(Limits.exactly(proto.getTask(), TaskKey.BYTES, "task key")));
+            : Optional.of(
+                new TaskKey(Limits.fixedBytes(proto.getTask(), TaskKey.BYTES, "task key")));
     return new EpisodeState(
         proto.getRule(),
         proto.getText(),

@@ -42,19 +42,19 @@ public final class HealthJson {
   private static final int VERSION = 1;
 
   /** The JSON field that names the gateway reporting on another node. */
-  private static final String VIA = "via";
+  private static final String VIA_FIELD = "via";
 
   private static final long SESSION_MAX = 0xffff_ffffL;
 
   /** The standard readings, most important first. */
-  private static final List<String> USUAL_READINGS =
+  private static final List<String> STANDARD_READINGS =
       List.of("disk_pct", "mem_pct", "load1", "temp_c", "battery_pct");
 
   /**
    * Fields of the document itself; a reading with such a name is omitted, or the field would appear
    * twice.
    */
-  private static final Set<String> OWN_FIELDS =
+  private static final Set<String> RESERVED_FIELDS =
       Set.of(
           "v",
           "node",
@@ -68,7 +68,7 @@ public final class HealthJson {
           "uptime_s",
           "session",
           "version",
-          VIA);
+          VIA_FIELD);
 
   private static final JsonFactory JSON = new JsonFactory();
 
@@ -83,7 +83,8 @@ public final class HealthJson {
    * @param wallMillis time of the newest report that the gateway had
    * @param session the node's session; 0 if the document has none
    */
-  public record Via(NodeId node, NodeId via, long wallMillis, boolean offline, long session) {}
+  public record GatewayReport(
+      NodeId node, NodeId via, long wallMillis, boolean offline, long session) {}
 
   /**
    * Returns the document of one health cycle.
@@ -104,7 +105,7 @@ public final class HealthJson {
       NodeId node, HealthReport report, long session, String version, Optional<NodeId> via) {
     Map<String, BigDecimal> readings = new TreeMap<>();
     for (Reading reading : report.readings()) {
-      if (!OWN_FIELDS.contains(reading.name())) {
+      if (!RESERVED_FIELDS.contains(reading.name())) {
         readings.put(reading.name(), BigDecimal.valueOf(reading.milli(), 3));
       }
     }
@@ -114,8 +115,8 @@ public final class HealthJson {
         report.state(),
         report.score(),
         json -> {
-          for (String name : USUAL_READINGS) {
-            number(json, name, readings.remove(name));
+          for (String name : STANDARD_READINGS) {
+            writeNumber(json, name, readings.remove(name));
           }
           json.writeNumberField("outbox", report.outbox());
           json.writeNumberField("peers", report.peers());
@@ -128,10 +129,10 @@ public final class HealthJson {
             json.writeStringField("version", version);
           }
           if (via.isPresent()) {
-            json.writeStringField(VIA, via.get().text());
+            json.writeStringField(VIA_FIELD, via.get().text());
           }
           for (Map.Entry<String, BigDecimal> other : readings.entrySet()) {
-            number(json, other.getKey(), other.getValue());
+            writeNumber(json, other.getKey(), other.getValue());
           }
         });
   }
@@ -140,7 +141,7 @@ public final class HealthJson {
    * Drops trailing fields until the document fits the size limit, since a document too large for
    * the link would not arrive at all. Returns it unchanged if no field can be dropped.
    */
-  public static Bytes within(Bytes document, int bytesMax) {
+  public static Bytes truncate(Bytes document, int bytesMax) {
     if (document.size() <= bytesMax) {
       return document;
     }
@@ -182,7 +183,7 @@ public final class HealthJson {
         wallMillis,
         HealthState.OFFLINE,
         0,
-        json -> json.writeStringField(VIA, gateway.text()));
+        json -> json.writeStringField(VIA_FIELD, gateway.text()));
   }
 
   /**
@@ -191,40 +192,42 @@ public final class HealthJson {
    */
   public static Optional<OfflineHint> offlineHint(Bytes json) {
     return read(json)
-        .filter(read -> read.state().equals(HealthState.OFFLINE.word()))
-        .filter(read -> read.session() >= 1 && read.session() <= SESSION_MAX)
-        .map(read -> new OfflineHint(new NodeId(read.node()), read.session()));
+        .filter(fields -> fields.state().equals(HealthState.OFFLINE.word()))
+        .filter(fields -> fields.session() >= 1 && fields.session() <= SESSION_MAX)
+        .map(fields -> new OfflineHint(new NodeId(fields.node()), fields.session()));
   }
 
   /** Returns a gateway's report about another node; empty for any other document. */
-  public static Optional<Via> via(Bytes json) {
+  public static Optional<GatewayReport> via(Bytes json) {
     return read(json)
-        .filter(read -> NodeId.isLegal(read.via()))
+        .filter(fields -> NodeId.isLegal(fields.via()))
         .flatMap(
-            read ->
-                wallMillis(read.ts())
+            fields ->
+                wallMillis(fields.ts())
                     .map(
                         millis ->
-                            new Via(
-                                new NodeId(read.node()),
-                                new NodeId(read.via()),
+                            new GatewayReport(
+                                new NodeId(fields.node()),
+                                new NodeId(fields.via()),
                                 millis,
-                                read.state().equals(HealthState.OFFLINE.word()),
-                                read.session())));
+                                fields.state().equals(HealthState.OFFLINE.word()),
+                                fields.session())));
   }
 
   /** Parses a health document about the given node, from any publisher; empty for anything else. */
   public static Optional<HealthDocument> document(NodeId node, Bytes json) {
-    return read(json).filter(read -> read.node().equals(node.text())).flatMap(HealthJson::document);
+    return read(json)
+        .filter(fields -> fields.node().equals(node.text()))
+        .flatMap(HealthJson::document);
   }
 
-  private static Optional<HealthDocument> document(Read read) {
-    Optional<NodeId> via = Optional.of(read.via()).filter(NodeId::isLegal).map(NodeId::new);
+  private static Optional<HealthDocument> document(ParsedFields fields) {
+    Optional<NodeId> via = Optional.of(fields.via()).filter(NodeId::isLegal).map(NodeId::new);
     return Stream.of(HealthState.values())
-        .filter(state -> state.word().equals(read.state()))
+        .filter(state -> state.word().equals(fields.state()))
         .findFirst()
         .flatMap(
-            state -> wallMillis(read.ts()).map(millis -> HealthDocument.of(via, millis, state)));
+            state -> wallMillis(fields.ts()).map(millis -> HealthDocument.of(via, millis, state)));
   }
 
   private static Optional<Long> wallMillis(String ts) {
@@ -236,10 +239,10 @@ public final class HealthJson {
   }
 
   /** The parsed fields of a health document. Missing ones are empty or 0. */
-  private record Read(String node, String state, String ts, String via, long session) {}
+  private record ParsedFields(String node, String state, String ts, String via, long session) {}
 
   /** Reads a document; empty if it is too long or not an object about a node. */
-  private static Optional<Read> read(Bytes json) {
+  private static Optional<ParsedFields> read(Bytes json) {
     if (json.size() > HINT_BYTES_MAX) {
       return Optional.empty();
     }
@@ -251,7 +254,7 @@ public final class HealthJson {
     }
   }
 
-  private static Optional<Read> read(JsonParser parser) throws IOException {
+  private static Optional<ParsedFields> read(JsonParser parser) throws IOException {
     if (parser.nextToken() != JsonToken.START_OBJECT) {
       return Optional.empty();
     }
@@ -260,7 +263,7 @@ public final class HealthJson {
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       String field = parser.currentName();
       JsonToken value = parser.nextToken();
-      if (value == JsonToken.VALUE_STRING && OWN_FIELDS.contains(field)) {
+      if (value == JsonToken.VALUE_STRING && RESERVED_FIELDS.contains(field)) {
         texts.put(field, parser.getText());
       } else if (value == JsonToken.VALUE_NUMBER_INT && field.equals("session")) {
         session = parser.getLongValue();
@@ -268,20 +271,21 @@ public final class HealthJson {
         parser.skipChildren();
       }
     }
-    boolean whole = parser.currentToken() == JsonToken.END_OBJECT && parser.nextToken() == null;
+    boolean complete = parser.currentToken() == JsonToken.END_OBJECT && parser.nextToken() == null;
     String node = texts.getOrDefault("node", "");
-    return whole && NodeId.isLegal(node)
+    return complete && NodeId.isLegal(node)
         ? Optional.of(
-            new Read(
+            new ParsedFields(
                 node,
                 texts.getOrDefault("state", ""),
                 texts.getOrDefault("ts", ""),
-                texts.getOrDefault(VIA, ""),
+                texts.getOrDefault(VIA_FIELD, ""),
                 session))
         : Optional.empty();
   }
 
-  private static void number(JsonGenerator json, String name, BigDecimal value) throws IOException {
+  private static void writeNumber(JsonGenerator json, String name, BigDecimal value)
+      throws IOException {
     if (value != null) {
       json.writeFieldName(name);
       json.writeNumber(value.stripTrailingZeros().toPlainString());
@@ -289,13 +293,13 @@ public final class HealthJson {
   }
 
   /** Writes the fields of one object. */
-  private interface Fields {
+  private interface FieldWriter {
     void writeTo(JsonGenerator json) throws IOException;
   }
 
   /** Returns a document with the common leading fields, followed by the given ones. */
   private static Bytes write(
-      NodeId node, long wallMillis, HealthState state, int score, Fields further) {
+      NodeId node, long wallMillis, HealthState state, int score, FieldWriter extraFields) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (JsonGenerator json = JSON.createGenerator(bytes)) {
       json.writeStartObject();
@@ -305,7 +309,7 @@ public final class HealthJson {
           "ts", Instant.ofEpochMilli(wallMillis).truncatedTo(ChronoUnit.SECONDS).toString());
       json.writeStringField("state", state.word());
       json.writeNumberField("score", score);
-      further.writeTo(json);
+      extraFields.writeTo(json);
       json.writeEndObject();
     } catch (IOException e) {
       throw new IllegalStateException("unexpected I/O error on a byte array", e);

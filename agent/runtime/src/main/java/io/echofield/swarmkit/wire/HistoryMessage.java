@@ -9,8 +9,8 @@ import io.echofield.swarmkit.core.id.Bytes;
  */
 public record HistoryMessage(
     Kind kind,
-    Author to,
-    Author about,
+    Author recipient,
+    Author subject,
     boolean paid,
     long clockMillis,
     long fromMillis,
@@ -30,8 +30,8 @@ public record HistoryMessage(
   }
 
   /** Returns the reply to this request, covering its period from {@code sinceMillis} onwards. */
-  public HistoryMessage reply(Kind reply, Author asker, long sinceMillis, Bytes content) {
+  public HistoryMessage reply(Kind reply, Author requester, long sinceMillis, Bytes content) {
     return new HistoryMessage(
-        reply, asker, about, paid, clockMillis, sinceMillis, untilMillis, content);
+        reply, requester, subject, paid, clockMillis, sinceMillis, untilMillis, content);
   }
 }

@@ -43,13 +43,14 @@ public final class HistoryWire {
   }
 
   /** A part of a message, as {@code sender} sent it on a link. */
-  public record Part(Author sender, Author next, int hops, int total, int offset, Bytes bytes) {}
+  public record Part(Author sender, Author nextHop, int hops, int total, int offset, Bytes bytes) {}
 
   /**
    * A decoded message whose signature has not been verified yet. {@code bytes} is its complete
    * encoding.
    */
-  public record Signed(HistoryMessage message, Author author, Bytes publicKey, Bytes bytes) {}
+  public record SignedMessage(
+      HistoryMessage message, Author author, Bytes publicKey, Bytes bytes) {}
 
   /** Returns a message of this node with its signature. */
   public Bytes sign(HistoryMessage message) {
@@ -58,8 +59,8 @@ public final class HistoryWire {
             History.newBuilder()
                 .setKind(History.Kind.valueOf(message.kind().name()))
                 .setPublicKey(Limits.proto(signer.publicKey()))
-                .setTo(Limits.proto(message.to().bytes()))
-                .setAbout(Limits.proto(message.about().bytes()))
+                .setTo(Limits.proto(message.recipient().bytes()))
+                .setAbout(Limits.proto(message.subject().bytes()))
                 .setPaid(message.paid())
                 .setClockSeconds(message.clockMillis() / 1_000)
                 .setFromSeconds(message.fromMillis() / 1_000)
@@ -71,25 +72,26 @@ public final class HistoryWire {
   }
 
   /** Decodes a message that any node produced with {@link #sign}. */
-  public Decoded<Signed> decode(Bytes bytes) {
+  public Decoded<SignedMessage> decode(Bytes bytes) {
     return InvalidBytes.decode("history message malformed", () -> readSigned(bytes));
   }
 
-  private Signed readSigned(Bytes bytes) throws InvalidBytes, InvalidProtocolBufferException {
+  private SignedMessage readSigned(Bytes bytes)
+      throws InvalidBytes, InvalidProtocolBufferException {
     Limits.require(bytes.size() > FrameEnvelope.SIGNATURE_BYTES, "history message too short");
-    History read = History.parseFrom(content(bytes).toArray());
-    History.Kind kind = read.getKind();
+    History proto = History.parseFrom(content(bytes).toArray());
+    History.Kind kind = proto.getKind();
     Limits.require(
         kind != History.Kind.KIND_OTHER && kind != History.Kind.UNRECOGNIZED, "kind unknown");
-    long clock = read.getClockSeconds();
-    long from = read.getFromSeconds();
-    long until = read.getUntilSeconds();
+    long clock = proto.getClockSeconds();
+    long from = proto.getFromSeconds();
+    long until = proto.getUntilSeconds();
     Limits.require(
         0 <= from && from < until && until <= clock && clock < SECONDS_MAX, "time out of range");
-    Bytes key = Limits.exactly(read.getPublicKey(), PUBLIC_KEY_BYTES, "public key");
+    Bytes key = Limits.fixedBytes(proto.getPublicKey(), PUBLIC_KEY_BYTES, "public key");
     Author author = verifier.author(key);
-    Author to = Limits.author(read.getTo(), "addressee");
-    Author about = Limits.author(read.getAbout(), "subject");
+    Author to = Limits.author(proto.getTo(), "addressee");
+    Author about = Limits.author(proto.getAbout(), "subject");
     Limits.require(kind != History.Kind.REQUEST || about.equals(to), "request about another");
     Limits.require(kind != History.Kind.ANSWER || about.equals(author), "answer about another");
     HistoryMessage message =
@@ -97,16 +99,16 @@ public final class HistoryWire {
             HistoryMessage.Kind.valueOf(kind.name()),
             to,
             about,
-            read.getPaid(),
+            proto.getPaid(),
             clock * 1_000,
             from * 1_000,
             until * 1_000,
-            Limits.bytes(read.getSummaries()));
-    return new Signed(message, author, key, bytes);
+            Limits.bytes(proto.getSummaries()));
+    return new SignedMessage(message, author, key, bytes);
   }
 
   /** Whether a message has a valid signature by its author for this swarm. */
-  public boolean isValid(Signed signed) {
+  public boolean isValid(SignedMessage signed) {
     Bytes content = content(signed.bytes());
     Bytes signature = signed.bytes().slice(content.size(), signed.bytes().size());
     return verifier.verify(signed.publicKey(), hash.historySignInput(content), signature);
@@ -117,13 +119,13 @@ public final class HistoryWire {
   }
 
   /** Splits a signed message into frames of at most this size. */
-  public List<Bytes> frames(Bytes message, Author next, int hops, int frameBytesMax) {
+  public List<Bytes> frames(Bytes message, Author nextHop, int hops, int frameBytesMax) {
     List<Bytes> all = new ArrayList<>();
     int room = frameBytesMax - OVERHEAD_BYTES - frames.extraBytes();
     for (int at = 0; at < message.size(); at += room) {
       HistoryPart part =
           HistoryPart.newBuilder()
-              .setNext(Limits.proto(next.bytes()))
+              .setNext(Limits.proto(nextHop.bytes()))
               .setHops(hops)
               .setTotal(message.size())
               .setOffset(at)
@@ -135,7 +137,7 @@ public final class HistoryWire {
   }
 
   /** Authenticates and decodes a frame for which {@link FrameWire#hasHistory} is true. */
-  public Decoded<Part> part(Bytes frame) {
+  public Decoded<Part> decodePart(Bytes frame) {
     return InvalidBytes.decode("history part malformed", () -> readPart(frame));
   }
 
@@ -143,15 +145,15 @@ public final class HistoryWire {
     if (frames.decode(frame) instanceof Decoded.Rejected<?> rejected) {
       throw new InvalidBytes(rejected.reason());
     }
-    Frame read = Frame.parseFrom(frames.covered(frame).toArray());
-    HistoryPart part = read.getHistory();
-    int total = Limits.between(part.getTotal(), 1, MESSAGE_BYTES_MAX, "total");
-    int offset = Limits.between(part.getOffset(), 0, total - 1, "offset");
-    Limits.between(part.getBytes().size(), 1, total - offset, "part");
+    Frame proto = Frame.parseFrom(frames.authenticate(frame).toArray());
+    HistoryPart part = proto.getHistory();
+    int total = Limits.inRange(part.getTotal(), 1, MESSAGE_BYTES_MAX, "total");
+    int offset = Limits.inRange(part.getOffset(), 0, total - 1, "offset");
+    Limits.inRange(part.getBytes().size(), 1, total - offset, "part");
     return new Part(
-        Limits.author(read.getSender(), "sender"),
+        Limits.author(proto.getSender(), "sender"),
         Limits.author(part.getNext(), "next node"),
-        Limits.between(part.getHops(), 0, HOPS_MAX, "hops"),
+        Limits.inRange(part.getHops(), 0, HOPS_MAX, "hops"),
         total,
         offset,
         Limits.bytes(part.getBytes()));

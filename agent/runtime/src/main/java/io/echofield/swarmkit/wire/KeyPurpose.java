@@ -15,14 +15,14 @@ public enum KeyPurpose {
   /** Length of the ID by which a file names its key. */
   static final int ID_BYTES = 8;
 
-  private final String word;
+  private final String label;
 
-  KeyPurpose(String word) {
-    this.word = word;
+  KeyPurpose(String label) {
+    this.label = label;
   }
 
   public AesSiv cipher(Bytes frameKey) {
-    return new AesSiv(derive(frameKey, word));
+    return new AesSiv(derive(frameKey, label));
   }
 
   /** Returns the ID of a frame key, which does not reveal it. */

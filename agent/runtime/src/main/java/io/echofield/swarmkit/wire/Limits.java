@@ -23,10 +23,10 @@ final class Limits {
   /**
    * Returns an unsigned 32-bit field that must be between {@code min} and {@code max}, inclusive.
    */
-  static int between(int field, int min, int max, String what) throws InvalidBytes {
+  static int inRange(int field, int min, int max, String fieldName) throws InvalidBytes {
     long value = unsigned(field);
     if (value < min || value > max) {
-      throw new InvalidBytes(what + " out of range");
+      throw new InvalidBytes(fieldName + " out of range");
     }
     return field;
   }
@@ -47,42 +47,44 @@ final class Limits {
   }
 
   /** Returns bytes of exactly this length. */
-  static Bytes exactly(ByteString field, int length, String what) throws InvalidBytes {
+  static Bytes fixedBytes(ByteString field, int length, String fieldName) throws InvalidBytes {
     if (field.size() != length) {
-      throw new InvalidBytes(what + " has a wrong length");
+      throw new InvalidBytes(fieldName + " has a wrong length");
     }
     return bytes(field);
   }
 
   /** Returns bytes of exactly this length, or none. */
-  static Bytes exactlyOrNone(ByteString field, int length, String what) throws InvalidBytes {
-    return field.isEmpty() ? Bytes.EMPTY : exactly(field, length, what);
+  static Bytes fixedBytesOrEmpty(ByteString field, int length, String fieldName)
+      throws InvalidBytes {
+    return field.isEmpty() ? Bytes.EMPTY : fixedBytes(field, length, fieldName);
   }
 
-  static Author author(ByteString field, String what) throws InvalidBytes {
-    return new Author(exactly(field, Author.BYTES, what));
+  static Author author(ByteString field, String fieldName) throws InvalidBytes {
+    return new Author(fixedBytes(field, Author.BYTES, fieldName));
   }
 
   /**
    * Returns a string field after checking its size in UTF-8 bytes. Protobuf has already validated
    * the encoding.
    */
-  static String text(String text, ByteString utf8, int bytesMax, String what) throws InvalidBytes {
+  static String text(String text, ByteString utf8, int bytesMax, String fieldName)
+      throws InvalidBytes {
     if (utf8.size() > bytesMax) {
-      throw new InvalidBytes(what + " too long");
+      throw new InvalidBytes(fieldName + " too long");
     }
     return text;
   }
 
   /** Rejects a list with more than {@code max} items. */
-  static void count(int items, int max, String what) throws InvalidBytes {
+  static void checkCount(int items, int max, String fieldName) throws InvalidBytes {
     if (items > max) {
-      throw new InvalidBytes("too many " + what);
+      throw new InvalidBytes("too many " + fieldName);
     }
   }
 
-  static void require(boolean holds, String reason) throws InvalidBytes {
-    if (!holds) {
+  static void require(boolean condition, String reason) throws InvalidBytes {
+    if (!condition) {
       throw new InvalidBytes(reason);
     }
   }
@@ -96,10 +98,10 @@ final class Limits {
    *
    * @throws IllegalArgumentException if the value does not fit, which is a bug in the caller
    */
-  static int uint32(long value, String what) {
+  static int uint32(long value, String fieldName) {
     if (value < 0 || value > UINT32_MAX) {
       throw new IllegalArgumentException(
-          what + " must be 0 to " + UINT32_MAX + " but was " + value);
+          fieldName + " must be 0 to " + UINT32_MAX + " but was " + value);
     }
     return (int) value;
   }

@@ -36,12 +36,12 @@ final class MessageFromProto {
   private MessageFromProto() {}
 
   static Message beacon(Beacon proto) throws InvalidBytes {
-    Limits.count(proto.getLeasesCount(), FrameBounds.LEASES_MAX, "leases");
+    Limits.checkCount(proto.getLeasesCount(), FrameBounds.LEASES_MAX, "leases");
     List<Message.Beacon.Lease> leases = new ArrayList<>(proto.getLeasesCount());
     for (Lease lease : proto.getLeasesList()) {
       leases.add(
           new Message.Beacon.Lease(
-              lease.getTask(), Limits.between(lease.getTerm(), 1, Body.Life.TERM_MAX, "term")));
+              lease.getTask(), Limits.inRange(lease.getTerm(), 1, Body.Life.TERM_MAX, "term")));
     }
     Limits.require(
         proto.getName().isEmpty() || NodeId.isLegal(proto.getName()), "node name illegal");
@@ -57,10 +57,10 @@ final class MessageFromProto {
         leases,
         health(proto.hasHealth(), proto.getHealth()),
         proto.getName(),
-        Limits.exactlyOrNone(proto.getPublicKey(), RosterWire.PUBLIC_KEY_BYTES, "public key"),
+        Limits.fixedBytesOrEmpty(proto.getPublicKey(), RosterWire.PUBLIC_KEY_BYTES, "public key"),
         proto.getGoodbye(),
         version(proto.getVersion()),
-        far(proto.getFarList()),
+        relayedNodes(proto.getFarList()),
         proto.hasCard() ? ProfileWire.fromProto(proto.getCard()) : Optional.empty(),
         manner(proto));
   }
@@ -96,8 +96,9 @@ final class MessageFromProto {
     return Message.Beacon.isVersion(text) ? text : "";
   }
 
-  private static List<Message.Beacon.RelayedReport> far(List<Far> protos) throws InvalidBytes {
-    Limits.count(protos.size(), FrameBounds.FAR_MAX, "far nodes");
+  private static List<Message.Beacon.RelayedReport> relayedNodes(List<Far> protos)
+      throws InvalidBytes {
+    Limits.checkCount(protos.size(), FrameBounds.RELAYED_NODES_MAX, "far nodes");
     List<Message.Beacon.RelayedReport> far = new ArrayList<>(protos.size());
     for (Far proto : protos) {
       Limits.require(
@@ -123,30 +124,30 @@ final class MessageFromProto {
   }
 
   static Message.Heads heads(Heads proto) throws InvalidBytes {
-    Limits.count(proto.getItemsCount(), FrameBounds.HEADS_ITEMS_MAX, "heads");
+    Limits.checkCount(proto.getItemsCount(), FrameBounds.HEADS_ITEMS_MAX, "heads");
     Bytes lower = bound(proto.getLower());
     Bytes upper = bound(proto.getUpper());
     Limits.require(upper.isEmpty() || lower.compareTo(upper) < 0, "heads bounds not in order");
     List<Message.Heads.Item> items = new ArrayList<>(proto.getItemsCount());
-    LogId before = null;
+    LogId previousLog = null;
     for (Heads.Item item : proto.getItemsList()) {
       Message.Heads.Item next = item(item);
       LogId log = next.log();
-      Limits.require(before == null || before.compareTo(log) < 0, "heads not in order");
+      Limits.require(previousLog == null || previousLog.compareTo(log) < 0, "heads not in order");
       Limits.require(
           log.key().compareTo(lower) >= 0 && (upper.isEmpty() || log.key().compareTo(upper) < 0),
           "head outside the bounds");
       items.add(next);
-      before = log;
+      previousLog = log;
     }
     return new Message.Heads(
         items, stamp(proto.getSession(), proto.getCounter()), lower, upper, proto.getPartial());
   }
 
   static Message want(Want proto) throws InvalidBytes {
-    Limits.count(proto.getLogsCount(), FrameBounds.WANT_LOGS_MAX, "log ranges");
-    Limits.count(proto.getItemsCount(), FrameBounds.WANT_ITEMS_MAX, "wanted entries");
-    Limits.count(
+    Limits.checkCount(proto.getLogsCount(), FrameBounds.WANT_LOGS_MAX, "log ranges");
+    Limits.checkCount(proto.getItemsCount(), FrameBounds.WANT_ITEMS_MAX, "wanted entries");
+    Limits.checkCount(
         proto.getHeadSigsCount(), FrameBounds.WANT_HEAD_SIGNATURES_MAX, "wanted head signatures");
     List<Message.Want.LogRange> logs = new ArrayList<>(proto.getLogsCount());
     for (Want.LogRange range : proto.getLogsList()) {
@@ -163,7 +164,7 @@ final class MessageFromProto {
       items.add(
           new Message.Want.Item(
               Limits.bytes(item.getId()),
-              Limits.between(item.getOffset(), 0, Entry.BYTES_MAX - 1, "offset")));
+              Limits.inRange(item.getOffset(), 0, Entry.BYTES_MAX - 1, "offset")));
     }
     List<LogId> headSigs = new ArrayList<>(proto.getHeadSigsCount());
     for (io.echofield.swarmkit.wire.v1.LogId log : proto.getHeadSigsList()) {
@@ -173,8 +174,8 @@ final class MessageFromProto {
   }
 
   static Message frag(Frag proto) throws InvalidBytes {
-    int total = Limits.between(proto.getTotal(), 1, Entry.BYTES_MAX, "fragment total");
-    int offset = Limits.between(proto.getOffset(), 0, total - 1, "fragment offset");
+    int total = Limits.inRange(proto.getTotal(), 1, Entry.BYTES_MAX, "fragment total");
+    int offset = Limits.inRange(proto.getOffset(), 0, total - 1, "fragment offset");
     int size = proto.getBytes().size();
     Limits.require(size >= 1 && size <= total - offset, "fragment has a wrong length");
     byte[] id = ByteBuffer.allocate(Long.BYTES).putLong(proto.getId()).array();
@@ -182,7 +183,8 @@ final class MessageFromProto {
   }
 
   static Message head(Head proto) throws InvalidBytes {
-    Limits.count(proto.getSignaturesCount(), FrameBounds.HEAD_SIGNATURES_MAX, "head signatures");
+    Limits.checkCount(
+        proto.getSignaturesCount(), FrameBounds.HEAD_SIGNATURES_MAX, "head signatures");
     List<HeadSig> signatures = new ArrayList<>(proto.getSignaturesCount());
     for (io.echofield.swarmkit.wire.v1.HeadSig signature : proto.getSignaturesList()) {
       signatures.add(PartsWire.fromProto(signature));
@@ -199,7 +201,7 @@ final class MessageFromProto {
         PartsWire.fromProto(proto.getLog()),
         maxSeq,
         count == 0 ? maxSeq : count,
-        IdSum.of(Limits.exactly(proto.getSum(), IdSum.BYTES, "sum")),
+        IdSum.of(Limits.fixedBytes(proto.getSum(), IdSum.BYTES, "sum")),
         signedSeq);
   }
 

@@ -32,43 +32,45 @@ record MessageShape(Map<Integer, Field> fields) {
   }
 
   /** How a field occurs; a message has at most one choice ({@code oneof}). */
-  enum Use {
+  enum Cardinality {
     SINGLE,
     REPEATED,
     CHOICE
   }
 
   /** One field; {@code inner} is the shape of its values. */
-  record Field(ValueType type, Use use, MessageShape inner) {
+  record Field(ValueType type, Cardinality cardinality, MessageShape inner) {
     static Field of(ValueType type) {
-      return new Field(type, Use.SINGLE, NONE);
+      return new Field(type, Cardinality.SINGLE, NONE);
     }
 
     static Field of(MessageShape message) {
-      return new Field(ValueType.MESSAGE, Use.SINGLE, message);
+      return new Field(ValueType.MESSAGE, Cardinality.SINGLE, message);
     }
 
     static Field choice(MessageShape message) {
-      return new Field(ValueType.MESSAGE, Use.CHOICE, message);
+      return new Field(ValueType.MESSAGE, Cardinality.CHOICE, message);
     }
 
     Field repeated() {
-      return new Field(type, Use.REPEATED, inner);
+      return new Field(type, Cardinality.REPEATED, inner);
     }
 
     /** Whether this is a packed list of numbers, which share one tag. */
     boolean isPacked() {
-      return use == Use.REPEATED && type.wireType != WireFormat.WIRETYPE_LENGTH_DELIMITED;
+      return cardinality == Cardinality.REPEATED
+          && type.wireType != WireFormat.WIRETYPE_LENGTH_DELIMITED;
     }
 
     /** Whether the field's tag may occur more than once. */
-    boolean recurs() {
-      return use == Use.REPEATED && !isPacked();
+    boolean mayRecur() {
+      return cardinality == Cardinality.REPEATED && !isPacked();
     }
 
     /** Whether a reader can tell its default value from its absence. */
     boolean hasPresence() {
-      return use == Use.CHOICE || (use == Use.SINGLE && type == ValueType.MESSAGE);
+      return cardinality == Cardinality.CHOICE
+          || (cardinality == Cardinality.SINGLE && type == ValueType.MESSAGE);
     }
   }
 

@@ -33,7 +33,7 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
   @Override
   public FrameBodies.Body beacon(Message.Beacon beacon) {
     FrameBounds.require(beacon.leases().size(), FrameBounds.LEASES_MAX, "leases");
-    FrameBounds.require(beacon.relayedReports().size(), FrameBounds.FAR_MAX, "far nodes");
+    FrameBounds.require(beacon.relayedReports().size(), FrameBounds.RELAYED_NODES_MAX, "far nodes");
     Digests.Digest live = beacon.digests().live();
     Digests.Digest heads = beacon.digests().heads();
     Beacon.Builder proto =
@@ -114,7 +114,9 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
   public FrameBodies.Body delta(Message.Delta delta) {
     return new FrameBodies.Body(
         FrameBodies.DELTA,
-        compressing ? EntryLists.deltaShort(delta.entries()) : EntryLists.delta(delta.entries()));
+        compressing
+            ? EntryLists.compressedDelta(delta.entries())
+            : EntryLists.delta(delta.entries()));
   }
 
   @Override
@@ -122,7 +124,7 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
     return new FrameBodies.Body(
         FrameBodies.ENTRIES,
         compressing
-            ? EntryLists.entriesShort(entries.entries())
+            ? EntryLists.compressedEntries(entries.entries())
             : EntryLists.entries(entries.entries()));
   }
 

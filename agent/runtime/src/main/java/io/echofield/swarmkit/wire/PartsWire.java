@@ -30,7 +30,7 @@ final class PartsWire {
 
   static LogId fromProto(io.echofield.swarmkit.wire.v1.LogId proto) throws InvalidBytes {
     return new LogId(
-        new Author(Limits.exactly(proto.getAuthor(), Author.BYTES, "log author")),
+        new Author(Limits.fixedBytes(proto.getAuthor(), Author.BYTES, "log author")),
         proto.getEpoch());
   }
 
@@ -48,9 +48,9 @@ final class PartsWire {
     return new HeadSig(
         fromProto(proto.getLog()),
         Limits.seq(proto.getSeq()),
-        Limits.exactly(proto.getChain(), SwarmHash.CHAIN_BYTES, "chain"),
-        Limits.exactly(proto.getSignature(), FrameEnvelope.SIGNATURE_BYTES, "head signature"),
-        Limits.exactlyOrNone(proto.getPublicKey(), RosterWire.PUBLIC_KEY_BYTES, "public key"));
+        Limits.fixedBytes(proto.getChain(), SwarmHash.CHAIN_BYTES, "chain"),
+        Limits.fixedBytes(proto.getSignature(), FrameEnvelope.SIGNATURE_BYTES, "head signature"),
+        Limits.fixedBytesOrEmpty(proto.getPublicKey(), RosterWire.PUBLIC_KEY_BYTES, "public key"));
   }
 
   static io.echofield.swarmkit.wire.v1.HealthReport toProto(HealthReport report) {
@@ -78,7 +78,7 @@ final class PartsWire {
 
   static HealthReport fromProto(io.echofield.swarmkit.wire.v1.HealthReport proto)
       throws InvalidBytes {
-    Limits.count(proto.getReadingsCount(), HealthReport.READINGS_MAX, "readings");
+    Limits.checkCount(proto.getReadingsCount(), HealthReport.READINGS_MAX, "readings");
     List<Reading> readings = new ArrayList<>(proto.getReadingsCount());
     Set<String> names = new HashSet<>();
     for (io.echofield.swarmkit.wire.v1.Reading reading : proto.getReadingsList()) {
@@ -88,14 +88,14 @@ final class PartsWire {
     }
     return new HealthReport(
         state(proto.getState()),
-        Limits.between(proto.getScore(), 0, SCORE_MAX, "score"),
+        Limits.inRange(proto.getScore(), 0, SCORE_MAX, "score"),
         Limits.time(proto.getHlc()),
         readings,
         Limits.unsigned(proto.getUptimeSeconds()),
         Limits.unsigned(proto.getOutbox()),
         Limits.unsigned(proto.getTasksOpen()),
         proto.getLedger(),
-        Limits.between(proto.getPeers(), 0, Integer.MAX_VALUE, "peers"),
+        Limits.inRange(proto.getPeers(), 0, Integer.MAX_VALUE, "peers"),
         proto.getConfidential());
   }
 

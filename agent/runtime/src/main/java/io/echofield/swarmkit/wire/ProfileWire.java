@@ -30,7 +30,7 @@ public final class ProfileWire {
    * Matches an empty or HTTP(S) dashboard URL, so that browsers are never sent to any other kind of
    * address.
    */
-  private static final Pattern PAGE = Pattern.compile("(https?://[!-~]{1,192})?");
+  private static final Pattern DASHBOARD_URL = Pattern.compile("(https?://[!-~]{1,192})?");
 
   private ProfileWire() {}
 
@@ -38,12 +38,12 @@ public final class ProfileWire {
    * Shortens a profile to fit into a beacon: removes help texts, starting with the last action,
    * then the facts about the machine, then actions.
    */
-  public static NodeProfile fit(NodeProfile profile) {
+  public static NodeProfile shrinkToFit(NodeProfile profile) {
     NodeProfile fitting = profile;
     for (int i = profile.actions().size() - 1; i >= 0 && !fits(fitting); i--) {
       List<NodeProfile.Action> actions = new ArrayList<>(fitting.actions());
       actions.set(i, withoutHelp(actions.get(i)));
-      fitting = with(fitting, actions, fitting.partial());
+      fitting = withActions(fitting, actions, fitting.partial());
     }
     if (!fits(fitting)) {
       fitting = fitting.withMachine(NodeProfile.Machine.UNKNOWN);
@@ -51,7 +51,7 @@ public final class ProfileWire {
     while (!fitting.actions().isEmpty()
         && (!fits(fitting) || fitting.actions().size() > ACTIONS_MAX)) {
       List<NodeProfile.Action> actions = fitting.actions();
-      fitting = with(fitting, actions.subList(0, actions.size() - 1), true);
+      fitting = withActions(fitting, actions.subList(0, actions.size() - 1), true);
     }
     return fits(fitting)
         ? fitting
@@ -63,7 +63,7 @@ public final class ProfileWire {
     return toProto(profile).getSerializedSize() <= BYTES_MAX;
   }
 
-  private static NodeProfile with(
+  private static NodeProfile withActions(
       NodeProfile profile, List<NodeProfile.Action> actions, boolean partial) {
     return new NodeProfile(
         profile.labels(),
@@ -101,11 +101,11 @@ public final class ProfileWire {
     profile
         .consent()
         .ifPresent(
-            told ->
+            consent ->
                 proto.setConsent(
                     Card.Consent.newBuilder()
-                        .addAllAccepts(told.accepts())
-                        .addAllNeeds(told.needs())));
+                        .addAllAccepts(consent.accepts())
+                        .addAllNeeds(consent.needs())));
     NodeProfile.Machine machine = profile.machine();
     if (!machine.equals(NodeProfile.Machine.UNKNOWN)) {
       proto.setMachine(
@@ -147,8 +147,8 @@ public final class ProfileWire {
       return Optional.of(
           new NodeProfile(
               labels(proto.getLabelsList()),
-              word(proto.getRemediation()),
-              page(proto.getPage()),
+              checkWord(proto.getRemediation()),
+              checkDashboardUrl(proto.getPage()),
               actions(proto.getActionsList()),
               proto.getPartial(),
               proto.hasConsent() ? Optional.of(consent(proto.getConsent())) : Optional.empty(),
@@ -159,37 +159,37 @@ public final class ProfileWire {
   }
 
   private static NodeProfile.Machine machine(Card.Machine proto) throws InvalidBytes {
-    line(proto.getSystem() + String.join("", proto.getAddressesList()));
+    checkLine(proto.getSystem() + String.join("", proto.getAddressesList()));
     return new NodeProfile.Machine(
         proto.getSystem(), proto.getAddressesList(), Limits.unsigned(proto.getStartSeconds()));
   }
 
   private static NodeProfile.Consent consent(Card.Consent proto) throws InvalidBytes {
-    line(String.join("", proto.getAcceptsList()) + String.join("", proto.getNeedsList()));
+    checkLine(String.join("", proto.getAcceptsList()) + String.join("", proto.getNeedsList()));
     return new NodeProfile.Consent(proto.getAcceptsList(), proto.getNeedsList());
   }
 
   private static SortedMap<String, String> labels(List<Card.Label> protos) throws InvalidBytes {
-    Limits.count(protos.size(), LABELS_MAX, "labels");
+    Limits.checkCount(protos.size(), LABELS_MAX, "labels");
     SortedMap<String, String> labels = new TreeMap<>();
     for (Card.Label label : protos) {
-      labels.put(line(label.getName()), line(label.getValue()));
+      labels.put(checkLine(label.getName()), checkLine(label.getValue()));
     }
     return labels;
   }
 
   private static List<NodeProfile.Action> actions(List<Card.Action> protos) throws InvalidBytes {
-    Limits.count(protos.size(), ACTIONS_MAX, "actions");
+    Limits.checkCount(protos.size(), ACTIONS_MAX, "actions");
     List<NodeProfile.Action> actions = new ArrayList<>(protos.size());
-    String before = "";
+    String previousName = "";
     for (Card.Action proto : protos) {
       Limits.require(ActionName.isLegal(proto.getName()), "action name illegal");
-      Limits.require(proto.getName().compareTo(before) > 0, "actions not in order");
-      before = proto.getName();
+      Limits.require(proto.getName().compareTo(previousName) > 0, "actions not in order");
+      previousName = proto.getName();
       actions.add(
           new NodeProfile.Action(
               new ActionName(proto.getName()),
-              line(proto.getHelp()),
+              checkLine(proto.getHelp()),
               parameters(proto.getParametersList()),
               proto.getOperators(),
               proto.getOrder()));
@@ -199,7 +199,7 @@ public final class ProfileWire {
 
   private static List<NodeProfile.Parameter> parameters(List<Card.Parameter> protos)
       throws InvalidBytes {
-    Limits.count(protos.size(), PARAMETERS_MAX, "parameters");
+    Limits.checkCount(protos.size(), PARAMETERS_MAX, "parameters");
     List<NodeProfile.Parameter> parameters = new ArrayList<>(protos.size());
     for (Card.Parameter proto : protos) {
       Limits.require(NodeProfile.Parameter.isLegalName(proto.getName()), "parameter name illegal");
@@ -215,7 +215,7 @@ public final class ProfileWire {
               proto.getMax(),
               proto.getChoicesList(),
               proto.hasUsual() ? Optional.of(proto.getUsual()) : Optional.empty(),
-              line(proto.getHelp())));
+              checkLine(proto.getHelp())));
     }
     return parameters;
   }
@@ -233,17 +233,17 @@ public final class ProfileWire {
     };
   }
 
-  private static String word(String text) throws InvalidBytes {
+  private static String checkWord(String text) throws InvalidBytes {
     Limits.require(text.length() <= WORD_BYTES_MAX, "word too long");
-    return line(text);
+    return checkLine(text);
   }
 
-  private static String page(String text) throws InvalidBytes {
-    Limits.require(PAGE.matcher(text).matches(), "page illegal");
+  private static String checkDashboardUrl(String text) throws InvalidBytes {
+    Limits.require(DASHBOARD_URL.matcher(text).matches(), "page illegal");
     return text;
   }
 
-  private static String line(String text) throws InvalidBytes {
+  private static String checkLine(String text) throws InvalidBytes {
     Limits.require(text.chars().noneMatch(Character::isISOControl), "control character");
     return text;
   }

@@ -32,11 +32,11 @@ final class RangeBoundsWire {
    */
   static ByteString write(List<Message.Ranges.Range> ranges) {
     ByteString.Output out = ByteString.newOutput();
-    byte[] before = new byte[0];
+    byte[] previous = new byte[0];
     for (Message.Ranges.Range range : ranges) {
       byte[] upper = range.upper().toArray();
       FrameBounds.require(upper.length, FrameBounds.RANGE_UPPER_BYTES_MAX, "bytes of a bound");
-      int shared = shared(before, upper);
+      int shared = sharedPrefixLength(previous, upper);
       int rest = upper.length - shared;
       if (upper.length == 0) {
         out.write(END);
@@ -48,18 +48,18 @@ final class RangeBoundsWire {
         out.write(rest);
       }
       out.write(upper, shared, rest);
-      before = upper;
+      previous = upper;
     }
     return out.toByteString();
   }
 
   static List<Bytes> read(ByteString bounds) throws InvalidBytes {
     List<Bytes> uppers = new ArrayList<>();
-    Bytes before = Bytes.EMPTY;
+    Bytes previous = Bytes.EMPTY;
     int at = 0;
     while (at < bounds.size()) {
-      Limits.count(uppers.size() + 1, FrameBounds.RANGES_MAX, "ranges");
-      Limits.require(uppers.isEmpty() || !before.isEmpty(), "range after the end of the space");
+      Limits.checkCount(uppers.size() + 1, FrameBounds.RANGES_MAX, "ranges");
+      Limits.require(uppers.isEmpty() || !previous.isEmpty(), "range after the end of the space");
       int first = bounds.byteAt(at++) & 0xff;
       int shared = first >>> 4;
       int rest = first & SHORT_MAX;
@@ -70,30 +70,30 @@ final class RangeBoundsWire {
         Limits.require(!isShort(shared, rest) && rest > 0, "range bound malformed");
       }
       Limits.require(
-          shared <= before.size() && rest <= bounds.size() - at, "range bound malformed");
+          shared <= previous.size() && rest <= bounds.size() - at, "range bound malformed");
       Limits.require(shared + rest <= FrameBounds.RANGE_UPPER_BYTES_MAX, "range bound too long");
       // One test checks that bounds ascend and that no shared byte is repeated.
       Limits.require(
           first == END
-              || shared == before.size()
-              || (bounds.byteAt(at) & 0xff) > (before.at(shared) & 0xff),
+              || shared == previous.size()
+              || (bounds.byteAt(at) & 0xff) > (previous.at(shared) & 0xff),
           "ranges not in order");
-      before = before.slice(0, shared).concat(Limits.bytes(bounds.substring(at, at + rest)));
-      uppers.add(before);
+      previous = previous.slice(0, shared).concat(Limits.bytes(bounds.substring(at, at + rest)));
+      uppers.add(previous);
       at += rest;
     }
     return uppers;
   }
 
   /** Returns the size of one bound. */
-  static int bytes(Bytes before, Bytes upper) {
-    int shared = shared(before.toArray(), upper.toArray());
+  static int encodedSize(Bytes previous, Bytes upper) {
+    int shared = sharedPrefixLength(previous.toArray(), upper.toArray());
     int rest = upper.size() - shared;
     return (upper.isEmpty() || isShort(shared, rest) ? 1 : 3) + rest;
   }
 
-  private static int shared(byte[] before, byte[] upper) {
-    int mismatch = Arrays.mismatch(before, upper);
+  private static int sharedPrefixLength(byte[] previous, byte[] upper) {
+    int mismatch = Arrays.mismatch(previous, upper);
     return mismatch < 0 ? upper.length : mismatch;
   }
 

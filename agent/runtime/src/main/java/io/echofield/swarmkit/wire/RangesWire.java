@@ -26,7 +26,7 @@ final class RangesWire {
   private static final int FINGERPRINT = 1;
   private static final int ITEMS = 2;
   private static final int EMPTY = 3;
-  private static final int KINDS_OF_A_BYTE = 4;
+  private static final int KINDS_PER_BYTE = 4;
 
   private RangesWire() {}
 
@@ -39,7 +39,7 @@ final class RangesWire {
   static Ranges toProto(Message.Ranges message) {
     List<Message.Ranges.Range> ranges = message.ranges();
     FrameBounds.require(ranges.size(), FrameBounds.RANGES_MAX, "ranges");
-    if (message.idBytes() != 0 && !legalIdBytes(message.idBytes())) {
+    if (message.idBytes() != 0 && !isValidIdLength(message.idBytes())) {
       throw new IllegalArgumentException(
           "an id must have 8 or 32 bytes but had " + message.idBytes());
     }
@@ -53,8 +53,8 @@ final class RangesWire {
     byte[] kinds = new byte[kindsBytes(ranges.size())];
     ByteString.Output ids = ByteString.newOutput();
     for (int i = 0; i < ranges.size(); i++) {
-      int kind = content(ranges.get(i).content(), proto, ids);
-      kinds[i / KINDS_OF_A_BYTE] |= (byte) (kind << (2 * (i % KINDS_OF_A_BYTE)));
+      int kind = writeContent(ranges.get(i).content(), proto, ids);
+      kinds[i / KINDS_PER_BYTE] |= (byte) (kind << (2 * (i % KINDS_PER_BYTE)));
     }
     FrameBounds.require(
         proto.getItemCountsList().stream().mapToInt(Integer::intValue).sum(),
@@ -73,15 +73,15 @@ final class RangesWire {
     Limits.require(proto.getKinds().size() == kindsBytes(count), "ranges and kinds differ");
     Contents contents = new Contents(proto);
     List<Message.Ranges.Range> ranges = new ArrayList<>(count);
-    for (int i = 0; i < kindsBytes(count) * KINDS_OF_A_BYTE; i++) {
-      int kind = (proto.getKinds().byteAt(i / KINDS_OF_A_BYTE) >> (2 * (i % KINDS_OF_A_BYTE))) & 3;
+    for (int i = 0; i < kindsBytes(count) * KINDS_PER_BYTE; i++) {
+      int kind = (proto.getKinds().byteAt(i / KINDS_PER_BYTE) >> (2 * (i % KINDS_PER_BYTE))) & 3;
       if (i < count) {
         ranges.add(new Message.Ranges.Range(uppers.get(i), contents.next(kind)));
       } else {
         Limits.require(kind == 0, "kinds of no range");
       }
     }
-    contents.end();
+    contents.requireConsumed();
     return new Message.Ranges(
         EnumWire.read(proto.getSpace(), Message.Ranges.Space.values(), RangesWire::space, "space"),
         MessageFromProto.stamp(proto.getSession(), proto.getCounter()),
@@ -90,8 +90,8 @@ final class RangesWire {
   }
 
   /** Returns the bytes that a range adds, with its two bits of kind counted as a byte. */
-  static int rangeBytes(Bytes before, Message.Ranges.Range range) {
-    int bytes = 1 + RangeBoundsWire.bytes(before, range.upper());
+  static int rangeBytes(Bytes previousBound, Message.Ranges.Range range) {
+    int bytes = 1 + RangeBoundsWire.encodedSize(previousBound, range.upper());
     if (range.content() instanceof Message.Ranges.Content.Fingerprint) {
       return bytes + Long.BYTES;
     }
@@ -103,7 +103,7 @@ final class RangesWire {
     return bytes;
   }
 
-  private static int content(
+  private static int writeContent(
       Message.Ranges.Content content, Ranges.Builder proto, ByteString.Output ids) {
     if (content instanceof Message.Ranges.Content.Skip) {
       return SKIP;
@@ -124,10 +124,10 @@ final class RangesWire {
   }
 
   private static int kindsBytes(int ranges) {
-    return (ranges + KINDS_OF_A_BYTE - 1) / KINDS_OF_A_BYTE;
+    return (ranges + KINDS_PER_BYTE - 1) / KINDS_PER_BYTE;
   }
 
-  private static boolean legalIdBytes(int bytes) {
+  private static boolean isValidIdLength(int bytes) {
     return bytes == EntryId.PREFIX_BYTES || bytes == EntryId.BYTES;
   }
 
@@ -142,9 +142,9 @@ final class RangesWire {
   private static final class Contents {
     private final Ranges proto;
     private final Bytes ids;
-    private int fingerprints;
-    private int lists;
-    private int idsTaken;
+    private int fingerprintsRead;
+    private int listsRead;
+    private int idBytesRead;
 
     Contents(Ranges proto) throws InvalidBytes {
       this.proto = proto;
@@ -155,7 +155,7 @@ final class RangesWire {
       }
       Limits.require(count <= FrameBounds.RANGES_IDS_MAX, "too many ids");
       Limits.require(
-          count == 0 ? proto.getIdBytes() == 0 : legalIdBytes(proto.getIdBytes()),
+          count == 0 ? proto.getIdBytes() == 0 : isValidIdLength(proto.getIdBytes()),
           "listed id has a wrong length");
       Limits.require(ids.size() == count * proto.getIdBytes(), "ids and their counts differ");
     }
@@ -170,24 +170,25 @@ final class RangesWire {
       };
     }
 
-    void end() throws InvalidBytes {
+    void requireConsumed() throws InvalidBytes {
       Limits.require(
-          fingerprints == proto.getFingerprintsCount(), "ranges and fingerprints differ");
-      Limits.require(lists == proto.getItemCountsCount(), "ranges and lists differ");
+          fingerprintsRead == proto.getFingerprintsCount(), "ranges and fingerprints differ");
+      Limits.require(listsRead == proto.getItemCountsCount(), "ranges and lists differ");
     }
 
     private Message.Ranges.Content fingerprint() throws InvalidBytes {
-      Limits.require(fingerprints < proto.getFingerprintsCount(), "ranges and fingerprints differ");
-      return new Message.Ranges.Content.Fingerprint(proto.getFingerprints(fingerprints++));
+      Limits.require(
+          fingerprintsRead < proto.getFingerprintsCount(), "ranges and fingerprints differ");
+      return new Message.Ranges.Content.Fingerprint(proto.getFingerprints(fingerprintsRead++));
     }
 
     private Message.Ranges.Content items() throws InvalidBytes {
-      Limits.require(lists < proto.getItemCountsCount(), "ranges and lists differ");
-      int count = proto.getItemCounts(lists++);
+      Limits.require(listsRead < proto.getItemCountsCount(), "ranges and lists differ");
+      int count = proto.getItemCounts(listsRead++);
       List<Bytes> list = new ArrayList<>(count);
       for (int i = 0; i < count; i++) {
-        list.add(ids.slice(idsTaken, idsTaken + proto.getIdBytes()));
-        idsTaken += proto.getIdBytes();
+        list.add(ids.slice(idBytesRead, idBytesRead + proto.getIdBytes()));
+        idBytesRead += proto.getIdBytes();
       }
       return new Message.Ranges.Content.Items(list);
     }

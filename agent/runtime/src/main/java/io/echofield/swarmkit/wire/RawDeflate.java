@@ -18,35 +18,35 @@ final class RawDeflate {
 
   /**
    * Compression level for frames. For status and create entries, the output is within 2 % of that
-   * of {@link #SMALL} and takes two thirds of the time (measured: 8 to 17 ns per byte).
+   * of {@link #COMPACT_LEVEL} and takes two thirds of the time (measured: 8 to 17 ns per byte).
    */
-  static final int QUICK = 4;
+  static final int FAST_LEVEL = 4;
 
   /** Compression level for data that is written once and kept. */
-  static final int SMALL = 6;
+  static final int COMPACT_LEVEL = 6;
 
-  private static final int PIECE_BYTES = 8_192;
+  private static final int BUFFER_BYTES = 8_192;
 
   /**
    * Expected expansion factor, for the initial buffer size. Entries rarely shrink to less than a
    * third.
    */
-  private static final int USUAL_RATIO = 4;
+  private static final int EXPECTED_RATIO = 4;
 
   private RawDeflate() {}
 
   /**
    * Compresses the content.
    *
-   * @param level {@link #QUICK} or {@link #SMALL}
+   * @param level {@link #FAST_LEVEL} or {@link #COMPACT_LEVEL}
    */
-  static byte[] deflated(byte[] content, int level) {
+  static byte[] deflate(byte[] content, int level) {
     Deflater deflater = new Deflater(level, true);
     try {
       deflater.setInput(content);
       deflater.finish();
       ByteArrayOutputStream out = new ByteArrayOutputStream();
-      byte[] piece = new byte[Math.min(PIECE_BYTES, content.length + 1)];
+      byte[] piece = new byte[Math.min(BUFFER_BYTES, content.length + 1)];
       while (!deflater.finished()) {
         out.write(piece, 0, deflater.deflate(piece));
       }
@@ -59,33 +59,34 @@ final class RawDeflate {
   /**
    * Decompresses a stream.
    *
-   * @param what describes the data in error messages
+   * @param description describes the data in error messages
    * @throws InvalidBytes if the stream is invalid, truncated or followed by other data, or expands
    *     to more than {@link #CONTENT_BYTES_MAX}
    */
-  static byte[] inflated(byte[] deflated, String what) throws InvalidBytes {
+  static byte[] inflate(byte[] deflated, String description) throws InvalidBytes {
     Inflater inflater = new Inflater(true);
     try {
       inflater.setInput(deflated);
       // One byte more than allowed, to detect content that is too large.
-      int most = CONTENT_BYTES_MAX + 1;
-      byte[] content = new byte[Math.min(most, USUAL_RATIO * deflated.length + 1)];
+      int limit = CONTENT_BYTES_MAX + 1;
+      byte[] content = new byte[Math.min(limit, EXPECTED_RATIO * deflated.length + 1)];
       int length = 0;
-      int more;
+      int count;
       do {
-        if (length == content.length && length < most) {
-          content = Arrays.copyOf(content, Math.min(most, 2 * length));
+        if (length == content.length && length < limit) {
+          content = Arrays.copyOf(content, Math.min(limit, 2 * length));
         }
-        more = inflater.inflate(content, length, content.length - length);
-        length += more;
-      } while (more > 0 && !inflater.finished());
+        count = inflater.inflate(content, length, content.length - length);
+        length += count;
+      } while (count > 0 && !inflater.finished());
       Limits.require(
-          inflater.finished() && length <= CONTENT_BYTES_MAX, what + " is cut short or too large");
-      Limits.require(inflater.getRemaining() == 0, "something follows in " + what);
+          inflater.finished() && length <= CONTENT_BYTES_MAX,
+          description + " is cut short or too large");
+      Limits.require(inflater.getRemaining() == 0, "something follows in " + description);
       return Arrays.copyOf(content, length);
     } catch (DataFormatException e) {
       // Omit zlib's message: a position in the stream would not help.
-      throw new InvalidBytes(what + " is malformed");
+      throw new InvalidBytes(description + " is malformed");
     } finally {
       inflater.end();
     }

@@ -67,7 +67,7 @@ final class RosterWire {
         };
     return new Body.RosterItem(
         version(proto.getVersion(), "roster version"),
-        Limits.between(proto.getItems(), 1, ITEMS_MAX, "roster items"),
+        Limits.inRange(proto.getItems(), 1, ITEMS_MAX, "roster items"),
         item);
   }
 
@@ -104,7 +104,7 @@ final class RosterWire {
     }
     return new Body.RosterItem.Member(
         new NodeId(proto.getName()),
-        Limits.exactly(proto.getPublicKey(), PUBLIC_KEY_BYTES, "public key"),
+        Limits.fixedBytes(proto.getPublicKey(), PUBLIC_KEY_BYTES, "public key"),
         capabilities,
         List.copyOf(proto.getRightsList()),
         proto.getRightsEpoch());
@@ -117,7 +117,7 @@ final class RosterWire {
           new Body.RosterItem.Head(
               head.getEpoch(),
               Limits.seq(head.getSeq()),
-              Limits.exactly(head.getChain(), SwarmHash.CHAIN_BYTES, "chain")));
+              Limits.fixedBytes(head.getChain(), SwarmHash.CHAIN_BYTES, "chain")));
     }
     return new Body.RosterItem.Revoke(Limits.author(proto.getAuthor(), "revoked key id"), heads);
   }
@@ -132,7 +132,7 @@ final class RosterWire {
   }
 
   private static int version(int field, String what) throws InvalidBytes {
-    return Limits.between(field, 1, VERSION_MAX, what);
+    return Limits.inRange(field, 1, VERSION_MAX, what);
   }
 
   private static Capability toProto(io.echofield.swarmkit.core.ledger.Capability capability) {

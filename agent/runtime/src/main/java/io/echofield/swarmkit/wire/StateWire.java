@@ -59,7 +59,7 @@ final class StateWire {
         PartsWire.fromProto(proto.getLog()),
         new SeqRanges(held),
         proto.getCount(),
-        IdSum.of(Limits.exactly(proto.getSum(), IdSum.BYTES, "sum")),
+        IdSum.of(Limits.fixedBytes(proto.getSum(), IdSum.BYTES, "sum")),
         proof,
         signature);
   }
@@ -86,7 +86,7 @@ final class StateWire {
     return new Peer(
         Limits.author(proto.getAuthor(), "peer key id"),
         proto.getName(),
-        Limits.exactlyOrNone(proto.getPublicKey(), RosterWire.PUBLIC_KEY_BYTES, "public key"),
+        Limits.fixedBytesOrEmpty(proto.getPublicKey(), RosterWire.PUBLIC_KEY_BYTES, "public key"),
         Limits.unsigned(proto.getSession()),
         Limits.unsigned(proto.getCounter()),
         report,

@@ -16,11 +16,11 @@ final class StrictSyntax {
   private static final int VARINT_BYTES_MAX = 10;
 
   private final byte[] bytes;
-  private int at;
+  private int position;
 
   private StrictSyntax(byte[] bytes, int from) {
     this.bytes = bytes;
-    this.at = from;
+    this.position = from;
   }
 
   /**
@@ -29,25 +29,25 @@ final class StrictSyntax {
    * @param seen bit mask of the field numbers that occurred before {@code from}
    */
   static void check(MessageShape type, byte[] bytes, int from, long seen) throws InvalidBytes {
-    new StrictSyntax(bytes, from).message(type, bytes.length, seen);
+    new StrictSyntax(bytes, from).checkMessage(type, bytes.length, seen);
   }
 
-  private void message(MessageShape type, int end, long before) throws InvalidBytes {
-    long fields = before;
+  private void checkMessage(MessageShape type, int end, long seenFields) throws InvalidBytes {
+    long fields = seenFields;
     boolean chosen = false;
-    while (at < end) {
-      long tag = varint(end);
+    while (position < end) {
+      long tag = readVarint(end);
       int number = (int) (tag >>> 3);
       Field field = tag > Limits.UINT32_MAX ? null : type.fields().get(number);
       Limits.require(field != null, "unknown body or field");
       long bit = bit(number);
-      Limits.require((fields & bit) == 0 || field.recurs(), "a field comes twice");
+      Limits.require((fields & bit) == 0 || field.mayRecur(), "a field comes twice");
       fields |= bit;
-      if (field.use() == MessageShape.Use.CHOICE) {
+      if (field.cardinality() == MessageShape.Cardinality.CHOICE) {
         Limits.require(!chosen, "two fields of one choice");
         chosen = true;
       }
-      value(field, (int) tag & 7, end);
+      checkValue(field, (int) tag & 7, end);
     }
   }
 
@@ -59,43 +59,45 @@ final class StrictSyntax {
     return 1L << number;
   }
 
-  private void value(Field field, int wireType, int end) throws InvalidBytes {
+  private void checkValue(Field field, int wireType, int end) throws InvalidBytes {
     boolean packed = field.isPacked();
     int expected = packed ? WireFormat.WIRETYPE_LENGTH_DELIMITED : field.type().wireType;
     Limits.require(wireType == expected, "wrong wire type");
     switch (wireType) {
-      case WireFormat.WIRETYPE_LENGTH_DELIMITED -> delimited(field, packed, end);
+      case WireFormat.WIRETYPE_LENGTH_DELIMITED -> checkDelimited(field, packed, end);
       default -> {
-        boolean zero = element(field, end);
+        boolean zero = readScalar(field, end);
         Limits.require(!zero || field.hasPresence(), "default value written out");
       }
     }
   }
 
-  private void delimited(Field field, boolean packed, int end) throws InvalidBytes {
-    long length = varint(end);
-    Limits.require(length >= 0 && length <= end - at, "cut short");
+  private void checkDelimited(Field field, boolean packed, int end) throws InvalidBytes {
+    long length = readVarint(end);
+    Limits.require(length >= 0 && length <= end - position, "cut short");
     Limits.require(
-        length > 0 || field.hasPresence() || field.recurs(), "default value written out");
-    int inner = at + (int) length;
+        length > 0 || field.hasPresence() || field.mayRecur(), "default value written out");
+    int inner = position + (int) length;
     if (packed) {
-      while (at < inner) {
-        element(field, inner);
+      while (position < inner) {
+        readScalar(field, inner);
       }
     } else if (field.type() == MessageShape.ValueType.MESSAGE) {
-      message(field.inner(), inner, 0);
+      checkMessage(field.inner(), inner, 0);
     } else {
-      at = inner;
+      position = inner;
     }
   }
 
   /** Reads one number; returns whether it is zero. */
-  private boolean element(Field field, int end) throws InvalidBytes {
-    return field.type() == MessageShape.ValueType.FIXED32 ? fixed(4, end) : number(field, end);
+  private boolean readScalar(Field field, int end) throws InvalidBytes {
+    return field.type() == MessageShape.ValueType.FIXED32
+        ? readFixed(4, end)
+        : readNumber(field, end);
   }
 
-  private boolean number(Field field, int end) throws InvalidBytes {
-    long value = varint(end);
+  private boolean readNumber(Field field, int end) throws InvalidBytes {
+    long value = readVarint(end);
     boolean inRange =
         switch (field.type()) {
           case BOOL -> value == 0 || value == 1;
@@ -107,11 +109,11 @@ final class StrictSyntax {
     return value == 0;
   }
 
-  private long varint(int end) throws InvalidBytes {
+  private long readVarint(int end) throws InvalidBytes {
     long value = 0;
     for (int i = 0; i < VARINT_BYTES_MAX; i++) {
-      Limits.require(at < end, "cut short");
-      byte next = bytes[at++];
+      Limits.require(position < end, "cut short");
+      byte next = bytes[position++];
       value |= (long) (next & 0x7f) << (7 * i);
       if (next >= 0) {
         if ((next == 0 && i > 0) || (i == VARINT_BYTES_MAX - 1 && next != 1)) {
@@ -123,11 +125,11 @@ final class StrictSyntax {
     throw new InvalidBytes("varint not minimal");
   }
 
-  private boolean fixed(int count, int end) throws InvalidBytes {
-    Limits.require(count <= end - at, "cut short");
+  private boolean readFixed(int count, int end) throws InvalidBytes {
+    Limits.require(count <= end - position, "cut short");
     boolean zero = true;
     for (int i = 0; i < count; i++) {
-      zero &= bytes[at++] == 0;
+      zero &= bytes[position++] == 0;
     }
     return zero;
   }

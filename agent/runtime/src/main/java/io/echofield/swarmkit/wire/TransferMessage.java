@@ -31,7 +31,7 @@ public record TransferMessage(
       Bytes file, int round, long offset, int length, int partBytes, long missing, boolean paid)
       implements Content {
     /** Returns the same request for parts of at most this size. */
-    public Request within(int bytesMax) {
+    public Request withPartLimit(int bytesMax) {
       return new Request(file, round, offset, length, Math.min(partBytes, bytesMax), missing, paid);
     }
   }
@@ -42,8 +42,8 @@ public record TransferMessage(
   /** Names the file that the source has for this task. */
   public record Offer(long size, Bytes file, Bytes signature) implements Content {}
 
-  /** Reports that the receiver has the file or, if {@code fault} is not empty, why it gave up. */
-  public record Receipt(String fault) implements Content {}
+  /** Reports that the receiver has the file or, if {@code error} is not empty, why it gave up. */
+  public record Receipt(String error) implements Content {}
 
   /** Why a request is not served. */
   public enum Refusal implements Content {

@@ -34,7 +34,7 @@ public final class TransferWire {
   private static final long STREAM_BYTES_MAX = 2 * TransferMessage.FILE_BYTES_MAX;
 
   private final Supplier<FrameKeys> keys;
-  private final Map<Bytes, AesSiv> ciphers = new ConcurrentHashMap<>();
+  private final Map<Bytes, AesSiv> cipherByKey = new ConcurrentHashMap<>();
 
   public TransferWire(Supplier<FrameKeys> keys) {
     this.keys = keys;
@@ -50,8 +50,8 @@ public final class TransferWire {
             .setAttempt(message.attempt());
     write(message.content(), proto);
     Bytes plain = Bytes.copyOf(proto.build().toByteArray());
-    return FrameCipher.TRANSFER.concat(
-        cipher(keys.get().newest()).encrypt(FrameCipher.TRANSFER, plain));
+    return FrameCipher.TRANSFER_PREFIX.concat(
+        cipher(keys.get().newest()).encrypt(FrameCipher.TRANSFER_PREFIX, plain));
   }
 
   private static void write(Content content, Transfer.Builder proto) {
@@ -78,7 +78,7 @@ public final class TransferWire {
               .setFile(Limits.proto(offer.file()))
               .setSignature(Limits.proto(offer.signature())));
     } else if (content instanceof Receipt receipt) {
-      proto.setReceipt(Utf8.clip(receipt.fault(), Body.REASON_BYTES_MAX));
+      proto.setReceipt(Utf8.clip(receipt.error(), Body.REASON_BYTES_MAX));
     } else {
       proto.setRefusal(Transfer.Refusal.valueOf(((Refusal) content).name()));
     }
@@ -91,10 +91,10 @@ public final class TransferWire {
 
   private Bytes decrypt(Bytes packet) throws InvalidBytes {
     Limits.require(FrameCipher.isTransfer(packet), "no packet of a transfer");
-    Bytes encrypted = packet.slice(FrameCipher.TRANSFER.size(), packet.size());
+    Bytes encrypted = packet.slice(FrameCipher.TRANSFER_PREFIX.size(), packet.size());
     FrameKeys now = keys.get();
     return Stream.concat(Stream.of(now.current()), now.accepted().stream())
-        .flatMap(key -> cipher(key).decrypt(FrameCipher.TRANSFER, encrypted).stream())
+        .flatMap(key -> cipher(key).decrypt(FrameCipher.TRANSFER_PREFIX, encrypted).stream())
         .findFirst()
         .orElseThrow(() -> new InvalidBytes(FrameCodec.WRONG_MAC));
   }
@@ -105,8 +105,8 @@ public final class TransferWire {
     return new TransferMessage(
         Limits.author(proto.getFrom(), "author"),
         Limits.author(proto.getTo(), "addressee"),
-        Limits.between(proto.getHops(), 0, HistoryWire.HOPS_MAX, "hops"),
-        new TaskId(Limits.exactly(proto.getTask(), TaskId.BYTES, "task")),
+        Limits.inRange(proto.getHops(), 0, HistoryWire.HOPS_MAX, "hops"),
+        new TaskId(Limits.fixedBytes(proto.getTask(), TaskId.BYTES, "task")),
         proto.getAttempt(),
         content(proto));
   }
@@ -116,20 +116,20 @@ public final class TransferWire {
       case REQUEST -> request(proto.getRequest());
       case PART -> {
         Transfer.Part part = proto.getPart();
-        Limits.between(part.getBytes().size(), 1, TransferMessage.PART_BYTES_MAX, "part");
+        Limits.inRange(part.getBytes().size(), 1, TransferMessage.PART_BYTES_MAX, "part");
         yield new Part(
             part.getRound(),
-            upTo(STREAM_BYTES_MAX, part.getOffset()),
+            checkSize(STREAM_BYTES_MAX, part.getOffset()),
             Limits.bytes(part.getBytes()));
       }
       case OFFER ->
           new Offer(
-              upTo(TransferMessage.FILE_BYTES_MAX, proto.getOffer().getSize()),
-              Limits.exactly(proto.getOffer().getFile(), HASH_BYTES, "file"),
-              Limits.exactly(
+              checkSize(TransferMessage.FILE_BYTES_MAX, proto.getOffer().getSize()),
+              Limits.fixedBytes(proto.getOffer().getFile(), HASH_BYTES, "file"),
+              Limits.fixedBytes(
                   proto.getOffer().getSignature(), FrameEnvelope.SIGNATURE_BYTES, "signature"));
       case RECEIPT -> {
-        Limits.between(proto.getReceiptBytes().size(), 0, Body.REASON_BYTES_MAX, "receipt");
+        Limits.inRange(proto.getReceiptBytes().size(), 0, Body.REASON_BYTES_MAX, "receipt");
         yield new Receipt(proto.getReceipt());
       }
       case REFUSAL ->
@@ -144,26 +144,26 @@ public final class TransferWire {
   }
 
   private static Request request(Transfer.Request request) throws InvalidBytes {
-    Limits.between(request.getFile().size(), 0, TransferMessage.FILE_PREFIX_BYTES, "file");
+    Limits.inRange(request.getFile().size(), 0, TransferMessage.FILE_PREFIX_BYTES, "file");
     return new Request(
         Limits.bytes(request.getFile()),
         request.getRound(),
-        upTo(STREAM_BYTES_MAX, request.getOffset()),
-        Limits.between(request.getLength(), 0, TransferMessage.REQUEST_BYTES_MAX, "length"),
-        Limits.between(request.getPartBytes(), 1, TransferMessage.PART_BYTES_MAX, "part size"),
-        upTo(STREAM_BYTES_MAX, request.getMissing()),
+        checkSize(STREAM_BYTES_MAX, request.getOffset()),
+        Limits.inRange(request.getLength(), 0, TransferMessage.REQUEST_BYTES_MAX, "length"),
+        Limits.inRange(request.getPartBytes(), 1, TransferMessage.PART_BYTES_MAX, "part size"),
+        checkSize(STREAM_BYTES_MAX, request.getMissing()),
         request.getPaid());
   }
 
-  private static long upTo(long max, long bytes) throws InvalidBytes {
+  private static long checkSize(long max, long bytes) throws InvalidBytes {
     Limits.require(0 <= bytes && bytes <= max, "size out of range");
     return bytes;
   }
 
   private AesSiv cipher(Bytes frameKey) {
-    if (ciphers.size() > CIPHERS_MAX) {
-      ciphers.clear();
+    if (cipherByKey.size() > CIPHERS_MAX) {
+      cipherByKey.clear();
     }
-    return ciphers.computeIfAbsent(frameKey, KeyPurpose.TRANSFERS::cipher);
+    return cipherByKey.computeIfAbsent(frameKey, KeyPurpose.TRANSFERS::cipher);
   }
 }

@@ -37,7 +37,7 @@ public final class WireText {
                   () ->
                       text(
                           io.echofield.swarmkit.wire.v1.Frame.parseFrom(
-                              wire.covered(plain).toArray())));
+                              wire.authenticate(plain).toArray())));
             },
             Decoded.Rejected::new);
   }

@@ -50,8 +50,8 @@ class DiskGaugeTest {
 
   private long percent(DiskGauge gauge, long freeBytes) {
     free = freeBytes;
-    nowMillis += DiskGauge.LOOK_MILLIS;
-    return gauge.look(nowMillis).percent();
+    nowMillis += DiskGauge.MEASURE_INTERVAL_MILLIS;
+    return gauge.measure(nowMillis).percent();
   }
 
   private void file(String name, long bytes) throws IOException {

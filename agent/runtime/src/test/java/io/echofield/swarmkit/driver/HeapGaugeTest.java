@@ -60,13 +60,13 @@ class HeapGaugeTest {
   void freedHeapIsNoticedSoonAtTheLimit() {
     live = 101 * MB;
     for (int i = 0; i < 20; i++) {
-      nowMillis += HeapGauge.PAUSE_MILLIS_MAX;
+      nowMillis += HeapGauge.GC_INTERVAL_MILLIS_MAX;
       assertThat(look()).isEqualTo(101);
     }
     live -= 40 * MB;
     garbage += 40 * MB;
 
-    nowMillis += HeapGauge.FULL_PAUSE_MILLIS_MAX;
+    nowMillis += HeapGauge.AT_LIMIT_GC_INTERVAL_MILLIS_MAX;
 
     assertThat(look()).isEqualTo(61);
   }
@@ -77,7 +77,7 @@ class HeapGaugeTest {
     for (int step = 0; step < 64; step++) {
       garbage += buffers;
       buffers = step % 16 * MB;
-      nowMillis += HeapGauge.PAUSE_MILLIS_MAX;
+      nowMillis += HeapGauge.GC_INTERVAL_MILLIS_MAX;
       assertThat(work(0)).isEqualTo(60);
     }
   }
@@ -87,15 +87,17 @@ class HeapGaugeTest {
     // What Java reports for -Xmx32m.
     HeapGauge small = new HeapGauge(32_899_072, this::used, this::buffers, this::collect);
     live = 21 * MB;
-    assertThat(small.look(0).detail()).isEqualTo("21 MB used; -Xmx32m allows 20 MB and a reserve");
+    assertThat(small.measure(0).detail())
+        .isEqualTo("21 MB used; -Xmx32m allows 20 MB and a reserve");
     live = 8 * MB;
-    assertThat(small.look(1).percent()).isZero();
+    assertThat(small.measure(1).percent()).isZero();
   }
 
   @Test
   void theSmallestHeapKeepsTenMegabytesInReserve() {
     live = 14 * MB;
-    assertThat(new HeapGauge(24 * MB, this::used, this::buffers, this::collect).look(0).percent())
+    assertThat(
+            new HeapGauge(24 * MB, this::used, this::buffers, this::collect).measure(0).percent())
         .isEqualTo(Usage.FULL_PERCENT);
   }
 
@@ -110,7 +112,7 @@ class HeapGaugeTest {
   }
 
   private long look() {
-    return gauge.look(nowMillis).percent();
+    return gauge.measure(nowMillis).percent();
   }
 
   private long used() {

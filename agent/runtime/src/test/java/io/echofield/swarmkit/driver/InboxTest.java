@@ -26,7 +26,7 @@ class InboxTest {
 
   @Test
   void aCallPassesManyBytesOfFramesButTheStateOfALinkDoesNot() {
-    assertThat(inbox.offerFrame(item("frame"), Inbox.PATIENCE_BYTES + 1)).isTrue();
+    assertThat(inbox.offerFrame(item("frame"), Inbox.BACKLOG_THRESHOLD_BYTES + 1)).isTrue();
     inbox.putAfterFrames(item("down"));
     inbox.put(item("call"));
 
@@ -40,7 +40,7 @@ class InboxTest {
     }
     assertThat(inbox.offerFrame(item("refused"), 1)).isFalse();
 
-    assertThat(inbox.takeNotOfLinks()).isEmpty();
+    assertThat(inbox.takeNonLinkItem()).isEmpty();
     assertThat(inbox.take()).isPresent();
     assertThat(inbox.offerFrame(item("frame"), 1)).isTrue();
   }

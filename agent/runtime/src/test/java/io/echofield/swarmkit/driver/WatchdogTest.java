@@ -29,7 +29,7 @@ class WatchdogTest {
   @Test
   void linksAreSuspendedWhileTheNodeThreadHangs() {
     works(true);
-    look(Watchdog.LOOKS_MAX);
+    look(Watchdog.STALLED_CHECKS_MAX);
     assertThat(order).isEmpty();
     look(2);
     assertThat(order).containsExactly("suspend");
@@ -42,7 +42,7 @@ class WatchdogTest {
   void aThreadThatWaitsForWorkDoesNotHang() {
     works(true);
     works(false);
-    look(5 * Watchdog.LOOKS_MAX);
+    look(5 * Watchdog.STALLED_CHECKS_MAX);
     assertThat(order).isEmpty();
   }
 
@@ -50,7 +50,7 @@ class WatchdogTest {
   void aThreadWithMuchToDoDoesNotHang() {
     for (int i = 0; i < 5; i++) {
       works(true);
-      look(Watchdog.LOOKS_MAX - 1);
+      look(Watchdog.STALLED_CHECKS_MAX - 1);
       works(false);
     }
     assertThat(order).isEmpty();
@@ -63,13 +63,13 @@ class WatchdogTest {
 
   /** Returns when the thread sleeps again: a thread that uses or waits for a CPU does not hang. */
   private void works(boolean now) {
-    CompletableFuture.runAsync(() -> watchdog.works(now), watched).join();
+    CompletableFuture.runAsync(() -> watchdog.setBusy(now), watched).join();
     await().until(() -> thread.getState() == Thread.State.WAITING);
   }
 
   private void look(int times) {
     for (int i = 0; i < times; i++) {
-      watchdog.look();
+      watchdog.check();
     }
   }
 

@@ -38,7 +38,7 @@ class LineSpeedTest {
   @ParameterizedTest
   @CsvSource({"20, 5000", "800, 32000", "2000, 120000", "4800, 192000", "15000, 300000"})
   void theTimeoutOfAHandshakeFollowsTheConnection(long dialMillis, long timeoutMillis) {
-    speed.dialled(dialMillis);
+    speed.onDialFinished(dialMillis);
     assertThat(speed.timeoutMillis(5_000)).isEqualTo(timeoutMillis);
   }
 
@@ -47,11 +47,11 @@ class LineSpeedTest {
     List<Long> timeouts = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
       timeouts.add(speed.retryTimeoutMillis(10_000));
-      speed.timedOut();
+      speed.onTimeout();
     }
     assertThat(timeouts).containsExactly(10_000L, 40_000L, 10_000L, 120_000L, 10_000L);
     assertThat(speed.dialTimeoutMillis(5_000)).isEqualTo(20_000);
-    speed.worked();
+    speed.onSuccess();
     assertThat(speed.dialTimeoutMillis(5_000)).isEqualTo(5_000);
   }
 
@@ -99,29 +99,29 @@ class LineSpeedTest {
   @Test
   void aServerThatIsGoneIsNotCalledSlow() throws InterruptedException {
     connect(4_800, 9_000, 5_000);
-    speed.dialling();
+    speed.onDialStarted();
     assertThat(speed.roundTrip()).isEmpty();
   }
 
   @Test
   void aRetryOverASlowLineShowsAsConnectingUnlessItFailedThereBefore() {
     LinkStatusRecorder link = new LinkStatusRecorder(new LinkName("base"), "mqtt", "base:8883");
-    link.enter(LinkStatus.State.DOWN, "no answer in time", "check that its machine is on");
-    link.speed().dialling();
-    link.speed().dialled(5_200);
+    link.setState(LinkStatus.State.DOWN, "no answer in time", "check that its machine is on");
+    link.speed().onDialStarted();
+    link.speed().onDialFinished(5_200);
     assertThat(link.status().state()).isEqualTo(LinkStatus.State.CONNECTING);
     assertThat(link.status().next()).isEmpty();
-    link.enter(LinkStatus.State.DOWN, "wrong password", "correct it");
-    link.speed().dialling();
-    link.speed().dialled(5_200);
+    link.setState(LinkStatus.State.DOWN, "wrong password", "correct it");
+    link.speed().onDialStarted();
+    link.speed().onDialFinished(5_200);
     assertThat(link.status().reason()).isEqualTo("wrong password");
   }
 
   private void connect(long dial, long login, long ping) throws InterruptedException {
-    speed.dialling();
-    speed.dialled(dial);
-    speed.answered(login, 300, 330, nowMillis);
-    speed.judge(
+    speed.onDialStarted();
+    speed.onDialFinished(dial);
+    speed.onAnswer(login, 300, 330, nowMillis);
+    speed.classify(
         login,
         () -> {
           probes++;
@@ -134,7 +134,7 @@ class LineSpeedTest {
   private void answers(int count, long millis, int requestBytes, int carriedBytes) {
     for (int i = 0; i < count; i++) {
       nowMillis += 10_000;
-      speed.answered(millis, requestBytes, carriedBytes, nowMillis);
+      speed.onAnswer(millis, requestBytes, carriedBytes, nowMillis);
     }
   }
 }

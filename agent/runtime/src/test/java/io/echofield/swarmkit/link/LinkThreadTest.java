@@ -49,10 +49,10 @@ class LinkThreadTest {
 
   @Test
   void onlyAChangedReasonIsReported() {
-    assertThat(recorder.down("no answer", "")).isTrue();
-    assertThat(recorder.down("no answer", "")).isFalse();
-    assertThat(recorder.down("refused", "")).isTrue();
-    recorder.enter(State.UP, "", "");
-    assertThat(recorder.down("refused", "")).isTrue();
+    assertThat(recorder.markDown("no answer", "")).isTrue();
+    assertThat(recorder.markDown("no answer", "")).isFalse();
+    assertThat(recorder.markDown("refused", "")).isTrue();
+    recorder.setState(State.UP, "", "");
+    assertThat(recorder.markDown("refused", "")).isTrue();
   }
 }

@@ -10,6 +10,6 @@ class RefusedFilesTest {
   void refusalsAreReportedAtFirstWhenTheyDoubleAndWhenTheyEnd() {
     RefusedFiles files = new RefusedFiles();
     long[] rounds = {0, 3, 3, 4, 5, 6, 6, 2, 6, 11, 12, 0, 0, 1};
-    assertThat(LongStream.of(rounds).filter(files::isNews)).containsExactly(3L, 6L, 12L, 0L, 1L);
+    assertThat(LongStream.of(rounds).filter(files::shouldLog)).containsExactly(3L, 6L, 12L, 0L, 1L);
   }
 }

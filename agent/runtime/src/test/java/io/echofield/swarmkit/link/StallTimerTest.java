@@ -23,29 +23,29 @@ final class StallTimerTest {
 
   @Test
   void onlyAnUnansweredCallCountsAsSilence() {
-    silence.look();
-    assertThat(silence.look()).as("nothing was asked").isZero();
+    silence.check();
+    assertThat(silence.check()).as("nothing was asked").isZero();
     onWatchedThread(silence::begin);
-    assertThat(silence.look()).isZero();
-    assertThat(silence.look()).isEqualTo(StallTimer.LOOK_MILLIS);
-    assertThat(silence.look()).isEqualTo(2 * StallTimer.LOOK_MILLIS);
-    onWatchedThread(silence::answered);
-    assertThat(silence.look()).isZero();
-    assertThat(silence.look()).as("the next question").isEqualTo(StallTimer.LOOK_MILLIS);
+    assertThat(silence.check()).isZero();
+    assertThat(silence.check()).isEqualTo(StallTimer.CHECK_INTERVAL_MILLIS);
+    assertThat(silence.check()).isEqualTo(2 * StallTimer.CHECK_INTERVAL_MILLIS);
+    onWatchedThread(silence::recordProgress);
+    assertThat(silence.check()).isZero();
+    assertThat(silence.check()).as("the next question").isEqualTo(StallTimer.CHECK_INTERVAL_MILLIS);
     onWatchedThread(silence::end);
-    assertThat(silence.look()).isZero();
-    assertThat(silence.look()).isZero();
+    assertThat(silence.check()).isZero();
+    assertThat(silence.check()).isZero();
   }
 
   /** Linux counts the time that a thread waits for a processor too. */
   @Test
   void aBusyThreadIsNotSilent() {
     onWatchedThread(silence::begin);
-    silence.look();
-    silence.look();
+    silence.check();
+    silence.check();
     onWatchedThread(StallTimerTest::work);
-    assertThat(silence.look()).isZero();
-    assertThat(silence.look()).isEqualTo(StallTimer.LOOK_MILLIS);
+    assertThat(silence.check()).isZero();
+    assertThat(silence.check()).isEqualTo(StallTimer.CHECK_INTERVAL_MILLIS);
   }
 
   /** Returns when the thread sleeps again: until then, its wait for a CPU would count as work. */

@@ -30,36 +30,36 @@ class TrafficTest {
 
   /** As MQTT clients read: the first byte alone. */
   private void readMessage(int bytes) {
-    traffic.read(1);
-    traffic.read(bytes - 1);
+    traffic.recordRead(1);
+    traffic.recordRead(bytes - 1);
   }
 
   @Test
   void aConnectionCostsBytesBeforeItCarriesAny() {
-    assertThat(moved(() -> traffic.connected(false))).isEqualTo(328);
-    assertThat(moved(() -> traffic.connected(true))).isBetween(3_368L, 6_400L);
+    assertThat(moved(() -> traffic.recordConnection(false))).isEqualTo(328);
+    assertThat(moved(() -> traffic.recordConnection(true))).isBetween(3_368L, 6_400L);
   }
 
   @Test
   void pingsCostMostlyHeaders() {
     Runnable ping =
         () -> {
-          traffic.written(16);
+          traffic.recordWrite(16);
           now += 30;
           readMessage(2);
         };
-    traffic.connected(false);
+    traffic.recordConnection(false);
     assertThat(moved(() -> times(20, 700, ping))).isCloseTo(3_532, withinPercentage(PER_CENT));
-    traffic.connected(true);
+    traffic.recordConnection(true);
     assertThat(moved(() -> times(20, 700, ping))).isCloseTo(5_000, withinPercentage(PER_CENT));
   }
 
   @Test
   void aMessageWithoutAnAnswerIsAcknowledgedAlone() {
-    Runnable publish = () -> traffic.written(400);
-    traffic.connected(false);
+    Runnable publish = () -> traffic.recordWrite(400);
+    traffic.recordConnection(false);
     assertThat(moved(() -> times(20, 700, publish))).isCloseTo(10_080, withinPercentage(PER_CENT));
-    traffic.connected(true);
+    traffic.recordConnection(true);
     assertThat(moved(() -> times(20, 700, publish))).isCloseTo(10_840, withinPercentage(PER_CENT));
   }
 
@@ -67,11 +67,11 @@ class TrafficTest {
   void anAnswerAcknowledgesItsRequest() {
     Runnable request =
         () -> {
-          traffic.written(600);
+          traffic.recordWrite(600);
           now += 10;
           readMessage(1_200);
         };
-    traffic.connected(true);
+    traffic.recordConnection(true);
     assertThat(moved(() -> times(20, 300, request))).isCloseTo(40_640, withinPercentage(PER_CENT));
   }
 
@@ -80,13 +80,13 @@ class TrafficTest {
   void messagesThatGoBothWaysAreAcknowledgedAlone() {
     Runnable publishAndReceive =
         () -> {
-          traffic.written(53);
+          traffic.recordWrite(53);
           readMessage(4);
           now += 600;
           readMessage(72);
-          traffic.written(4);
+          traffic.recordWrite(4);
         };
-    traffic.connected(false);
+    traffic.recordConnection(false);
     int packets = 8;
     assertThat(moved(() -> times(20, 4_000, publishAndReceive)))
         .isCloseTo(20L * (133 + packets * 52), withinPercentage(PER_CENT));
@@ -94,16 +94,16 @@ class TrafficTest {
 
   @Test
   void receivedMessagesCostTheirAcknowledgementsToo() {
-    traffic.connected(true);
+    traffic.recordConnection(true);
     assertThat(moved(() -> times(20, 300, () -> readMessage(300))))
         .isCloseTo(8_998, withinPercentage(PER_CENT));
   }
 
   @Test
   void eachMessageOfABurstIsARecordOfItsOwn() {
-    traffic.connected(false);
+    traffic.recordConnection(false);
     long plain = moved(() -> times(200, 0, () -> readMessage(300)));
-    traffic.connected(true);
+    traffic.recordConnection(true);
     long secure = moved(() -> times(200, 0, () -> readMessage(300)));
     assertThat(plain).isCloseTo(71_924, withinPercentage(15));
     assertThat(secure).isCloseTo(81_368, withinPercentage(15));
@@ -111,8 +111,8 @@ class TrafficTest {
 
   @Test
   void aLongTransferCostsLittleMoreThanItsBytes() {
-    traffic.connected(true);
-    assertThat(moved(() -> times(250, 1, () -> traffic.written(8_000))))
+    traffic.recordConnection(true);
+    assertThat(moved(() -> times(250, 1, () -> traffic.recordWrite(8_000))))
         .isCloseTo(2_126_914, withinPercentage(PER_CENT));
     now += 1_000;
     assertThat(moved(() -> times(125, 1, () -> readMessage(16_000))))

@@ -19,14 +19,14 @@ class CommandLineTest {
   @Test
   void aValueStaysOneArgumentWhateverItHolds() {
     CommandLine line = read("/bin/a {x} --to={y} '{ z }'");
-    assertThat(line.places()).containsExactly("x", "y");
-    assertThat(line.with(Map.of("x", "; rm -rf / {y}", "y", "$(id) \\1 'b")))
+    assertThat(line.placeholders()).containsExactly("x", "y");
+    assertThat(line.expand(Map.of("x", "; rm -rf / {y}", "y", "$(id) \\1 'b")))
         .isEqualTo(List.of("/bin/a", "; rm -rf / {y}", "--to=$(id) \\1 'b", "{ z }"));
   }
 
   @Test
   void aPlaceholderAfterASlashIsPartOfAPath() {
-    assertThat(read("/bin/a {a} /srv/{b} --dir={c} --file=x/{d}-{e} {f}/x").placesInPaths())
+    assertThat(read("/bin/a {a} /srv/{b} --dir={c} --file=x/{d}-{e} {f}/x").placeholdersInPaths())
         .containsExactly("b", "d", "e");
   }
 
@@ -40,7 +40,7 @@ class CommandLineTest {
 
   @Test
   void theProgramMayBeQuoted() {
-    assertThat(read("'/opt/my tools/run' now").with(Map.of()))
+    assertThat(read("'/opt/my tools/run' now").expand(Map.of()))
         .isEqualTo(List.of("/opt/my tools/run", "now"));
   }
 
@@ -48,13 +48,13 @@ class CommandLineTest {
   @ValueSource(
       strings = {"", "a", "./a", "{x} a", "/bin/{x}", "/", "/bin/a 'b", "/bin/a | b", "/bin/a\nb"})
   void anInvalidCommandIsRefused(String text) {
-    assertThat(CommandLine.read(text).<Boolean>fold(good -> true, reason -> false))
+    assertThat(CommandLine.parse(text).<Boolean>fold(good -> true, reason -> false))
         .as(text)
         .isFalse();
   }
 
   private static CommandLine read(String text) {
-    return CommandLine.read(text)
+    return CommandLine.parse(text)
         .fold(
             good -> good,
             reason -> {

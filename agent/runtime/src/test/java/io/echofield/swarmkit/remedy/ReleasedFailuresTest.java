@@ -121,7 +121,8 @@ class ReleasedFailuresTest {
             "it is a shell or login",
             "it serves one terminal or connection",
             "its end stops the machine")) {
-      assertThat(ManagedUnits.danger("web", FailureText.notCovered("web", why))).contains(why);
+      assertThat(ManagedUnits.dangerReason("web", FailureText.notCovered("web", why)))
+          .contains(why);
     }
   }
 
@@ -131,13 +132,13 @@ class ReleasedFailuresTest {
         "stopped what it left running: a, b; to keep a program running, schedule a script with"
             + " `# timeout: none`";
 
-    assertThat(ScriptEnd.killed("5s"))
+    assertThat(ScriptEnd.timeoutReason("5s"))
         .isEqualTo("the script was killed after its timeout of 5s")
         .matches(ScriptEnd::isKilled);
-    assertThat(ScriptEnd.exited(3))
+    assertThat(ScriptEnd.exitReason(3))
         .isEqualTo("the script ended with exit code 3")
         .matches(ScriptEnd::isEnded);
-    assertThat(ScriptEnd.exitCode(ScriptEnd.exited(3))).contains("3");
+    assertThat(ScriptEnd.exitCode(ScriptEnd.exitReason(3))).contains("3");
     assertThat(ScriptEnd.straysLine(List.of("a", "b"))).isEqualTo("(" + strays + ")");
     assertThat(ScriptEnd.straysIn("done\n(" + strays + ")")).contains(strays);
   }

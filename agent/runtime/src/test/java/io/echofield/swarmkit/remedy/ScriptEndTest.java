@@ -8,9 +8,10 @@ import org.junit.jupiter.api.Test;
 class ScriptEndTest {
   @Test
   void reasonsKeepTheirWordsAndOnlyAnExitHasACode() {
-    assertThat(ScriptEnd.exited(3)).isEqualTo("the script ended with exit code 3");
-    assertThat(ScriptEnd.killed("5m")).isEqualTo("the script was killed after its timeout of 5m");
+    assertThat(ScriptEnd.exitReason(3)).isEqualTo("the script ended with exit code 3");
+    assertThat(ScriptEnd.timeoutReason("5m"))
+        .isEqualTo("the script was killed after its timeout of 5m");
     assertThat(ScriptEnd.exitCode("the script ended with exit code -1")).contains("-1");
-    assertThat(ScriptEnd.exitCode(ScriptEnd.killed("5m"))).isEmpty();
+    assertThat(ScriptEnd.exitCode(ScriptEnd.timeoutReason("5m"))).isEmpty();
   }
 }

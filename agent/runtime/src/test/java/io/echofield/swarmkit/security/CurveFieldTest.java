@@ -28,7 +28,8 @@ class CurveFieldTest {
 
       int[] product = CurveField.times(a, b);
 
-      assertThat(CurveField.number(product)).isEqualTo(value(a).multiply(value(b)).mod(PRIME));
+      assertThat(CurveField.toBigInteger(product))
+          .isEqualTo(value(a).multiply(value(b)).mod(PRIME));
       assertThat(IntStream.of(product).map(Math::abs).max().orElseThrow())
           .isLessThan(LIMB + (1 << 19));
     }
@@ -56,7 +57,7 @@ class CurveFieldTest {
     }
     for (int times = 1; times <= 32; times++) {
       BigInteger zero = PRIME.multiply(BigInteger.valueOf(times));
-      assertThat(CurveField.number(limbs(zero))).isZero();
+      assertThat(CurveField.toBigInteger(limbs(zero))).isZero();
       assertInverse(limbs(zero.add(ONE)));
       assertInverse(limbs(zero.subtract(ONE)));
     }
@@ -64,7 +65,8 @@ class CurveFieldTest {
 
   private static void assertInverse(int[] a) {
     if (value(a).signum() != 0) {
-      assertThat(CurveField.number(CurveField.inverse(a))).isEqualTo(value(a).modInverse(PRIME));
+      assertThat(CurveField.toBigInteger(CurveField.inverse(a)))
+          .isEqualTo(value(a).modInverse(PRIME));
     }
   }
 

@@ -48,7 +48,7 @@ class PrefetchVerifierTest {
   @Test
   void anEarlyCheckForAnotherKeyOrTextVerifiesNothing() {
     PrefetchVerifier ahead = new PrefetchVerifier(counting, 3);
-    List<Verifier.SignatureCheck> all = signed(PrefetchVerifier.PORTION_CHECKS);
+    List<Verifier.SignatureCheck> all = signed(PrefetchVerifier.BATCH_SIZE);
     all.set(3, new Verifier.SignatureCheck(ALICE.publicKey(), number(3), BOB.sign(number(3))));
     ahead.preverify(all);
 
@@ -74,7 +74,7 @@ class PrefetchVerifierTest {
   @Test
   void withOneCpuCoreNothingIsVerifiedAhead() {
     PrefetchVerifier ahead = new PrefetchVerifier(counting, 1);
-    List<Verifier.SignatureCheck> all = signed(PrefetchVerifier.PORTION_CHECKS);
+    List<Verifier.SignatureCheck> all = signed(PrefetchVerifier.BATCH_SIZE);
     ahead.preverify(all);
 
     assertThat(verify(ahead, all.get(0))).isTrue();

@@ -55,7 +55,7 @@ class CallThreadsTest {
     CountDownLatch working = new CountDownLatch(1);
     threads.execute(
         () ->
-            CallThreads.work(
+            CallThreads.runUninterrupted(
                 () -> {
                   working.countDown();
                   try {

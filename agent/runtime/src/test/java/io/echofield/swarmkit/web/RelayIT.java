@@ -51,7 +51,8 @@ class RelayIT {
 
   @Test
   void aCallerFromAnotherAddressIsClosed() throws IOException {
-    try (Socket caller = new Socket(HERE, relay.only(address -> !address.equals(HERE)).port())) {
+    try (Socket caller =
+        new Socket(HERE, relay.restrictTo(address -> !address.equals(HERE)).port())) {
       assertThat(caller.getInputStream().read()).isEqualTo(-1);
     }
   }

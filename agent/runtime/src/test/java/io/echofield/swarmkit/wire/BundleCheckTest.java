@@ -36,9 +36,9 @@ final class BundleCheckTest {
     int good = 0;
     for (int length = 0; length < bundle.length; length += 97) {
       BundleCheck.Extent extent = check(Arrays.copyOf(bundle, length), MAKER.publicKey());
-      assertThat(extent.whole()).isFalse();
-      assertThat(extent.goodBytes()).isBetween((long) good, (long) length);
-      good = (int) extent.goodBytes();
+      assertThat(extent.isIntact()).isFalse();
+      assertThat(extent.validBytes()).isBetween((long) good, (long) length);
+      good = (int) extent.validBytes();
     }
     List<Entry> taken = taken(bundle, good);
     assertThat(taken).isEqualTo(written);
@@ -51,7 +51,7 @@ final class BundleCheckTest {
   void contentSignedByAnotherKeyIsIgnored() throws Exception {
     byte[] bundle = bundle();
     BundleCheck.Extent extent = check(bundle, TestKeys.of(2).publicKey());
-    assertThat(extent.goodBytes()).isZero();
+    assertThat(extent.validBytes()).isZero();
     assertThat(extent.fault().orElseThrow().reason()).isEqualTo("it was not signed by its maker");
     assertThat(taken(bundle, 0)).isEmpty();
   }
@@ -62,10 +62,10 @@ final class BundleCheckTest {
   void contentSignedBeforeTheDamageIsKept() throws Exception {
     byte[] bundle = bundle();
     byte[] half = Arrays.copyOf(bundle, bundle.length / 2);
-    int good = (int) check(half, MAKER.publicKey()).goodBytes();
+    int good = (int) check(half, MAKER.publicKey()).validBytes();
     bundle[good + 20] ^= 1;
     BundleCheck.Extent extent = check(bundle, MAKER.publicKey());
-    assertThat(extent.goodBytes()).isEqualTo(good);
+    assertThat(extent.validBytes()).isEqualTo(good);
     assertThat(extent.fault()).contains(new BundleReader.Broken(good, "a record is damaged"));
     assertThat(taken(bundle, good)).isEqualTo(written.subList(0, taken(bundle, good).size()));
     assertThat(taken(bundle, good)).hasSizeBetween(PART, 3 * PART);
@@ -73,14 +73,14 @@ final class BundleCheckTest {
 
   @Test
   void theCreatorIsKnownBeforeTheBundleIsRead() throws Exception {
-    Decoded<BundleHead> head = BundleCheck.head(new ByteArrayInputStream(bundle()));
+    Decoded<BundleHead> head = BundleCheck.readHead(new ByteArrayInputStream(bundle()));
     BundleManifest manifest =
         new BundleManifest(MAKER.author(), new HybridTime(77), written.size(), 3);
     assertThat(head)
         .isEqualTo(
             new Decoded.Accepted<>(new BundleHead(SWARM, manifest, Optional.empty(), List.of())));
-    assertThat(BundleCheck.head(new ByteArrayInputStream(new byte[99])))
-        .isEqualTo(new Decoded.Rejected<>(BundleHead.NO_BUNDLE));
+    assertThat(BundleCheck.readHead(new ByteArrayInputStream(new byte[99])))
+        .isEqualTo(new Decoded.Rejected<>(BundleHead.NOT_A_BUNDLE));
   }
 
   private static BundleCheck.Extent check(byte[] bundle, Bytes key) throws IOException {
@@ -90,7 +90,7 @@ final class BundleCheckTest {
 
   private static List<Entry> taken(byte[] bundle, long goodBytes) throws IOException {
     List<Entry> taken = new ArrayList<>();
-    BundleCheck.pieces(
+    BundleCheck.forEachRecord(
         new ByteArrayInputStream(bundle),
         goodBytes,
         (payload, offset) ->
@@ -106,13 +106,13 @@ final class BundleCheckTest {
         new BundleManifest(MAKER.author(), new HybridTime(77), written.size(), 3);
     BundleWriter bundle = new BundleWriter(out, HASH, SWARM, MAKER, manifest);
     for (int i = 0; i < written.size(); i++) {
-      bundle.entry(written.get(i));
+      bundle.writeEntry(written.get(i));
       if (i % PART == PART - 1) {
         bundle.checkpoint();
       }
     }
     bundle.end(true);
-    assertThat(bundle.bytes()).isEqualTo(out.size());
+    assertThat(bundle.bytesWritten()).isEqualTo(out.size());
     return out.toByteArray();
   }
 }

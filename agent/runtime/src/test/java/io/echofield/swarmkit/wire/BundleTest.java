@@ -59,7 +59,7 @@ final class BundleTest {
     assertThat(proofs).containsExactly(proof);
     assertThat(entries).isEqualTo(written);
     assertThat(entries.get(9).canonical()).isEqualTo(written.get(9).canonical());
-    BundleReader.Whole whole = (BundleReader.Whole) end;
+    BundleReader.Intact whole = (BundleReader.Intact) end;
     assertThat(
             new Ed25519Verifier()
                 .verify(MAKER.publicKey(), HASH.bundleSignInput(whole.sha256()), whole.signature()))
@@ -144,12 +144,13 @@ final class BundleTest {
   @Shows("B-5")
   void aCompressedRecordIsRefusedBeforeItIsLargerThanARecord() throws Exception {
     byte[] whole = EntryLists.entries(List.of());
-    assertThat(reason(compressed(RawDeflate.deflated(whole, RawDeflate.SMALL))))
+    assertThat(reason(compressed(RawDeflate.deflate(whole, RawDeflate.COMPACT_LEVEL))))
         .isEqualTo("it ends too early");
-    byte[] most = RawDeflate.deflated(new byte[RawDeflate.CONTENT_BYTES_MAX], RawDeflate.SMALL);
-    assertThat(RawDeflate.inflated(most, "this")).hasSize(RawDeflate.CONTENT_BYTES_MAX);
+    byte[] most =
+        RawDeflate.deflate(new byte[RawDeflate.CONTENT_BYTES_MAX], RawDeflate.COMPACT_LEVEL);
+    assertThat(RawDeflate.inflate(most, "this")).hasSize(RawDeflate.CONTENT_BYTES_MAX);
     byte[] larger =
-        RawDeflate.deflated(new byte[RawDeflate.CONTENT_BYTES_MAX + 1], RawDeflate.SMALL);
+        RawDeflate.deflate(new byte[RawDeflate.CONTENT_BYTES_MAX + 1], RawDeflate.COMPACT_LEVEL);
     assertThat(reason(compressed(larger)))
         .isEqualTo("a compressed record is cut short or too large");
   }
@@ -157,7 +158,7 @@ final class BundleTest {
   @Test
   @Shows("B-5")
   void aCompressedRecordIsOneWholeStream() throws Exception {
-    byte[] stream = RawDeflate.deflated(EntryLists.entries(entries(3)), RawDeflate.SMALL);
+    byte[] stream = RawDeflate.deflate(EntryLists.entries(entries(3)), RawDeflate.COMPACT_LEVEL);
     assertThat(reason(compressed(Arrays.copyOf(stream, stream.length - 1))))
         .isEqualTo("a compressed record is cut short or too large");
     assertThat(reason(compressed(Arrays.copyOf(stream, stream.length + 1))))
@@ -189,11 +190,11 @@ final class BundleTest {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     BundleWriter writer =
         new BundleWriter(out, HASH, SWARM, MAKER, MANIFEST, Optional.of(BundleKey.of(frameKey)));
-    writer.entry(roster);
+    writer.writeEntry(roster);
     for (Entry entry : tasks) {
-      writer.entry(entry);
+      writer.writeEntry(entry);
     }
-    writer.proof(proof(roster));
+    writer.writeProof(proof(roster));
     writer.end();
     byte[] bundle = out.toByteArray();
 
@@ -261,12 +262,12 @@ final class BundleTest {
   private static byte[] bundle(List<Entry> entries, List<HeadSig> proofs) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     BundleWriter bundle = new BundleWriter(out, HASH, SWARM, MAKER, MANIFEST);
-    bundle.heads(GoldenVectors.allHeads(List.of(), new Message.Stamp(0, 0)));
+    bundle.writeHeads(GoldenVectors.allHeads(List.of(), new Message.Stamp(0, 0)));
     for (HeadSig proof : proofs) {
-      bundle.proof(proof);
+      bundle.writeProof(proof);
     }
     for (Entry entry : entries) {
-      bundle.entry(entry);
+      bundle.writeEntry(entry);
     }
     bundle.end();
     return out.toByteArray();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class EncryptedFramesTest {
   private static final Bytes KEY = Bytes.ofHex("11".repeat(32));
   private static final Bytes NEXT = Bytes.ofHex("22".repeat(32));
-  private static final FrameKeys KEYS = FrameKeys.of(KEY).encrypting();
+  private static final FrameKeys KEYS = FrameKeys.of(KEY).withEncryption();
   private static final Message STATUS = new Message.Delta(GoldenVectors.statuses().subList(0, 1));
 
   @Test
@@ -66,7 +66,7 @@ final class EncryptedFramesTest {
       changed[bit / 8] ^= (byte) (1 << (bit % 8));
       assertThat(read(KEYS, Bytes.copyOf(changed))).isEqualTo(FrameCodec.WRONG_MAC);
     }
-    assertThat(read(FrameKeys.of(NEXT).encrypting(), frame)).isEqualTo(FrameCodec.WRONG_MAC);
+    assertThat(read(FrameKeys.of(NEXT).withEncryption(), frame)).isEqualTo(FrameCodec.WRONG_MAC);
     assertThat(read(new FrameKeys(NEXT, List.of(), List.of(KEY), true), frame))
         .isEqualTo(FrameCodec.EARLIER_KEY);
   }
@@ -84,13 +84,13 @@ final class EncryptedFramesTest {
           }
 
           @Override
-          public void encryptedHeard() {
+          public void onEncryptedFrame() {
             heard.incrementAndGet();
           }
         };
     FrameWire reader =
         new FrameWire(GoldenVectors.HASH, late, GoldenVectors.BASE.author(), GoldenVectors.ENTRIES);
-    assertThat(reader.decode(write(FrameKeys.of(NEXT).encrypting(), STATUS)))
+    assertThat(reader.decode(write(FrameKeys.of(NEXT).withEncryption(), STATUS)))
         .isInstanceOf(Decoded.Rejected.class);
     assertThat(heard).as("a stranger cannot switch it on").hasValue(0);
     assertThat(reader.decode(write(KEYS, STATUS))).isInstanceOf(Decoded.Accepted.class);

@@ -55,8 +55,8 @@ class EnrolWireTest {
   @Test
   @Shows("K-11")
   void sealedContentIsReadAsItWasWritten() {
-    EnrolMessage.Wish wish =
-        new EnrolMessage.Wish(
+    EnrolMessage.JoinDetails wish =
+        new EnrolMessage.JoinDetails(
             "van-2",
             bytes(32),
             Optional.of(new SwarmId(bytes(16))),
@@ -64,7 +64,7 @@ class EnrolWireTest {
             true,
             true,
             Optional.of(0L));
-    assertThat(EnrolWire.decodeWish(EnrolWire.encode(wish)))
+    assertThat(EnrolWire.decodeJoinDetails(EnrolWire.encode(wish)))
         .isEqualTo(new Decoded.Accepted<>(wish));
     EnrolMessage.Grant grant =
         new EnrolMessage.Grant(
@@ -92,9 +92,9 @@ class EnrolWireTest {
   @Test
   void keysOfAnotherLengthAreRefused() {
     assertThat(
-            EnrolWire.decodeWish(
+            EnrolWire.decodeJoinDetails(
                 EnrolWire.encode(
-                    new EnrolMessage.Wish(
+                    new EnrolMessage.JoinDetails(
                         "van-2",
                         bytes(31),
                         Optional.empty(),

@@ -42,7 +42,7 @@ final class EntryCodecTest {
       Entry read = accepted(codec.decode(written.canonical()));
       assertThat(read).usingRecursiveComparison().isEqualTo(written);
       assertThat(read.signed()).isEqualTo(read.body().requiresSignature());
-      assertThat(EntryHeader.write(read.log(), read.seq()).concat(EntryHeader.rest(read)))
+      assertThat(EntryHeader.write(read.log(), read.seq()).concat(EntryHeader.withoutHeader(read)))
           .isEqualTo(written.canonical());
     }
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.echofield.swarmkit.wire.MessageShape.Cardinality;
 import io.echofield.swarmkit.wire.MessageShape.Field;
-import io.echofield.swarmkit.wire.MessageShape.Use;
 import io.echofield.swarmkit.wire.v1.Entry;
 import org.junit.jupiter.api.Test;
 
@@ -31,9 +31,11 @@ class EntryShapeTest {
         .as(name)
         .isEqualTo(schema.getType().name().replace("STRING", "BYTES"));
     assertThat(field.type().wireType).as(name).isEqualTo(schema.getLiteType().getWireType());
-    assertThat(field.use() == Use.CHOICE).as(name).isEqualTo(schema.getContainingOneof() != null);
+    assertThat(field.cardinality() == Cardinality.CHOICE)
+        .as(name)
+        .isEqualTo(schema.getContainingOneof() != null);
     assertThat(field.isPacked()).as(name).isEqualTo(schema.isPackable());
-    assertThat(field.recurs()).as(name).isEqualTo(schema.isRepeated() && !schema.isPackable());
+    assertThat(field.mayRecur()).as(name).isEqualTo(schema.isRepeated() && !schema.isPackable());
     assertThat(field.hasPresence()).as(name).isEqualTo(schema.hasPresence());
     if (schema.getType() == FieldDescriptor.Type.MESSAGE) {
       compare(field.inner(), schema.getMessageType());

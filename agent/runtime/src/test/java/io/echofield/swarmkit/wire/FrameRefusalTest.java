@@ -105,11 +105,14 @@ final class FrameRefusalTest {
     Bytes key = Bytes.ofHex("11".repeat(32));
     FrameWire base = new FrameWire(other, key, GoldenVectors.BASE.author(), GoldenVectors.ENTRIES);
     FrameWire rover = codec(other, key);
-    assertThat(base.beside(GoldenVectors.HASH, key).decode(frame))
+    assertThat(base.recognisingOpenSwarm(GoldenVectors.HASH, key).decode(frame))
         .isEqualTo(new Decoded.Rejected<>(FrameCodec.OPEN_SWARM));
-    assertThat(rover.beside(GoldenVectors.HASH, key).decode(frame))
+    assertThat(rover.recognisingOpenSwarm(GoldenVectors.HASH, key).decode(frame))
         .isEqualTo(new Decoded.Rejected<>(FrameCodec.OWN_EARLIER_KEY));
-    assertThat(rover.beside(GoldenVectors.HASH, Bytes.ofHex("12".repeat(32))).decode(frame))
+    assertThat(
+            rover
+                .recognisingOpenSwarm(GoldenVectors.HASH, Bytes.ofHex("12".repeat(32)))
+                .decode(frame))
         .isEqualTo(new Decoded.Rejected<>(FrameCodec.WRONG_MAC));
   }
 
@@ -329,7 +332,7 @@ final class FrameRefusalTest {
   }
 
   private static byte[] deflated(byte[] content) {
-    return RawDeflate.deflated(content, RawDeflate.QUICK);
+    return RawDeflate.deflate(content, RawDeflate.FAST_LEVEL);
   }
 
   private static Entries.Builder list(byte[] stream) {

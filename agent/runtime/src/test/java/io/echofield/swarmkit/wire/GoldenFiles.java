@@ -75,12 +75,12 @@ final class GoldenFiles {
           new BundleManifest(GoldenVectors.ROVER.author(), GoldenVectors.TIME, entries.size());
       BundleWriter bundle =
           new BundleWriter(out, GoldenVectors.HASH, SWARM, GoldenVectors.ROVER, manifest);
-      bundle.heads(GoldenVectors.allHeads(GoldenLedger.items(), new Message.Stamp(0, 0)));
+      bundle.writeHeads(GoldenVectors.allHeads(GoldenLedger.items(), new Message.Stamp(0, 0)));
       for (HeadSig signature : GoldenLedger.signatures()) {
-        bundle.proof(signature);
+        bundle.writeProof(signature);
       }
       for (Entry entry : entries) {
-        bundle.entry(entry);
+        bundle.writeEntry(entry);
       }
       bundle.end();
     } catch (IOException e) {
@@ -120,7 +120,7 @@ final class GoldenFiles {
     try {
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
       CodedOutputStream record = CodedOutputStream.newInstance(bytes);
-      byte[] inflated = RawDeflate.inflated(deflated.toByteArray(), "a vector");
+      byte[] inflated = RawDeflate.inflate(deflated.toByteArray(), "a vector");
       record.writeByteArray(BundleRecord.ENTRIES_FIELD_NUMBER, inflated);
       record.flush();
       return bytes.toByteArray();

@@ -69,7 +69,7 @@ final class GoldenFilesTest {
                 });
     assertThat(entries).containsExactlyElementsOf(GoldenLedger.held().values());
     assertThat(proofs).isEqualTo(GoldenLedger.signatures());
-    BundleReader.Whole whole = (BundleReader.Whole) end;
+    BundleReader.Intact whole = (BundleReader.Intact) end;
     Bytes signed = GoldenVectors.HASH.bundleSignInput(whole.sha256());
     assertThat(GoldenVectors.ROVER.verifies(signed, whole.signature())).isTrue();
   }

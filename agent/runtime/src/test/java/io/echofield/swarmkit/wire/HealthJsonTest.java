@@ -63,13 +63,13 @@ final class HealthJsonTest {
   @Test
   void aDocumentTooLargeForTheLinkLosesItsLastFields() {
     Bytes whole = Bytes.copyOf("{\"v\":1,\"a\":\",\\\"\",\"b\":22}".getBytes(UTF_8));
-    assertThat(HealthJson.within(whole, whole.size())).isEqualTo(whole);
+    assertThat(HealthJson.truncate(whole, whole.size())).isEqualTo(whole);
     for (int max = whole.size() - 1; max >= 17; max--) {
-      assertThat(new String(HealthJson.within(whole, max).toArray(), UTF_8))
+      assertThat(new String(HealthJson.truncate(whole, max).toArray(), UTF_8))
           .isEqualTo("{\"v\":1,\"a\":\",\\\"\"}");
     }
-    assertThat(new String(HealthJson.within(whole, 8).toArray(), UTF_8)).isEqualTo("{\"v\":1}");
-    assertThat(HealthJson.within(whole, 3)).isEqualTo(whole);
+    assertThat(new String(HealthJson.truncate(whole, 8).toArray(), UTF_8)).isEqualTo("{\"v\":1}");
+    assertThat(HealthJson.truncate(whole, 3)).isEqualTo(whole);
   }
 
   @Test
@@ -115,7 +115,7 @@ final class HealthJsonTest {
     NodeId gate = new NodeId("gate");
     Bytes offline = HealthJson.offlineVia(gate, NODE, 1_790_000_000_000L);
     assertThat(HealthJson.via(offline))
-        .contains(new HealthJson.Via(NODE, gate, 1_790_000_000_000L, true, 0));
+        .contains(new HealthJson.GatewayReport(NODE, gate, 1_790_000_000_000L, true, 0));
     assertThat(HealthJson.offlineHint(offline)).isEmpty();
     assertThat(HealthJson.via(HealthJson.offline(NODE, 7, 0))).as("its own will").isEmpty();
   }

@@ -17,7 +17,7 @@ import io.echofield.swarmkit.testing.Fuzzer;
 import io.echofield.swarmkit.testing.Fuzzer.NoRefusal;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.wire.HistoryWire.Part;
-import io.echofield.swarmkit.wire.HistoryWire.Signed;
+import io.echofield.swarmkit.wire.HistoryWire.SignedMessage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,9 +44,9 @@ class HistoryWireTest {
       assertThat(FrameWire.hasHistory(frame)).isTrue();
       assertThat(((Decoded.Accepted<Frame>) frames.decode(frame)).value().message())
           .isEqualTo(new Message.Entries(List.of()));
-      joined = joined.concat(((Decoded.Accepted<Part>) wire.part(frame)).value().bytes());
+      joined = joined.concat(((Decoded.Accepted<Part>) wire.decodePart(frame)).value().bytes());
     }
-    Signed read = ((Decoded.Accepted<Signed>) wire.decode(joined)).value();
+    SignedMessage read = ((Decoded.Accepted<SignedMessage>) wire.decode(joined)).value();
     assertThat(read.message()).isEqualTo(answer);
     assertThat(wire.isValid(read)).isTrue();
   }
@@ -62,10 +62,11 @@ class HistoryWireTest {
           .isFalse();
     }
     HistoryWire other = new HistoryWire(hash("01"), frames, van, new Ed25519Verifier());
-    assertThat(other.isValid(((Decoded.Accepted<Signed>) other.decode(signed)).value())).isFalse();
+    assertThat(other.isValid(((Decoded.Accepted<SignedMessage>) other.decode(signed)).value()))
+        .isFalse();
     byte[] frame = wire.frames(signed, BASE, 0, 1_000).get(0).toArray();
     frame[frame.length - 1] ^= 1;
-    assertThat(wire.part(Bytes.copyOf(frame))).isInstanceOf(Decoded.Rejected.class);
+    assertThat(wire.decodePart(Bytes.copyOf(frame))).isInstanceOf(Decoded.Rejected.class);
   }
 
   @Test
@@ -86,7 +87,7 @@ class HistoryWireTest {
             "a part of it",
             List.of(part),
             NoRefusal.class,
-            input -> wire.part(frames.withHistory(input))));
+            input -> wire.decodePart(frames.withHistory(input))));
   }
 
   private HistoryMessage answer(int bytes) {

@@ -45,7 +45,7 @@ class ProfileWireTest {
   void aNodeThatAcceptsNothingDiffersFromOneThatDoesNotTell() {
     for (List<String> words : List.of(List.<String>of(), List.of("orders", "repairs=*"))) {
       NodeProfile profile = telling(words);
-      assertThat(ProfileWire.fromProto(ProfileWire.toProto(ProfileWire.fit(profile))))
+      assertThat(ProfileWire.fromProto(ProfileWire.toProto(ProfileWire.shrinkToFit(profile))))
           .contains(profile);
     }
     assertThat(
@@ -75,7 +75,7 @@ class ProfileWireTest {
     for (int i = 10; i < 40; i++) {
       actions.add(action("action-" + i, "h".repeat(80), List.of()));
     }
-    NodeProfile fitting = ProfileWire.fit(profile("", actions));
+    NodeProfile fitting = ProfileWire.shrinkToFit(profile("", actions));
     assertThat(ProfileWire.toProto(fitting).getSerializedSize()).isLessThanOrEqualTo(2_048);
     assertThat(fitting.actions()).hasSize(30);
     assertThat(fitting.partial()).isFalse();
@@ -85,7 +85,7 @@ class ProfileWireTest {
     for (int i = 100; i < 300; i++) {
       actions.add(action("b-long-name-of-an-action-" + i, "", List.of()));
     }
-    NodeProfile many = ProfileWire.fit(profile("", actions));
+    NodeProfile many = ProfileWire.shrinkToFit(profile("", actions));
     assertThat(many.actions()).hasSizeBetween(31, 64);
     assertThat(many.partial()).isTrue();
     assertThat(ProfileWire.fromProto(ProfileWire.toProto(many))).contains(many);

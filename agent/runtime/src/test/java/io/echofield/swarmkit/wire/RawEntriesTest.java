@@ -43,7 +43,8 @@ class RawEntriesTest {
   @Shows("E-1")
   void inADeltaTheHeaderIsMissing() throws Exception {
     byte[] message = EntryLists.delta(List.of(ENTRY));
-    assertThat(entries(Delta.getDescriptor(), message)).containsExactly(EntryHeader.rest(ENTRY));
+    assertThat(entries(Delta.getDescriptor(), message))
+        .containsExactly(EntryHeader.withoutHeader(ENTRY));
   }
 
   /** Reads a message by a schema in which {@code entries} is of the type {@code bytes}. */

@@ -75,7 +75,7 @@ final class RefusedByKind {
 
   private void others() {
     Entry start = GoldenVectors.entries().get("entry-epoch-start");
-    Bytes second = EntryHeader.write(start.log(), 2).concat(EntryHeader.rest(start));
+    Bytes second = EntryHeader.write(start.log(), 2).concat(EntryHeader.withoutHeader(start));
     add("epoch start as entry 2", second, "epoch start not at seq 1");
     Entry member = GoldenVectors.entries().get("entry-roster-member");
     add(

@@ -71,13 +71,14 @@ class TransferWireTest {
     AesSiv cipher = KeyPurpose.TRANSFERS.cipher(KEY);
     Bytes packet = WIRE.encode(message(content));
     Bytes plain =
-        cipher.decrypt(FrameCipher.TRANSFER, packet.slice(4, packet.size())).orElseThrow();
+        cipher.decrypt(FrameCipher.TRANSFER_PREFIX, packet.slice(4, packet.size())).orElseThrow();
     SplittableRandom random = new SplittableRandom(plain.size());
     for (int i = 0; i < 2_000; i++) {
       byte[] bytes = plain.slice(0, plain.size() - (i % 4 == 0 ? random.nextInt(9) : 0)).toArray();
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
       Bytes junk =
-          FrameCipher.TRANSFER.concat(cipher.encrypt(FrameCipher.TRANSFER, Bytes.copyOf(bytes)));
+          FrameCipher.TRANSFER_PREFIX.concat(
+              cipher.encrypt(FrameCipher.TRANSFER_PREFIX, Bytes.copyOf(bytes)));
       if (WIRE.decode(junk) instanceof Decoded.Accepted<TransferMessage> read) {
         assertThat(WIRE.decode(WIRE.encode(read.value()))).isEqualTo(read);
       }

@@ -63,14 +63,14 @@ class WireFuzzTest {
             NoRefusal.class,
             input -> {
               EnrolWire.decode(Bytes.copyOf(input));
-              EnrolWire.decodeWish(Bytes.copyOf(input));
+              EnrolWire.decodeJoinDetails(Bytes.copyOf(input));
               EnrolWire.decodeGrant(Bytes.copyOf(input));
             }),
         new Target(
             "a request to join",
             List.of(EnrolWire.encode(wish()).toArray()),
             NoRefusal.class,
-            input -> EnrolWire.decodeWish(Bytes.copyOf(input))));
+            input -> EnrolWire.decodeJoinDetails(Bytes.copyOf(input))));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -93,8 +93,8 @@ class WireFuzzTest {
     return frame.slice(0, frame.size() - MAC_BYTES);
   }
 
-  private static EnrolMessage.Wish wish() {
-    return new EnrolMessage.Wish(
+  private static EnrolMessage.JoinDetails wish() {
+    return new EnrolMessage.JoinDetails(
         "van-2",
         Bytes.ofHex("01".repeat(32)),
         Optional.of(new SwarmId(Bytes.ofHex("02".repeat(16)))),
@@ -115,7 +115,7 @@ class WireFuzzTest {
             GoldenVectors.ROVER,
             new BundleManifest(maker, new HybridTime(77), 20));
     for (Entry entry : ledger.run(20)) {
-      writer.entry(entry);
+      writer.writeEntry(entry);
     }
     writer.end();
     return out.toByteArray();

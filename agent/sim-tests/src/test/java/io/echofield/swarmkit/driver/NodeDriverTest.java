@@ -105,7 +105,7 @@ class NodeDriverTest {
 
   @BeforeEach
   void start() throws Exception {
-    driver.watch(mono -> new Usage(Resource.HEAP, heapPercent.get(), "planted"));
+    driver.addGauge(mono -> new Usage(Resource.HEAP, heapPercent.get(), "planted"));
     driver.start();
     eventually(this::linkIsUp);
   }
@@ -181,10 +181,10 @@ class NodeDriverTest {
     long session = ask(SwarmNode::session);
     store.fail(StoreException.Reason.NO_SPACE, ALWAYS);
     assertRefused(this::add, StoreException.Reason.NO_SPACE);
-    clock.addAndGet(StoreGuard.SPACE_PAUSE_MILLIS);
+    clock.addAndGet(StoreGuard.SPACE_RETRY_MILLIS);
     assertThat(ask(SwarmNode::readOnly)).isPresent();
     store.heal();
-    clock.addAndGet(StoreGuard.SPACE_PAUSE_MILLIS_MAX);
+    clock.addAndGet(StoreGuard.SPACE_RETRY_MILLIS_MAX);
     assertThat(ask(SwarmNode::readOnly)).isEmpty();
     assertThat(status(add())).isNotNull();
     assertThat(ask(SwarmNode::session)).isEqualTo(session);
@@ -196,7 +196,7 @@ class NodeDriverTest {
     store.fail(StoreException.Reason.NO_SPACE, ALWAYS);
     assertRefused(this::add, StoreException.Reason.NO_SPACE);
     assertThat(store.reserved).isEmpty();
-    clock.addAndGet(StoreGuard.SPACE_PAUSE_MILLIS);
+    clock.addAndGet(StoreGuard.SPACE_RETRY_MILLIS);
     assertThat(ask(SwarmNode::readOnly)).isPresent();
     assertThat(store.reserved).hasAtLeastOneElementOfType(Write.Append.class);
   }
@@ -239,9 +239,9 @@ class NodeDriverTest {
         .isEqualTo(new Reply.Refused(Reply.Refused.Kind.STORE_FAILED, "planted IO"));
     assertThat(status(before)).isNotNull();
     assertThat(health()).isEqualTo(HealthState.CRITICAL);
-    clock.addAndGet(StoreGuard.FAILED_PAUSE_MILLIS);
+    clock.addAndGet(StoreGuard.FAILURE_RETRY_MILLIS);
     assertThat(ask(SwarmNode::readOnly)).isPresent();
-    clock.addAndGet(2 * StoreGuard.FAILED_PAUSE_MILLIS);
+    clock.addAndGet(2 * StoreGuard.FAILURE_RETRY_MILLIS);
     assertThat(status(add())).isNotNull();
   }
 
@@ -251,7 +251,7 @@ class NodeDriverTest {
       store.fail(StoreException.Reason.IO, 1);
       assertRefused(this::add, StoreException.Reason.IO);
       assertThat(status(add())).isNotNull();
-      clock.addAndGet(StoreGuard.STEADY_MILLIS);
+      clock.addAndGet(StoreGuard.BACKOFF_RESET_MILLIS);
       // Due writes are stored now, not only after the disk has failed again.
       assertThat(tasks()).isPositive();
     }
@@ -268,10 +268,10 @@ class NodeDriverTest {
     assertRefused(this::add, StoreException.Reason.IO);
     assertRefused(this::tasks, StoreException.Reason.IO);
     for (int i = 0; i < 2; i++) {
-      clock.addAndGet(StoreGuard.FAILED_PAUSE_MILLIS_MAX);
+      clock.addAndGet(StoreGuard.FAILURE_RETRY_MILLIS_MAX);
       assertRefused(this::tasks, StoreException.Reason.IO);
     }
-    clock.addAndGet(StoreGuard.FAILED_PAUSE_MILLIS_MAX);
+    clock.addAndGet(StoreGuard.FAILURE_RETRY_MILLIS_MAX);
     assertThat(tasks()).isEqualTo(1);
     eventually(() -> status(task) == TaskStatus.DONE);
     assertThat(jobs.started).hasSize(1);
@@ -304,7 +304,7 @@ class NodeDriverTest {
     assertRefused(this::tasks, StoreException.Reason.IO);
     assertThat(store.closed).isTrue();
     assertRefused(this::tasks, StoreException.Reason.IO);
-    clock.addAndGet(StoreGuard.FAILED_PAUSE_MILLIS);
+    clock.addAndGet(StoreGuard.FAILURE_RETRY_MILLIS);
     assertThat(tasks()).isEqualTo(1);
   }
 
@@ -313,7 +313,7 @@ class NodeDriverTest {
     add();
     store.fail(StoreException.Reason.NO_SPACE, 1);
     assertRefused(this::add, StoreException.Reason.NO_SPACE);
-    clock.addAndGet(StoreGuard.SPACE_PAUSE_MILLIS);
+    clock.addAndGet(StoreGuard.SPACE_RETRY_MILLIS);
     assertThat(health()).isEqualTo(HealthState.OK);
     store.readFailures.set(2);
     assertRefused(this::tasks, StoreException.Reason.IO);
@@ -371,7 +371,7 @@ class NodeDriverTest {
     jobs.endAll();
     assertThat(status(task)).isEqualTo(TaskStatus.RUNNING);
     store.heal();
-    clock.addAndGet(StoreGuard.SPACE_PAUSE_MILLIS);
+    clock.addAndGet(StoreGuard.SPACE_RETRY_MILLIS);
     eventually(() -> status(task) == TaskStatus.DONE);
     assertThat(jobs.started).hasSize(1);
   }
@@ -384,13 +384,13 @@ class NodeDriverTest {
     await().until(() -> store.failed.get() == 2);
     for (int i = 0; i < 20; i++) {
       int failures = store.failed.get();
-      clock.addAndGet(StoreGuard.FAILED_PAUSE_MILLIS_MAX);
+      clock.addAndGet(StoreGuard.FAILURE_RETRY_MILLIS_MAX);
       eventually(() -> store.failed.get() > failures);
       assertThat(ask(SwarmNode::readOnly)).isPresent();
       assertThat(status(before)).isNotNull();
     }
     store.heal();
-    clock.addAndGet(StoreGuard.FAILED_PAUSE_MILLIS_MAX);
+    clock.addAndGet(StoreGuard.FAILURE_RETRY_MILLIS_MAX);
     assertThat(status(add())).isNotNull();
   }
 
@@ -398,7 +398,7 @@ class NodeDriverTest {
   void aDiskThatBecameReadOnlyIsReportedEvenWithNothingToWrite() throws Exception {
     TaskId before = add();
     store.readOnly = true;
-    clock.addAndGet(StoreGuard.LOOK_MILLIS);
+    clock.addAndGet(StoreGuard.DISK_CHECK_MILLIS);
     assertThat(ask(SwarmNode::readOnly)).isPresent();
     assertThat(health()).isEqualTo(HealthState.CRITICAL);
     assertThat(tryToAdd())
@@ -406,7 +406,7 @@ class NodeDriverTest {
     assertThat(status(before)).isNotNull();
     assertThat(store.opened.get()).isEqualTo(1);
     store.readOnly = false;
-    clock.addAndGet(StoreGuard.FAILED_PAUSE_MILLIS_MAX);
+    clock.addAndGet(StoreGuard.FAILURE_RETRY_MILLIS_MAX);
     assertThat(ask(SwarmNode::readOnly)).isEmpty();
     assertThat(health()).isEqualTo(HealthState.OK);
     assertThat(status(add())).isNotNull();
@@ -418,11 +418,11 @@ class NodeDriverTest {
     store.readOnly = true;
     store.readFailures.set(1);
     assertRefused(this::tasks, StoreException.Reason.IO);
-    clock.addAndGet(StoreGuard.FAILED_PAUSE_MILLIS_MAX);
+    clock.addAndGet(StoreGuard.FAILURE_RETRY_MILLIS_MAX);
     assertRefused(this::tasks, StoreException.Reason.IO);
     assertThat(store.opened.get()).isEqualTo(1);
     store.readOnly = false;
-    clock.addAndGet(StoreGuard.FAILED_PAUSE_MILLIS_MAX);
+    clock.addAndGet(StoreGuard.FAILURE_RETRY_MILLIS_MAX);
     assertThat(status(before)).isNotNull();
   }
 

@@ -12,14 +12,14 @@ public final class MemoryKeeper implements ContinuityStore {
   private volatile Optional<Continuity> record = Optional.empty();
 
   @Override
-  public ContinuityFound look() {
+  public ContinuityFound load() {
     return record
         .map(kept -> new ContinuityFound(false, Optional.of(kept), ContinuityFound.Place.SAME, ""))
         .orElseGet(ContinuityFound::none);
   }
 
   @Override
-  public void keep(Continuity kept) throws IOException {
+  public void save(Continuity kept) throws IOException {
     if (failing) {
       throw new IOException("planted: cannot write the record");
     }

@@ -108,11 +108,12 @@ final class BrokerConfiguration {
    * @throws BrokerException if it cannot be written, or its content differs
    */
   static void write(Path file, NavigableMap<String, String> values) throws BrokerException {
-    try (AtomicFile draft = AtomicFile.beside(file, UnixPermissions.forNew(file, "rw-------"))) {
+    try (AtomicFile draft =
+        AtomicFile.beside(file, UnixPermissions.creationAttributes(file, "rw-------"))) {
       OutputStream out = new BufferedOutputStream(draft.out());
       writeTo(out, values);
       out.flush();
-      draft.commitCache(file);
+      draft.commitWithoutFolderSync(file);
     } catch (IOException | XMLStreamException e) {
       throw new BrokerException(Reason.FOLDER_NOT_WRITABLE, "cannot write " + file, e);
     }

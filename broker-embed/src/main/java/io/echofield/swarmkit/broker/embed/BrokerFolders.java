@@ -47,7 +47,7 @@ record BrokerFolders(Path configuration, Path data, Path extensions, Path tempor
     for (Path folder : new Path[] {configuration, data, extensions, temporary}) {
       try {
         Files.createDirectories(folder);
-        if (UnixPermissions.areKnown(folder)) {
+        if (UnixPermissions.areSupported(folder)) {
           Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         }
         Files.delete(Files.createTempFile(folder, "probe", null));

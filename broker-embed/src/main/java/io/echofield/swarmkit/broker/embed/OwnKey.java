@@ -56,7 +56,7 @@ record OwnKey(Bytes pin, List<Bytes> allPins) {
       plain.connect(listener, HANDSHAKE_MILLIS_MAX);
       plain.setSoTimeout(HANDSHAKE_MILLIS_MAX);
       String host = listener.getAddress().getHostAddress();
-      try (SSLSocket socket = (SSLSocket) Tls.pinned(pin).over(plain, host, listener.getPort())) {
+      try (SSLSocket socket = (SSLSocket) Tls.pinned(pin).wrap(plain, host, listener.getPort())) {
         socket.startHandshake();
       }
     } catch (IOException e) {

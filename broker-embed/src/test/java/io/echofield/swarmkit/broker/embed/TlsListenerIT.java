@@ -119,7 +119,7 @@ class TlsListenerIT {
 
   private static boolean serves(Tls tls, String name, String address, int port) throws IOException {
     try (Socket plain = new Socket(InetAddress.getAllByName(address)[0], port);
-        SSLSocket socket = (SSLSocket) tls.over(plain, name, port)) {
+        SSLSocket socket = (SSLSocket) tls.wrap(plain, name, port)) {
       socket.startHandshake();
       return true;
     } catch (SSLHandshakeException anotherKey) {

@@ -19,7 +19,7 @@ public final class EchoField {
     if (Boolean.getBoolean("echofield.daemon")) {
       DaemonSignals.install();
     }
-    MachineZone.follow();
+    MachineZone.followSystemZone();
     LogLines.install();
     if (List.of(arguments).equals(List.of(RootSetup.COMMAND))) {
       new RootProcess(System.err).serve(System.in, System.out);

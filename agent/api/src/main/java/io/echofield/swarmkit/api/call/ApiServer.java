@@ -198,7 +198,7 @@ public final class ApiServer implements AutoCloseable {
       if (header != null) {
         arguments.put(RAW_ARGUMENT, new String(body, StandardCharsets.ISO_8859_1));
       }
-      return CallThreads.work(() -> calls.call(call, arguments));
+      return CallThreads.runUninterrupted(() -> calls.call(call, arguments));
     } catch (CallRefusal e) {
       return e.answer();
     } catch (NodeStoppedException e) {

@@ -450,7 +450,7 @@ public final class AgentApi implements DeclaredCalls {
       done.document().put("node", shown);
       done.document().put("key", peer.toString());
       if (NodeId.isLegal(shown)) {
-        driver.clear(new NodeId(shown));
+        driver.clearRetained(new NodeId(shown));
       }
     }
     return done;
@@ -477,7 +477,7 @@ public final class AgentApi implements DeclaredCalls {
 
   private ApiAnswer ledgerCompact() {
     try {
-      NodeStore.Compacted compacted = driver.compact();
+      NodeStore.CompactionResult compacted = driver.compact();
       return Documents.of("ledger.compact")
           .with("bytes_before", compacted.bytesBefore())
           .with("bytes_after", compacted.bytesAfter())

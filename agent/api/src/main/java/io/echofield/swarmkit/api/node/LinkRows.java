@@ -140,16 +140,16 @@ final class LinkRows {
   }
 
   private static LinkRow.Traffic traffic(DataUse use) {
-    Optional<Long> left = use.leftBytes().stream().boxed().findFirst();
+    Optional<Long> left = use.remainingBytes().stream().boxed().findFirst();
     return new LinkRow.Traffic(
         use.todayBytes(),
         use.monthBytes(),
-        use.paceMonthBytes().stream().boxed().findFirst(),
+        use.projectedMonthBytes().stream().boxed().findFirst(),
         use.tariff().isPresent(),
         left.isPresent()
             ? Optional.of(use.tariff().orElseThrow().monthBytesMax())
             : Optional.empty(),
         left,
-        left.isPresent() ? Optional.of(use.slower()) : Optional.empty());
+        left.isPresent() ? Optional.of(use.slowdownFactor()) : Optional.empty());
   }
 }

@@ -80,7 +80,7 @@ public final class MissingConsent {
   }
 
   private static Optional<String> repairsKeyword(String service, String refusal) {
-    if (ManagedUnits.danger(service, refusal).isPresent()) {
+    if (ManagedUnits.dangerReason(service, refusal).isPresent()) {
       return Optional.empty();
     }
     return Optional.of(ShellWord.of("repairs=" + service));

@@ -29,7 +29,7 @@ final class OrderAdvice {
     return known
         .catalog()
         .orders()
-        .fault(task.action())
+        .scriptError(task.action())
         .map(fault -> Result.invalid(name + " does not run that script", fault))
         .or(() -> checkBuiltIn(task, name, known.catalog()));
   }
@@ -133,7 +133,7 @@ final class OrderAdvice {
     String next =
         "on " + name + ", run sudo echofield config accept " + ShellWord.of("repairs=" + typed);
     Optional<Result> danger =
-        ManagedUnits.danger(typed, "")
+        ManagedUnits.dangerReason(typed, "")
             .map(
                 why ->
                     Result.invalid(

@@ -93,7 +93,7 @@ public final class TaskCheck {
     return task.spec().parameters().isEmpty()
         && isOperator()
         && !offers(target, task.action())
-        && ownActions.arriving().include(node, target, task.action());
+        && ownActions.incomingActions().contains(node, target, task.action());
   }
 
   private boolean offers(Author target, ActionName action) {

@@ -13,12 +13,12 @@ final class LinkDocumentsTest {
 
   @Test
   void theLimitsOfALinkAreKnownOnceItWasUp() {
-    board.enter(State.DOWN, "login refused", "check the password");
+    board.setState(State.DOWN, "login refused", "check the password");
     assertThat(LinkDocuments.wasUp(board.status())).isFalse();
-    board.enter(State.UP, "", "");
+    board.setState(State.UP, "", "");
     assertThat(LinkDocuments.wasUp(board.status())).isTrue();
-    board.sent(100);
-    board.enter(State.DOWN, "no answer", "");
+    board.recordSent(100);
+    board.setState(State.DOWN, "no answer", "");
     assertThat(LinkDocuments.wasUp(board.status())).isTrue();
   }
 }

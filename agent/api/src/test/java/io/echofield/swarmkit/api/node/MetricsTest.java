@@ -90,9 +90,9 @@ class MetricsTest {
   void aLinkReportsItsStateAndTraffic() {
     LinkStatusRecorder mast =
         new LinkStatusRecorder(new LinkName("mast"), "mqtt", "mqtt://mast:1883");
-    mast.enter(LinkStatus.State.UP, "", "");
-    mast.sent(100);
-    mast.sent(20);
+    mast.setState(LinkStatus.State.UP, "", "");
+    mast.recordSent(100);
+    mast.recordSent(20);
     assertThat(text(List.of(mast.status())).lines())
         .contains(
             "echofield_link_up{link=\"mast\",kind=\"mqtt\"} 1",

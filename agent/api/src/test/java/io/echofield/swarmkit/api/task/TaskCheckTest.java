@@ -55,7 +55,7 @@ class TaskCheckTest {
 
   private Optional<NodeProfile> profile(String site, ActionCatalog catalog) {
     TreeMap<String, String> labels = new TreeMap<>(Map.of("site", site));
-    List<NodeProfile.Action> told = ActionProfiles.told(catalog, FromMembers.HARMLESS);
+    List<NodeProfile.Action> told = ActionProfiles.toProfile(catalog, FromMembers.HARMLESS);
     return Optional.of(new NodeProfile(labels, remediation, "", told, false));
   }
 

@@ -44,7 +44,7 @@ public final class MountWait {
   public static void await(SettingsResult.Loaded loaded) throws AgentException {
     Path folder = loaded.settings().dataDir();
     FolderDisk disk = new FolderDisk(folder);
-    Optional<FolderDisk.Missing> missing = disk.missing();
+    Optional<FolderDisk.MissingDisk> missing = disk.findMissingDisk();
     if (missing.isEmpty()) {
       return;
     }
@@ -52,7 +52,7 @@ public final class MountWait {
         "data_dir={} state=waiting reason=\"{}\" next=\"{}\"",
         folder,
         missing.get().reason(),
-        missing.get().next());
+        missing.get().advice());
     if (!awaitMount(disk)) {
       return;
     }
@@ -73,7 +73,7 @@ public final class MountWait {
       long startNanos = System.nanoTime();
       while (System.nanoTime() - startNanos < TIMEOUT_NANOS) {
         Thread.sleep(POLL_MILLIS);
-        if (disk.missing().isEmpty()) {
+        if (disk.findMissingDisk().isEmpty()) {
           return true;
         }
       }

@@ -76,12 +76,12 @@ public record NodeFolders(Path root) {
    * @throws AgentException if the disk is not mounted; the message names the mount point
    */
   public void requireDisk() throws AgentException {
-    Optional<FolderDisk.Missing> missing = new FolderDisk(root).missing();
+    Optional<FolderDisk.MissingDisk> missing = new FolderDisk(root).findMissingDisk();
     if (missing.isPresent()) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
           "cannot use the data folder " + root + ": " + missing.get().reason(),
-          missing.get().next());
+          missing.get().advice());
     }
   }
 
@@ -96,7 +96,7 @@ public record NodeFolders(Path root) {
       boolean isNew = !Files.isDirectory(root);
       if (isNew) {
         AtomicFile.createFolders(root.toAbsolutePath().getParent());
-        AtomicFile.createFolders(root, UnixPermissions.forNew(root, "rwx------"));
+        AtomicFile.createFolders(root, UnixPermissions.creationAttributes(root, "rwx------"));
       }
       if (!unprotected && UnixPermissions.areMissing(root)) {
         if (isNew) {

@@ -44,6 +44,6 @@ public final class ProgramVersion {
 
   private static String buildLine() {
     String home = System.getProperty("echofield.home");
-    return home == null ? "" : KernelFiles.whole(Path.of(home, "lib", "BUILD"));
+    return home == null ? "" : KernelFiles.readAll(Path.of(home, "lib", "BUILD"));
   }
 }

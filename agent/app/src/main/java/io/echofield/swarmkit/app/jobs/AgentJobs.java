@@ -44,18 +44,18 @@ public final class AgentJobs {
   public SafetyGate.Machine decorate(SafetyGate.Machine machine) {
     return new SafetyGate.Machine() {
       @Override
-      public Optional<String> held(boolean restarts) {
-        return machine.held(restarts);
+      public Optional<String> holdReason(boolean restarts) {
+        return machine.holdReason(restarts);
       }
 
       @Override
-      public Optional<String> heldByOwner() {
-        return machine.heldByOwner();
+      public Optional<String> ownerHoldReason() {
+        return machine.ownerHoldReason();
       }
 
       @Override
-      public Optional<String> ordersHeld(boolean parallel) {
-        return machine.ordersHeld(parallel);
+      public Optional<String> orderHoldReason(boolean parallel) {
+        return machine.orderHoldReason(parallel);
       }
 
       @Override
@@ -64,7 +64,7 @@ public final class AgentJobs {
       }
 
       @Override
-      public boolean awaitsSettings() {
+      public boolean isReloadPending() {
         return hold.isActive();
       }
 

@@ -48,7 +48,7 @@ final class TimedCalls implements Executor {
             IDLE_MILLIS_MAX,
             TimeUnit.MILLISECONDS,
             new SynchronousQueue<>(),
-            Daemons.named(threadName),
+            Daemons.threadFactory(threadName),
             // A health cycle may start another check while the agent stops.
             new ThreadPoolExecutor.DiscardPolicy());
   }
@@ -158,7 +158,7 @@ final class TimedCalls implements Executor {
 
   /** Waits for running calls, then interrupts them, and abandons those that ignore it. */
   void stop(long graceMillis) {
-    Daemons.end(threads, graceMillis);
+    Daemons.shutDown(threads, graceMillis);
     if (!Daemons.awaitEnd(threads, TERMINATION_MILLIS_MAX)) {
       LOG.info("stop=left-behind calls={}", startNanosByName.keySet());
     }

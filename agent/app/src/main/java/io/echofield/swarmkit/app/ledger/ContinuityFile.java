@@ -102,7 +102,7 @@ public final class ContinuityFile implements ContinuityStore {
   }
 
   @Override
-  public ContinuityFound look() {
+  public ContinuityFound load() {
     return readRecord().withEnteredTime(readJoinTimeMillis());
   }
 
@@ -133,7 +133,7 @@ public final class ContinuityFile implements ContinuityStore {
   }
 
   @Override
-  public void keep(Continuity record) throws IOException {
+  public void save(Continuity record) throws IOException {
     try {
       boolean fastEnough = false;
       for (int i = 0; i < WRITE_ATTEMPTS_MAX && !fastEnough; i++) {

@@ -187,7 +187,7 @@ public final class LedgerMaintenance {
    *
    * @throws AgentException if an agent uses the folder, or the disk is full
    */
-  public NodeStore.Compacted compact(Progress progress) throws AgentException {
+  public NodeStore.CompactionResult compact(Progress progress) throws AgentException {
     try (MapDbStore store = new MapDbStore(folder, codec, StoreSettings.of(lockHolder))) {
       store.open();
       return store.compact(progress);

@@ -96,11 +96,11 @@ final class SnapshotFile {
     while (!page.isEmpty()) {
       for (StoredEntry stored : page) {
         if (!floor.forgets(stored.entry())) {
-          bundle.entry(stored.entry());
+          bundle.writeEntry(stored.entry());
           written++;
         }
       }
-      progress.at("writing entries", written, total);
+      progress.report("writing entries", written, total);
       page = view.reader().arrivals(page.get(page.size() - 1).arrival(), PAGE_ENTRIES);
     }
     if (written != total) {
@@ -157,7 +157,7 @@ final class SnapshotFile {
     public void entries(List<Entry> entries) {
       sink.accept(entries, List.of());
       importedEntries += entries.size();
-      progress.at("importing entries", importedEntries, manifest.entries());
+      progress.report("importing entries", importedEntries, manifest.entries());
     }
 
     List<String> describeErrors(BundleReader.End end) {
@@ -167,7 +167,7 @@ final class SnapshotFile {
             Texts.format(
                 "%s is damaged at byte %d: %s; %d earlier entries were imported",
                 file, broken.offset(), broken.reason(), importedEntries));
-      } else if (end instanceof BundleReader.Whole whole
+      } else if (end instanceof BundleReader.Intact whole
           && manifest.maker().equals(identity.signer().author())
           && !hasValidSignature(whole)) {
         notes.add(file + " claims to be from this node, but its signature is wrong");
@@ -175,7 +175,7 @@ final class SnapshotFile {
       return notes;
     }
 
-    private boolean hasValidSignature(BundleReader.Whole whole) {
+    private boolean hasValidSignature(BundleReader.Intact whole) {
       Bytes input = identity.hash().bundleSignInput(whole.sha256());
       return new Ed25519Verifier().verify(identity.signer().publicKey(), input, whole.signature());
     }

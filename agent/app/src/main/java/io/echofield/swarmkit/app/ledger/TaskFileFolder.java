@@ -88,7 +88,7 @@ final class TaskFileFolder implements TaskFiles {
     }
     try (AtomicFile draft = AtomicFile.beside(memoryFile)) {
       write(draft.path(), List.of(content));
-      draft.commitCache(memoryFile);
+      draft.commitWithoutFolderSync(memoryFile);
     }
   }
 

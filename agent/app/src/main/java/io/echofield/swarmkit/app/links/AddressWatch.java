@@ -62,7 +62,7 @@ public final class AddressWatch implements Feature {
    */
   static synchronized Optional<String> detectChange(
       Path file, List<String> current, long wallMillis) throws IOException {
-    List<String> lines = KernelFiles.whole(file).lines().toList();
+    List<String> lines = KernelFiles.readAll(file).lines().toList();
     List<String> known = lines.isEmpty() ? List.of() : List.of(lines.get(0).split(" ", -1));
     Optional<Change> earlier =
         lines.stream()

@@ -49,7 +49,7 @@ public final class KnownAddresses {
 
   KnownAddresses(Path keys) {
     file = keys.resolve(FILE_NAME);
-    savedText = KernelFiles.whole(file);
+    savedText = KernelFiles.readAll(file);
     for (String line : savedText.lines().toList()) {
       List<String> words = List.of(line.split(" ", -1));
       if (line.matches("list [0-9]{1,9}")) {

@@ -69,7 +69,7 @@ public final class LinkAlerts {
    * deadline.
    */
   public void publishText(String topic, String json, long deadlineNanos) throws DeliveryException {
-    Optional<String> illegal = AlertTopic.fault(topic, topicRoot);
+    Optional<String> illegal = AlertTopic.validate(topic, topicRoot);
     if (illegal.isPresent()) {
       throw new DeliveryException("topic " + topic + " " + illegal.get(), true, null);
     }

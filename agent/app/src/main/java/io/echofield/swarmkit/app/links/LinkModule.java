@@ -159,9 +159,9 @@ public final class LinkModule extends AbstractModule {
         setting
             .server()
             .map(LinkModule::proxy)
-            .map(proxy -> environment.always(proxy, () -> password(setting.passwordFile())))
+            .map(proxy -> environment.withProxy(proxy, () -> password(setting.passwordFile())))
             .orElse(environment);
-    return setting.exceptions().map(DirectHosts::of).map(chosen::except).orElse(chosen);
+    return setting.exceptions().map(DirectHosts::of).map(chosen::withDirectHosts).orElse(chosen);
   }
 
   private static ProxyServer proxy(String url) {
@@ -192,14 +192,14 @@ public final class LinkModule extends AbstractModule {
             broker -> mqttVia(Proxies.NONE, broker),
             this::dropLink,
             hub -> http(hub, Proxies.NONE, hubLogin.withRosterEntry(membership)));
-    link.recorder.markFound();
+    link.recorder.markDiscovered();
     return link;
   }
 
   /** Creates a link to an address that an operator shared; call {@link #forget} when it ends. */
   Link sharedLink(LinkSetting setting) {
     RecordingLink link = setting.fold(this::mqtt, this::dropLink, this::http);
-    link.recorder.markFound();
+    link.recorder.markDiscovered();
     return link;
   }
 
@@ -277,12 +277,12 @@ public final class LinkModule extends AbstractModule {
             ? Optional.of(trusted.caFile().map(Tls::authorities).orElseGet(Tls::system))
             : pin(security).map(Tls::pinned);
     Security.Client client = security.client();
-    Optional<Tls> withAlpn = tls.map(config -> client.alpn().map(config::speaking).orElse(config));
+    Optional<Tls> withAlpn = tls.map(config -> client.alpn().map(config::withAlpn).orElse(config));
     return withAlpn.map(
         config ->
             client
                 .certificate()
-                .map(file -> config.presenting(file, client.key().orElse(file)))
+                .map(file -> config.withClientCertificate(file, client.key().orElse(file)))
                 .orElse(config));
   }
 
@@ -324,7 +324,7 @@ public final class LinkModule extends AbstractModule {
   }
 
   private RecordingLink http(HttpLinkSetting setting) {
-    return http(setting, proxies(settings.proxy()).evenLocal(), hubLogin);
+    return http(setting, proxies(settings.proxy()).includingLocalhost(), hubLogin);
   }
 
   private RecordingLink http(HttpLinkSetting setting, Proxies proxies, HubCredentials login) {

@@ -23,7 +23,7 @@ public final class OwnAddresses {
    * containers are included only if there are no others. None if the system does not report any.
    */
   public static List<String> all() {
-    return OwnNetworks.now().forOthers().stream().map(OwnAddresses::literal).toList();
+    return OwnNetworks.current().reachableAddresses().stream().map(OwnAddresses::literal).toList();
   }
 
   /**
@@ -31,7 +31,7 @@ public final class OwnAddresses {
    * machines can use.
    */
   static List<String> withBridges() {
-    return OwnNetworks.now().forEveryone().stream().map(OwnAddresses::literal).toList();
+    return OwnNetworks.current().allAddresses().stream().map(OwnAddresses::literal).toList();
   }
 
   /**

@@ -192,7 +192,7 @@ final class SpareLinks {
       }
       firstMeteredLink()
           .flatMap(link -> dataUse.usageOf(link.name()))
-          .ifPresent(use -> driver.slow(linkNameByUrl.get(url), use.slower()));
+          .ifPresent(use -> driver.throttleLink(linkNameByUrl.get(url), use.slowdownFactor()));
     }
   }
 

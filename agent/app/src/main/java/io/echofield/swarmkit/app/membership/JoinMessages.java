@@ -36,7 +36,7 @@ public final class JoinMessages {
     Bytes signature = self.sign(signedBytes(invitation, self.publicKey()));
     Bytes wish =
         EnrolWire.encode(
-            new EnrolMessage.Wish(
+            new EnrolMessage.JoinDetails(
                 name.text(), self.publicKey(), swarm, signature, true, true, Optional.of(session)));
     Bytes id = invitation.id();
     Bytes nonce = Invitation.nonce(random);
@@ -48,11 +48,11 @@ public final class JoinMessages {
    * Decrypts and verifies a request; empty if the sender does not know the invitation's secret or
    * the key's owner did not sign it.
    */
-  static Optional<EnrolMessage.Wish> openRequest(
+  static Optional<EnrolMessage.JoinDetails> openRequest(
       Invitation invitation, EnrolMessage.JoinRequest request) {
     return invitation
         .open(Purpose.REQUEST, request.nonce(), invitation.id(), request.sealed())
-        .map(EnrolWire::decodeWish)
+        .map(EnrolWire::decodeJoinDetails)
         .flatMap(read -> read.fold(Optional::of, reason -> Optional.empty()))
         .filter(
             wish ->

@@ -51,7 +51,7 @@ public final class JoinResponder implements AutoCloseable {
           10,
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(QUEUED_REQUESTS_MAX),
-          Daemons.named("join-responder"),
+          Daemons.threadFactory("join-responder"),
           new ThreadPoolExecutor.DiscardPolicy());
 
   /** Arrival time of each rename request, by nonce. Confined to the executor's thread. */
@@ -92,7 +92,7 @@ public final class JoinResponder implements AutoCloseable {
 
   private void answer(LinkName link, EnrolMessage.JoinRequest request) {
     Optional<Invitation> invitation = invitations.findById(request.invitation());
-    Optional<EnrolMessage.Wish> wish =
+    Optional<EnrolMessage.JoinDetails> wish =
         invitation.flatMap(known -> JoinMessages.openRequest(known, request));
     if (wish.isEmpty()) {
       return;
@@ -119,7 +119,7 @@ public final class JoinResponder implements AutoCloseable {
    * Checks whether another machine uses the applicant's key. Only a rename needs this check,
    * because it would lock that machine out.
    */
-  private KeyUse keyUse(Invitation invitation, EnrolMessage.Wish wish, Bytes nonce) {
+  private KeyUse keyUse(Invitation invitation, EnrolMessage.JoinDetails wish, Bytes nonce) {
     Author author = new Ed25519Verifier().author(wish.publicKey());
     boolean renames =
         wish.swarm().isPresent()
@@ -140,7 +140,8 @@ public final class JoinResponder implements AutoCloseable {
         .filter(memberName -> !memberName.text().equals(name));
   }
 
-  private EnrolMessage.Grant decide(Invitation invitation, EnrolMessage.Wish wish, KeyUse use)
+  private EnrolMessage.Grant decide(
+      Invitation invitation, EnrolMessage.JoinDetails wish, KeyUse use)
       throws AgentException, KeyException {
     Author author = new Ed25519Verifier().author(wish.publicKey());
     Optional<Invitation.EndReason> end = invitation.endReason(System.currentTimeMillis());

@@ -58,7 +58,7 @@ public final class ToolAccounts {
    */
   public synchronized String add(String name, List<String> read, List<String> write)
       throws IOException {
-    ToolRules.require(root, name, read, write);
+    ToolRules.validate(root, name, read, write);
     StringBuilder password = new StringBuilder();
     while (password.length() < PASSWORD_CHARACTERS) {
       password.append(PASSWORD_ALPHABET.charAt(random.nextInt(PASSWORD_ALPHABET.length())));

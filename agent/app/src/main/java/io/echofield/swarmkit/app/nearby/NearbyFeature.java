@@ -120,8 +120,7 @@ public final class NearbyFeature implements Feature {
             driver,
             links,
             from -> socket.filter(open -> open.isNeighbour(from)).isPresent());
-    driver.addHook(
-        AfterCommitHook.following((node, now) -> neighbours.trackContact(node, monoMillis())));
+    driver.addHook(AfterCommitHook.of((node, now) -> neighbours.trackContact(node, monoMillis())));
     lastScanMillis = monoMillis() - NETWORK_SCAN_MILLIS;
     while (!stopping) {
       try {
@@ -185,7 +184,7 @@ public final class NearbyFeature implements Feature {
     }
     // Set the carried members at every poll, because a rebuilt core loses the list.
     if (!step.carriedMembers().isEmpty() || !carriedMembers.isEmpty() || cutOff) {
-      driver.carry(step.carriedMembers());
+      driver.setRelayedMembers(step.carriedMembers());
     }
     Optional<HubAnnouncement> announcement = neighbourLinks.apply(step, broker);
     if (announcement.isPresent()
@@ -249,7 +248,7 @@ public final class NearbyFeature implements Feature {
    * often switched off before it reaches the base.
    */
   private List<Author> readCarried() {
-    return KernelFiles.text(carriedFile, FILE_BYTES_MAX).stream()
+    return KernelFiles.readText(carriedFile, FILE_BYTES_MAX).stream()
         .flatMap(String::lines)
         .filter(KEY_ID.asMatchPredicate())
         .map(id -> new Author(Bytes.ofHex(id)))

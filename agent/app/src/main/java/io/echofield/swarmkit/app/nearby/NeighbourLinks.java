@@ -84,7 +84,7 @@ final class NeighbourLinks {
       openLink(call);
     }
     if (step.reintroduce()) {
-      driver.introduceAgain();
+      driver.reintroduce();
     }
     if (!step.hubOpen()) {
       runningHub.ifPresent(running -> closeLink(running.hub().name()));
@@ -133,7 +133,7 @@ final class NeighbourLinks {
             Optional.of(() -> Tls.server(key.keyStore(), key.password())),
             Optional.of(isNeighbour));
     HttpHub hub = new HttpHub(hubSettings, identity.signer().author(), accessControl);
-    hub.recorder.markFound();
+    hub.recorder.markDiscovered();
     driver.addLink(hub);
     return new RunningHub(hub, accessControl, key.pin());
   }

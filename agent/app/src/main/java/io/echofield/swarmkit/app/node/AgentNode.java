@@ -303,7 +303,7 @@ public final class AgentNode implements AutoCloseable {
    * unavailable.
    */
   public boolean isRunningAction() {
-    return driver.acts().exceptionally(refused -> false).join();
+    return driver.isRunningAction().exceptionally(refused -> false).join();
   }
 
   /**

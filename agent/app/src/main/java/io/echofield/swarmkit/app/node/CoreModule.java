@@ -93,7 +93,7 @@ public final class CoreModule extends AbstractModule {
       return frames;
     }
     SwarmCredentials open = SwarmCredentials.open(identity.swarm().name());
-    return frames.beside(new SwarmHash(open.swarmId()), open.frameKey());
+    return frames.recognisingOpenSwarm(new SwarmHash(open.swarmId()), open.frameKey());
   }
 
   @Provides
@@ -282,15 +282,15 @@ public final class CoreModule extends AbstractModule {
       Set<AfterCommitHook> hooks,
       Set<FrameInterceptor> interceptors) {
     FrameInterceptor interceptAll =
-        (link, frame) -> interceptors.forEach(each -> each.coming(link, frame));
+        (link, frame) -> interceptors.forEach(each -> each.onFrame(link, frame));
     AfterCommitHook attendAll =
         (driver, node, now) -> {
           long nextCallMono = Long.MAX_VALUE;
           for (AfterCommitHook hook : hooks) {
-            nextCallMono = Math.min(nextCallMono, hook.attend(driver, node, now));
+            nextCallMono = Math.min(nextCallMono, hook.afterCommit(driver, node, now));
           }
           return watch.isPresent()
-              ? Math.min(nextCallMono, watch.get().attend(driver, node, now))
+              ? Math.min(nextCallMono, watch.get().afterCommit(driver, node, now))
               : nextCallMono;
         };
     NodeDriver nodeDriver =
@@ -306,8 +306,8 @@ public final class CoreModule extends AbstractModule {
             enrolment,
             interceptAll,
             Optional.of(attendAll));
-    nodeDriver.watch(new DiskGauge(new NodeFolders(settings.dataDir()).store()));
-    HeapGauge.ofThisProcess(store).ifPresent(nodeDriver::watch);
+    nodeDriver.addGauge(new DiskGauge(new NodeFolders(settings.dataDir()).store()));
+    HeapGauge.ofThisProcess(store).ifPresent(nodeDriver::addGauge);
     return nodeDriver;
   }
 }

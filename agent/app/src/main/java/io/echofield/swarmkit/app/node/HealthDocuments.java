@@ -28,7 +28,7 @@ final class HealthDocuments implements HealthText {
   }
 
   @Override
-  public Bytes renderFar(RelayedNode relayed) {
+  public Bytes renderRelayed(RelayedNode relayed) {
     return relayed
         .report()
         .map(

@@ -33,7 +33,7 @@ final class MachineFacts {
    */
   MachineFacts(Path root) {
     this.root = root;
-    String seconds = KernelFiles.whole(root.resolve("proc/uptime")).split("\\.", 2)[0];
+    String seconds = KernelFiles.readAll(root.resolve("proc/uptime")).split("\\.", 2)[0];
     this.uptimeAtStartSeconds =
         seconds.matches("[0-9]{1,9}") ? Math.max(1, Long.parseLong(seconds)) : 0;
   }
@@ -60,8 +60,8 @@ final class MachineFacts {
   /** Returns the operating system's name from os-release(5), and the CPU architecture. */
   private String readSystemName() {
     String name =
-        KernelFiles.text(root.resolve("etc/os-release"))
-            .or(() -> KernelFiles.text(root.resolve("usr/lib/os-release")))
+        KernelFiles.readText(root.resolve("etc/os-release"))
+            .or(() -> KernelFiles.readText(root.resolve("usr/lib/os-release")))
             .orElse("")
             .lines()
             .filter(line -> line.startsWith(NAME_KEY))

@@ -58,12 +58,14 @@ final class ProfileBuilder implements Supplier<NodeProfile> {
   private NodeProfile build() {
     SortedMap<String, String> labels = new TreeMap<>(settings.labels());
     labels.remove(Settings.NODE_LABEL, settings.nodeId().text());
-    return ProfileWire.fit(
+    return ProfileWire.shrinkToFit(
         new NodeProfile(
             labels,
             settings.remediation().mode().word(),
             settings.tools().page().map(ProfileBuilder::dashboardUrl).orElse(""),
-            open ? List.of() : ActionProfiles.told(catalog, settings.remediation().fromMembers()),
+            open
+                ? List.of()
+                : ActionProfiles.toProfile(catalog, settings.remediation().fromMembers()),
             open,
             open ? Optional.empty() : Optional.of(Consent.forProfile(settings)),
             machine));

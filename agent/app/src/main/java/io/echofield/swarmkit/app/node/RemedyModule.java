@@ -145,7 +145,8 @@ final class RemedyModule extends AbstractModule {
   private List<Reading> recordMachineState(long deadlineNanos) throws CheckException {
     for (Action action : settings.remediation().actions()) {
       try {
-        machineState.interfaces.remember(action.fixed().getOrDefault("service", ""), deadlineNanos);
+        machineState.interfaces.saveRoutes(
+            action.fixed().getOrDefault("service", ""), deadlineNanos);
       } catch (IOException e) {
         throw new CheckException("cannot read routes: " + e.getMessage(), e);
       } catch (InterruptedException e) {
@@ -181,7 +182,7 @@ final class RemedyModule extends AbstractModule {
   private static SafetyGate.InputSource inputs(Set<ExecutionHook> hooks) {
     return new SafetyGate.InputSource() {
       @Override
-      public Optional<ExecutionGate.Verdict> missing(TaskView command) {
+      public Optional<ExecutionGate.Verdict> checkInput(TaskView command) {
         return hooks.stream().flatMap(hook -> hook.checkInput(command).stream()).findFirst();
       }
 
@@ -206,7 +207,7 @@ final class RemedyModule extends AbstractModule {
       ActionCatalog catalog,
       Map<String, RemediationHandler> handlers,
       Set<ExecutionHook> hooks) {
-    Program.endLeftovers();
+    Program.killLeftovers();
     ScriptHome.of(System.getenv()).ifPresent(home -> home.create(this::isPathReferenced));
     HostJobs.Handlers all =
         new HostJobs.Handlers() {

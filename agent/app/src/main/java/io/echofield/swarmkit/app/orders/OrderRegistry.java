@@ -78,7 +78,7 @@ public final class OrderRegistry implements Supplier<Orders> {
     }
     List<Action> all =
         Stream.concat(orders.actions().stream(), Stream.of(CommandOrder.ACTION)).toList();
-    return new Orders(orders.accepted(), all, orders.faults());
+    return new Orders(orders.accepted(), all, orders.errorByScript());
   }
 
   /**
@@ -87,7 +87,7 @@ public final class OrderRegistry implements Supplier<Orders> {
    */
   private static boolean isNameTaken(ActionName name, Orders local, List<Action> otherActions) {
     return local.action(name).isPresent()
-        || local.fault(name).isPresent()
+        || local.scriptError(name).isPresent()
         || otherActions.stream().anyMatch(action -> action.name().equals(name));
   }
 
@@ -105,13 +105,13 @@ public final class OrderRegistry implements Supplier<Orders> {
    * are usable.
    */
   public static List<Reason> problems(Orders orders) {
-    return orders.faults().values().stream()
+    return orders.errorByScript().values().stream()
         .limit(1)
         .map(
             fault ->
                 ProblemCode.SCRIPT_NOT_RUN
                     .reason()
-                    .with("count", orders.faults().size())
+                    .with("count", orders.errorByScript().size())
                     .with("cause", fault))
         .toList();
   }
@@ -123,8 +123,8 @@ public final class OrderRegistry implements Supplier<Orders> {
       if (!current.actions().equals(cachedOrders.actions())) {
         LOG.info("orders=\"{}\"", current.actions().stream().map(Action::name).toList());
       }
-      current.faults().values().stream()
-          .filter(fault -> !cachedOrders.faults().containsValue(fault))
+      current.errorByScript().values().stream()
+          .filter(fault -> !cachedOrders.errorByScript().containsValue(fault))
           .forEach(fault -> LOG.warn("script=not-run reason=\"{}\"", fault));
       cachedOrders = current;
       lastReadNanos = System.nanoTime();

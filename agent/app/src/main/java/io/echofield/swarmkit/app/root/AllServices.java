@@ -64,10 +64,10 @@ final class AllServices {
       return action;
     }
     try {
-      if (new Interfaces().has(service)) {
+      if (new Interfaces().exists(service)) {
         throw new IOException("it is a network interface");
       }
-      String unit = ManagedUnits.require(Path.of("/"), service, deadlineNanos);
+      String unit = ManagedUnits.requireCovered(Path.of("/"), service, deadlineNanos);
       return order ? action : OwnServices.restart(unit, actionByName);
     } catch (IOException e) {
       throw RemedyException.untried(FailureText.notCovered(service, e.getMessage()));

@@ -79,15 +79,15 @@ public final class MachineBusy implements SafetyGate.Machine {
   }
 
   @Override
-  public Optional<String> held(boolean restarts) {
-    return heldByOwner()
+  public Optional<String> holdReason(boolean restarts) {
+    return ownerHoldReason()
         .or(this::heldByPackageManager)
         .or(this::heldByShutdown)
         .or(() -> restarts ? heldByShortUptime() : Optional.empty());
   }
 
   @Override
-  public Optional<String> heldByOwner() {
+  public Optional<String> ownerHoldReason() {
     return holdFiles.stream()
         .filter(Files::exists)
         .findFirst()
@@ -119,14 +119,14 @@ public final class MachineBusy implements SafetyGate.Machine {
   }
 
   @Override
-  public Optional<String> ordersHeld(boolean parallel) {
+  public Optional<String> orderHoldReason(boolean parallel) {
     if (System.nanoTime() - rebootNanos < REBOOT_NANOS_MAX) {
       return Optional.of("held back while this machine reboots");
     }
     Path lock = root.resolve(SCRIPT_LOCK);
     return !parallel
             && Files.exists(lock)
-            && isLocked(lock, KernelFiles.whole(root.resolve("proc/locks")))
+            && isLocked(lock, KernelFiles.readAll(root.resolve("proc/locks")))
         ? Optional.of("held back while an earlier script still runs as root")
         : Optional.empty();
   }
@@ -137,7 +137,7 @@ public final class MachineBusy implements SafetyGate.Machine {
   }
 
   private Optional<String> heldByPackageManager() {
-    String locks = KernelFiles.whole(root.resolve("proc/locks"));
+    String locks = KernelFiles.readAll(root.resolve("proc/locks"));
     return PackageLocks.FILES.stream()
         .map(root::resolve)
         .filter(file -> isLocked(file, locks))
@@ -164,8 +164,8 @@ public final class MachineBusy implements SafetyGate.Machine {
    * stat(2) reports a different device on Btrfs.
    */
   private String device(Path file) throws IOException {
-    return MountTable.now(root.resolve("proc"))
-        .of(file.toRealPath())
+    return MountTable.current(root.resolve("proc"))
+        .mountOf(file.toRealPath())
         .map(mount -> mount.device().split(":", 2))
         .map(
             numbers ->
@@ -182,7 +182,7 @@ public final class MachineBusy implements SafetyGate.Machine {
   }
 
   private static boolean isShutdownImminent(Path plan) {
-    return KernelFiles.word(KernelFiles.whole(plan), "USEC=", 0)
+    return KernelFiles.wordAfter(KernelFiles.readAll(plan), "USEC=", 0)
         .filter(micros -> micros.matches("[0-9]{1,18}"))
         .map(micros -> Long.parseLong(micros) / 1_000 - System.currentTimeMillis())
         .filter(millis -> Math.abs(millis) <= SHUTDOWN_NEAR_MILLIS)

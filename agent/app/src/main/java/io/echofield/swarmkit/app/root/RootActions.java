@@ -100,7 +100,9 @@ public final class RootActions {
             : local.run(parameters, true, deadlineNanos);
       }
       Optional<Path> missing =
-          Optional.ofNullable(action.fixed().get("path")).map(Path::of).flatMap(mounts::missing);
+          Optional.ofNullable(action.fixed().get("path"))
+              .map(Path::of)
+              .flatMap(mounts::findMissingMount);
       if (missing.isPresent()) {
         throw new RemedyException(FailureText.notCleaned("", missing.get() + " is not mounted"));
       }

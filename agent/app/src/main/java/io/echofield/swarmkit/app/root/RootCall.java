@@ -97,6 +97,6 @@ final class RootCall {
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(SUDO);
     command.addAll(COMMAND);
-    return Program.askAndLaunch(command, text, deadlineNanos).lastLine();
+    return Program.launchAndRead(command, text, deadlineNanos).lastLine();
   }
 }

@@ -224,13 +224,13 @@ public final class RootProcess {
     Action action = all.check(named, parameters, request.order(), deadline);
     refuseOptions(action, parameters);
     if (parameters.containsKey("program")) {
-      RootFiles.checkCommand(acceptOrThrow(CommandLine.read(parameters.get("program"))).words());
+      RootFiles.checkCommand(acceptOrThrow(CommandLine.parse(parameters.get("program"))).words());
     }
     Precautions precautions =
         new PrecautionPolicy(settings.remediation().repairs().limits()).precautions(action);
     Optional<String> held =
         new MachineBusy(Path.of("/"), settings.remediation().repairs().hold())
-            .held(precautions.restartsMachine());
+            .holdReason(precautions.restartsMachine());
     if (held.isPresent()) {
       throw refusal(held.get());
     }
@@ -262,7 +262,7 @@ public final class RootProcess {
     return orders
         .action(name)
         .filter(RootActions::needsRoot)
-        .orElseThrow(() -> refusal(orders.faults().getOrDefault(name.text(), missing)));
+        .orElseThrow(() -> refusal(orders.errorByScript().getOrDefault(name.text(), missing)));
   }
 
   /** Runs one script in each lane, so that scripts leave connections for repairs. */
@@ -281,7 +281,7 @@ public final class RootProcess {
       }
       try {
         enforceRateLimit(action, precautions);
-        Program.endLeftovers(); // End programs left behind by a root process that was killed.
+        Program.killLeftovers(); // End programs left behind by a root process that was killed.
         return new RootStop(Path.of("/"))
             .stoppable(request.attempt(), new ScriptHandler(text -> output = text))
             .run(action.fixed(), false, deadlineNanos);

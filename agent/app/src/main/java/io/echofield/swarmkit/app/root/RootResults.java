@@ -135,7 +135,7 @@ public final class RootResults {
   /** Returns the text that {@link #store} has stored with this title; empty if there is none. */
   Optional<String> readText(String kind, String title) {
     return files(kind + TEXT_SUFFIX).stream()
-        .flatMap(file -> KernelFiles.text(file, TaskOutputs.TEXT_BYTES_MAX).stream())
+        .flatMap(file -> KernelFiles.readText(file, TaskOutputs.TEXT_BYTES_MAX).stream())
         .filter(text -> text.startsWith(title + "\n") && text.length() > title.length() + 1)
         .map(text -> text.substring(title.length() + 1, text.length() - 1))
         .findFirst();

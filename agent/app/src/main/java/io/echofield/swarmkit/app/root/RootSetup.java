@@ -9,7 +9,7 @@ public final class RootSetup {
   public static final String COMMAND = "act-as-root";
 
   /** The service's user, which is the only one allowed to call the root process. */
-  public static final String CALLER = ThisUser.OF_SERVICE;
+  public static final String CALLER = ThisUser.SERVICE_USER;
 
   /** The configuration file that defines what the root process may do. */
   static final Path CONFIG = Path.of("/etc/echofield/service.yaml");

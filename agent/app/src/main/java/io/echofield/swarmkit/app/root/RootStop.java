@@ -106,6 +106,6 @@ public final class RootStop {
 
   private boolean isStopRequested(Attempt attempt) {
     // An unreadable file is treated as empty; the next poll reads it again.
-    return KernelFiles.whole(file).lines().anyMatch(attempt.text()::equals);
+    return KernelFiles.readAll(file).lines().anyMatch(attempt.text()::equals);
   }
 }

@@ -49,13 +49,13 @@ public final class RootUsageCounter {
    * @return the limit that forbids the use, which is then not counted
    */
   Optional<Allowance> add(ActionName action, List<Allowance> limits) throws IOException {
-    PrivateText.folder(folder);
+    PrivateText.ensureFolder(folder);
     // The lock file cannot clash with an action's name. Only root can open it, because a reader's
     // lock would block the root process.
     Path mutex = folder.resolve(".lock");
     try (FileChannel lock =
         FileChannel.open(
-            mutex, Set.of(CREATE, WRITE), UnixPermissions.forNew(mutex, "rw-------"))) {
+            mutex, Set.of(CREATE, WRITE), UnixPermissions.creationAttributes(mutex, "rw-------"))) {
       FileLock unused = lock.lock(); // The lock is held until the channel closes.
       Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
       Path file = folder.resolve(action.text());

@@ -159,7 +159,7 @@ final class AlertSettingReader {
           // Conflicts with the swarm's own topics are checked later, when all settings are known.
           case "topic" ->
               destination
-                  .parse(kind, ValueReader::someText)
+                  .parse(kind, ValueReader::nonBlank)
                   .map(topic -> List.of(Destination.of(Kind.TOPIC, topic)));
           default -> program(destination, kind);
         };
@@ -170,7 +170,7 @@ final class AlertSettingReader {
   private static Optional<List<Destination>> program(Section destination, String key) {
     String method = key.equals(Destination.MAIL) ? key : "";
     return destination
-        .parse(key, text -> Decoding.map(CommandLine.read(text), line -> text))
+        .parse(key, text -> Decoding.map(CommandLine.parse(text), line -> text))
         .map(
             command ->
                 List.of(new Destination(Kind.PROGRAM, command, method, new TreeMap<>(), "")));
@@ -230,7 +230,7 @@ final class AlertSettingReader {
           || RESERVED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
         section.reportError(
             entry.at(),
-            section.name() + ": " + Wording.shown(name) + " is not an allowed header; remove it");
+            section.name() + ": " + Wording.quote(name) + " is not an allowed header; remove it");
       } else {
         section
             .value(section.name(name), entry.value(), section.tolerant(name, this::header))

@@ -70,9 +70,9 @@ public record ConfigFile(String label, Path path) {
       faults.add(
           origin,
           Files.exists(path.get())
-              ? Wording.shown(text) + " is not a regular file"
+              ? Wording.quote(text) + " is not a regular file"
               : "there is no file "
-                  + Wording.shown(text)
+                  + Wording.quote(text)
                   + "; correct the path, or make one with: echofield config init");
       return Optional.empty();
     }

@@ -206,7 +206,7 @@ public record Consent(SortedSet<String> grants) {
         } else {
           throw new IllegalArgumentException(
               "cannot accept "
-                  + Wording.shown(word)
+                  + Wording.quote(word)
                   + "; write manage, orders, scripts, nearby, repairs=SERVICE, logs=SERVICE, files=FOLDER or upgrades=KEY");
         }
       }
@@ -223,7 +223,7 @@ public record Consent(SortedSet<String> grants) {
     return LocalService.isLegalName(name) || name.equals(OwnServices.ALL)
         ? new Decoded.Accepted<>(name)
         : new Decoded.Rejected<>(
-            Wording.shown(name) + " is not the name of a service; write one like nginx");
+            Wording.quote(name) + " is not the name of a service; write one like nginx");
   }
 
   private static Decoded<String> path(String text) {
@@ -231,7 +231,7 @@ public record Consent(SortedSet<String> grants) {
     return AcceptedFolders.isPlain(plain)
         ? new Decoded.Accepted<>(plain)
         : new Decoded.Rejected<>(
-            Wording.shown(text) + " must be an absolute path other than /, such as /srv/maps");
+            Wording.quote(text) + " must be an absolute path other than /, such as /srv/maps");
   }
 
   public Consent plus(Consent more) {

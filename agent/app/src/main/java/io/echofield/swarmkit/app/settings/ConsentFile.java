@@ -65,7 +65,7 @@ public record ConsentFile(Path path, boolean rootOwned) {
         String[] parts = label.split("=", 2);
         if (parts.length < 2 || !FileReader.isLabel(parts[0], parts[1])) {
           throw new IllegalArgumentException(
-              "a label is written like site=north, not " + Wording.shown(label));
+              "a label is written like site=north, not " + Wording.quote(label));
         }
         all.put(parts[0], parts[1]);
       }
@@ -186,7 +186,7 @@ public record ConsentFile(Path path, boolean rootOwned) {
           temporary -> {
             // Do not follow symbolic links: the node may run as another user, who may own the
             // folder and plant one.
-            if (UnixPermissions.areKnown(temporary)) {
+            if (UnixPermissions.areSupported(temporary)) {
               Files.getFileAttributeView(
                       temporary, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
                   .setPermissions(PosixFilePermissions.fromString("rw-r--r--"));

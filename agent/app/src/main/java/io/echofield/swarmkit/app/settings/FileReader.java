@@ -186,7 +186,7 @@ final class FileReader {
             "labels: a name must match "
                 + LABEL
                 + ", not "
-                + Wording.shown(entry.key())
+                + Wording.quote(entry.key())
                 + "; rename it");
       } else {
         section

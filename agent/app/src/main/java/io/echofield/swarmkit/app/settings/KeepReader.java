@@ -37,14 +37,14 @@ final class KeepReader {
   private static Decoded<String> key(String text, List<String> rules) {
     if (!KEY.matcher(text).matches()) {
       return new Decoded.Rejected<>(
-          Wording.shown(text)
+          Wording.quote(text)
               + " is not a setting that operators can share; write keys like health.checks.web,"
               + " health.interval, remediation.rules or remediation.limits");
     } else if (text.startsWith(RULE_PREFIX)
         && !rules.contains(text.substring(RULE_PREFIX.length()))) {
       return new Decoded.Rejected<>(
           "this file has no rule "
-              + Wording.shown(text.substring(RULE_PREFIX.length()))
+              + Wording.quote(text.substring(RULE_PREFIX.length()))
               + "; its rules are "
               + String.join(", ", rules));
     }

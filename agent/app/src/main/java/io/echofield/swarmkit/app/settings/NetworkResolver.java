@@ -79,7 +79,9 @@ final class NetworkResolver {
     }
     if (server.isEmpty()) {
       List<String> names =
-          Stream.of("https", "http").flatMap(scheme -> Proxies.names(scheme).stream()).toList();
+          Stream.of("https", "http")
+              .flatMap(scheme -> Proxies.variableNames(scheme).stream())
+              .toList();
       recordEnvironmentValue(SettingKey.PROXY, names, ProxySetting.NONE, this::proxyOfVariable);
     }
     Optional<SourcedValue<String>> exceptions = choices.find(SettingKey.NO_PROXY);
@@ -87,7 +89,7 @@ final class NetworkResolver {
         hosts -> choices.recordValue(SettingKey.NO_PROXY.name(), hosts.value(), hosts.origin()),
         () ->
             recordEnvironmentValue(
-                SettingKey.NO_PROXY, Proxies.EXCEPTIONS, "", (name, hosts) -> hosts));
+                SettingKey.NO_PROXY, Proxies.NO_PROXY_VARIABLES, "", (name, hosts) -> hosts));
     return new ProxySetting(server, password, exceptions.map(SourcedValue::value));
   }
 

@@ -28,10 +28,10 @@ final class ProxyReader {
 
   private static Decoded<String> hosts(String text) {
     for (String host : SEPARATOR.split(text.strip())) {
-      if (!host.isEmpty() && !DirectHosts.isEntry(host)) {
+      if (!host.isEmpty() && !DirectHosts.isValidEntry(host)) {
         return new Decoded.Rejected<>(
             "must be a host, an address or a network, not "
-                + Wording.shown(host)
+                + Wording.quote(host)
                 + "; write it like example.org, 192.0.2.7 or 10.0.0.0/8");
       }
     }

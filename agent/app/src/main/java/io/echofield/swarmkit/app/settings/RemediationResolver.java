@@ -107,12 +107,12 @@ final class RemediationResolver {
     }
     for (String topic :
         action.value().handler().equals(NotifyHandler.NAME) ? topics : List.<String>of()) {
-      AlertTopic.fault(topic, topicRoot)
+      AlertTopic.validate(topic, topicRoot)
           .ifPresent(
               fault ->
                   choices.faults.add(
                       action.origin(),
-                      "topic: " + fault + ", not " + Wording.shown(topic) + "; correct it"));
+                      "topic: " + fault + ", not " + Wording.quote(topic) + "; correct it"));
     }
   }
 

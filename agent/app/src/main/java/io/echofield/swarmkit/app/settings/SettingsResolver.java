@@ -212,7 +212,7 @@ public final class SettingsResolver {
     // Topics are checked here because the swarm's name may come from an option.
     for (Destination one : to) {
       if (one.kind() == Destination.Kind.TOPIC) {
-        AlertTopic.fault(one.address(), topicRoot)
+        AlertTopic.validate(one.address(), topicRoot)
             .ifPresent(
                 fault ->
                     choices.refuse(
@@ -220,7 +220,7 @@ public final class SettingsResolver {
                         "the topic "
                             + fault
                             + ", not "
-                            + Wording.shown(one.address())
+                            + Wording.quote(one.address())
                             + "; correct it"));
       }
     }

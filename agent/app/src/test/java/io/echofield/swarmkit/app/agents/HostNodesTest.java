@@ -131,8 +131,8 @@ class HostNodesTest {
             host,
             new NodeId(node),
             live);
-    continuity.look();
-    continuity.keep(
+    continuity.load();
+    continuity.save(
         new Continuity(new Author(Bytes.ofHex("4e7f00c2d1e4")), 1, 1, 1, 1, Optional.empty()));
   }
 

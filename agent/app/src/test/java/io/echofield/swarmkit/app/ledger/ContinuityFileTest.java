@@ -43,16 +43,16 @@ class ContinuityFileTest {
   void keep() throws IOException {
     data = Files.createDirectory(folder.resolve("data"));
     kept = in(data, marks("board", "b1"));
-    kept.keep(RECORD);
+    kept.save(RECORD);
   }
 
   @Test
   void aSavedRecordIsFoundAgainInTheSamePlace() throws IOException {
-    assertThat(kept.look())
+    assertThat(kept.load())
         .isEqualTo(new ContinuityFound(false, Optional.of(RECORD), Place.SAME, ""));
     Continuity later = new Continuity(AUTHOR, 1, 18, 2, 3, Optional.empty());
-    kept.keep(later);
-    assertThat(kept.look().savedRecord()).contains(later);
+    kept.save(later);
+    assertThat(kept.load().savedRecord()).contains(later);
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file(data))))
         .isEqualTo("rw-------");
     try (var files = Files.list(data)) {
@@ -63,7 +63,7 @@ class ContinuityFileTest {
   @Test
   void aMissingFileGivesNoRecord() throws IOException {
     Files.delete(file(data));
-    assertThat(kept.look()).isEqualTo(ContinuityFound.none());
+    assertThat(kept.load()).isEqualTo(ContinuityFound.none());
   }
 
   @Test
@@ -72,20 +72,20 @@ class ContinuityFileTest {
     for (int i = 0; i < text.length(); i++) {
       char other = text.charAt(i) == 'x' ? 'y' : 'x';
       Files.writeString(file(data), text.substring(0, i) + other + text.substring(i + 1));
-      assertThat(kept.look().damaged()).as("byte %d", i).isTrue();
+      assertThat(kept.load().damaged()).as("byte %d", i).isTrue();
       Files.writeString(file(data), text.substring(0, i));
-      assertThat(kept.look().damaged()).as("cut at %d", i).isTrue();
+      assertThat(kept.load().damaged()).as("cut at %d", i).isTrue();
     }
     Files.writeString(file(data), text + "x");
-    assertThat(kept.look().damaged()).isTrue();
-    assertThat(kept.look().detail()).contains(file(data).toString(), "damaged");
+    assertThat(kept.load().damaged()).isTrue();
+    assertThat(kept.load().detail()).contains(file(data).toString(), "damaged");
   }
 
   @Test
   void aFileOfALaterVersionIsNotTrusted() throws IOException {
     String text = Files.readString(file(data));
     Files.writeString(file(data), text.replace("continuity 1", "continuity 2"));
-    assertThat(kept.look().damaged()).isTrue();
+    assertThat(kept.load().damaged()).isTrue();
   }
 
   @Test
@@ -94,41 +94,41 @@ class ContinuityFileTest {
     Path copy = copy(data, folder.resolve("copy"));
     Files.move(data, folder.resolve("away"));
     Files.move(copy, data);
-    assertThat(kept.look().place()).isEqualTo(Place.PUT_BACK);
-    assertThat(kept.look().savedRecord()).contains(RECORD);
-    kept.keep(RECORD);
-    assertThat(kept.look().place()).isEqualTo(Place.SAME);
+    assertThat(kept.load().place()).isEqualTo(Place.PUT_BACK);
+    assertThat(kept.load().savedRecord()).contains(RECORD);
+    kept.save(RECORD);
+    assertThat(kept.load().place()).isEqualTo(Place.SAME);
   }
 
   @Test
   void aCopyWithTheOriginalInodesIsDetectedByItsChangeTime() throws IOException {
     sameInodes = true;
-    kept.keep(RECORD);
-    assertThat(kept.look().place()).isEqualTo(Place.SAME);
+    kept.save(RECORD);
+    assertThat(kept.load().place()).isEqualTo(Place.SAME);
     changedLaterMillis = ContinuityFile.CHANGE_TOLERANCE_MILLIS + 1_000;
-    assertThat(kept.look().place()).isEqualTo(Place.PUT_BACK);
+    assertThat(kept.load().place()).isEqualTo(Place.PUT_BACK);
   }
 
   @Test
   void theChangeTimeIsIgnoredOnAVerySlowDisk() throws IOException {
     changedLaterMillis = 30_000;
-    kept.keep(RECORD);
-    assertThat(kept.look().place()).isEqualTo(Place.SAME);
+    kept.save(RECORD);
+    assertThat(kept.load().place()).isEqualTo(Place.SAME);
     assertThat(Files.readString(file(data))).doesNotContain("written");
   }
 
   @Test
   void aCopyElsewhereIsDetectedAndTheOriginalIsUnaffected() throws IOException {
     ContinuityFile copy = in(copy(data, folder.resolve("copy")), marks("board", "b1"));
-    assertThat(copy.look().place()).isEqualTo(Place.COPIED);
-    assertThat(copy.look().detail()).contains(data.toString());
-    assertThat(kept.look().place()).isEqualTo(Place.SAME);
+    assertThat(copy.load().place()).isEqualTo(Place.COPIED);
+    assertThat(copy.load().detail()).contains(data.toString());
+    assertThat(kept.load().place()).isEqualTo(Place.SAME);
   }
 
   @Test
   void aFolderThatWasMovedIsTheSame() throws IOException {
     Path moved = Files.move(data, folder.resolve("moved"));
-    assertThat(in(moved, marks("board", "b1")).look().place()).isEqualTo(Place.SAME);
+    assertThat(in(moved, marks("board", "b1")).load().place()).isEqualTo(Place.SAME);
   }
 
   @Test
@@ -143,19 +143,19 @@ class ContinuityFileTest {
             "rover",
             NODE,
             true);
-    assertThat(there.look().place()).isEqualTo(Place.SAME);
+    assertThat(there.load().place()).isEqualTo(Place.SAME);
   }
 
   @Test
   void anotherBoardIsAnotherMachine() throws IOException {
-    assertThat(in(data, marks("board", "b2")).look().place()).isEqualTo(Place.OTHER_MACHINE);
+    assertThat(in(data, marks("board", "b2")).load().place()).isEqualTo(Place.OTHER_MACHINE);
   }
 
   @Test
   void aFolderThatCannotBeWrittenIsNamed() throws IOException {
     Files.delete(file(data));
     Files.delete(data);
-    assertThatThrownBy(() -> kept.keep(RECORD))
+    assertThatThrownBy(() -> kept.save(RECORD))
         .isInstanceOf(IOException.class)
         .hasMessageContaining(file(data).toString());
   }

@@ -25,18 +25,20 @@ class MachineBusyTest {
   @Test
   void aMachineThatJustStartedIsNotRestarted() {
     MachineBusy young = busy(OptionalLong.of(9 * 60_000 + 59_999));
-    assertThat(young.held(true)).hasValue("this machine started 9 min ago; not before 10 min");
-    assertThat(young.held(false)).isEmpty();
-    assertThat(busy(OptionalLong.of(10 * 60_000)).held(true)).isEmpty();
-    assertThat(busy(OptionalLong.empty()).held(true)).isEmpty();
+    assertThat(young.holdReason(true))
+        .hasValue("this machine started 9 min ago; not before 10 min");
+    assertThat(young.holdReason(false)).isEmpty();
+    assertThat(busy(OptionalLong.of(10 * 60_000)).holdReason(true)).isEmpty();
+    assertThat(busy(OptionalLong.empty()).holdReason(true)).isEmpty();
   }
 
   @Test
   void aHoldFileBlocksAllActions() throws Exception {
     MachineBusy busy = busy(OptionalLong.empty());
-    assertThat(busy.held(false)).isEmpty();
+    assertThat(busy.holdReason(false)).isEmpty();
     Files.createFile(root.resolve("hold"));
-    assertThat(busy.held(false)).hasValue("held back while " + root.resolve("hold") + " exists");
+    assertThat(busy.holdReason(false))
+        .hasValue("held back while " + root.resolve("hold") + " exists");
   }
 
   @Test
@@ -70,10 +72,10 @@ class MachineBusyTest {
     String line = "1: POSIX  ADVISORY  WRITE 812 %s:%s 0 EOF\n";
 
     Files.writeString(root.resolve("proc/locks"), line.formatted("00:2f", inode));
-    assertThat(busy(OptionalLong.empty()).held(false)).as("a container's file").isEmpty();
+    assertThat(busy(OptionalLong.empty()).holdReason(false)).as("a container's file").isEmpty();
 
     Files.writeString(root.resolve("proc/locks"), line.formatted("fe:11", inode));
-    assertThat(busy(OptionalLong.empty()).held(false))
+    assertThat(busy(OptionalLong.empty()).holdReason(false))
         .hasValue("held back while packages are installed: " + lock + " is locked");
   }
 
@@ -83,16 +85,16 @@ class MachineBusyTest {
       throws Exception {
     long micros = Instant.now().plus(Duration.ofMinutes(minutes)).toEpochMilli() * 1_000;
     write("run/systemd/shutdown/scheduled", "USEC=" + micros + "\nWARN_WALL=1\nMODE=reboot\n");
-    assertThat(busy(OptionalLong.empty()).held(false).isPresent()).isEqualTo(held);
+    assertThat(busy(OptionalLong.empty()).holdReason(false).isPresent()).isEqualTo(held);
   }
 
   @Test
   void filesThatMayStayForEverHoldNothingBack() throws Exception {
     write("etc/nologin", "");
     write("run/systemd/shutdown/scheduled", "USEC=18446744073709551615\n");
-    assertThat(busy(OptionalLong.empty()).held(false)).isEmpty();
+    assertThat(busy(OptionalLong.empty()).holdReason(false)).isEmpty();
     write("run/nologin", "");
-    assertThat(busy(OptionalLong.empty()).held(false)).isPresent();
+    assertThat(busy(OptionalLong.empty()).holdReason(false)).isPresent();
   }
 
   private void write(String file, String text) throws Exception {

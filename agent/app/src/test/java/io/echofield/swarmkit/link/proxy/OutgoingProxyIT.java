@@ -249,7 +249,7 @@ class OutgoingProxyIT {
   }
 
   private static String send(HostSenders ways, String address) throws DeliveryException {
-    return ways.to(Destination.of(Destination.Kind.URL, address))
+    return ways.senderFor(Destination.of(Destination.Kind.URL, address))
         .send(
             new Alert("base", "mast-4 is silent", "a1", Instant.EPOCH, false),
             Waits.ampleDeadlineNanos());
@@ -263,12 +263,12 @@ class OutgoingProxyIT {
   private static Proxies environment(String proxy) {
     return new Proxies(
             name -> name.equals("all_proxy") ? Optional.of(proxy) : Optional.<String>empty())
-        .evenLocal();
+        .includingLocalhost();
   }
 
   private static Proxies always(String proxy, String password) {
     ProxyServer server = ((Decoded.Accepted<ProxyServer>) ProxyServer.parse(proxy, "")).value();
-    return new Proxies(name -> Optional.empty()).always(server, password::toCharArray);
+    return new Proxies(name -> Optional.empty()).withProxy(server, password::toCharArray);
   }
 
   /** A broker that only the proxy knows. */

@@ -98,7 +98,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
         folder,
         clock,
         System::nanoTime,
-        Executors.newCachedThreadPool(Daemons.named("notice-call")));
+        Executors.newCachedThreadPool(Daemons.threadFactory("notice-call")));
   }
 
   AlertDispatcher(
@@ -133,8 +133,8 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
   }
 
   private AlertSender sender(Route route) {
-    AlertSender sender = senders.to(route.to());
-    return route.recipient().isEmpty() ? sender : sender.only(route.recipient());
+    AlertSender sender = senders.senderFor(route.to());
+    return route.recipient().isEmpty() ? sender : sender.forRecipient(route.recipient());
   }
 
   private List<DestinationWorker> defaultWorkers() {
@@ -269,7 +269,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
         recordFailure(route, message, e);
         return;
       }
-      deferred = e.deferred();
+      deferred = e.deferredRecipients();
       deferred.forEach(receiver -> worker(new Route(route.to(), receiver)).defer(e.getMessage()));
     }
     synchronized (this) {
@@ -281,7 +281,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
   private synchronized void recordFailure(Route route, Message message, DeliveryException e) {
     if (e.outcome() == DeliveryException.Outcome.UNKNOWN) {
       unconfirmedByRoute.put(route, message);
-    } else if (e.isLasting()) {
+    } else if (e.isPermanent()) {
       unconfirmedByRoute.remove(route);
     }
   }
@@ -425,6 +425,6 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
   /** Gives calls in flight a moment to end, and aborts the others. */
   @Override
   public void close() {
-    Daemons.end(threads, CLOSE_MILLIS_MAX);
+    Daemons.shutDown(threads, CLOSE_MILLIS_MAX);
   }
 }

@@ -248,7 +248,7 @@ public final class AlertService implements AutoCloseable {
             .toList();
     String number = " #" + alert.number();
     String clean = AlertText.clean(text);
-    String cut = AlertText.fit(clean, Alert.TEXT_CHARACTERS_MAX - number.length());
+    String cut = AlertText.shorten(clean, Alert.TEXT_CHARACTERS_MAX - number.length());
     return new Alert(
         node,
         cut + number,
@@ -312,6 +312,6 @@ public final class AlertService implements AutoCloseable {
     if (!executor.isShutdown()) {
       executor.execute(this::finish);
     }
-    Daemons.end(executor, CLOSE_MILLIS_MAX);
+    Daemons.shutDown(executor, CLOSE_MILLIS_MAX);
   }
 }

@@ -34,7 +34,7 @@ record AlertTimes(ZoneId zone) {
   /** Returns a delayed alert, with the time when it was written. */
   Alert markLate(Alert alert, boolean resolved, Instant now) {
     String when = " (" + format(alert.time(), now) + (resolved ? ", over now)" : ")");
-    String text = AlertText.fit(alert.text(), Alert.TEXT_CHARACTERS_MAX - when.length()) + when;
+    String text = AlertText.shorten(alert.text(), Alert.TEXT_CHARACTERS_MAX - when.length()) + when;
     return withText(alert, text, now);
   }
 
@@ -53,7 +53,7 @@ record AlertTimes(ZoneId zone) {
         break;
       }
       text.append(i == 0 ? "" : "; ")
-          .append(i == 0 ? AlertText.fit(part, SUMMARY_CHARACTERS_MAX - text.length()) : part);
+          .append(i == 0 ? AlertText.shorten(part, SUMMARY_CHARACTERS_MAX - text.length()) : part);
     }
     return withText(last, text.toString(), now);
   }

@@ -229,7 +229,7 @@ final class DestinationWorker {
           e.outcome() == Outcome.PARTLY_REFUSED ? Optional.of(e.getMessage()) : Optional.empty());
       return;
     }
-    recordFailure(e.getMessage(), e.isLasting(), false);
+    recordFailure(e.getMessage(), e.isPermanent(), false);
     retryAfterNanos = lastFailureNanos + e.retryAfter().toNanos();
     nextAttemptNanos = retryAfterNanos - nextAttemptNanos > 0 ? retryAfterNanos : nextAttemptNanos;
   }
@@ -243,7 +243,7 @@ final class DestinationWorker {
       probing = true;
     }
     try {
-      if (sender.isOpen(deadlineNanos)) {
+      if (sender.isReachable(deadlineNanos)) {
         onProbeSuccess();
       } else {
         onProbeFailure();

@@ -107,7 +107,7 @@ public final class HeartbeatService implements AutoCloseable {
       String unused = call();
       return PERIOD;
     } catch (DeliveryException e) {
-      Duration backoff = e.isLasting() ? PERIOD : backoff();
+      Duration backoff = e.isPermanent() ? PERIOD : backoff();
       return backoff.compareTo(e.retryAfter()) < 0 ? e.retryAfter() : backoff;
     }
   }
@@ -160,7 +160,7 @@ public final class HeartbeatService implements AutoCloseable {
   public Map<String, Object> row() {
     Row row = new Row().with("to", HeartbeatCall.name(url));
     synchronized (this) {
-      boolean refuses = lastError.filter(DeliveryException::isLasting).isPresent();
+      boolean refuses = lastError.filter(DeliveryException::isPermanent).isPresent();
       boolean missed =
           lastError.isPresent() && nanoClock.getAsLong() - firstFailureNanos >= PERIOD.toNanos();
       return row.with("fault", lastError.map(DeliveryException::getMessage))

@@ -113,7 +113,7 @@ final class IncidentTexts {
         alert.kind() == Kind.CRITICAL
             ? stalledText.or(() -> advice(alert)).map("; "::concat).orElse("")
             : "";
-    return AlertText.fit(text + often + others + next, TEXT_CHARACTERS_MAX);
+    return AlertText.shorten(text + often + others + next, TEXT_CHARACTERS_MAX);
   }
 
   /**

@@ -109,7 +109,7 @@ final class RuleAlertService {
     List<String> machines =
         alerts.stream().map(RuleAlert::machine).map(node::nameOf).distinct().toList();
     Alert alert = texts.format(alerts, node::nameOf, now);
-    return new Message(alerts, alert.linkedTo(DashboardAddress.link(context, machines)));
+    return new Message(alerts, alert.withLink(DashboardAddress.link(context, machines)));
   }
 
   /**

@@ -41,7 +41,7 @@ final class RuleTexts {
       String when =
           at.isBefore(now.minus(LATE_THRESHOLD)) ? " (" + times.format(at, now) + ")" : "";
       text =
-          AlertText.fit(line(alerts.get(0), names), Alert.TEXT_CHARACTERS_MAX - when.length())
+          AlertText.shorten(line(alerts.get(0), names), Alert.TEXT_CHARACTERS_MAX - when.length())
               + when;
     }
     // Use the same time for each retry, so that services recognise duplicates.
@@ -74,7 +74,7 @@ final class RuleTexts {
       if (!first && each.getKey().length() > room) {
         return text + "; and " + left + " more";
       }
-      text.append(first ? ". " : "; ").append(AlertText.fit(each.getKey(), room)).append(often);
+      text.append(first ? ". " : "; ").append(AlertText.shorten(each.getKey(), room)).append(often);
       left -= each.getValue();
     }
     return text.toString();

@@ -96,11 +96,11 @@ public final class BundleFiles {
             volume.add(stored.entry());
             entries++;
           }
-          progress.at("writing entries", entries, total);
+          progress.report("writing entries", entries, total);
         }
       }
       HeadsWriter.write(volume.bundle(), logs);
-      progress.at("finishing the file", total, total);
+      progress.report("finishing the file", total, total);
       bytes += volume.finish(false);
     } finally {
       volume.close();

@@ -85,7 +85,7 @@ public final class BundleImporter {
     try (InputStream in = open(file)) {
       head =
           Decoding.orThrow(
-              BundleCheck.head(in),
+              BundleCheck.readHead(in),
               reason ->
                   new CallRefusal(
                       Exit.FAILED,
@@ -131,7 +131,7 @@ public final class BundleImporter {
               new SwarmHash(head.swarm()),
               new Ed25519Verifier(),
               key,
-              bytes -> progress.at("checking the file", bytes, size));
+              bytes -> progress.report("checking the file", bytes, size));
       return new CheckedFile(file, head, name, check.check(in));
     }
   }
@@ -164,7 +164,7 @@ public final class BundleImporter {
           new BundleCheck(
                   new SwarmHash(head.swarm()), new Ed25519Verifier(), Optional.empty(), any -> {})
               .check(in)
-              .goodBytes();
+              .validBytes();
     }
     readPieces(file, readable, new Sender(head, Optional.of("roster_only")));
   }
@@ -177,7 +177,7 @@ public final class BundleImporter {
    */
   public ImportResult take(CheckedFile checked) throws IOException {
     Sender sender = new Sender(checked.head(), Optional.empty());
-    readPieces(checked.file(), checked.extent().goodBytes(), sender);
+    readPieces(checked.file(), checked.extent().validBytes(), sender);
     return new ImportResult(
         checked, sender.entries, sender.newEntries, Ranges.union(sender.arrivals));
   }
@@ -191,23 +191,23 @@ public final class BundleImporter {
   public long entries(CheckedFile checked) throws IOException {
     BundleHead head = checked.head();
     BundleCheck.Extent extent = checked.extent();
-    if (extent.whole() && !extent.more() && head.manifest().volume() <= 1) {
+    if (extent.isIntact() && !extent.hasNextFile() && head.manifest().volume() <= 1) {
       return head.manifest().entries();
     }
     if (head.keyId().isPresent()) {
       Sender counter = new Sender(head, Optional.of("count_only"));
-      readPieces(checked.file(), extent.goodBytes(), counter);
+      readPieces(checked.file(), extent.validBytes(), counter);
       return counter.entries;
     }
     EntryWire codec = new EntryWire(new SwarmHash(head.swarm()));
     AtomicLong entries = new AtomicLong();
     readPieces(
         checked.file(),
-        extent.goodBytes(),
+        extent.validBytes(),
         (payload, offset) -> {
           entries.addAndGet(
               BundlePiece.decode(payload, codec).fold(piece -> piece.entries().size(), why -> 0));
-          progress.at("counting entries", offset, extent.goodBytes());
+          progress.report("counting entries", offset, extent.validBytes());
         });
     return entries.get();
   }
@@ -218,15 +218,15 @@ public final class BundleImporter {
         Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS), BUFFER_BYTES);
   }
 
-  private static void readPieces(Path file, long bytes, BundleCheck.Pieces consumer)
+  private static void readPieces(Path file, long bytes, BundleCheck.RecordConsumer consumer)
       throws IOException {
     try (InputStream in = open(file)) {
-      BundleCheck.pieces(in, bytes, consumer);
+      BundleCheck.forEachRecord(in, bytes, consumer);
     }
   }
 
   /** Sends the records of a file to the node. */
-  private final class Sender implements BundleCheck.Pieces {
+  private final class Sender implements BundleCheck.RecordConsumer {
     private final BundleHead head;
     private final Optional<String> flag;
     private final List<SeqRanges> arrivals = new ArrayList<>();
@@ -240,7 +240,7 @@ public final class BundleImporter {
     }
 
     @Override
-    public void take(Bytes payload, long offset) throws IOException {
+    public void accept(Bytes payload, long offset) throws IOException {
       Row arguments =
           new Row()
               .with("maker", head.manifest().maker().toString())
@@ -254,7 +254,7 @@ public final class BundleImporter {
       entries += number(answer, "entries");
       newEntries += number(answer, "new");
       link.ifPresent(name -> arrivals.add(Ranges.ofDocument(answer.document().get("arrivals"))));
-      progress.at("taking entries", entries, Math.max(entries, head.manifest().entries()));
+      progress.report("taking entries", entries, Math.max(entries, head.manifest().entries()));
     }
 
     private static long number(ApiAnswer answer, String field) {

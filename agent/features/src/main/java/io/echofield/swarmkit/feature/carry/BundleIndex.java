@@ -132,7 +132,7 @@ final class BundleIndex {
       }
     }
     List<FileError> faults = errors();
-    if (refusals.isNews(faults.size()) && !faults.isEmpty()) {
+    if (refusals.shouldLog(faults.size()) && !faults.isEmpty()) {
       FileError first = faults.get(0);
       LOG.warn(
           "folder={} refused_files={} first={} reason=\"{}\"",
@@ -193,7 +193,7 @@ final class BundleIndex {
 
   private boolean isIntact(Path file) {
     try {
-      return importer.check(file, false).extent().whole();
+      return importer.check(file, false).extent().isIntact();
     } catch (IOException | CallRefusal e) {
       return false; // Reading the file reports the error.
     }

@@ -58,22 +58,22 @@ final class BundleVolume implements AutoCloseable {
   }
 
   void add(Entry entry) throws IOException {
-    bundle.entry(entry);
+    bundle.writeEntry(entry);
     unsignedBytes += entry.canonical().size();
     if (unsignedBytes >= SIGN_INTERVAL_BYTES) {
       bundle.checkpoint();
       unsignedBytes = 0;
     }
-    if (bundle.bytes() - syncedBytes >= SYNC_INTERVAL_BYTES) {
+    if (bundle.bytesWritten() - syncedBytes >= SYNC_INTERVAL_BYTES) {
       out.flush();
       atomicFile.sync();
-      syncedBytes = bundle.bytes();
+      syncedBytes = bundle.bytesWritten();
     }
   }
 
   /** Returns the minimum size of the file. */
   long bytes() {
-    return bundle.bytes() + unsignedBytes;
+    return bundle.bytesWritten() + unsignedBytes;
   }
 
   /**
@@ -86,7 +86,7 @@ final class BundleVolume implements AutoCloseable {
     bundle.end(more);
     out.flush();
     atomicFile.commit(file);
-    return bundle.bytes();
+    return bundle.bytesWritten();
   }
 
   /** Removes the file if it is unfinished. */

@@ -68,7 +68,7 @@ final class CarriedMedium {
    */
   record Status(State state, String reason, String next) {
     void reportTo(LinkStatusRecorder recorder) {
-      recorder.enter(state, reason, next);
+      recorder.setState(state, reason, next);
     }
   }
 
@@ -104,7 +104,7 @@ final class CarriedMedium {
     }
     long read = bundles.files().importFrom(medium.folder());
     if (read > 0) {
-      recorder.received(read);
+      recorder.recordReceived(read);
     }
     LedgerState ledger =
         RunningLedgerSource.await(
@@ -125,7 +125,7 @@ final class CarriedMedium {
     if (!isSettled(ledger.heads(), unsettledMillisMax)) {
       return writing;
     }
-    recorder.sent(bundles.writeMissing(medium, ledger.arrivals(), ledger.heads()));
+    recorder.recordSent(bundles.writeMissing(medium, ledger.arrivals(), ledger.heads()));
     outdatedSinceMono = Long.MAX_VALUE;
     return upToDateStatus();
   }

@@ -31,11 +31,11 @@ public final class HeadsWriter {
       }
       Bytes lower = part == 0 ? Bytes.EMPTY : logs.get(from).log().key();
       Bytes upper = to == logs.size() ? Bytes.EMPTY : logs.get(to).log().key();
-      bundle.heads(new Message.Heads(items, new Message.Stamp(0, 0), lower, upper, false));
+      bundle.writeHeads(new Message.Heads(items, new Message.Stamp(0, 0), lower, upper, false));
     }
     for (LogState log : logs) {
       if (log.signature().isPresent()) {
-        bundle.proof(log.signature().get());
+        bundle.writeProof(log.signature().get());
       }
     }
   }

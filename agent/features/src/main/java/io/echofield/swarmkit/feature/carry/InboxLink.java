@@ -105,7 +105,7 @@ public final class InboxLink extends RecordingLink {
   }
 
   private void onProgress(String activity, long done, long total) {
-    stallTimer.answered();
+    stallTimer.recordProgress();
     markUnknown(); // The state is unknown until the poll ends.
   }
 
@@ -148,7 +148,8 @@ public final class InboxLink extends RecordingLink {
   /** Marks the state as unknown: the medium may lack entries. Thread-safe. */
   public void markUnknown() {
     if (recorder.state() == State.UP) {
-      recorder.enter(State.CONNECTING, "reading the files at " + mountPoint, "leave the drive in");
+      recorder.setState(
+          State.CONNECTING, "reading the files at " + mountPoint, "leave the drive in");
     }
   }
 
@@ -166,7 +167,7 @@ public final class InboxLink extends RecordingLink {
   @Override
   public void stop(long graceMillis) {
     stopThread(graceMillis + STOP_MARGIN_MILLIS);
-    recorder.stopped();
+    recorder.markStopped();
   }
 
   private void stopThread(long graceMillis) {
@@ -206,9 +207,9 @@ public final class InboxLink extends RecordingLink {
   }
 
   private void reportStall() {
-    long silentMillis = stallTimer.look();
-    if (silentMillis >= StallTimer.SILENT_MILLIS_MAX) {
-      recorder.enter(
+    long silentMillis = stallTimer.check();
+    if (silentMillis >= StallTimer.STALL_MILLIS_MAX) {
+      recorder.setState(
           State.DOWN,
           mountPoint + " has not answered for " + silentMillis / 1_000 + " s",
           "remove the drive and insert it again; the node keeps working meanwhile");

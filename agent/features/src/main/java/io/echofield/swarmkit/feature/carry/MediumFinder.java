@@ -68,7 +68,7 @@ final class MediumFinder {
       return List.of(here.get());
     }
     List<Medium> below = new ArrayList<>();
-    for (Path point : MountTable.now(proc).below(real)) {
+    for (Path point : MountTable.current(proc).mountPointsIn(real)) {
       if (below.size() < MEDIA_MAX && Files.isDirectory(point)) {
         mediumAt(point).ifPresent(below::add);
       }
@@ -78,11 +78,11 @@ final class MediumFinder {
 
   private Optional<Medium> mediumAt(Path real) throws IOException {
     Optional<Object> device = device(real);
-    Optional<MountTable.Mount> mount = MountTable.now(proc).of(real);
+    Optional<MountTable.Mount> mount = MountTable.current(proc).mountOf(real);
     if (mount.filter(MountTable.Mount::automatic).isPresent()) {
       boolean unused = Files.exists(real.resolve(FOLDER)); // Access triggers the automount.
       device = device(real);
-      mount = MountTable.now(proc).of(real).filter(now -> !now.automatic());
+      mount = MountTable.current(proc).mountOf(real).filter(now -> !now.automatic());
     }
     boolean mounted = mount.filter(at -> at.point().equals(real)).isPresent();
     // A user may have created the folder in order to use this directory without a mount.

@@ -139,7 +139,7 @@ final class SyncCalls {
           Exit.UNAVAILABLE, "no agent is running here, so no link is up", "echofield agent run");
     }
     inboxes.pollAsync();
-    node.driver().introduceAgain();
+    node.driver().reintroduce();
     return Documents.of("sync.now").with("links", node.driver().links().size());
   }
 }

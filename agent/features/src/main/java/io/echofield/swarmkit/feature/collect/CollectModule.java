@@ -80,6 +80,6 @@ public final class CollectModule extends FeatureModule {
 
   @ProvidesIntoSet
   AfterCommitHook followNode(CollectFeature collect) {
-    return AfterCommitHook.following((node, now) -> collect.follow(node));
+    return AfterCommitHook.of((node, now) -> collect.follow(node));
   }
 }

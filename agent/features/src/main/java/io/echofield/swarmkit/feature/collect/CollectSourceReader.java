@@ -34,7 +34,7 @@ final class CollectSourceReader {
     if (!item.has("name") && folder.isPresent()) {
       name = folder.map(TreePaths::name).filter(CollectSource::isLegalName);
       if (name.isEmpty()) {
-        item.fault("name", "is missing; write it like name: camera");
+        item.reportError("name", "is missing; write it like name: camera");
       }
     }
     List<String> only = item.values("only", GLOBS_MAX, CollectSourceReader::glob);
@@ -61,7 +61,7 @@ final class CollectSourceReader {
             "up to "
                 + CollectSource.NAME_CHARACTERS_MAX
                 + " characters of a-z, 0-9 and -, starting with a letter, not "
-                + Wording.shown(text),
+                + Wording.quote(text),
             "write it like camera");
   }
 
@@ -70,7 +70,7 @@ final class CollectSourceReader {
     String path = text.replaceAll("/+", "/").replaceFirst("/$", "");
     if (!path.startsWith("/") || path.matches("(?s).*(\\p{Cc}.*|/\\.\\.?(/.*)?)")) {
       return ValueReader.refused(
-          "the absolute path of a folder, without . or .., not " + Wording.shown(text),
+          "the absolute path of a folder, without . or .., not " + Wording.quote(text),
           "write it like /srv/echofield/data");
     } else if (path.contains("*")) {
       return ValueReader.refused(
@@ -92,14 +92,14 @@ final class CollectSourceReader {
     return text.equals(HALF)
         ? new Decoded.Accepted<>(Optional.empty())
         : ValueReader.refused(
-            "a size of at least 1MB, not " + Wording.shown(text), "write it like 500MB or 20GB");
+            "a size of at least 1MB, not " + Wording.quote(text), "write it like 500MB or 20GB");
   }
 
   private static Decoded<String> glob(String text) {
     return NameFilter.isValidGlob(text)
         ? new Decoded.Accepted<>(text)
         : ValueReader.refused(
-            "a pattern for file names, without a folder, not " + Wording.shown(text),
+            "a pattern for file names, without a folder, not " + Wording.quote(text),
             "write it like \"*.jpg\"");
   }
 
@@ -114,7 +114,7 @@ final class CollectSourceReader {
       return new Decoded.Accepted<>(Optional.of(delay.value()));
     }
     return ValueReader.refused(
-        "true, false or a duration from 1s to 366d, not " + Wording.shown(text),
+        "true, false or a duration from 1s to 366d, not " + Wording.quote(text),
         "write it like true or 10m");
   }
 }

@@ -71,11 +71,11 @@ final class ReceiverRunner {
   }
 
   private RealFileTree.Root openFolder() throws IOException {
-    Optional<FolderDisk.Missing> missing = disk.missing();
+    Optional<FolderDisk.MissingDisk> missing = disk.findMissingDisk();
     if (missing.isPresent()) {
       throw new IOException(missing.get().reason());
     }
-    disk.use();
+    disk.rememberMount();
     return RealFileTree.create(folder);
   }
 
@@ -131,7 +131,7 @@ final class ReceiverRunner {
     nextSaveMillis = LinkThread.monoMillis() + TIDY_MILLIS;
     try (AtomicFile file = AtomicFile.beside(environment.registryFile())) {
       KnownSources.newBuilder().addAllSources(current).build().writeTo(file.out());
-      file.commitCache(environment.registryFile());
+      file.commitWithoutFolderSync(environment.registryFile());
       saved = current;
     } catch (IOException e) {
       LOG.debug("collected=not-saved reason=\"{}\"", FileErrors.of(e));

@@ -198,12 +198,12 @@ final class SourceRunner {
       return Optional.empty();
     }
     stopWatching();
-    Optional<FolderDisk.Missing> missing = disk.missing();
+    Optional<FolderDisk.MissingDisk> missing = disk.findMissingDisk();
     if (missing.isPresent()) {
       return Optional.of(
           SourceFaults.of(SourceFault.Kind.NOT_MOUNTED, 1, missing.get().point().toString()));
     } else if (key.isPresent()) {
-      disk.use();
+      disk.rememberMount();
       folderKey = key;
       watcher =
           Optional.of(

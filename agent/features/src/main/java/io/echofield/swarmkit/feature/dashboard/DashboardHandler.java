@@ -88,7 +88,7 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
   /** Returns whether a request has the reader's key, or a login. */
   boolean mayRead(HttpExchange exchange) {
     return BrowserSecrets.fromHeaders(exchange).filter(key.get()::matches).isPresent()
-        || CallThreads.work(() -> operators.loginOf(exchange)).isPresent();
+        || CallThreads.runUninterrupted(() -> operators.loginOf(exchange)).isPresent();
   }
 
   private static void serveFile(HttpExchange exchange, String path) throws IOException {
@@ -116,7 +116,7 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
       throws IOException {
     ApiAnswer answer;
     try {
-      answer = CallThreads.work(work);
+      answer = CallThreads.runUninterrupted(work);
     } catch (CallRefusal e) {
       answer = e.answer();
     } catch (IllegalArgumentException e) {
@@ -174,7 +174,7 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
 
   /** Answers in Prometheus' text format, if the agent has metrics. */
   void serveMetrics(HttpExchange exchange) throws IOException {
-    ApiAnswer answer = CallThreads.work(() -> calls.call("metrics", Map.of()));
+    ApiAnswer answer = CallThreads.runUninterrupted(() -> calls.call("metrics", Map.of()));
     try {
       byte[] text = answer.text("text").getBytes(StandardCharsets.UTF_8);
       sendResponse(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", text);

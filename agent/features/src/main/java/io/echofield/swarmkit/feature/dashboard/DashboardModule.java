@@ -59,7 +59,7 @@ public final class DashboardModule extends FeatureModule {
    */
   @ProvidesIntoSet
   AfterCommitHook trackEpoch() {
-    return AfterCommitHook.following((node, now) -> epoch = node.epoch());
+    return AfterCommitHook.of((node, now) -> epoch = node.epoch());
   }
 
   /** Returns the port for other machines; empty if they are not served. */

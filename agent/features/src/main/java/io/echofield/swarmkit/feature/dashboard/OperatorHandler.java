@@ -41,7 +41,7 @@ final class OperatorHandler {
     exchange.getResponseHeaders().set("Cache-Control", "no-store");
     String call = exchange.getRequestURI().getPath().substring(PATH.length());
     Optional<String> fault = RequestOrigin.refusalReason(exchange);
-    Optional<BrowserLogins.Login> login = CallThreads.work(() -> loginOf(exchange));
+    Optional<BrowserLogins.Login> login = CallThreads.runUninterrupted(() -> loginOf(exchange));
     if (fault.isPresent()) {
       DashboardHandler.refuse(exchange, 403, fault.get(), "");
     } else if (call.equals("remember")) {

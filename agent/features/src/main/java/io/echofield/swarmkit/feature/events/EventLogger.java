@@ -82,7 +82,7 @@ final class EventLogger {
     this.node = context.name().text();
     this.files = new EventFiles(folder);
     this.driver = context.driver();
-    driver.addHook(AfterCommitHook.following((core, now) -> newestEvent = Optional.of(core.now())));
+    driver.addHook(AfterCommitHook.of((core, now) -> newestEvent = Optional.of(core.now())));
   }
 
   /** Records what has changed; the first call also reads the earlier events. Not thread-safe. */

@@ -80,7 +80,7 @@ final class RebootReport implements ExecutionHook {
             .query(node -> runningTask(node, action))
             .orElseThrow(() -> RemedyException.untried("its task was cancelled"));
     try {
-      PrivateText.write(file(), task.id().key() + " " + task.term() + " " + ProcessTable.boot());
+      PrivateText.write(file(), task.id().key() + " " + task.term() + " " + ProcessTable.bootId());
     } catch (IOException e) {
       throw new RemedyException("cannot write " + file() + ": " + FileErrors.of(e), e);
     }
@@ -104,7 +104,7 @@ final class RebootReport implements ExecutionHook {
    */
   void report() throws IOException {
     String[] words = PrivateText.read(file(), FILE_BYTES_MAX).strip().split(" ", 3);
-    if (words.length == 3 && words[2].equals(ProcessTable.boot())) {
+    if (words.length == 3 && words[2].equals(ProcessTable.bootId())) {
       return;
     }
     if (words.length == 3 && words[0].matches("[0-9a-f]{16}")) {

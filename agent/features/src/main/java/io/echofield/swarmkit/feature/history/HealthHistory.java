@@ -88,7 +88,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
             30,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(TASKS_MAX),
-            Daemons.named("health-history"),
+            Daemons.threadFactory("health-history"),
             new ThreadPoolExecutor.DiscardPolicy());
   }
 

@@ -103,10 +103,10 @@ final class HistoryCalls {
         Exit.FAILED,
         knownReadings.isEmpty()
             ? "there is no health history yet"
-            : messagePrefix + " a reading " + Wording.shown(name),
+            : messagePrefix + " a reading " + Wording.quote(name),
         knownReadings.isEmpty()
             ? "start the node: echofield agent run"
-            : Wording.misspelt(name, knownReadings)
+            : Wording.correctionFor(name, knownReadings)
                 .map(near -> "type: echofield health history " + near + option)
                 .orElse("available readings: " + String.join(", ", knownReadings)));
   }

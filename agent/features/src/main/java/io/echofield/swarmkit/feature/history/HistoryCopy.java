@@ -103,7 +103,7 @@ public final class HistoryCopy extends SampleStore {
       create();
       try (AtomicFile draft = new AtomicFile(folder.resolve("draft"))) {
         draft.out().write(excerpt.summaries().toArray());
-        draft.commitCache(file(PART_PREFIX, excerpt.window()));
+        draft.commitWithoutFolderSync(file(PART_PREFIX, excerpt.window()));
       }
       List<Window> parts = windows(PART_PREFIX);
       long bytes = 0;

@@ -85,7 +85,7 @@ public final class HistoryExchange implements AutoCloseable {
     this.maxAgeMillis = maxAgeMillis;
     this.executor =
         new ScheduledThreadPoolExecutor(
-            1, Daemons.named("health-exchange"), new ThreadPoolExecutor.DiscardPolicy());
+            1, Daemons.threadFactory("health-exchange"), new ThreadPoolExecutor.DiscardPolicy());
     executor.setKeepAliveTime(30, TimeUnit.SECONDS);
     executor.allowCoreThreadTimeOut(true);
     executor.setRemoveOnCancelPolicy(true);

@@ -125,9 +125,9 @@ final class HistoryFetcher {
 
   /** Handles a verified reply about a node for which {@link #fetchByPeer} returns true. */
   void onReply(HistoryMessage reply, long nowMillis, long nowMono) {
-    Author peer = reply.about();
+    Author peer = reply.subject();
     Fetch fetch = fetchByPeer.get(peer);
-    boolean mine = reply.to().equals(self);
+    boolean mine = reply.recipient().equals(self);
     if (Math.abs(reply.clockMillis() - nowMillis) >= HistorySlice.CLOCK_SKEW_MILLIS_MAX) {
       return; // The reply is stale, or its times refer to a different clock.
     } else if (reply.kind() != Kind.ANSWER) {

@@ -13,7 +13,7 @@ import io.echofield.swarmkit.wire.HistoryMessage;
 import io.echofield.swarmkit.wire.HistoryMessage.Kind;
 import io.echofield.swarmkit.wire.HistoryWire;
 import io.echofield.swarmkit.wire.HistoryWire.Part;
-import io.echofield.swarmkit.wire.HistoryWire.Signed;
+import io.echofield.swarmkit.wire.HistoryWire.SignedMessage;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,16 +97,16 @@ final class HistoryMessenger {
    */
   Optional<HistoryMessage> onFrame(
       LinkName link, Bytes frame, Predicate<Author> isFetching, long nowMono) throws IOException {
-    if (!(wire.part(frame) instanceof Decoded.Accepted<Part> part)
+    if (!(wire.decodePart(frame) instanceof Decoded.Accepted<Part> part)
         || !(reassemble(part.value()).map(wire::decode).orElse(null)
-            instanceof Decoded.Accepted<Signed> decoded)) {
+            instanceof Decoded.Accepted<SignedMessage> decoded)) {
       return Optional.empty();
     }
-    Signed signed = decoded.value();
+    SignedMessage signed = decoded.value();
     HistoryMessage message = signed.message();
-    boolean mine = part.value().next().equals(self);
+    boolean mine = part.value().nextHop().equals(self);
     boolean request = message.kind() == Kind.REQUEST;
-    boolean wantedReply = !request && isFetching.test(message.about());
+    boolean wantedReply = !request && isFetching.test(message.subject());
     if (!(mine || wantedReply) || !isFromMember(signed, nowMono)) {
       return Optional.empty();
     }
@@ -114,11 +114,11 @@ final class HistoryMessenger {
       Route back =
           query(node -> Route.forReply(signed.author(), link, part.value().sender(), node));
       Optional<Kind> refusal =
-          message.to().equals(self)
+          message.recipient().equals(self)
               ? answer(message, signed.author(), back, nowMono)
               : forward(signed, part.value().hops() + 1, nowMono);
       refusal.ifPresent(why -> refuse(message, signed.author(), back, why, nowMono));
-    } else if (mine && !message.to().equals(self)) {
+    } else if (mine && !message.recipient().equals(self)) {
       Optional<Kind> unused = forward(signed, part.value().hops() + 1, nowMono);
     }
     return wantedReply ? Optional.of(message) : Optional.empty();
@@ -140,7 +140,7 @@ final class HistoryMessenger {
     return Optional.empty();
   }
 
-  private boolean isFromMember(Signed signed, long nowMono) throws IOException {
+  private boolean isFromMember(SignedMessage signed, long nowMono) throws IOException {
     Author author = signed.author();
     return !author.equals(self)
         && signatureBudget.tryAcquire(1, nowMono)
@@ -155,7 +155,7 @@ final class HistoryMessenger {
   }
 
   /** Forwards a message. Returns the reason if it cannot. */
-  private Optional<Kind> forward(Signed signed, int hops, long nowMono) throws IOException {
+  private Optional<Kind> forward(SignedMessage signed, int hops, long nowMono) throws IOException {
     return hops > HistoryWire.HOPS_MAX
         ? Optional.of(Kind.UNREACHABLE)
         : send(signed.message(), signed.bytes(), hops, nowMono);
@@ -220,7 +220,7 @@ final class HistoryMessenger {
 
   private Optional<Kind> send(HistoryMessage message, Bytes signed, int hops, long nowMono)
       throws IOException {
-    Route route = query(node -> Route.to(message.to(), node));
+    Route route = query(node -> Route.to(message.recipient(), node));
     Optional<Kind> refusal = route.refusal(message.paid());
     if (refusal.isPresent()) {
       return refusal;

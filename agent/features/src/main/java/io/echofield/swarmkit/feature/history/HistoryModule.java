@@ -56,7 +56,7 @@ public final class HistoryModule extends FeatureModule {
 
   @ProvidesIntoSet
   AfterCommitHook returnDetector(HistoryExchange exchange) {
-    return AfterCommitHook.following(exchange::checkForReturns);
+    return AfterCommitHook.of(exchange::checkForReturns);
   }
 
   @ProvidesIntoSet

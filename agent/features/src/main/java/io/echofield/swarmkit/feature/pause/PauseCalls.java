@@ -185,7 +185,7 @@ final class PauseCalls {
     }
     throw new CallRefusal(
         Exit.FAILED,
-        node.name() + " has no check of " + Wording.shown(name),
+        node.name() + " has no check of " + Wording.quote(name),
         known.isEmpty()
             ? "pause the whole node: echofield agent pause"
             : "available checks: " + String.join(", ", known));

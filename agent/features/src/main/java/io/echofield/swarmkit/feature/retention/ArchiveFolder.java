@@ -99,7 +99,7 @@ public final class ArchiveFolder implements Archive {
       faults.add(FileErrors.of(e));
     }
     for (int i = 0; i < volumes.size(); i++) {
-      progress.at("checking the archive", i, volumes.size());
+      progress.report("checking the archive", i, volumes.size());
       try {
         read(volumes.get(i), task -> {});
       } catch (IOException e) {
@@ -215,7 +215,7 @@ public final class ArchiveFolder implements Archive {
 
   @Override
   public Volume newVolume(long floorNumber) throws IOException {
-    PrivateText.folder(folder);
+    PrivateText.ensureFolder(folder);
     return new DraftVolume(floorNumber);
   }
 
@@ -242,7 +242,7 @@ public final class ArchiveFolder implements Archive {
     @Override
     public void add(List<Entry> entries) throws IOException {
       for (Entry entry : entries) {
-        bundle.entry(entry);
+        bundle.writeEntry(entry);
         entry.key().ifPresent(key -> keys.add(key.bytes().longAt(0)));
       }
     }

@@ -125,7 +125,7 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
         String next = FIELDS.get(i).add(part, values.get(i));
         if (!next.isEmpty()) {
           return new Decoded.Rejected<>(
-              "the " + FIELDS.get(i).label + " cannot be " + Wording.shown(part) + "; " + next);
+              "the " + FIELDS.get(i).label + " cannot be " + Wording.quote(part) + "; " + next);
         }
       }
     }
@@ -151,7 +151,7 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
       return "remove the field for seconds or years";
     }
     return "keep only "
-        + Wording.shown(String.join(" ", words.subList(0, count)))
+        + Wording.quote(String.join(" ", words.subList(0, count)))
         + ", put the command into a script, and name that script with do";
   }
 

@@ -36,7 +36,7 @@ final class NodeScheduleRuns implements ScheduleRuns {
 
   @Override
   public Boot currentBoot() {
-    UUID digest = UUID.nameUUIDFromBytes(ProcessTable.boot().getBytes(StandardCharsets.UTF_8));
+    UUID digest = UUID.nameUUIDFromBytes(ProcessTable.bootId().getBytes(StandardCharsets.UTF_8));
     // On Linux, System.nanoTime counts from the start of the kernel, as these ticks do.
     return new Boot(
         digest.getMostSignificantBits(), ProcessTable.bootTicks() * ProcessTable.TICK_MILLIS);
@@ -70,7 +70,7 @@ final class NodeScheduleRuns implements ScheduleRuns {
 
   @Override
   public boolean hasNoTimeout(ScheduledAction schedule) {
-    return source.action(schedule.action()).filter(ScriptTimeout::isNone).isPresent();
+    return source.action(schedule.action()).filter(ScriptTimeout::isUnlimited).isPresent();
   }
 
   @Override

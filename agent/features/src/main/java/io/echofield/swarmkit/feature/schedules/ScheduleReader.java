@@ -56,9 +56,10 @@ public final class ScheduleReader {
     Optional<ActionName> action = action();
     parameters.putAll(
         entry.pairs(
-            "params", PARAMETERS_MAX, ScheduleReader::parameterName, ValueReader::someText));
+            "params", PARAMETERS_MAX, ScheduleReader::parameterName, ValueReader::nonBlank));
     if (parameters.toString().getBytes(StandardCharsets.UTF_8).length > PARAMETER_BYTES_MAX) {
-      entry.fault("params", "more than " + PARAMETER_BYTES_MAX + " bytes in total; shorten them");
+      entry.reportError(
+          "params", "more than " + PARAMETER_BYTES_MAX + " bytes in total; shorten them");
     }
     Optional<Timetable> when = timetable();
     boolean restarts = action.filter(name -> Orders.isBuiltIn(name.text())).isPresent();
@@ -67,10 +68,10 @@ public final class ScheduleReader {
     boolean catchUp = entry.value(CATCH_UP, ValueReader::flag).orElse(true);
     if (when.filter(Timetable::atBoot).isPresent()
         && action.equals(Optional.of(new ActionName(Orders.REBOOT)))) {
-      entry.fault(CRON, "the machine would reboot after each boot; write a time");
+      entry.reportError(CRON, "the machine would reboot after each boot; write a time");
     }
     if (parallel && restarts) {
-      entry.fault(PARALLEL, "a restart or reboot cannot run in parallel; remove it");
+      entry.reportError(PARALLEL, "a restart or reboot cannot run in parallel; remove it");
     }
     return action.flatMap(
         name ->
@@ -81,18 +82,18 @@ public final class ScheduleReader {
   }
 
   private Optional<ActionName> action() {
-    Optional<List<String>> inline = entry.keysBelow("do");
+    Optional<List<String>> inline = entry.childKeys("do");
     if (inline.isEmpty()) {
       return entry.required(
           "do", ScheduleReader::actionName, "name a script or an action, like do: update-maps");
     } else if (!inline.get().equals(List.of(Orders.RESTART))) {
-      entry.fault(
+      entry.reportError(
           "do",
           "must be a name or {restart: SERVICE}; put anything else into a script, or under remediation.actions");
       return Optional.empty();
     }
     entry
-        .pairs("do", 1, Decoded.Accepted::new, ValueReader::someText)
+        .pairs("do", 1, Decoded.Accepted::new, ValueReader::nonBlank)
         .values()
         .forEach(service -> parameters.put("service", service));
     return Optional.of(new ActionName(Orders.RESTART));
@@ -103,7 +104,7 @@ public final class ScheduleReader {
       return new Decoded.Accepted<>(new ActionName(text));
     }
     return ValueReader.refused(
-        "the name of a script or an action, not " + Wording.shown(text), actionNameAdvice(text));
+        "the name of a script or an action, not " + Wording.quote(text), actionNameAdvice(text));
   }
 
   private static String actionNameAdvice(String text) {
@@ -120,7 +121,7 @@ public final class ScheduleReader {
     return NodeProfile.Parameter.isLegalName(name)
         ? new Decoded.Accepted<>(name)
         : new Decoded.Rejected<>(
-            "invalid parameter name " + Wording.shown(name) + "; see echofield task actions");
+            "invalid parameter name " + Wording.quote(name) + "; see echofield task actions");
   }
 
   private Optional<Timetable> timetable() {
@@ -132,14 +133,14 @@ public final class ScheduleReader {
     Set<DayOfWeek> days = weekdays();
     Optional<CronLine> cron = entry.value(CRON, CronLine::read);
     if (Stream.of("at", "every", CRON).filter(entry::has).count() != 1) {
-      entry.fault(
+      entry.reportError(
           "needs one of at, every and cron; write at: \"03:00\", every: 15m or cron: \"0 3 * * *\"");
       return Optional.empty();
     } else if (entry.has(CRON)) {
       if (entry.has("weekdays")) {
-        entry.fault("weekdays", "a cron line sets weekdays in its fifth field; remove it");
+        entry.reportError("weekdays", "a cron line sets weekdays in its fifth field; remove it");
       } else if (spread.isPresent() && cron.filter(CronLine::atBoot).isPresent()) {
-        entry.fault("spread", "cannot be used with @reboot; remove it");
+        entry.reportError("spread", "cannot be used with @reboot; remove it");
       }
       return cron.map(line -> Timetable.of(line, spread.orElse(0L)));
     }
@@ -151,10 +152,10 @@ public final class ScheduleReader {
                   at, 0, days, spread.orElse(Timetable.DEFAULT_SPREAD_MILLIS), Optional.empty()));
     }
     if (spread.isPresent()) {
-      entry.fault("spread", "machines are spread over the whole interval; remove it");
+      entry.reportError("spread", "machines are spread over the whole interval; remove it");
     }
     if (every.get() > Timetable.DAY_MILLIS && days.size() < DayOfWeek.values().length) {
-      entry.fault(
+      entry.reportError(
           "every",
           "must be at most 1d with weekdays; for one run a week, write at: \"03:00\" instead");
       return Optional.empty();
@@ -168,7 +169,7 @@ public final class ScheduleReader {
         ? new Decoded.Accepted<>(
             LocalTime.of(Integer.parseInt(time.group(1)), Integer.parseInt(time.group(2))))
         : ValueReader.refused(
-            "a time of day from 00:00 to 23:59, not " + Wording.shown(text),
+            "a time of day from 00:00 to 23:59, not " + Wording.quote(text),
             "write it like \"03:00\", or several like [\"03:00\", \"15:30\"]");
   }
 
@@ -188,7 +189,7 @@ public final class ScheduleReader {
           Stream.of(range.split("-", 2)).map(ScheduleReader::parseDay).toList();
       if (ends.stream().anyMatch(Optional::isEmpty)) {
         return ValueReader.refused(
-            "days of the week, not " + Wording.shown(text),
+            "days of the week, not " + Wording.quote(text),
             "write them like sun, mon-fri or [mon, thu]");
       }
       DayOfWeek day = ends.get(0).orElseThrow();

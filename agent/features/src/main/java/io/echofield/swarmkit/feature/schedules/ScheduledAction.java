@@ -74,7 +74,7 @@ public record ScheduledAction(
   public Optional<String> refusalReason(Action resolved) {
     if (shared && ProgramHandler.isAsRoot(resolved.fixed())) {
       return Optional.of(action + " runs as root, which only the machine's own file may schedule");
-    } else if (!parallel && ScriptTimeout.isNone(resolved)) {
+    } else if (!parallel && ScriptTimeout.isUnlimited(resolved)) {
       return Optional.of(action + " has no timeout, so its schedule needs parallel: true");
     }
     return shared && resolved.ownRulesOnly()

@@ -45,6 +45,6 @@ public final class SchedulesModule extends FeatureModule {
 
   @ProvidesIntoSet
   AfterCommitHook settingsWatcher(SchedulesFeature schedules) {
-    return AfterCommitHook.following((node, now) -> schedules.startTimerIfNeeded());
+    return AfterCommitHook.of((node, now) -> schedules.startTimerIfNeeded());
   }
 }

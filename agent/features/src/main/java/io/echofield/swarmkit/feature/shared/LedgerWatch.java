@@ -57,7 +57,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private final ScheduledThreadPoolExecutor executor =
       new ScheduledThreadPoolExecutor(
-          1, Daemons.named("shared-settings"), new ThreadPoolExecutor.DiscardPolicy());
+          1, Daemons.threadFactory("shared-settings"), new ThreadPoolExecutor.DiscardPolicy());
 
   // Confined to the driver thread.
   private long lastSeenArrival = -1;
@@ -76,7 +76,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   }
 
   @Override
-  public long attend(NodeDriver unused, SwarmNode node, Now now) {
+  public long afterCommit(NodeDriver unused, SwarmNode node, Now now) {
     if (node.ledger().arrivals() != lastSeenArrival) {
       lastSeenArrival = node.ledger().arrivals();
       schedule(pauseMillis);

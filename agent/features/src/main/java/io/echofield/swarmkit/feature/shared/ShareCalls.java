@@ -304,7 +304,7 @@ final class ShareCalls {
     String label = given.orElse("");
     if (given.isPresent() && !Rollout.LABEL.matcher(label).matches()) {
       throw new IllegalArgumentException(
-          "a label must look like site=north or node=van-1, not " + Wording.shown(label));
+          "a label must look like site=north or node=van-1, not " + Wording.quote(label));
     }
     return label;
   }

@@ -105,7 +105,7 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
     List<SharedText> texts =
         wanted.values().stream().filter(text -> !text.yaml().isEmpty()).toList();
     boolean same = texts.equals(stored.texts()) && texts.equals(activeTexts);
-    if (!same && NodeAnswers.await(driver.acts())) {
+    if (!same && NodeAnswers.await(driver.isRunningAction())) {
       MemberAnswer waits =
           new MemberAnswer(MemberAnswer.State.WAITING, "an action is still running");
       // Skip settings that are already applied, including a stop whose label has no active

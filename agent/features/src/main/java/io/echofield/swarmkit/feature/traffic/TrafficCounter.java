@@ -90,7 +90,7 @@ public final class TrafficCounter implements AutoCloseable {
   private void applySlowdown(LinkName link, int slowdown) {
     Integer before = slowdownByLink.put(link, slowdown);
     if (slowdown > 1 || (before != null && before > 1)) {
-      driver.slow(link, slowdown);
+      driver.throttleLink(link, slowdown);
     }
   }
 

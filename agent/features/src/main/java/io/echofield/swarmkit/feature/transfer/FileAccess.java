@@ -184,7 +184,7 @@ public final class FileAccess {
     List<String> words = new ArrayList<>(List.of((program + " " + options).split(" ")));
     Stream.of(one, other).forEach(path -> words.add(path.toAbsolutePath().toString()));
     try {
-      Program.Ended ended = Program.run(words, System.nanoTime() + PROGRAM_NANOS_MAX);
+      Program.Result ended = Program.run(words, System.nanoTime() + PROGRAM_NANOS_MAX);
       return ended.exit() == 0 ? Optional.of(ended.output()) : Optional.empty();
     } catch (IOException e) {
       return Optional.empty();

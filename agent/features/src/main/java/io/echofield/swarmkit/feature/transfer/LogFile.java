@@ -58,7 +58,7 @@ final class LogFile {
       }
     }
     String text = text(end.slice(Math.max(0, end.size() - BYTES_MAX), end.size()));
-    String last = ServiceLog.last(lines, text);
+    String last = ServiceLog.lastLines(lines, text);
     if (end.size() <= BYTES_MAX || last.length() < text.length()) {
       return last;
     }

@@ -54,7 +54,7 @@ final class PieceExchange implements PieceTransport {
   void receive(TransferMessage message) {
     if (message.content() instanceof TransferMessage.Receipt fragment) {
       fragments
-          .add(message, fragment.fault())
+          .add(message, fragment.error())
           .ifPresent(note -> noteListener.accept(message.from(), note));
     } else if (message.content() instanceof TransferMessage.Request) {
       Served piece = servedById.get(message.task());

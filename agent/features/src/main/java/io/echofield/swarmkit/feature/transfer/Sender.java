@@ -147,7 +147,7 @@ final class Sender implements AutoCloseable {
   private void answer(
       TransferMessage message, Manifest manifest, Manifest.Content content, NextHop returnHop)
       throws IOException, InterruptedException {
-    Request request = ((Request) message.content()).within(returnHop.partBytesMax());
+    Request request = ((Request) message.content()).withPartLimit(returnHop.partBytesMax());
     Optional<Refusal> refusal = router.checkCost(returnHop, request);
     if (refusal.isPresent()) {
       router.send(Optional.of(returnHop), message.reply(refusal.get()));
@@ -193,7 +193,8 @@ final class Sender implements AutoCloseable {
         return;
       }
       content =
-          request.within(Math.min(nextHop.get().partBytesMax(), returnHop.get().partBytesMax()));
+          request.withPartLimit(
+              Math.min(nextHop.get().partBytesMax(), returnHop.get().partBytesMax()));
     }
     TransferMessage passed =
         new TransferMessage(

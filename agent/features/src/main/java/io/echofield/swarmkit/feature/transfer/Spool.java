@@ -59,7 +59,7 @@ final class Spool {
   }
 
   synchronized OpenFolder open() throws IOException {
-    PrivateText.folder(folder);
+    PrivateText.ensureFolder(folder);
     return OpenFolder.at(folder);
   }
 
@@ -151,7 +151,7 @@ final class Spool {
   }
 
   private void beginUpload(String name, long size, Set<Bytes> needed) throws IOException {
-    PrivateText.folder(folder);
+    PrivateText.ensureFolder(folder);
     try {
       OpenFolder.requireSpace(folder, size, size);
     } catch (IOException e) {

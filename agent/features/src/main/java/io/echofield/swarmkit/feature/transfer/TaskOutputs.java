@@ -74,7 +74,7 @@ public final class TaskOutputs {
    */
   public void write(String name, Output output) throws IOException {
     synchronized (TaskOutputs.class) {
-      PrivateText.folder(folder);
+      PrivateText.ensureFolder(folder);
       if (output.serviceReport().isEmpty()) {
         Files.deleteIfExists(serviceFile(name));
       } else {

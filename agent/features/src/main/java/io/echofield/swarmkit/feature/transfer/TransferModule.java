@@ -63,7 +63,7 @@ public final class TransferModule extends FeatureModule {
 
   @ProvidesIntoSet
   AfterCommitHook followTasks(FeatureContext context, TransferFeature transfers) {
-    return AfterCommitHook.following((node, now) -> transfers.onCommit(context.driver(), node));
+    return AfterCommitHook.of((node, now) -> transfers.onCommit(context.driver(), node));
   }
 
   @Provides
@@ -79,7 +79,7 @@ public final class TransferModule extends FeatureModule {
 
   @ProvidesIntoSet
   AfterCommitHook followMembers(MovedPuts puts) {
-    return AfterCommitHook.following((node, now) -> puts.onCommit(node));
+    return AfterCommitHook.of((node, now) -> puts.onCommit(node));
   }
 
   @ProvidesIntoSet

@@ -207,10 +207,10 @@ final class TransferRouter {
     boolean overBudget =
         dataUse
             .usageOf(nextHop.link().get().name())
-            .filter(use -> use.leftBytes().isPresent())
+            .filter(use -> use.remainingBytes().isPresent())
             .filter(
                 use ->
-                    use.leftBytes().getAsLong() - needed
+                    use.remainingBytes().getAsLong() - needed
                         < use.tariff().orElseThrow().monthBytesMax() / BUDGET_RESERVE_DIVISOR)
             .isPresent();
     return overBudget ? Optional.of(Refusal.BUDGET) : Optional.empty();

@@ -422,8 +422,8 @@ final class TransferRunner implements AutoCloseable {
   }
 
   private Download.End resultOfReceipt(Transfer transfer, Receipt receipt) {
-    if (!receipt.fault().isEmpty()) {
-      return new Download.End(false, "its reader gave up: " + receipt.fault());
+    if (!receipt.error().isEmpty()) {
+      return new Download.End(false, "its reader gave up: " + receipt.error());
     }
     Optional<Offers.Source> source = offers.preparedSource(transfer.key());
     String size = source.map(Offers.Source::summary).orElse("");

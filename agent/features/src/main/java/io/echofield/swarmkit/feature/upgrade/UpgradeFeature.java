@@ -34,7 +34,7 @@ final class UpgradeFeature implements Feature, OrderCommands {
     this.node = node;
     this.host = host;
     this.installations = new Installations(node);
-    this.isService = node.isLive() && ThisUser.name().equals(ThisUser.OF_SERVICE);
+    this.isService = node.isLive() && ThisUser.name().equals(ThisUser.SERVICE_USER);
     this.report = new UpgradeReport(node, host, guard, this::beginTrial);
   }
 

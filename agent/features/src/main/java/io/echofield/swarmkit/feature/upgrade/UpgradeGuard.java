@@ -67,6 +67,6 @@ public final class UpgradeGuard {
   }
 
   private Optional<String> read(String name) {
-    return KernelFiles.text(folder.resolve(name), Integer.MAX_VALUE).map(String::strip);
+    return KernelFiles.readText(folder.resolve(name), Integer.MAX_VALUE).map(String::strip);
   }
 }

@@ -82,7 +82,7 @@ class AlertDispatcherTest {
       }
 
       @Override
-      public boolean isOpen(long deadlineNanos) {
+      public boolean isReachable(long deadlineNanos) {
         return !closed.contains(to.address());
       }
     };

@@ -37,7 +37,7 @@ class DestinationWorkerTest {
     }
 
     @Override
-    public boolean isOpen(long deadlineNanos) {
+    public boolean isReachable(long deadlineNanos) {
       return fault.isEmpty();
     }
   }
@@ -146,7 +146,7 @@ class DestinationWorkerTest {
           }
 
           @Override
-          public boolean isOpen(long deadlineNanos) {
+          public boolean isReachable(long deadlineNanos) {
             return true;
           }
         };

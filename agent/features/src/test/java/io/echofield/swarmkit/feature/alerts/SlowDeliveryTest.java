@@ -54,7 +54,7 @@ class SlowDeliveryTest {
     }
 
     @Override
-    public AlertSender only(String receiver) {
+    public AlertSender forRecipient(String receiver) {
       return new Scripted(receiver);
     }
   }
@@ -180,7 +180,7 @@ class SlowDeliveryTest {
   @Test
   void aDeferredReceiverGetsTheMailLaterAndTheOthersOnce() throws Exception {
     open("mail");
-    faults.put("mail", DeliveryException.partly("greylisted", List.of("bert"), false));
+    faults.put("mail", DeliveryException.partial("greylisted", List.of("bert"), false));
     assertThat(told("a")).isTrue();
     assertThat(dispatcher.rows().get(0))
         .containsEntry("waiting", 1L)
@@ -198,7 +198,7 @@ class SlowDeliveryTest {
   @Test
   void aRefusedReceiverIsShownAndNotRetried() throws Exception {
     open("mail");
-    faults.put("mail", DeliveryException.partly("no such user", List.of(), true));
+    faults.put("mail", DeliveryException.partial("no such user", List.of(), true));
     assertThat(told("a")).isTrue();
     pass(Duration.ofHours(1));
     assertThat(attempts).containsExactly("mail: a");

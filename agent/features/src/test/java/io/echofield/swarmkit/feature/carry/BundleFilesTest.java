@@ -171,9 +171,9 @@ final class BundleFilesTest {
     }
     assertThat(extent).isEqualTo(new BundleCheck.Extent(Files.size(file), more, Optional.empty()));
     try (InputStream in = Files.newInputStream(file)) {
-      BundleCheck.pieces(
+      BundleCheck.forEachRecord(
           in,
-          extent.goodBytes(),
+          extent.validBytes(),
           (payload, offset) ->
               taken.addAll(
                   BundlePiece.decode(payload, CODEC).fold(BundlePiece::entries, why -> List.of())));

@@ -181,15 +181,15 @@ class TrafficMeterTest {
   void thePaceOfAMonthIsThatOfYesterdayAndToday() {
     move(MEGABYTE);
     pass(Duration.ofHours(5));
-    assertThat(use().paceMonthBytes()).isEmpty();
+    assertThat(use().projectedMonthBytes()).isEmpty();
     pass(Duration.ofHours(1));
-    assertThat(use().paceMonthBytes()).hasValue(31 * 4 * MEGABYTE);
+    assertThat(use().projectedMonthBytes()).hasValue(31 * 4 * MEGABYTE);
     pass(Duration.ofHours(8)); // midnight in Berlin
     for (int hour = 0; hour < 48; hour++) {
       pass(Duration.ofHours(1));
       move(MEGABYTE / 24);
     }
-    assertThat(use().paceMonthBytes().orElseThrow()).isBetween(30 * MEGABYTE, 33 * MEGABYTE);
+    assertThat(use().projectedMonthBytes().orElseThrow()).isBetween(30 * MEGABYTE, 33 * MEGABYTE);
   }
 
   @Test
@@ -200,7 +200,7 @@ class TrafficMeterTest {
     setClock("2026-12-22T10:00:00Z");
     move(MEGABYTE);
     pass(Duration.ofHours(12));
-    assertThat(use().paceMonthBytes().orElseThrow()).isBetween(61 * MEGABYTE, 62 * MEGABYTE);
+    assertThat(use().projectedMonthBytes().orElseThrow()).isBetween(61 * MEGABYTE, 62 * MEGABYTE);
   }
 
   @Test
@@ -229,7 +229,7 @@ class TrafficMeterTest {
     budget(10 * MEGABYTE);
     move(11 * MEGABYTE);
     assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWDOWN_MAX);
-    assertThat(use().leftBytes()).hasValue(0);
+    assertThat(use().remainingBytes()).hasValue(0);
     restart();
     assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWDOWN_MAX);
     setClock("2027-01-03T00:00:00Z");
@@ -273,7 +273,7 @@ class TrafficMeterTest {
             true,
             4 * MEGABYTE);
     accounts.count(now(), List.of(shared));
-    assertThat(use().leftBytes()).hasValue(6 * MEGABYTE);
+    assertThat(use().remainingBytes()).hasValue(6 * MEGABYTE);
   }
 
   @Test
@@ -282,7 +282,7 @@ class TrafficMeterTest {
     restart();
     move(900 * MEGABYTE);
     assertThat(accounts.updateSlowdowns(now())).isEmpty();
-    assertThat(use().slower()).isEqualTo(1);
-    assertThat(use().leftBytes()).isEmpty();
+    assertThat(use().slowdownFactor()).isEqualTo(1);
+    assertThat(use().remainingBytes()).isEmpty();
   }
 }

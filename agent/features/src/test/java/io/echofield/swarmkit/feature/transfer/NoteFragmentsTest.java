@@ -28,7 +28,7 @@ class NoteFragmentsTest {
     NoteFragments fragments = new NoteFragments();
     List<Bytes> joined = new ArrayList<>();
     for (TransferMessage message : messages) {
-      String text = ((TransferMessage.Receipt) message.content()).fault();
+      String text = ((TransferMessage.Receipt) message.content()).error();
       assertThat(text).hasSizeLessThanOrEqualTo(Math.min(partBytes, Body.REASON_BYTES_MAX));
       assertThat(PieceExchange.concerns(message)).isTrue();
       fragments.add(message, text).ifPresent(joined::add);

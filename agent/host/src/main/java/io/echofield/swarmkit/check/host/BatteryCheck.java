@@ -33,7 +33,7 @@ final class BatteryCheck implements DetailedCheck {
     long count = 0;
     boolean charging = false;
     for (Path supply : KernelFiles.list(powerSupplyFolder, "*")) {
-      OptionalLong percent = KernelFiles.number(supply.resolve("capacity"));
+      OptionalLong percent = KernelFiles.readLong(supply.resolve("capacity"));
       if (hasValue(supply, "type", "Battery")
           && !hasValue(supply, "scope", "Device")
           && percent.isPresent()
@@ -56,6 +56,6 @@ final class BatteryCheck implements DetailedCheck {
   }
 
   private static boolean hasValue(Path supply, String file, String expected) {
-    return KernelFiles.text(supply.resolve(file)).orElse("").strip().equals(expected);
+    return KernelFiles.readText(supply.resolve(file)).orElse("").strip().equals(expected);
   }
 }

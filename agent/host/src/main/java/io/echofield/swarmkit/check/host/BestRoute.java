@@ -41,7 +41,7 @@ final class BestRoute {
     InetAddress to = EgressInterface.resolve(host)[0];
     String from = EgressInterface.address(expected, to).getHostAddress().replaceAll("%.*", "");
     StringBuilder key = new StringBuilder(to.getHostAddress()).append(' ').append(from);
-    ROUTING_TABLES.forEach(table -> key.append(KernelFiles.text(table).orElse("")));
+    ROUTING_TABLES.forEach(table -> key.append(KernelFiles.readText(table).orElse("")));
     if (!key.toString().equals(cacheKey) || System.nanoTime() - lastQueryNanos > CACHE_NANOS_MAX) {
       device = queryInterface(to.getHostAddress(), from, deadlineNanos);
       cacheKey = key.toString();

@@ -42,7 +42,7 @@ final class ControlGroup {
    * machineBytes}.
    */
   Optional<Memory> tightestLimit(long machineBytes) {
-    String text = KernelFiles.text(ownCgroupFile).orElse("");
+    String text = KernelFiles.readText(ownCgroupFile).orElse("");
     List<Memory> found = new ArrayList<>();
     for (Path group : hierarchy(cgroupRoot, UNIFIED.matcher(text))) {
       add(found, group, "memory.max", "memory.current", "inactive_file");
@@ -75,13 +75,13 @@ final class ControlGroup {
   }
 
   private static void add(List<Memory> found, Path group, String max, String used, String cache) {
-    OptionalLong limit = KernelFiles.number(group.resolve(max));
+    OptionalLong limit = KernelFiles.readLong(group.resolve(max));
     if (limit.isEmpty() || limit.getAsLong() <= 0) {
       return; // Without a limit, the file contains "max".
     }
-    OptionalLong current = KernelFiles.number(group.resolve(used));
+    OptionalLong current = KernelFiles.readLong(group.resolve(used));
     if (current.isPresent()) {
-      String stat = KernelFiles.text(group.resolve("memory.stat")).orElse("");
+      String stat = KernelFiles.readText(group.resolve("memory.stat")).orElse("");
       Matcher line = Pattern.compile("(?m)^" + cache + " ([0-9]{1,18})$").matcher(stat);
       long reclaimable = line.find() ? Long.parseLong(line.group(1)) : 0;
       long working = Math.max(0, current.getAsLong() - reclaimable);

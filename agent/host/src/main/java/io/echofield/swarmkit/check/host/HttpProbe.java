@@ -51,7 +51,7 @@ final class HttpProbe {
       connected = true;
       socket.setSoTimeout(Sockets.millisLeft(deadlineNanos));
       if (target.kind() == Target.Kind.HTTPS) {
-        SSLSocket secure = (SSLSocket) Tls.anyKey().over(socket, target.host(), target.port());
+        SSLSocket secure = (SSLSocket) Tls.trustAll().wrap(socket, target.host(), target.port());
         try {
           secure.startHandshake();
         } catch (SSLException e) {

@@ -30,7 +30,7 @@ final class LoadCheck implements HealthCheck {
   @Override
   public List<Reading> run(long deadlineNanos) throws CheckException {
     String text =
-        KernelFiles.text(file).orElseThrow(() -> new CheckException("cannot read " + file));
+        KernelFiles.readText(file).orElseThrow(() -> new CheckException("cannot read " + file));
     Matcher first = ONE_MINUTE_LOAD.matcher(text);
     if (!first.find()) {
       throw new CheckException(file + " does not begin with a load average");

@@ -33,7 +33,7 @@ final class MemoryCheck implements DetailedCheck {
   @Override
   public Findings look(long deadlineNanos) throws CheckException {
     String text =
-        KernelFiles.text(file).orElseThrow(() -> new CheckException("cannot read " + file));
+        KernelFiles.readText(file).orElseThrow(() -> new CheckException("cannot read " + file));
     OptionalLong totalBytes = parseBytes(text, "MemTotal");
     OptionalLong available = parseBytes(text, "MemAvailable");
     if (available.isEmpty()) {

@@ -25,7 +25,7 @@ final class MountWatch {
   MountWatch(Path proc, Path fstab, Optional<Boolean> isMount) {
     this.proc = proc;
     this.isMount = isMount;
-    this.configuredMounts = MountTable.planned(fstab);
+    this.configuredMounts = MountTable.mountedAtBoot(fstab);
   }
 
   /** How the folder is mounted. */
@@ -43,7 +43,7 @@ final class MountWatch {
    * @param realPath the folder without symbolic links, or as given if it does not exist
    */
   State currentState(Path realPath) {
-    Optional<MountTable.Mount> now = MountTable.now(proc).of(realPath);
+    Optional<MountTable.Mount> now = MountTable.current(proc).mountOf(realPath);
     if (now.isEmpty()) {
       return State.MOUNTED; // this system does not report mounts
     }
@@ -55,7 +55,7 @@ final class MountWatch {
       return State.AUTOMOUNT_PENDING;
     }
     boolean configuredReadOnly =
-        configuredMounts.of(realPath).map(MountTable.Mount::readOnly).orElse(false);
+        configuredMounts.mountOf(realPath).map(MountTable.Mount::readOnly).orElse(false);
     return now.get().readOnly() && !configuredReadOnly ? State.READ_ONLY : State.MOUNTED;
   }
 
@@ -64,7 +64,7 @@ final class MountWatch {
       return isMount.get() ? realPath : ROOT;
     }
     if (expectedMountPoint.isEmpty()) {
-      Path plan = configuredMounts.of(realPath).map(MountTable.Mount::point).orElse(ROOT);
+      Path plan = configuredMounts.mountOf(realPath).map(MountTable.Mount::point).orElse(ROOT);
       expectedMountPoint =
           Optional.of(currentMountPoint.startsWith(plan) ? currentMountPoint : plan);
     }

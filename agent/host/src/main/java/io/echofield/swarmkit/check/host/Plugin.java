@@ -21,7 +21,7 @@ public record Plugin(List<String> command) implements NamedCheck.Subject {
 
   /** Parses a plugin's command line from the configuration. */
   public static Decoded<Plugin> parse(String line) {
-    return CommandLine.read(line)
+    return CommandLine.parse(line)
         .fold(
             command -> new Decoded.Accepted<>(new Plugin(command.words())),
             reason ->

@@ -27,8 +27,8 @@ final class PluginCheck implements DetailedCheck {
   @Override
   public Findings look(long deadlineNanos) throws CheckException {
     long startNanos = System.nanoTime();
-    Program.Ended result = runPlugin(deadlineNanos);
-    if (result.late()) {
+    Program.Result result = runPlugin(deadlineNanos);
+    if (result.timedOut()) {
       throw new CheckException(
           "the plugin timed out after "
               + ReadingMath.formatDuration(deadlineNanos - startNanos)
@@ -56,15 +56,15 @@ final class PluginCheck implements DetailedCheck {
   }
 
   /** Describes the plugin output that was dropped; empty if there was none. */
-  private static String describeDropped(Program.Ended result, PluginNumbers numbers) {
+  private static String describeDropped(Program.Result result, PluginNumbers numbers) {
     return result.output().getBytes(StandardCharsets.UTF_8).length >= Program.OUTPUT_BYTES_MAX
         ? "the output is too long; its middle was dropped"
         : numbers.droppedMessage().orElse("");
   }
 
-  private Program.Ended runPlugin(long deadlineNanos) throws CheckException {
+  private Program.Result runPlugin(long deadlineNanos) throws CheckException {
     try {
-      return Program.runApart(command, deadlineNanos);
+      return Program.runWithSeparateStderr(command, deadlineNanos);
     } catch (IOException e) {
       throw new CheckException("cannot check: " + e.getMessage(), e);
     } catch (InterruptedException e) {

@@ -136,8 +136,8 @@ final class Prober {
     List<String> command = new ArrayList<>(List.of(ping, "-n", "-c1", "-W" + seconds));
     target.via().ifPresent(device -> command.add("-I" + device));
     command.add(target.host());
-    Program.Ended ended = Program.run(command, deadlineNanos);
-    if (ended.late()) {
+    Program.Result ended = Program.run(command, deadlineNanos);
+    if (ended.timedOut()) {
       throw new IOException(NO_ECHO);
     } else if (ended.exit() >= EXIT_NOT_STARTED
         || PERMISSION_DENIED.matcher(ended.output()).find()) {

@@ -21,7 +21,8 @@ final class Processors {
    */
   static int online(Path sys) {
     Optional<String> text =
-        KernelFiles.text(sys.resolve("devices").resolve("system").resolve("cpu").resolve("online"));
+        KernelFiles.readText(
+            sys.resolve("devices").resolve("system").resolve("cpu").resolve("online"));
     int count = text.map(String::strip).map(Processors::count).orElse(0);
     return count > 0 ? count : Runtime.getRuntime().availableProcessors();
   }

@@ -125,7 +125,7 @@ final class ResourcePressure {
   }
 
   private OptionalLong readCounter(String file, Pattern pattern) {
-    return KernelFiles.text(proc.resolve(file)).stream()
+    return KernelFiles.readText(proc.resolve(file)).stream()
         .flatMap(text -> pattern.matcher(text).results())
         .mapToLong(found -> Long.parseLong(found.group(1)))
         .findFirst();

@@ -86,7 +86,7 @@ final class ServiceCheck implements DetailedCheck {
   private Optional<Service> findService(long deadlineNanos)
       throws IOException, InterruptedException {
     try {
-      return services.look(config.service(), deadlineNanos);
+      return services.status(config.service(), deadlineNanos);
     } catch (IOException e) {
       if (config.probe() instanceof ServiceProbe.Running) {
         throw e;
@@ -102,13 +102,14 @@ final class ServiceCheck implements DetailedCheck {
     }
     try {
       return services
-          .ask(config.service(), managerDeadline(deadlineNanos))
+          .uncachedStatus(config.service(), managerDeadline(deadlineNanos))
           .map(
               now ->
-                  switch (now.life()) {
-                    case STOPPED, UNSEEN -> stoppedFindings("stopped, it seems: " + now.reason());
+                  switch (now.state()) {
+                    case STOPPED, UNREPORTED ->
+                        stoppedFindings("stopped, it seems: " + now.reason());
                     case STARTING ->
-                        now.loop().isEmpty() ? detail("_starting", now.reason()) : probed;
+                        now.restartLoop().isEmpty() ? detail("_starting", now.reason()) : probed;
                     case RUNS, IDLE, DOWN, FAILING, UNKNOWN -> probed;
                   })
           .orElse(probed);
@@ -123,18 +124,18 @@ final class ServiceCheck implements DetailedCheck {
   }
 
   private boolean canEvaluate(Service service) {
-    return switch (service.life()) {
+    return switch (service.state()) {
       case RUNS, STARTING, STOPPED, IDLE, DOWN, FAILING -> true;
       case UNKNOWN -> false;
-      case UNSEEN -> !(config.probe() instanceof ServiceProbe.Running);
+      case UNREPORTED -> !(config.probe() instanceof ServiceProbe.Running);
     };
   }
 
   private Findings evaluate(Service service, long startNanos, long deadlineNanos)
       throws IOException, InterruptedException {
-    return switch (service.life()) {
+    return switch (service.state()) {
       case STARTING ->
-          service.loop().isEmpty() || config.probe() instanceof ServiceProbe.Running
+          service.restartLoop().isEmpty() || config.probe() instanceof ServiceProbe.Running
               ? detail("_starting", service.reason())
               : evaluateRunning(service, startNanos, deadlineNanos);
       case STOPPED, DOWN, UNKNOWN -> evaluateWithoutProcess(service, startNanos, deadlineNanos);
@@ -143,10 +144,10 @@ final class ServiceCheck implements DetailedCheck {
       // Only a response shows that the service has recovered, because each failure may write to its
       // log.
       case FAILING ->
-          service.loop().isEmpty() || !(config.probe() instanceof ServiceProbe.Answer)
+          service.restartLoop().isEmpty() || !(config.probe() instanceof ServiceProbe.Answer)
               ? up(ServiceProber.Result.fault(service.reason()))
               : evaluateRunning(service, startNanos, deadlineNanos);
-      case UNSEEN -> {
+      case UNREPORTED -> {
         String fault = prober.probe(Long.MAX_VALUE, startNanos, deadlineNanos).fault();
         yield fault.isEmpty()
             ? up(ServiceProber.Result.fault(""))
@@ -158,7 +159,7 @@ final class ServiceCheck implements DetailedCheck {
 
   private Findings evaluateRunning(Service service, long startNanos, long deadlineNanos)
       throws IOException, InterruptedException {
-    boolean hasAge = service.loop().isEmpty() && !service.pids().isEmpty();
+    boolean hasAge = service.restartLoop().isEmpty() && !service.pids().isEmpty();
     long age = hasAge ? service.ageMillis() : Long.MAX_VALUE;
     ResourcePressure.Snapshot before = pressure.snapshot(service);
     ServiceProber.Result result = prober.probe(age, startNanos, deadlineNanos);
@@ -172,7 +173,7 @@ final class ServiceCheck implements DetailedCheck {
     Optional<String> cause =
         result.timedOut() ? pressure.shortageSince(before, service) : Optional.empty();
     if (cause.isEmpty()) {
-      String loop = service.loop().map(often -> often + "; ").orElse("");
+      String loop = service.restartLoop().map(often -> often + "; ").orElse("");
       return up(ServiceProber.Result.fault(loop + result.fault()));
     }
     return detail("_slow", result.fault() + ", but this machine is busy: " + cause.get());
@@ -181,7 +182,7 @@ final class ServiceCheck implements DetailedCheck {
   /** Evaluates a service without a known process. If it answers, it is up in any case. */
   private Findings evaluateWithoutProcess(Service service, long startNanos, long deadlineNanos)
       throws IOException, InterruptedException {
-    boolean isHalted = service.life() == Service.Life.DOWN && !service.pids().isEmpty();
+    boolean isHalted = service.state() == Service.State.DOWN && !service.pids().isEmpty();
     String reason = service.reason();
     if (config.probe() instanceof ServiceProbe.Answer answer) {
       String fault = prober.probe(Long.MAX_VALUE, startNanos, deadlineNanos).fault();
@@ -192,7 +193,7 @@ final class ServiceCheck implements DetailedCheck {
       }
       reason = isHalted && !fault.isEmpty() ? fault : reason;
     }
-    return service.life() == Service.Life.STOPPED
+    return service.state() == Service.State.STOPPED
         ? stoppedFindings("stopped, it seems: " + reason)
         : up(ServiceProber.Result.fault(reason));
   }
@@ -223,7 +224,7 @@ final class ServiceCheck implements DetailedCheck {
 
   private Findings processMetrics(Service service, boolean isUp) {
     List<Reading> numbers = new ArrayList<>();
-    if (!service.pids().isEmpty() || hasNoProcess(service.life(), isUp)) {
+    if (!service.pids().isEmpty() || hasNoProcess(service.state(), isUp)) {
       numbers.add(number("_procs", service.pids().size()));
       numbers.add(number("_mb", Services.memoryBytes(service) / 1_000_000));
     }
@@ -234,12 +235,12 @@ final class ServiceCheck implements DetailedCheck {
   /**
    * Whether an empty list of PIDs means that the service has no process, rather than unknown ones.
    */
-  private static boolean hasNoProcess(Service.Life life, boolean isUp) {
+  private static boolean hasNoProcess(Service.State life, boolean isUp) {
     return switch (life) {
       case IDLE -> true;
       // If the service responds, it was started outside its manager.
       case STOPPED, DOWN, FAILING -> !isUp;
-      case RUNS, STARTING, UNKNOWN, UNSEEN -> false;
+      case RUNS, STARTING, UNKNOWN, UNREPORTED -> false;
     };
   }
 

@@ -100,10 +100,10 @@ final class ServiceProber {
    */
   private void requireDisk(long deadlineNanos) throws IOException, InterruptedException {
     try {
-      Optional<FolderDisk.Missing> missing =
-          hangGuard.call(() -> disk.orElseThrow().missing(), deadlineNanos);
+      Optional<FolderDisk.MissingDisk> missing =
+          hangGuard.call(() -> disk.orElseThrow().findMissingDisk(), deadlineNanos);
       if (missing.isPresent()) {
-        throw new IOException(missing.get().reason() + "; " + missing.get().next());
+        throw new IOException(missing.get().reason() + "; " + missing.get().advice());
       }
     } catch (TimeoutException e) {
       throw new IOException("the disk that holds the log is not responding", e);
@@ -124,7 +124,7 @@ final class ServiceProber {
       throw new IOException("the disk that holds " + file + " is not responding", e);
     }
     if (silence.filter(seen -> seen.millis() <= toleratedMillis).isPresent()) {
-      disk.orElseThrow().use();
+      disk.orElseThrow().rememberMount();
       return Result.fault("");
     }
     requireDisk(deadlineNanos);

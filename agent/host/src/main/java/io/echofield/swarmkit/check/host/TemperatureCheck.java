@@ -51,7 +51,7 @@ public final class TemperatureCheck implements DetailedCheck {
         // A sensor on a slow bus took too long: use the values read so far.
         break;
       }
-      OptionalLong milli = KernelFiles.number(sensor.valueFile());
+      OptionalLong milli = KernelFiles.readLong(sensor.valueFile());
       if (milli.isPresent()
           && milli.getAsLong() >= LOWEST_MILLI
           && milli.getAsLong() <= HIGHEST_MILLI
@@ -116,13 +116,15 @@ public final class TemperatureCheck implements DetailedCheck {
     List<String> names() {
       String file = valueFile.getFileName().toString();
       List<String> names = new ArrayList<>();
-      KernelFiles.text(typeFile)
+      KernelFiles.readText(typeFile)
           .map(String::strip)
           .filter(name -> !name.isEmpty())
           .ifPresent(names::add);
       if (file.endsWith("_input")) {
         String label = file.substring(0, file.length() - "input".length()) + "label";
-        KernelFiles.text(valueFile.resolveSibling(label)).map(String::strip).ifPresent(names::add);
+        KernelFiles.readText(valueFile.resolveSibling(label))
+            .map(String::strip)
+            .ifPresent(names::add);
       }
       names.add(typeFile.getParent().getFileName().toString());
       return names;

@@ -100,6 +100,6 @@ final class UsageCheck implements DetailedCheck {
   }
 
   private static String read(Path file) throws CheckException {
-    return KernelFiles.text(file).orElseThrow(() -> new CheckException("cannot read " + file));
+    return KernelFiles.readText(file).orElseThrow(() -> new CheckException("cannot read " + file));
   }
 }

@@ -26,7 +26,7 @@ final class VoltageCheck implements DetailedCheck {
     boolean isKnown = false;
     for (Path monitor : KernelFiles.list(monitors, "hwmon*")) {
       for (Path alarm : KernelFiles.list(monitor, "in*_lcrit_alarm")) {
-        OptionalLong value = KernelFiles.number(alarm);
+        OptionalLong value = KernelFiles.readLong(alarm);
         isKnown |= value.isPresent();
         if (value.isPresent() && value.getAsLong() != 0) {
 

@@ -42,12 +42,12 @@ final class AddressSender implements AlertSender {
   }
 
   @Override
-  public AlertSender only(String receiver) {
+  public AlertSender forRecipient(String receiver) {
     return new AddressSender(destination, to -> services.apply(to).only(receiver), proxies);
   }
 
   @Override
-  public boolean isOpen(long deadlineNanos) {
+  public boolean isReachable(long deadlineNanos) {
     try {
       Address to = resolveAddress(destination.address());
       return CallDeadline.call(

@@ -15,7 +15,7 @@ interface DeliveryService {
 
   /**
    * Returns a service restricted to one recipient; see {@link
-   * io.echofield.swarmkit.notice.AlertSender#only}.
+   * io.echofield.swarmkit.notice.AlertSender#forRecipient}.
    */
   default DeliveryService only(String receiver) {
     return this;

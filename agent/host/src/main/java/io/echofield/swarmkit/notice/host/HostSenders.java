@@ -42,7 +42,7 @@ public final class HostSenders implements AlertSenders {
   }
 
   @Override
-  public AlertSender to(Destination destination) {
+  public AlertSender senderFor(Destination destination) {
     String name = destination.name();
     return new SanitisingSender(
         switch (destination.kind()) {
@@ -96,13 +96,13 @@ public final class HostSenders implements AlertSenders {
     }
 
     @Override
-    public AlertSender only(String receiver) {
-      return new SanitisingSender(sender.only(receiver));
+    public AlertSender forRecipient(String receiver) {
+      return new SanitisingSender(sender.forRecipient(receiver));
     }
 
     @Override
-    public boolean isOpen(long deadlineNanos) {
-      return sender.isOpen(deadlineNanos);
+    public boolean isReachable(long deadlineNanos) {
+      return sender.isReachable(deadlineNanos);
     }
   }
 }

@@ -120,7 +120,7 @@ final class MailSender implements DeliveryService {
   }
 
   private Socket startTls(Socket socket, Address to) throws IOException {
-    SSLSocket secure = (SSLSocket) tls.over(socket, to.host(), to.port());
+    SSLSocket secure = (SSLSocket) tls.wrap(socket, to.host(), to.port());
     SSLParameters parameters = secure.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
     secure.setSSLParameters(parameters);
@@ -171,7 +171,7 @@ final class MailSender implements DeliveryService {
         deferred.add(recipients.get(i));
       }
     }
-    throw DeliveryException.partly(
+    throw DeliveryException.partial(
         to.name()
             + " accepted the mail for "
             + replies.stream().filter(reply -> !reply.isRefusal()).count()

@@ -33,7 +33,7 @@ final class NtfySender implements DeliveryService {
     if (to.options().containsKey("token")) {
       headers.put("Authorization", "Bearer " + to.options().get("token"));
     } else if (!to.user().isEmpty() || !to.password().isEmpty()) {
-      headers.put("Authorization", HttpText.basicLogin(to.user(), to.password()));
+      headers.put("Authorization", HttpText.basicAuth(to.user(), to.password()));
     }
     int priority = alert.urgent() ? URGENT_PRIORITY : DEFAULT_PRIORITY;
     String topic = "{\"topic\":\"" + to.path() + "\",\"priority\":" + priority;

@@ -42,22 +42,23 @@ final class ProgramSender implements AlertSender {
   public String send(Alert alert, long deadlineNanos) throws DeliveryException {
     CommandLine line =
         Decoding.orThrow(
-            CommandLine.read(command),
+            CommandLine.parse(command),
             reason -> new DeliveryException("the command " + reason, true, null));
     long now = System.nanoTime();
     // Reserve time to kill the program before the deadline.
     long left = deadlineNanos - now - TimeUnit.MILLISECONDS.toNanos(Program.OVERTIME_MILLIS_MAX);
-    Program.Ended result;
+    Program.Result result;
     try {
       result =
-          Program.tell(line.words(), formatter.apply(alert), now + Math.min(left, RUN_NANOS_MAX));
+          Program.launchScriptWithInput(
+              line.words(), formatter.apply(alert), now + Math.min(left, RUN_NANOS_MAX));
     } catch (IOException e) {
       throw new DeliveryException(name + " could not be started: " + e.getMessage(), true, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw DeliveryException.unknown(name + " was interrupted", e);
     }
-    if (result.late()) {
+    if (result.timedOut()) {
       throw DeliveryException.unknown(name + " timed out", null);
     } else if (result.exit() != 0) {
       throw new DeliveryException(name + " exited with code " + result.exit(), null);

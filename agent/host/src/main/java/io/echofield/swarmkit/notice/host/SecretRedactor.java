@@ -77,7 +77,7 @@ final class SecretRedactor {
     for (String part : own.split("[/?&=#@:,]", -1)) {
       if (!OPTIONS.contains(part) && (!isWebhook || !COMMON_WORD.matcher(part).matches())) {
         secrets.add(part);
-        secrets.add(HttpText.decoded(part));
+        secrets.add(HttpText.decode(part));
       }
     }
   }

@@ -37,12 +37,12 @@ final class ServerProbe {
           }
         }
       } catch (ProxyException e) {
-        if (e.isOnlyWay()) {
+        if (e.isProxyRequired()) {
           return false;
         }
       }
     }
-    return Sockets.accepts(address.host(), address.port(), CONNECT_MILLIS_MAX);
+    return Sockets.canConnect(address.host(), address.port(), CONNECT_MILLIS_MAX);
   }
 
   private static boolean isReachableVia(ProxyServer proxy, Address address) {
@@ -73,7 +73,9 @@ final class ServerProbe {
           return service.name() + " answers without TLS; for such a server write ntfy+http://";
         }
         return why.contains("certification path")
-            ? "this machine does not trust the certificate of " + service.name() + LoginPage.MAYBE
+            ? "this machine does not trust the certificate of "
+                + service.name()
+                + LoginPage.CAPTIVE_PORTAL_HINT
             : "no secure connection to " + service.name() + ": " + why;
       }
     }

@@ -92,7 +92,7 @@ final class WebClient {
       response = send(request);
     } catch (ProxyException e) {
       throw new DeliveryException(
-          "cannot reach " + name + ": " + e.getMessage() + "; " + e.next(), e);
+          "cannot reach " + name + ": " + e.getMessage() + "; " + e.advice(), e);
     } catch (IOException e) {
       throw toDeliveryException(e, service);
     } catch (InterruptedException e) {
@@ -204,7 +204,7 @@ final class WebClient {
         return directClient().send(request, info -> new TruncatedBody());
       }
       HttpRequest.Builder withLogin = HttpRequest.newBuilder(request, (name, value) -> true);
-      ClientProxies.login(selectedProxy.get(), withLogin);
+      ClientProxies.addCredentials(selectedProxy.get(), withLogin);
       HttpResponse<String> response =
           proxiedClient(selectedProxy.get())
               .send(
@@ -214,9 +214,9 @@ final class WebClient {
                     return new TruncatedBody();
                   });
       int status = response.statusCode();
-      Optional<ProxyException> refused = proxies.refusalBy(target, status);
+      Optional<ProxyException> refused = proxies.refusalForStatus(target, status);
       if (refused.isEmpty()
-          || (refused.get().isOnlyWay() && status != ClientProxies.LOGIN_WANTED)) {
+          || (refused.get().isProxyRequired() && status != ClientProxies.PROXY_AUTH_REQUIRED)) {
         return response; // The response may contain the service's own explanation.
       }
       refusal = refused.get();
@@ -226,16 +226,16 @@ final class WebClient {
       refusal =
           proxies
               .refusal(target, e)
-              .or(() -> proxies.refusalBy(target, receivedStatus.get()))
+              .or(() -> proxies.refusalForStatus(target, receivedStatus.get()))
               .orElseThrow(() -> e);
     }
-    if (refusal.isOnlyWay()) {
+    if (refusal.isProxyRequired()) {
       throw refusal;
     }
     try {
       return directClient().send(request, info -> new TruncatedBody());
     } catch (IOException e) {
-      throw refusal.orDirectly(e);
+      throw refusal.afterDirectFailure(e);
     }
   }
 
@@ -249,7 +249,7 @@ final class WebClient {
   private synchronized HttpClient proxiedClient(ProxyServer selectedProxy) throws IOException {
     if (!selectedProxy.equals(proxy)) {
       HttpClient.Builder builder = builder();
-      ClientProxies.use(selectedProxy, builder);
+      ClientProxies.configure(selectedProxy, builder);
       proxiedClient = builder.build();
       proxy = selectedProxy;
     }

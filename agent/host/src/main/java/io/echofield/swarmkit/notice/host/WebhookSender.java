@@ -37,7 +37,7 @@ final class WebhookSender implements DeliveryService {
           Template.fill(resolveHeader(header.getValue()), Template.Format.HEADER, alert));
     }
     if (!to.user().isEmpty() || !to.password().isEmpty()) {
-      headers.putIfAbsent("Authorization", HttpText.basicLogin(to.user(), to.password()));
+      headers.putIfAbsent("Authorization", HttpText.basicAuth(to.user(), to.password()));
     }
     String method = destination.method().isEmpty() ? "POST" : destination.method();
     String body = "";

@@ -169,7 +169,8 @@ public final class CleanDirectoryHandler implements RemediationHandler {
   }
 
   private void requireMounted(Path path, Path folder) throws RemedyException {
-    Optional<Path> missing = mounts.missing(path).or(() -> mounts.missing(folder));
+    Optional<Path> missing =
+        mounts.findMissingMount(path).or(() -> mounts.findMissingMount(folder));
     if (missing.isPresent()) {
       throw OneLine.failure(
           FailureText.notCleaned(path.toString(), missing.get() + " is not mounted"));

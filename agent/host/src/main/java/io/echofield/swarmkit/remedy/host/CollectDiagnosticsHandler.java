@@ -143,7 +143,7 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
 
   private static List<TopProcesses.Usage> topProcesses() {
     try {
-      return TopProcesses.now(TOP_PROCESSES_MAX);
+      return TopProcesses.sample(TOP_PROCESSES_MAX);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return List.of();

@@ -54,7 +54,7 @@ final class FolderCleanup {
   private String stopReason = "";
 
   /** Files that processes had open for writing at the beginning. */
-  private Optional<Map<Object, OpenFiles.Use>> writerByFileKey = Optional.empty();
+  private Optional<Map<Object, OpenFiles.OpenFile>> writerByFileKey = Optional.empty();
 
   private Optional<FileClock> clock = Optional.empty();
 
@@ -103,7 +103,7 @@ final class FolderCleanup {
     largestOpenFileBytes = -1;
     device = device(root);
     if (writerByFileKey.isEmpty()) {
-      writerByFileKey = Optional.of(OpenFiles.written(deadlineNanos));
+      writerByFileKey = Optional.of(OpenFiles.openForWriting(deadlineNanos));
       clock = Optional.of(FileClock.read());
     }
     Path top = topReadableAncestor();
@@ -272,7 +272,7 @@ final class FolderCleanup {
     } else if (attributes.isRegularFile()
         && FileAge.lastChangeMillis(path, attributes, clock.orElseThrow()) < changedBeforeMillis
         && !neededFiles.mustKeep(folder, path)) {
-      OpenFiles.Use use = writerByFileKey.orElseThrow().get(attributes.fileKey());
+      OpenFiles.OpenFile use = writerByFileKey.orElseThrow().get(attributes.fileKey());
       if (use != null) {
         keepOpenFile(path, attributes.size(), use);
         return;
@@ -297,7 +297,7 @@ final class FolderCleanup {
    * Keeps a file that a process has open for writing: it would continue to write to the deleted
    * file, and the space would not become free.
    */
-  private void keepOpenFile(Path path, long size, OpenFiles.Use use) {
+  private void keepOpenFile(Path path, long size, OpenFiles.OpenFile use) {
     keptFiles++;
     keptOpenFiles++;
     if (size > largestOpenFileBytes) {
@@ -309,7 +309,7 @@ final class FolderCleanup {
               + ", by "
               + use.pid()
               + " "
-              + use.process();
+              + use.processName();
     }
   }
 

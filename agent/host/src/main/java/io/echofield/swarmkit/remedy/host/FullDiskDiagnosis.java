@@ -56,10 +56,10 @@ final class FullDiskDiagnosis {
   Optional<Holder> deletedFileHolder() {
     Map<Long, Long> bytes = new TreeMap<>();
     Map<Long, String> names = new TreeMap<>();
-    for (OpenFiles.Use use : openFiles()) {
+    for (OpenFiles.OpenFile use : openFiles()) {
       if (use.deleted() && use.path().startsWith(folder) && use.bytes() > 0) {
         bytes.merge(use.pid(), use.bytes(), Long::sum);
-        names.put(use.pid(), use.process());
+        names.put(use.pid(), use.processName());
       }
     }
     return bytes.entrySet().stream()
@@ -147,18 +147,18 @@ final class FullDiskDiagnosis {
    * that has written most among those writing to the same folder.
    */
   private String describeWriter(Path file) {
-    List<OpenFiles.Use> written =
-        openFiles().stream().filter(use -> use.written() && !use.deleted()).toList();
+    List<OpenFiles.OpenFile> written =
+        openFiles().stream().filter(use -> use.openForWriting() && !use.deleted()).toList();
     return written.stream()
         .filter(use -> use.path().equals(file))
         .findFirst()
-        .map(use -> ", written by " + use.pid() + " " + use.process())
+        .map(use -> ", written by " + use.pid() + " " + use.processName())
         .or(
             () ->
                 written.stream()
                     .filter(use -> file.getParent().equals(use.path().getParent()))
                     .max(Comparator.comparingLong(use -> bytesWritten(use.pid())))
-                    .map(use -> "; " + use.pid() + " " + use.process() + " writes there"))
+                    .map(use -> "; " + use.pid() + " " + use.processName() + " writes there"))
         .orElse("");
   }
 
@@ -166,17 +166,17 @@ final class FullDiskDiagnosis {
    * Returns how much a process has written since its start, to any file. Source: proc(5), wchar.
    */
   private static long bytesWritten(long pid) {
-    String counts = KernelFiles.whole(Path.of("/proc", Long.toString(pid), "io"));
-    return KernelFiles.word(counts, "wchar:", 0).map(Long::parseLong).orElse(0L);
+    String counts = KernelFiles.readAll(Path.of("/proc", Long.toString(pid), "io"));
+    return KernelFiles.wordAfter(counts, "wchar:", 0).map(Long::parseLong).orElse(0L);
   }
 
   private String name(Path file) {
     return (file.startsWith(folder) ? folder.relativize(file) : file).toString();
   }
 
-  private List<OpenFiles.Use> openFiles() {
+  private List<OpenFiles.OpenFile> openFiles() {
     try {
-      return OpenFiles.on(folder, deadlineNanos);
+      return OpenFiles.onFileSystemOf(folder, deadlineNanos);
     } catch (IOException e) {
       // The folder itself was removed.
       return List.of();
@@ -190,7 +190,7 @@ final class FullDiskDiagnosis {
   private Map<String, FileSize> scanSizes() {
     Map<String, FileSize> files = new TreeMap<>();
     openFiles().stream()
-        .filter(use -> use.written() && !use.deleted())
+        .filter(use -> use.openForWriting() && !use.deleted())
         .forEach(use -> files.put(key(use.path()), new FileSize(use.path(), use.bytes())));
     try {
       Files.walkFileTree(

@@ -59,12 +59,12 @@ public final class PowerHandler implements RemediationHandler {
       return OneLine.result("would run " + text);
     }
     sync(deadlineNanos);
-    Program.Ended result =
+    Program.Result result =
         MachineCall.runWithin(deadlineNanos, end -> Program.launchScriptAndRead(command, end));
-    if (result.late() || result.exit() != 0) {
+    if (result.timedOut() || result.exit() != 0) {
       throw OneLine.failure(
           text
-              + (result.late()
+              + (result.timedOut()
                   ? " did not end in time"
                   : " failed, exit code " + result.exit() + ": " + result.output().strip()));
     }

@@ -36,11 +36,14 @@ public final class ProgramHandler implements RemediationHandler {
     if (asRoot) {
       values.remove(RUN_AS);
     }
-    if (!values.keySet().equals(line.places())) {
+    if (!values.keySet().equals(line.placeholders())) {
       throw OneLine.failure(
-          "the command needs the parameters " + line.places() + " but has " + values.keySet());
+          "the command needs the parameters "
+              + line.placeholders()
+              + " but has "
+              + values.keySet());
     }
-    List<String> words = line.with(values);
+    List<String> words = line.expand(values);
     if (asRoot) {
       MachineCall.runWithin(
           deadlineNanos,
@@ -59,10 +62,13 @@ public final class ProgramHandler implements RemediationHandler {
           });
       return OneLine.result("would run " + String.join(" ", words));
     }
-    Program.Ended ended =
+    Program.Result ended =
         MachineCall.runWithin(
             deadlineNanos,
-            end -> daemon ? Program.tell(words, "", end) : Program.runScript(words, end));
+            end ->
+                daemon
+                    ? Program.launchScriptWithInput(words, "", end)
+                    : Program.runScript(words, end));
     return result(words.get(0), ended, daemon);
   }
 
@@ -84,13 +90,13 @@ public final class ProgramHandler implements RemediationHandler {
 
   static CommandLine parseCommand(String text) throws RemedyException {
     return Decoding.orThrow(
-        CommandLine.read(text), reason -> new RemedyException("the command " + reason));
+        CommandLine.parse(text), reason -> new RemedyException("the command " + reason));
   }
 
-  private static String result(String program, Program.Ended ended, boolean daemon)
+  private static String result(String program, Program.Result ended, boolean daemon)
       throws RemedyException {
     String last = ended.lastLine().isEmpty() ? "" : ": " + ended.lastLine();
-    if (ended.late()) {
+    if (ended.timedOut()) {
       String hint = daemon ? "; it must start its daemon in the background, and end" : "";
       throw OneLine.failure(program + " did not end in time and was killed" + hint + last);
     }

@@ -41,7 +41,7 @@ public final class RestartHandler implements RemediationHandler {
       throws RemedyException {
     Parameters.rejectUnknown(parameters, "service");
     String name = Parameters.required(parameters, "service");
-    boolean isInterface = interfaces.has(name);
+    boolean isInterface = interfaces.exists(name);
     String kind = isInterface ? "interface" : kind(name, deadlineNanos);
     if (dryRun) {
       return OneLine.result("would restart " + name + " (" + kind + ")");
@@ -59,9 +59,9 @@ public final class RestartHandler implements RemediationHandler {
 
   private String kind(String name, long deadlineNanos) throws RemedyException {
     Optional<Service> service =
-        MachineCall.runWithin(deadlineNanos, end -> services.look(name, end));
+        MachineCall.runWithin(deadlineNanos, end -> services.status(name, end));
     return service
-        .map(found -> found.kind().words())
+        .map(found -> found.kind().displayName())
         .orElseThrow(
             () ->
                 RemedyException.untried(
@@ -71,7 +71,7 @@ public final class RestartHandler implements RemediationHandler {
                             + ": no unit, init script, container or network interface")));
   }
 
-  private static String describeProcess(Services.Restarted restarted) {
+  private static String describeProcess(Services.RestartResult restarted) {
     Service now = restarted.service();
     String process = now.pids().isEmpty() ? now.reason() : "process " + now.pids().get(0);
     return restarted.remark().isEmpty() ? process : process + "; " + restarted.remark();

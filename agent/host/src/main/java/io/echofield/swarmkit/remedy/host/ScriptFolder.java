@@ -54,8 +54,8 @@ public record ScriptFolder(Path path) {
   /**
    * The content of the folder.
    *
-   * @param faults errors by script name, see {@link Orders#faults}; an error of the folder itself
-   *     has the empty name
+   * @param faults errors by script name, see {@link Orders#errorByScript}; an error of the folder
+   *     itself has the empty name
    */
   public record Contents(List<Action> scripts, SortedMap<String, String> faults) {}
 
@@ -121,7 +121,11 @@ public record ScriptFolder(Path path) {
   }
 
   private static String unreadableMessage(Path file) {
-    return ThisUser.name() + " cannot read " + file + "; type: " + ThisUser.chmod("a+rx", file);
+    return ThisUser.name()
+        + " cannot read "
+        + file
+        + "; type: "
+        + ThisUser.chmodCommand("a+rx", file);
   }
 
   private Action loadScript(Path file, Predicate<Path> isNameTaken) throws IOException {
@@ -164,13 +168,14 @@ public record ScriptFolder(Path path) {
       RootFiles.check(file);
     } else if ((mode(path) & GROUP_OR_OTHERS_WRITE) != 0) {
       throw new IOException(
-          "others may change " + path + "; type: " + ThisUser.chmod("go-w", path));
+          "others may change " + path + "; type: " + ThisUser.chmodCommand("go-w", path));
     }
     // Reading a pipe would block for ever.
     if (!Files.isRegularFile(file)) {
       throw new IOException(file + " is no file; remove it");
     } else if ((mode(file) & ANY_EXECUTE) == 0) {
-      throw new IOException(file + " is not executable; type: " + ThisUser.chmod("a+rx", file));
+      throw new IOException(
+          file + " is not executable; type: " + ThisUser.chmodCommand("a+rx", file));
     }
   }
 
@@ -180,7 +185,7 @@ public record ScriptFolder(Path path) {
 
   private static String readPrefix(Path file, int bytes) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return FileText.lenient(in.readNBytes(bytes));
+      return FileText.decodeLenient(in.readNBytes(bytes));
     }
   }
 

@@ -90,36 +90,36 @@ public final class ScriptHandler implements RemediationHandler {
                 .orElseThrow()
             : Long.parseLong(Parameters.required(parameters, TIMEOUT));
     long timeout = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-    Program.Ended result;
+    Program.Result result;
     try {
       result =
           MachineCall.runWithin(
               deadlineNanos, end -> run(file, parameters, end - timeout < 0 ? end : timeout));
     } catch (RemedyException e) {
-      throw e.getCause() instanceof Program.Stopped stopped
+      throw e.getCause() instanceof Program.StoppedException stopped
           ? new RemedyException(
               "the script was stopped\n" + truncateOutput(stopped.output(), isCommand), e)
           : e;
     }
     String output = truncateOutput(appendStrayNotice(result, isCommand), isCommand);
-    if (result.late()) {
-      throw new RemedyException(ScriptEnd.killed(Spans.text(millis)) + "\n" + output);
+    if (result.timedOut()) {
+      throw new RemedyException(ScriptEnd.timeoutReason(Spans.text(millis)) + "\n" + output);
     } else if (result.exit() != 0) {
-      throw new RemedyException(ScriptEnd.exited(result.exit()) + "\n" + output);
+      throw new RemedyException(ScriptEnd.exitReason(result.exit()) + "\n" + output);
     }
     return output;
   }
 
   /** Returns the output, with a last line about the processes that were stopped. */
-  private static String appendStrayNotice(Program.Ended result, boolean isCommand) {
+  private static String appendStrayNotice(Program.Result result, boolean isCommand) {
     if (result.strays().isEmpty()) {
       return result.output();
     }
     if (!isCommand) {
       return withLine(result.output(), ScriptEnd.straysLine(result.strays()));
     }
-    String notice = ScriptEnd.strays(result.strays());
-    CommandOutput output = CommandOutput.read(result.output());
+    String notice = ScriptEnd.describeStrays(result.strays());
+    CommandOutput output = CommandOutput.parse(result.output());
     return new CommandOutput(
             output.out(), withLine(output.errors(), "echofield: " + notice), output.complete())
         .text();
@@ -132,14 +132,14 @@ public final class ScriptHandler implements RemediationHandler {
   /** Returns the end of the output, and passes all of it on if there is more. */
   private String truncateOutput(String output, boolean isCommand) {
     String end =
-        isCommand ? CommandOrder.result(CommandOutput.read(output)) : ScriptOutput.tail(output);
+        isCommand ? CommandOrder.result(CommandOutput.parse(output)) : ScriptOutput.tail(output);
     if (end.startsWith(OneLine.TRUNCATION_MARKER)) {
       fullOutputSink.accept(output);
     }
     return end;
   }
 
-  private Program.Ended run(String file, Map<String, String> parameters, long deadlineNanos)
+  private Program.Result run(String file, Map<String, String> parameters, long deadlineNanos)
       throws IOException, InterruptedException {
     if (parameters.containsKey(RemoteCommands.COMMAND)) {
       if (CommandInput.isRequired(parameters) && streams.input().isEmpty()) {

@@ -125,7 +125,7 @@ class ResourcePressureTest {
     return new Service(
         "web",
         Service.Kind.UNIT,
-        Service.Life.RUNS,
+        Service.State.RUNS,
         List.of(ProcessHandle.current().pid()),
         90_000,
         "runs");

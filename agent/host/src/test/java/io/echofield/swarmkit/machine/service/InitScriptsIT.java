@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.fixtures.TestMachine;
 import io.echofield.swarmkit.machine.process.ProcessTable;
-import io.echofield.swarmkit.machine.service.Service.Life;
+import io.echofield.swarmkit.machine.service.Service.State;
 import io.echofield.swarmkit.testing.IdleTimeout;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
@@ -74,15 +74,15 @@ class InitScriptsIT {
     Process other = new ProcessBuilder("/bin/sleep", "600").start();
     Files.writeString(machine.pidFile(), other.pid() + "\n");
     Service service = look();
-    assertThat(service.life()).isEqualTo(Life.DOWN);
+    assertThat(service.state()).isEqualTo(State.DOWN);
     assertThat(service.reason())
         .matches(
             "no python3? process; its number "
                 + other.pid()
                 + " is sleep now, started [0-2][0-9]:[0-5][0-9] UTC");
 
-    Services.Restarted restarted = services.restart("ef-web", Waits.ampleDeadlineNanos());
-    assertThat(restarted.service().life()).isEqualTo(Life.RUNS);
+    Services.RestartResult restarted = services.restart("ef-web", Waits.ampleDeadlineNanos());
+    assertThat(restarted.service().state()).isEqualTo(State.RUNS);
     assertThat(restarted.service().pids()).containsExactly(machine.pid());
     Path old = Path.of(machine.pidFile() + ".old");
     assertThat(restarted.remark()).isEqualTo("its old pid file is " + old + " now");
@@ -97,11 +97,11 @@ class InitScriptsIT {
     write(script);
     String no = script.equals(DEBIAN) ? "ef-web is not running ... failed!" : "ef-web is off";
     killed();
-    assertThat(look().life()).isEqualTo(Life.DOWN);
+    assertThat(look().state()).isEqualTo(State.DOWN);
     assertThat(look().reason()).isEqualTo("no process; its script says: " + no);
     machine.runWebScript("start");
     machine.runWebScript("stop");
-    await().until(() -> look().life() == Life.STOPPED);
+    await().until(() -> look().state() == State.STOPPED);
     assertThat(look().reason()).isEqualTo("its script says: " + no);
   }
 
@@ -116,7 +116,7 @@ class InitScriptsIT {
     int looksAtServer = 0;
     while (looksAtServer < 20) {
       Service service = look();
-      assertThat(service.life()).as(service.reason()).isEqualTo(Life.RUNS);
+      assertThat(service.state()).as(service.reason()).isEqualTo(State.RUNS);
       assertThat(service.pids()).startsWith(pid);
       assertThat(timeout.hasExpired()).as("it is no server yet; %s", timeout).isFalse();
       looksAtServer += ProcessTable.stat(pid).orElseThrow().name().equals("python3") ? 1 : 0;
@@ -129,15 +129,15 @@ class InitScriptsIT {
   void aScriptThatFindsItsServiceIsBelieved() throws Exception {
     write(BY_HAND.replace("kill -0 $(cat $FILE)", "pgrep -f \"http.server $PORT\" >/dev/null"));
     machine.runWebScript("start");
-    await().until(() -> look().life() == Life.RUNS);
+    await().until(() -> look().state() == State.RUNS);
     String number = Files.readString(machine.pidFile());
     Files.delete(machine.pidFile());
     assertThat(
             new Services(machine.root())
-                .look("ef-web", Waits.ampleDeadlineNanos())
+                .status("ef-web", Waits.ampleDeadlineNanos())
                 .orElseThrow()
-                .life())
-        .isEqualTo(Life.RUNS);
+                .state())
+        .isEqualTo(State.RUNS);
     assertThat(look().reason()).isEqualTo("its script says: ef-web is running");
     Files.writeString(machine.pidFile(), number);
   }
@@ -148,7 +148,7 @@ class InitScriptsIT {
   void anInconclusiveAnswerChangesNothing(String status) throws Exception {
     write(BY_HAND.replace("status) ", "status) " + status + "\n"));
     killed();
-    assertThat(look().life()).isEqualTo(Life.DOWN);
+    assertThat(look().state()).isEqualTo(State.DOWN);
     assertThat(look().reason()).isEqualTo("no process");
     Files.delete(machine.pidFile());
     assertThat(look().reason()).isEqualTo("it was stopped, no pid file");
@@ -165,7 +165,7 @@ class InitScriptsIT {
   void aStatusCheckStartsNothing(String script) throws Exception {
     write(script);
     machine.writeProgram("etc/init.d/ef-web.sh", "[ $1 = stop ] || touch ${0%.sh}.on");
-    assertThat(look().life()).isNotEqualTo(Life.RUNS);
+    assertThat(look().state()).isNotEqualTo(State.RUNS);
     assertThat(machine.root().resolve("etc/init.d/ef-web.on")).doesNotExist();
   }
 
@@ -189,7 +189,7 @@ class InitScriptsIT {
     Files.delete(tried);
     Service service = services.restart("ef-web", Waits.ampleDeadlineNanos()).service();
     assertThat(service.pids()).containsExactly(machine.pid());
-    assertThat(look().life()).isEqualTo(Life.RUNS);
+    assertThat(look().state()).isEqualTo(State.RUNS);
   }
 
   private void write(String script) throws IOException {
@@ -203,7 +203,7 @@ class InitScriptsIT {
   /** Starts the service, sees it run, and kills it. */
   private void killed() throws IOException, InterruptedException {
     machine.runWebScript("start");
-    await().until(() -> look().life() == Life.RUNS);
+    await().until(() -> look().state() == State.RUNS);
     long pid = machine.pid();
     // Before that the number belongs to the shell that starts it.
     await().until(() -> ProcessTable.stat(pid).orElseThrow().name().equals("python3"));
@@ -213,6 +213,6 @@ class InitScriptsIT {
   }
 
   private Service look() throws IOException, InterruptedException {
-    return services.look("ef-web", Waits.ampleDeadlineNanos()).orElseThrow();
+    return services.status("ef-web", Waits.ampleDeadlineNanos()).orElseThrow();
   }
 }

@@ -8,7 +8,7 @@ import io.echofield.swarmkit.fixtures.TestMachine;
 import io.echofield.swarmkit.machine.process.ProcessTable;
 import io.echofield.swarmkit.machine.process.Uptime;
 import io.echofield.swarmkit.machine.service.Service.Kind;
-import io.echofield.swarmkit.machine.service.Service.Life;
+import io.echofield.swarmkit.machine.service.Service.State;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
@@ -51,10 +51,10 @@ class ServicesIT {
 
   @Test
   void aKillIsDistinguishedFromAnIntendedStop() throws Exception {
-    assertThat(look("ef-web").life()).isEqualTo(Life.STOPPED);
+    assertThat(look("ef-web").state()).isEqualTo(State.STOPPED);
     long beforeMillis = Uptime.millis();
     machine.runWebScript("start");
-    awaitLife(Life.RUNS);
+    awaitLife(State.RUNS);
     Service runs = look("ef-web");
     assertThat(runs.kind()).isEqualTo(Kind.INIT_SCRIPT);
     assertThat(runs.pids()).containsExactly(machine.pid());
@@ -63,12 +63,12 @@ class ServicesIT {
     assertThat(Services.memoryBytes(runs)).isLessThan(100_000_000);
     assertThat(runs.ageMillis()).isLessThanOrEqualTo(Uptime.millis() - beforeMillis);
     machine.signal("KILL");
-    awaitLife(Life.DOWN);
+    awaitLife(State.DOWN);
     assertThat(look("ef-web").reason()).isEqualTo("no process");
     machine.runWebScript("start");
-    awaitLife(Life.RUNS);
+    awaitLife(State.RUNS);
     machine.runWebScript("stop");
-    awaitLife(Life.STOPPED);
+    awaitLife(State.STOPPED);
   }
 
   @Test
@@ -76,18 +76,18 @@ class ServicesIT {
     String file = machine.pidFile().toString();
     machine.writePlainInitScript(
         "&\n echo $! > " + file, "kill $(cat " + file + "); rm -f " + file);
-    assertThat(look("ef-web").life()).isEqualTo(Life.STOPPED);
+    assertThat(look("ef-web").state()).isEqualTo(State.STOPPED);
     machine.runWebScript("start");
-    awaitLife(Life.RUNS);
+    awaitLife(State.RUNS);
     long old = machine.pid();
     machine.signal("STOP");
-    awaitLife(Life.DOWN);
+    awaitLife(State.DOWN);
     assertThat(services.restart("ef-web", Waits.ampleDeadlineNanos()).service().pids())
         .containsExactly(machine.pid())
         .doesNotContain(old);
     assertThat(ProcessTable.stat(old)).isEmpty();
     machine.runWebScript("stop");
-    awaitLife(Life.STOPPED);
+    awaitLife(State.STOPPED);
   }
 
   /** Its state is unknown, but a restart still works. */
@@ -96,7 +96,7 @@ class ServicesIT {
     machine.writePlainInitScript("&", machine.killCommand());
     for (String action : List.of("start", "stop")) {
       machine.runWebScript(action);
-      awaitLife(Life.UNSEEN);
+      awaitLife(State.UNREPORTED);
     }
     services.restart("ef-web", Waits.ampleDeadlineNanos());
     await().until(this::answers);
@@ -111,10 +111,10 @@ class ServicesIT {
     "exit 3, STOPPED",
     "echo ef-web is dead but pid file exists; exit 1, DOWN"
   })
-  void aStatusAnswerIsTrustedAsFarAsItIsConclusive(String status, Life life) throws Exception {
+  void aStatusAnswerIsTrustedAsFarAsItIsConclusive(String status, State life) throws Exception {
     machine.writeProgram(
         "etc/init.d/ef-web", "case $1 in start) : ;; status) " + status + "\n;; esac");
-    assertThat(look("ef-web").life()).isEqualTo(life);
+    assertThat(look("ef-web").state()).isEqualTo(life);
   }
 
   /** The service is recognised although its script has neither a status nor a pid file. */
@@ -124,7 +124,7 @@ class ServicesIT {
     machine.writePlainInitScript("", machine.killCommand());
     Path script = machine.root().resolve("etc/init.d/ef-web");
     Files.writeString(script, Files.readString(script).replace("start) ", "start) " + how + " "));
-    Services.Restarted restarted = services.restart("ef-web", in(5));
+    Services.RestartResult restarted = services.restart("ef-web", in(5));
     assertThat(restarted.remark()).startsWith("its start does not return: end the line");
     await().until(this::answers);
     List<Long> old = restarted.service().pids();
@@ -136,7 +136,7 @@ class ServicesIT {
         .doesNotContainAnyElementsOf(old);
     assertThat(ProcessTable.stats(old)).isEmpty();
     machine.runWebScript("stop");
-    await().until(() -> look("ef-web").life() == Life.UNSEEN);
+    await().until(() -> look("ef-web").state() == State.UNREPORTED);
   }
 
   @Test
@@ -152,14 +152,14 @@ class ServicesIT {
     Files.writeString(machine.pidFile(), other.pid() + "\n");
     Files.setLastModifiedTime(machine.pidFile(), FileTime.fromMillis(0));
     Service service = look("ef-web");
-    assertThat(service.life()).isEqualTo(Life.DOWN);
+    assertThat(service.state()).isEqualTo(State.DOWN);
     assertThat(service.reason())
         .matches(
             "no python3 process; its number "
                 + other.pid()
                 + " is sleep now, started [0-2][0-9]:[0-5][0-9] UTC");
-    Services.Restarted after = services.restart("ef-web", Waits.ampleDeadlineNanos());
-    assertThat(after.service().life()).isEqualTo(Life.RUNS);
+    Services.RestartResult after = services.restart("ef-web", Waits.ampleDeadlineNanos());
+    assertThat(after.service().state()).isEqualTo(State.RUNS);
     Path old = Path.of(machine.pidFile() + ".old");
     assertThat(after.remark()).isEqualTo("its old pid file is " + old + " now");
     assertThat(old).hasContent(other.pid() + "\n");
@@ -198,12 +198,12 @@ class ServicesIT {
     awaitName(nameNow);
     long old = machine.pid();
     assertThat(look("ef-web").pids()).containsExactly(old);
-    assertThat(look("ef-web").life()).isEqualTo(Life.RUNS);
+    assertThat(look("ef-web").state()).isEqualTo(State.RUNS);
     Service after = services.restart("ef-web", Waits.ampleDeadlineNanos()).service();
     assertThat(after.pids()).containsExactly(machine.pid()).doesNotContain(old);
     assertThat(ProcessTable.stat(old)).isEmpty();
     awaitName(nameNow);
-    assertThat(look("ef-web").life()).isEqualTo(Life.RUNS);
+    assertThat(look("ef-web").state()).isEqualTo(State.RUNS);
   }
 
   private void awaitName(String name) {
@@ -220,7 +220,7 @@ class ServicesIT {
     machine.runWebScript("start");
     awaitName("python3");
     long first = machine.pid();
-    assertThat(look("ef-web").life()).isEqualTo(Life.RUNS);
+    assertThat(look("ef-web").state()).isEqualTo(State.RUNS);
     await().until(this::answers);
     machine.runWebScript("start");
     await().until(() -> ProcessTable.stat(machine.pid()).filter(stat -> !stat.isDead()).isEmpty());
@@ -251,7 +251,7 @@ class ServicesIT {
             + " (python3) is ef-web: others may write "
             + machine.pidFile();
     awaitName("python3");
-    assertThat(look("ef-web").life()).isEqualTo(Life.UNKNOWN);
+    assertThat(look("ef-web").state()).isEqualTo(State.UNKNOWN);
     assertThat(look("ef-web").reason()).isEqualTo(reason);
     assertThatThrownBy(() -> services.restart("ef-web", Waits.ampleDeadlineNanos()))
         .hasMessage(reason + "; restart it by hand");
@@ -270,9 +270,9 @@ class ServicesIT {
     Process other = new ProcessBuilder("/bin/sleep", "50").start();
     Files.writeString(machine.pidFile(), other.pid() + "\n");
     Files.setPosixFilePermissions(machine.pidFile(), PosixFilePermissions.fromString("rw-rw-rw-"));
-    assertThat(look("ef-web").life()).isEqualTo(Life.DOWN);
-    assertThat(services.restart("ef-web", Waits.ampleDeadlineNanos()).service().life())
-        .isEqualTo(Life.RUNS);
+    assertThat(look("ef-web").state()).isEqualTo(State.DOWN);
+    assertThat(services.restart("ef-web", Waits.ampleDeadlineNanos()).service().state())
+        .isEqualTo(State.RUNS);
     assertThat(other.isAlive()).isTrue();
     other.destroyForcibly();
   }
@@ -282,7 +282,7 @@ class ServicesIT {
   void theFirstProcessAndTheAgentAreNoServices() throws Exception {
     for (long pid : List.of(1L, ProcessHandle.current().pid())) {
       Files.writeString(machine.pidFile(), pid + "\n");
-      assertThat(look("ef-web").life()).isEqualTo(Life.UNKNOWN);
+      assertThat(look("ef-web").state()).isEqualTo(State.UNKNOWN);
     }
     Files.delete(machine.pidFile());
   }
@@ -290,13 +290,13 @@ class ServicesIT {
   @Test
   void aHaltedServiceIsKilledAndStartedOnce() throws Exception {
     machine.runWebScript("start");
-    awaitLife(Life.RUNS);
+    awaitLife(State.RUNS);
     long old = machine.pid();
     machine.signal("STOP");
-    awaitLife(Life.DOWN);
+    awaitLife(State.DOWN);
     assertThat(look("ef-web").reason()).isEqualTo("its process " + old + " is halted by a signal");
     Service after = services.restart("ef-web", Waits.ampleDeadlineNanos()).service();
-    assertThat(after.life()).isEqualTo(Life.RUNS);
+    assertThat(after.state()).isEqualTo(State.RUNS);
     assertThat(after.pids()).doesNotContain(old);
     assertThat(ProcessTable.stat(old).filter(stat -> !stat.isDead())).isEmpty();
   }
@@ -304,7 +304,7 @@ class ServicesIT {
   @Test
   void anUnknownServiceIsReported() throws Exception {
     for (String name : List.of("none", "../ef-web", "-x", "a b", "")) {
-      assertThat(services.look(name, Waits.ampleDeadlineNanos())).as(name).isEmpty();
+      assertThat(services.status(name, Waits.ampleDeadlineNanos())).as(name).isEmpty();
     }
     assertThatThrownBy(() -> services.restart("none", Waits.ampleDeadlineNanos()))
         .isInstanceOf(IOException.class)
@@ -323,18 +323,18 @@ class ServicesIT {
   @Test
   void aServiceWhoseRestartFailedIsDownUntilItRunsAgain() throws Exception {
     machine.runWebScript("start");
-    awaitLife(Life.RUNS);
+    awaitLife(State.RUNS);
     Path jammed = Files.createFile(machine.startBlockerFile());
     assertThatThrownBy(() -> services.restart("ef-web", Waits.ampleDeadlineNanos()))
         .hasMessageContaining("code 6");
-    assertThat(look("ef-web").life()).isEqualTo(Life.DOWN);
+    assertThat(look("ef-web").state()).isEqualTo(State.DOWN);
     assertThat(look("ef-web").reason()).isEqualTo("its restart failed");
 
     Files.delete(jammed);
     machine.runWebScript("start");
-    awaitLife(Life.RUNS);
+    awaitLife(State.RUNS);
     machine.runWebScript("stop");
-    awaitLife(Life.STOPPED);
+    awaitLife(State.STOPPED);
   }
 
   /**
@@ -344,7 +344,7 @@ class ServicesIT {
   @Test
   void processesLeftByAnInterruptedRestartAreKilledByTheNextOne() throws Exception {
     machine.runWebScript("start");
-    awaitLife(Life.RUNS);
+    awaitLife(State.RUNS);
     long old = machine.pid();
     machine.signal("STOP");
     Thread restart =
@@ -357,20 +357,20 @@ class ServicesIT {
     restart.interrupt();
     restart.join();
     assertThat(ProcessTable.stat(old)).isPresent();
-    assertThat(look("ef-web").life()).isEqualTo(Life.DOWN);
+    assertThat(look("ef-web").state()).isEqualTo(State.DOWN);
 
-    assertThat(services.restart("ef-web", Waits.ampleDeadlineNanos()).service().life())
-        .isEqualTo(Life.RUNS);
+    assertThat(services.restart("ef-web", Waits.ampleDeadlineNanos()).service().state())
+        .isEqualTo(State.RUNS);
     assertThat(ProcessTable.stat(old)).isEmpty();
   }
 
   @Test
   void aServiceThatWasRestartedCanBeStopped() throws Exception {
     machine.runWebScript("start");
-    awaitLife(Life.RUNS);
+    awaitLife(State.RUNS);
     services.restart("ef-web", Waits.ampleDeadlineNanos());
     machine.runWebScript("stop");
-    awaitLife(Life.STOPPED);
+    awaitLife(State.STOPPED);
   }
 
   @Test
@@ -388,14 +388,14 @@ class ServicesIT {
             + state
             + "; exit 0");
     Files.writeString(state, "LoadState=not-found\nActiveState=inactive\n");
-    assertThat(services.look("ef-none", Waits.ampleDeadlineNanos())).isEmpty();
+    assertThat(services.status("ef-none", Waits.ampleDeadlineNanos())).isEmpty();
     Files.writeString(state, "LoadState=loaded\nActiveState=inactive\nSubState=dead\n");
-    assertThat(look("app").life()).isEqualTo(Life.STOPPED);
+    assertThat(look("app").state()).isEqualTo(State.STOPPED);
     Files.writeString(state, "ActiveState=activating\nSubState=auto-restart\n");
-    assertThat(look("app").life()).isEqualTo(Life.STARTING);
+    assertThat(look("app").state()).isEqualTo(State.STARTING);
     Files.writeString(
         state, "ActiveState=failed\nResult=signal\nExecMainCode=2\nExecMainStatus=11\n");
-    assertThat(look("app").life()).isEqualTo(Life.DOWN);
+    assertThat(look("app").state()).isEqualTo(State.DOWN);
     assertThat(look("app").reason()).isEqualTo("failed: signal 11");
     Files.delete(calls);
     assertThat(services.restart("app", Waits.ampleDeadlineNanos()).service().reason())
@@ -416,10 +416,10 @@ class ServicesIT {
     assertThat(Files.readAllLines(calls)).hasSize(1);
     main.destroyForcibly().waitFor();
     Files.writeString(state, "abc {\"Status\":\"exited\",\"Pid\":0,\"ExitCode\":137}");
-    assertThat(look("box").life()).isEqualTo(Life.DOWN);
+    assertThat(look("box").state()).isEqualTo(State.DOWN);
     Files.writeString(
         state, "abc {\"Status\":\"exited\",\"Pid\":0,\"ExitCode\":137,\"StoppedByUser\":true}");
-    assertThat(look("box").life()).isEqualTo(Life.STOPPED);
+    assertThat(look("box").state()).isEqualTo(State.STOPPED);
   }
 
   @Test
@@ -441,7 +441,7 @@ class ServicesIT {
     Files.writeString(pid, old.pid() + "\n");
     services.restart("box", Waits.ampleDeadlineNanos());
     Service box = look("box");
-    assertThat(box.life()).isEqualTo(Life.RUNS);
+    assertThat(box.state()).isEqualTo(State.RUNS);
     box.pids()
         .forEach(number -> ProcessHandle.of(number).ifPresent(ProcessHandle::destroyForcibly));
     old.destroyForcibly();
@@ -457,11 +457,11 @@ class ServicesIT {
   }
 
   private Service look(String name) throws IOException, InterruptedException {
-    return services.look(name, Waits.ampleDeadlineNanos()).orElseThrow();
+    return services.status(name, Waits.ampleDeadlineNanos()).orElseThrow();
   }
 
-  private void awaitLife(Life life) {
-    await().until(() -> look("ef-web").life() == life);
+  private void awaitLife(State life) {
+    await().until(() -> look("ef-web").state() == life);
   }
 
   private static long in(int seconds) {

@@ -72,7 +72,7 @@ class HostSendersTest {
   }
 
   private String send(Destination to) throws DeliveryException {
-    return ways.to(to).send(NOTICE, ampleDeadlineNanos());
+    return ways.senderFor(to).send(NOTICE, ampleDeadlineNanos());
   }
 
   private String send(String address) throws DeliveryException {
@@ -110,7 +110,8 @@ class HostSendersTest {
     String link = "https://base.example:8443/#node/mast-4";
     server.answer(200, "{\"ok\":true,\"result\":{}}");
     Destination to = Destination.of(Kind.URL, address.replace("HOST", server.hostPort()));
-    assertThat(ways.to(to).send(NOTICE.linkedTo(link), ampleDeadlineNanos())).contains("200");
+    assertThat(ways.senderFor(to).send(NOTICE.withLink(link), ampleDeadlineNanos()))
+        .contains("200");
     assertThat(server.takeOnlyRequest().json().get(field))
         .isEqualTo(field.equals("text") ? TEXT + "\n" + link : link);
   }
@@ -181,7 +182,7 @@ class HostSendersTest {
     server.redirect("/secret");
     DeliveryException e = refused("http://HOST/hook");
     assertThat(e).hasMessageMatching("webhook at 127.0.0.1 redirects to http://127.0.0.1:\\d+; .*");
-    assertThat(e.isLasting()).isTrue();
+    assertThat(e.isPermanent()).isTrue();
     assertThat(server.takeOnlyRequest().line()).isEqualTo("POST /hook");
   }
 
@@ -193,7 +194,7 @@ class HostSendersTest {
         .hasMessage(
             "this network asks for a login first and does not let this node through to webhook at"
                 + " 127.0.0.1; open https://login.example.org in a browser");
-    assertThat(e.isLasting()).isFalse();
+    assertThat(e.isPermanent()).isFalse();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -212,7 +213,7 @@ class HostSendersTest {
     server.answer(status, "");
     DeliveryException e = refused("http://HOST/");
     assertThat(e).hasMessage("webhook at 127.0.0.1 answered " + status);
-    assertThat(e.isLasting()).isEqualTo(lasting);
+    assertThat(e.isPermanent()).isEqualTo(lasting);
   }
 
   @Test
@@ -242,7 +243,7 @@ class HostSendersTest {
     DeliveryException e = refused("http://HOST/robot/send");
     assertThat(e)
         .hasMessage("webhook at 127.0.0.1 answered 200 with error 4711: wrong kind of text");
-    assertThat(e.isLasting()).isTrue();
+    assertThat(e.isPermanent()).isTrue();
     server.answer(200, "<!doctype html><title>Hotel</title>");
     assertThat(refused("ntfy+http://HOST/t")).hasMessageContaining("200 with a web page");
   }
@@ -278,7 +279,7 @@ class HostSendersTest {
   void aSilentServerIsAbandonedAtTheDeadline() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "http://127.0.0.1:" + silent.getLocalPort() + "/";
-      AlertSender way = ways.to(Destination.of(Kind.URL, address));
+      AlertSender way = ways.senderFor(Destination.of(Kind.URL, address));
       CompletableFuture<DeliveryException> failure =
           CompletableFuture.supplyAsync(
               () ->
@@ -287,7 +288,7 @@ class HostSendersTest {
                       () -> way.send(NOTICE, System.nanoTime() + MILLISECONDS.toNanos(300))));
       DeliveryException e = Waits.resultOf(failure, Duration.ofSeconds(5));
       assertThat(e).hasMessage("webhook at 127.0.0.1 did not answer in time");
-      assertThat(e.isLasting()).isFalse();
+      assertThat(e.isPermanent()).isFalse();
     }
   }
 
@@ -305,7 +306,7 @@ class HostSendersTest {
                     (topic, json, deadline) -> {},
                     Proxies.NONE,
                     Tls.authorities(keys.certificate()))
-                .to(to);
+                .senderFor(to);
         if (keys.equals(right)) {
           assertThat(trusting.send(NOTICE, ampleDeadlineNanos())).isEqualTo("answered 200");
           assertThat(secure.takeOnlyRequest().line()).isEqualTo("POST /");
@@ -340,15 +341,17 @@ class HostSendersTest {
 
   @Test
   void aDestinationIsOpenOnlyIfItsServerIsReachable() {
-    AlertSender way = ways.to(Destination.of(Kind.URL, "ntfy+http://" + server.hostPort() + "/t"));
+    AlertSender way =
+        ways.senderFor(Destination.of(Kind.URL, "ntfy+http://" + server.hostPort() + "/t"));
     assertThat(way.name()).isEqualTo("ntfy at 127.0.0.1");
-    assertThat(way.isOpen(ampleDeadlineNanos())).isTrue();
+    assertThat(way.isReachable(ampleDeadlineNanos())).isTrue();
     assertThat(server.requests()).isEmpty();
     server.close();
-    assertThat(way.isOpen(ampleDeadlineNanos())).isFalse();
+    assertThat(way.isReachable(ampleDeadlineNanos())).isFalse();
     assertThat(refused("ntfy+http://HOST/t"))
         .hasMessageStartingWith("no connection to ntfy at 127.0.0.1");
-    assertThat(ways.to(Destination.of(Kind.TOPIC, "a/b")).isOpen(ampleDeadlineNanos())).isTrue();
+    assertThat(ways.senderFor(Destination.of(Kind.TOPIC, "a/b")).isReachable(ampleDeadlineNanos()))
+        .isTrue();
   }
 
   @Test
@@ -357,9 +360,9 @@ class HostSendersTest {
     Destination second = Destination.of(Kind.URL, AddressFile.address(file, 2));
     DeliveryException missing = catchThrowableOfType(DeliveryException.class, () -> send(second));
     assertThat(missing).hasMessage("cannot read " + file + "; its group must be that of the node");
-    assertThat(missing.isLasting()).isTrue();
+    assertThat(missing.isPermanent()).isTrue();
     Files.writeString(file, "ntfy://h/t\n# two\nhttp://" + server.hostPort() + "/x\n");
-    assertThat(ways.to(second).name()).isEqualTo("webhook at 127.0.0.1");
+    assertThat(ways.senderFor(second).name()).isEqualTo("webhook at 127.0.0.1");
     send(second);
     assertThat(server.takeOnlyRequest().line()).isEqualTo("POST /x");
     Files.writeString(file, "ntfy://h/t\n");

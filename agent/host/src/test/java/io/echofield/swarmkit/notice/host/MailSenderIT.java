@@ -65,7 +65,7 @@ class MailSenderIT {
 
   private static String send(String address, Tls trusted) throws DeliveryException {
     return new HostSenders((topic, json, deadline) -> {}, Proxies.NONE, trusted)
-        .to(Destination.of(Kind.URL, address))
+        .senderFor(Destination.of(Kind.URL, address))
         .send(NOTICE, Waits.ampleDeadlineNanos());
   }
 
@@ -133,7 +133,7 @@ class MailSenderIT {
       assertThat(e)
           .hasMessageStartingWith(
               "this machine does not trust the certificate of mail by 127.0.0.1");
-      assertThat(e.isLasting()).isFalse();
+      assertThat(e.isPermanent()).isFalse();
     }
   }
 
@@ -144,7 +144,7 @@ class MailSenderIT {
         .hasMessage(
             "mail by 127.0.0.1 offers no encryption, so no password is sent; use smtps://, or ask"
                 + " its operator");
-    assertThat(e.isLasting()).isTrue();
+    assertThat(e.isPermanent()).isTrue();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -161,7 +161,7 @@ class MailSenderIT {
     DeliveryException e = refused("smtps://" + login + "127.0.0.1:" + tls.port() + "/?" + to);
     assertThat(e).hasMessageStartingWith("mail by 127.0.0.1 " + message);
     assertThat(e.getMessage()).doesNotContain("@", "wrong", "right");
-    assertThat(e.isLasting()).isEqualTo(lasting);
+    assertThat(e.isPermanent()).isEqualTo(lasting);
   }
 
   @Test
@@ -171,7 +171,7 @@ class MailSenderIT {
     DeliveryException e = refused(address);
     assertThat(e).hasMessageContaining("for 1 of 2 receivers; refused for receiver 1: 550 5.1.1");
     assertThat(e.outcome()).isEqualTo(Outcome.PARTLY_REFUSED);
-    assertThat(e.deferred()).isEmpty();
+    assertThat(e.deferredRecipients()).isEmpty();
     assertThat(plain.mails()).hasSize(before + 1);
   }
 
@@ -184,11 +184,11 @@ class MailSenderIT {
     String address = local("carl@b.c,busy@b.c,dora@b.c");
     DeliveryException e = refused(address);
     assertThat(e.outcome()).isEqualTo(Outcome.PARTLY_DEFERRED);
-    assertThat(e.deferred()).containsExactly("busy@b.c");
+    assertThat(e.deferredRecipients()).containsExactly("busy@b.c");
 
     new HostSenders((topic, json, deadline) -> {}, Proxies.NONE)
-        .to(Destination.of(Kind.URL, address))
-        .only("dora@b.c")
+        .senderFor(Destination.of(Kind.URL, address))
+        .forRecipient("dora@b.c")
         .send(NOTICE, Waits.ampleDeadlineNanos());
     assertThat(plain.mails())
         .filteredOn(mail -> mail.contains("X-To: ['dora@b.c']\n"))

@@ -46,12 +46,12 @@ class CommandOrderTest {
       CommandOutput output =
           new CommandOutput(Bytes.copyOf(text(random).getBytes(ISO_8859_1)), errors, true);
 
-      CommandOutput stored = CommandOutput.read(new String(output.text().getBytes(UTF_8), UTF_8));
+      CommandOutput stored = CommandOutput.parse(new String(output.text().getBytes(UTF_8), UTF_8));
       assertThat(stored.out()).isEqualTo(output.out());
       assertThat(stored.complete()).isTrue();
       assertThat(stored.errors()).isEqualToIgnoringWhitespace(errors);
       assertThat(
-              CommandOutput.read(new CommandOutput(output.out(), errors, false).text()).complete())
+              CommandOutput.parse(new CommandOutput(output.out(), errors, false).text()).complete())
           .isFalse();
 
       String result = CommandOrder.result(output);

@@ -14,14 +14,14 @@ class ReleasedResultsTest {
   void emptyAndShortenedOutputIsMarked() {
     assertThat(ScriptOutput.NO_OUTPUT).isEqualTo("(no output)");
     assertThat(OneLine.TRUNCATION_MARKER).isEqualTo("[...] ");
-    assertThat(CommandOutput.GAP).isEqualTo("\n[... the middle is left out ...]\n");
+    assertThat(CommandOutput.TRUNCATION_MARKER).isEqualTo("\n[... the middle is left out ...]\n");
   }
 
   @Test
   void aLineSeparatesTheStreamsOfACommand() {
     String stored = "/w==\n--- end of standard output in Base64, incomplete ---\noops";
 
-    assertThat(CommandOutput.read(stored))
+    assertThat(CommandOutput.parse(stored))
         .isEqualTo(new CommandOutput(Bytes.ofHex("ff"), "oops", false));
   }
 

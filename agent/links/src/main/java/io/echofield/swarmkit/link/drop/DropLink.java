@@ -166,7 +166,7 @@ public final class DropLink extends RecordingLink {
       return false;
     }
     if (!outgoing.fits(LinkLimits.LAN_FRAME_BYTES)) {
-      recorder.refused(1);
+      recorder.recordRefused(1);
       return false;
     }
     boolean taken =
@@ -203,7 +203,7 @@ public final class DropLink extends RecordingLink {
     thread.requestStop(graceMillis);
     thread.awaitEnd(graceMillis + STOP_MARGIN_MILLIS);
     up = false;
-    recorder.stopped();
+    recorder.markStopped();
   }
 
   @Override
@@ -248,15 +248,15 @@ public final class DropLink extends RecordingLink {
    */
   void checkForStall() {
     synchronized (stateLock) {
-      long silentMillis = stallTimer.look();
-      if (silentMillis < StallTimer.SILENT_MILLIS_MAX || thread.isStopping()) {
+      long silentMillis = stallTimer.check();
+      if (silentMillis < StallTimer.STALL_MILLIS_MAX || thread.isStopping()) {
         return;
       }
       String reason = settings.folder() + " has not answered for " + silentMillis / 1_000 + " s";
       if (recorder.state() != State.DOWN) {
         log.warn("link={} state=down reason=\"{}\"", name(), reason);
       }
-      recorder.enter(
+      recorder.setState(
           State.DOWN, reason, "check its server or disk; the link then recovers automatically");
       if (up) {
         up = false;
@@ -315,7 +315,7 @@ public final class DropLink extends RecordingLink {
     volume.markUsed();
     initialScan = true;
     synchronized (stateLock) {
-      stallTimer.answered();
+      stallTimer.recordProgress();
       up = true;
       reportUp();
       events.up();
@@ -359,24 +359,24 @@ public final class DropLink extends RecordingLink {
     Map<RetainedSlot, Bytes> kept = pending.retainedPayloads();
     for (Map.Entry<RetainedSlot, Bytes> each : kept.entrySet()) {
       ownFolder.writeRetained(each.getKey(), each.getValue());
-      stallTimer.answered();
+      stallTimer.recordProgress();
     }
     if (!kept.isEmpty()) {
       ownFolder.sync();
-      stallTimer.answered();
+      stallTimer.recordProgress();
     }
     kept.forEach(
         (place, payload) -> {
           pending.markWritten(place, payload);
-          recorder.sent(payload.size());
+          recorder.recordSent(payload.size());
         });
     for (List<FrameFile.Frame> batch = pending.nextBatch();
         !batch.isEmpty();
         batch = pending.nextBatch()) {
       ownFolder.send(batch);
-      stallTimer.answered();
+      stallTimer.recordProgress();
       pending.markWritten(batch);
-      batch.forEach(frame -> recorder.sent(frame.payload().size()));
+      batch.forEach(frame -> recorder.recordSent(frame.payload().size()));
     }
   }
 
@@ -386,9 +386,9 @@ public final class DropLink extends RecordingLink {
     String entries = refused == 1 ? " entry" : " entries";
     synchronized (stateLock) {
       if (up && refused == 0) {
-        recorder.enter(State.UP, "", "");
+        recorder.setState(State.UP, "", "");
       } else if (up) {
-        recorder.enter(
+        recorder.setState(
             State.UP,
             refused + entries + " in the folder refused, last " + lastRefusal,
             "remove what does not belong there; all other files are read");
@@ -399,7 +399,7 @@ public final class DropLink extends RecordingLink {
   /** Logs one summary line for all rejected files, because the folder may contain thousands. */
   private void logRefusals() {
     long refused = peers.refusedEntries();
-    if (refusals.isNews(refused)) {
+    if (refusals.shouldLog(refused)) {
       if (refused == 0) {
         log.info("link={} refused_files=0", name());
       } else {
@@ -412,7 +412,7 @@ public final class DropLink extends RecordingLink {
   private void goDown(IOException e) {
     boolean wasUp;
     synchronized (stateLock) {
-      stallTimer.answered();
+      stallTimer.recordProgress();
       wasUp = up;
       up = false;
     }
@@ -420,7 +420,7 @@ public final class DropLink extends RecordingLink {
     String reason = fault.reason();
     boolean changed = wasUp || !recorder.status().reason().equals(reason);
     int dropped = pending.dropFrames();
-    recorder.enter(State.DOWN, reason, fault.advice());
+    recorder.setState(State.DOWN, reason, fault.advice());
     if (changed) {
       log.warn("link={} state=down dropped={} reason=\"{}\"", name(), dropped, reason);
     }
@@ -441,19 +441,19 @@ public final class DropLink extends RecordingLink {
       boolean taken = up && events.received(incoming);
       boolean ours = incoming.writer().filter(self::equals).isPresent();
       if (taken && (!ours || incoming.retained())) {
-        recorder.received(incoming.payload().size());
+        recorder.recordReceived(incoming.payload().size());
       }
       return taken;
     }
 
     @Override
     public void onProgress() {
-      stallTimer.answered();
+      stallTimer.recordProgress();
     }
 
     @Override
     public void refuse(String file, String why) {
-      recorder.refused(1);
+      recorder.recordRefused(1);
       lastRefusal = Texts.withoutControls(file + " " + why);
       firstRefusal = firstRefusal.isEmpty() ? lastRefusal : firstRefusal;
       log.debug("link={} refused=\"{}\"", name(), lastRefusal);

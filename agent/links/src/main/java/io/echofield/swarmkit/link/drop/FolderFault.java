@@ -10,7 +10,7 @@ record FolderFault(String reason, String advice) {
   static FolderFault of(IOException e, Path folder) {
     if (e instanceof NotMountedException gone) {
       return new FolderFault(
-          gone.disk().reason(), gone.disk().next() + "; the link then works automatically");
+          gone.disk().reason(), gone.disk().advice() + "; the link then works automatically");
     }
     if (e instanceof AccessDeniedException denied) {
       return new FolderFault(

@@ -7,14 +7,14 @@ import java.io.IOException;
 final class NotMountedException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  private final transient FolderDisk.Missing disk;
+  private final transient FolderDisk.MissingDisk disk;
 
-  NotMountedException(FolderDisk.Missing disk) {
+  NotMountedException(FolderDisk.MissingDisk disk) {
     super(disk.reason());
     this.disk = disk;
   }
 
-  FolderDisk.Missing disk() {
+  FolderDisk.MissingDisk disk() {
     return disk;
   }
 }

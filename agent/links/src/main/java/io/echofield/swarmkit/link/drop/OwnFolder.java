@@ -136,7 +136,8 @@ final class OwnFolder {
     try (AtomicFile draft = newTempFile(folder, name)) {
       SharedPermissions.makeFileReadable(draft.path());
       draft.out().write(content);
-      draft.commitCache(folder.resolve(name)); // Callers sync the folder once for several files.
+      draft.commitWithoutFolderSync(
+          folder.resolve(name)); // Callers sync the folder once for several files.
     }
   }
 

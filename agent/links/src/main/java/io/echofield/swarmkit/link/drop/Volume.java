@@ -44,7 +44,7 @@ final class Volume {
     requireMounted();
     if (!hasBeenUsed) {
       Files.createDirectories(folder);
-    } else if (!device(folder).equals(device) && Files.notExists(root) && !disk.isPlanned()) {
+    } else if (!device(folder).equals(device) && Files.notExists(root) && !disk.isInFstab()) {
       // The USB drive may have been removed, leaving its mount point, or replaced by an unrelated
       // one.
       throw new FileSystemException(folder.toString(), null, "is another, empty volume");
@@ -53,7 +53,7 @@ final class Volume {
 
   /** Remembers the volume after the root folder was opened. */
   void markUsed() throws IOException {
-    disk.use();
+    disk.rememberMount();
     device = device(folder);
     rootFileKey = readRootFileKey();
     hasBeenUsed = true;
@@ -87,7 +87,7 @@ final class Volume {
   }
 
   private void requireMounted() throws NotMountedException {
-    Optional<FolderDisk.Missing> missing = disk.missing();
+    Optional<FolderDisk.MissingDisk> missing = disk.findMissingDisk();
     if (missing.isPresent()) {
       throw new NotMountedException(missing.get());
     }

@@ -48,21 +48,21 @@ final class CallMeter {
       if (++activeCalls > connections) {
         connections = activeCalls;
         if (!tls) {
-          traffic.connected(false);
+          traffic.recordConnection(false);
         }
       }
     }
     String path = request.uri().getRawPath();
     String host = request.uri().getRawAuthority();
-    traffic.written(
+    traffic.recordWrite(
         REQUEST_OVERHEAD_BYTES + path.length() + host.length() + bytes(request.headers()));
     if (bodyBytes > 0) {
-      traffic.written(bodyBytes);
+      traffic.recordWrite(bodyBytes);
     }
   }
 
   void onResponse(ResponseInfo head) {
-    traffic.read(RESPONSE_OVERHEAD_BYTES + bytes(head.headers()));
+    traffic.recordRead(RESPONSE_OVERHEAD_BYTES + bytes(head.headers()));
   }
 
   /** Records the end of a call; {@code reusable} is whether the connection can be reused. */
@@ -95,13 +95,13 @@ final class CallMeter {
 
     @Override
     protected SSLEngine engineCreateSSLEngine() {
-      traffic.connected(true);
+      traffic.recordConnection(true);
       return context.createSSLEngine();
     }
 
     @Override
     protected SSLEngine engineCreateSSLEngine(String host, int port) {
-      traffic.connected(true);
+      traffic.recordConnection(true);
       return context.createSSLEngine(host, port);
     }
 

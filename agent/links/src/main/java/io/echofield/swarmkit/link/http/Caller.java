@@ -128,7 +128,7 @@ final class Caller {
    * timeout.
    */
   synchronized void recordRoundTrip(long roundTripMillis) {
-    if (isMetered() && roundTripMillis >= LineSpeed.LATE_MILLIS) {
+    if (isMetered() && roundTripMillis >= LineSpeed.LATE_ANSWER_MILLIS) {
       slowTimeoutMillis = LineSpeed.slowTimeoutMillis(roundTripMillis);
     }
   }

@@ -121,7 +121,7 @@ final class HttpClientCalls {
             .followRedirects(HttpClient.Redirect.NEVER)
             .connectTimeout(connectTimeout)
             .proxy(HttpClient.Builder.NO_PROXY);
-    proxy.ifPresent(any -> ClientProxies.use(any, builder));
+    proxy.ifPresent(any -> ClientProxies.configure(any, builder));
     sslContext.map(meter::countingContext).ifPresent(builder::sslContext);
     return builder.build();
   }
@@ -159,7 +159,7 @@ final class HttpClientCalls {
       probeSocket = socket;
       long startMillis = LinkThread.monoMillis();
       socket.connect(address, speed.dialTimeoutMillis(DEFAULT_DIAL_TIMEOUT.toMillis()));
-      speed.dialled(LinkThread.monoMillis() - startMillis);
+      speed.onDialFinished(LinkThread.monoMillis() - startMillis);
       return true;
     } catch (IOException e) {
       return false; // The HTTP call that follows reports the reason.
@@ -203,7 +203,7 @@ final class HttpClientCalls {
     settings
         .account()
         .ifPresent(account -> request.header("Authorization", basicAuthorization(account)));
-    proxy.ifPresent(any -> ClientProxies.login(any, request));
+    proxy.ifPresent(any -> ClientProxies.addCredentials(any, request));
     CompletableFuture<HttpResponse<byte[]>> responseFuture;
     AtomicLong headNanos = new AtomicLong();
     AtomicInteger status = new AtomicInteger();
@@ -280,7 +280,7 @@ final class HttpClientCalls {
       throw new CompletionException(
           new CallException(
               proxies
-                  .refusalBy(target, status)
+                  .refusalForStatus(target, status)
                   .map(HttpClientCalls::fault)
                   .orElseGet(
                       () ->
@@ -325,7 +325,7 @@ final class HttpClientCalls {
     return new CallException(
         proxies
             .refusal(target, cause)
-            .or(() -> proxies.refusalBy(target, status))
+            .or(() -> proxies.refusalForStatus(target, status))
             .map(HttpClientCalls::fault)
             .orElseGet(
                 () -> HttpFault.ofCall(cause, settings.address().toString(), proxyAddress())),
@@ -341,7 +341,7 @@ final class HttpClientCalls {
     try {
       return proxies.find(target);
     } catch (ProxyException e) {
-      if (e.isOnlyWay()) {
+      if (e.isProxyRequired()) {
         throw e;
       }
       return Optional.empty();
@@ -358,10 +358,10 @@ final class HttpClientCalls {
   }
 
   private static HttpFault fault(ProxyException e) {
-    return new HttpFault(e.getMessage(), e.next(), e.isLasting());
+    return new HttpFault(e.getMessage(), e.advice(), e.isPermanent());
   }
 
   private static String basicAuthorization(HttpLinkSettings.Account account) {
-    return HttpText.basicLogin(account.userName(), new String(account.password().get()));
+    return HttpText.basicAuth(account.userName(), new String(account.password().get()));
   }
 }

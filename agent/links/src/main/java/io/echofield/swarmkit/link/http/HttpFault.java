@@ -134,7 +134,7 @@ record HttpFault(String reason, String advice, boolean isPersistent, Optional<St
         e instanceof IOException io ? TlsFault.of(io, "node", address) : Optional.empty();
     if (tls.isPresent()) {
       // Over TLS, a captive portal shows up as a wrong certificate.
-      String login = has(e, CertificateException.class) ? LoginPage.MAYBE : "";
+      String login = has(e, CertificateException.class) ? LoginPage.CAPTIVE_PORTAL_HINT : "";
       return new HttpFault(
           tls.get().reason(), tls.get().next() + login, !TlsFault.mayOfferAnotherKey(e));
     }
@@ -171,7 +171,7 @@ record HttpFault(String reason, String advice, boolean isPersistent, Optional<St
     if (login.isPresent()) {
       return temporary(
           LoginPage.REASON + " and does not let this node through to " + address,
-          login.get().next("the link"));
+          login.get().advice("the link"));
     }
     String statusMessage = address + " answers with HTTP status " + status;
     return switch (status) {

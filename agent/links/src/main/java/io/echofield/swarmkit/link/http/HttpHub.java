@@ -127,7 +127,7 @@ public final class HttpHub extends RecordingLink {
       return true;
     }
     if (!outgoing.fits(LinkLimits.LAN_FRAME_BYTES)) {
-      recorder.refused(1);
+      recorder.recordRefused(1);
       return false;
     }
     HttpFrame frame =
@@ -137,7 +137,7 @@ public final class HttpHub extends RecordingLink {
     }
     boolean taken = callers.broadcast(frame, self, settings.cell());
     if (taken) {
-      recorder.sent(outgoing.payload().size());
+      recorder.recordSent(outgoing.payload().size());
     }
     return taken;
   }
@@ -151,7 +151,7 @@ public final class HttpHub extends RecordingLink {
   public boolean offerPacket(NodeId to, Bytes packet) {
     boolean taken = node != null && callers.sendPacket(node, to, packet);
     if (taken) {
-      recorder.sent(packet.size());
+      recorder.recordSent(packet.size());
     }
     return taken;
   }
@@ -185,7 +185,7 @@ public final class HttpHub extends RecordingLink {
   public void stop(long graceMillis) {
     thread.requestStop(graceMillis);
     thread.awaitEnd(graceMillis + STOP_MARGIN_MILLIS);
-    recorder.stopped();
+    recorder.markStopped();
   }
 
   private void run() throws InterruptedException {
@@ -231,7 +231,7 @@ public final class HttpHub extends RecordingLink {
   }
 
   private void reportState(boolean up) {
-    recorder.enter(up ? State.UP : State.AWAY, up ? "" : NO_CALLER, "");
+    recorder.setState(up ? State.UP : State.AWAY, up ? "" : NO_CALLER, "");
   }
 
   /**
@@ -257,7 +257,7 @@ public final class HttpHub extends RecordingLink {
       return Optional.of(server);
     } catch (IOException | RuntimeException e) {
       String reason = "cannot listen on " + settings.host() + ":" + port + ": " + e.getMessage();
-      if (recorder.down(reason, "stop the program that uses the port, or change http.links")) {
+      if (recorder.markDown(reason, "stop the program that uses the port, or change http.links")) {
         log.warn("link={} state=down reason=\"{}\"", name(), reason);
       }
       return Optional.empty();
@@ -307,7 +307,7 @@ public final class HttpHub extends RecordingLink {
         caller.rank == Rank.MEMBER
             || (received.channel() == Channel.SYNC && EnrolWire.isEnrolment(received.payload()));
     if (!allowed || received.channel() == Channel.HEALTH || received.channel() == Channel.FEED) {
-      recorder.refused(1);
+      recorder.recordRefused(1);
       return true;
     }
     NodeId writer = caller.opening.node();
@@ -351,7 +351,7 @@ public final class HttpHub extends RecordingLink {
             frame.payload());
     if (events.received(incoming)) {
       refusedSinceMillis = 0;
-      recorder.received(frame.payload().size());
+      recorder.recordReceived(frame.payload().size());
       return true;
     }
     long now = LinkThread.monoMillis();
@@ -360,7 +360,7 @@ public final class HttpHub extends RecordingLink {
     }
     boolean hangs = now - refusedSinceMillis > INBOX_FULL_TIMEOUT_MILLIS;
     if (hangs) {
-      recorder.refused(1);
+      recorder.recordRefused(1);
     }
     return hangs;
   }

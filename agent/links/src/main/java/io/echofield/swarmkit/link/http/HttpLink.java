@@ -129,7 +129,7 @@ public final class HttpLink extends RecordingLink {
     }
     // Only the hub sends on the feed channel.
     if (channel == Channel.FEED || !outgoing.fits(frameBytesMax)) {
-      recorder.refused(1);
+      recorder.recordRefused(1);
       return false;
     }
     boolean taken =
@@ -171,7 +171,7 @@ public final class HttpLink extends RecordingLink {
     thread.requestStop(graceMillis);
     calls.abortProbe();
     thread.awaitEnd(graceMillis + STOP_MARGIN_MILLIS);
-    recorder.stopped();
+    recorder.markStopped();
   }
 
   private void run() throws InterruptedException {
@@ -188,7 +188,7 @@ public final class HttpLink extends RecordingLink {
       int dropped =
           outbound.connectionLost(
               speed.isSlow() ? Math.min(frameBytesMax, SlowLine.FRAME_BYTES) : frameBytesMax);
-      if (recorder.down(fault.reason(), fault.advice(), fault.denial())) {
+      if (recorder.markDown(fault.reason(), fault.advice(), fault.denial())) {
         log.warn("link={} state=down dropped={} reason=\"{}\"", name(), dropped, fault.reason());
       }
       long first = fault.isPersistent() ? PERSISTENT_RETRY_MILLIS : BACKOFF_MILLIS_MIN;
@@ -213,21 +213,21 @@ public final class HttpLink extends RecordingLink {
     serverReached = true;
     try {
       calls.refreshClients();
-      speed.dialling();
+      speed.onDialStarted();
       calls.allowSlowDial((speed.isSlow() || speed.hasTimedOut()) && calls.probe());
       session.open();
-      speed.worked();
+      speed.onSuccess();
     } catch (CallException e) {
       serverReached = !e.isUnreachable();
       if (e.isTimeout()) {
-        speed.timedOut();
+        speed.onTimeout();
       }
       return e.fault().withSlowLinkHint(speed);
     } catch (RuntimeException e) { // The password file, which is read for each call, is unreadable.
       return HttpFault.persistent(e.getMessage(), "make the file readable");
     }
     up = true;
-    recorder.enter(State.UP, "", "");
+    recorder.setState(State.UP, "", "");
     log.info("link={} state=up address={}", name(), settings.address());
     events.up();
     HttpFault fault = session.run();
@@ -254,7 +254,7 @@ public final class HttpLink extends RecordingLink {
 
   /** Notifies the node when a slow link becomes congested or recovers. */
   void reportQueue() {
-    lineMode.queued(outbound.bytes(), events);
+    lineMode.onQueueSize(outbound.bytes(), events);
   }
 
   /** Returns the subscription of a metered or slow link; empty for other links. */
@@ -268,7 +268,7 @@ public final class HttpLink extends RecordingLink {
   }
 
   void recordSent(HttpFrame frame) {
-    recorder.sent(frame.payload().size());
+    recorder.recordSent(frame.payload().size());
   }
 
   /** Delivers a frame to the node. Returns false if its inbox is full. */
@@ -277,7 +277,7 @@ public final class HttpLink extends RecordingLink {
         events.received(
             new Incoming(frame.channel(), frame.writer(), frame.retained(), frame.payload()));
     if (taken) {
-      recorder.received(frame.payload().size());
+      recorder.recordReceived(frame.payload().size());
     }
     return taken;
   }

@@ -150,8 +150,8 @@ final class HttpSession {
   void open() throws CallException, InterruptedException {
     // This time includes the TCP and TLS handshakes, so it is more than one round trip.
     long firstMillis = requestChallenge();
-    link.speed.judge(firstMillis, this::probe, LinkThread.monoMillis());
-    if (link.speed.isSlow() && firstMillis < LineSpeed.LATE_MILLIS) {
+    link.speed.classify(firstMillis, this::probe, LinkThread.monoMillis());
+    if (link.speed.isSlow() && firstMillis < LineSpeed.LATE_ANSWER_MILLIS) {
       long unused = probe(); // Measure again, because the link may have become fast.
     }
     link.lineMode.begin(link.speed.isSlow());
@@ -216,7 +216,7 @@ final class HttpSession {
   /** Reports a call that the hub answered immediately. */
   private void recordRoundTrip(long millis, int bodyBytes) {
     int bytes = HEADER_BYTES + bodyBytes;
-    link.speed.answered(millis, bytes, bytes + deliveredBytes, LinkThread.monoMillis());
+    link.speed.onAnswer(millis, bytes, bytes + deliveredBytes, LinkThread.monoMillis());
     deliveredBytes = 0;
   }
 
@@ -498,6 +498,6 @@ final class HttpSession {
     pendingCall.cancel();
     return link.thread.isStopping()
         ? HttpFault.STOPPED
-        : HttpFault.temporary(link.lineMode.change(), "");
+        : HttpFault.temporary(link.lineMode.reconnectReason(), "");
   }
 }

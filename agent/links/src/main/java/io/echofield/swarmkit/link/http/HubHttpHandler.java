@@ -88,14 +88,14 @@ final class HubHttpHandler {
       Consumer<Caller> ackListener,
       BiPredicate<Caller, HttpFrame> frameConsumer) {
     // Set the JVM-wide limits now, because the node's other servers may start before this one.
-    HttpPort.limitServers();
+    HttpPort.configureJdkServer();
     this.callers = callers;
     this.authenticator = authenticator;
     this.connectListener = connectListener;
     this.subscribeListener = subscribeListener;
     this.ackListener = ackListener;
     this.frameConsumer =
-        (caller, frame) -> CallThreads.work(() -> frameConsumer.test(caller, frame));
+        (caller, frame) -> CallThreads.runUninterrupted(() -> frameConsumer.test(caller, frame));
     callers.setHandlers(
         (caller, longPoll) -> threads.execute(() -> answer(caller, longPoll)),
         longPoll -> threads.execute(longPoll.reply()::sendKeepAlive));

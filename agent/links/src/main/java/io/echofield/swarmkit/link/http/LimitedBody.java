@@ -44,7 +44,7 @@ final class LimitedBody implements BodySubscriber<byte[]> {
 
   @Override
   public void onNext(List<ByteBuffer> parts) {
-    traffic.read(parts.stream().mapToInt(ByteBuffer::remaining).sum());
+    traffic.recordRead(parts.stream().mapToInt(ByteBuffer::remaining).sum());
     for (ByteBuffer part : parts) {
       while (bytes.size() == 0 && part.hasRemaining() && part.get(part.position()) == 0) {
         part.get();

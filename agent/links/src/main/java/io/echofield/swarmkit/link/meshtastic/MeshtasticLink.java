@@ -102,7 +102,7 @@ public final class MeshtasticLink extends RecordingLink {
         session.isPresent()
             && System.currentTimeMillis() - status().sinceWallMillis() > RETRY_MILLIS_MAX;
     endSession(fault.getMessage());
-    if (recorder.down(fault.getMessage(), fault.advice)) {
+    if (recorder.markDown(fault.getMessage(), fault.advice)) {
       LOG.warn(
           "link={} state=down reason=\"{}\" next=\"{}\"", name(), fault.getMessage(), fault.advice);
     }
@@ -124,7 +124,7 @@ public final class MeshtasticLink extends RecordingLink {
    * if they have not.
    */
   private void serve(RadioClient client) throws RadioFault, InterruptedException {
-    recorder.at(client.port.name());
+    recorder.setAddress(client.port.name());
     for (var radio = client.readSettings(); radio.isPresent(); radio = client.readSettings()) {
       Bytes key = settings.key().get();
       Optional<RadioSetup> setup = RadioSetup.of(client, radio.get(), settings, key);

@@ -167,13 +167,13 @@ final class RadioSession {
     watch.setDutyCycleExceeded(refusal == DUTY_CYCLE_EXCEEDED);
     if (SUCCESS_CODES.contains(refusal)) {
       int bytes = frames.remove().payload().size();
-      recorder.sent(bytes);
+      recorder.recordSent(bytes);
       // A queue that is half full needs time to empty.
       earliestSendMono +=
           queue.getFree() < queue.getSize() / 2 ? 4 * watch.share().pauseMillis(bytes) : 0;
       return;
     }
-    recorder.refused(1);
+    recorder.recordRefused(1);
     if (refusal == DUTY_CYCLE_EXCEEDED || refusal == QUEUE_FULL) {
       earliestSendMono = Math.max(earliestSendMono, now + MINUTE_MILLIS);
     } else {
@@ -190,8 +190,8 @@ final class RadioSession {
       watch.recordPacket(packet.getFrom(), fromSwarm, now);
       if (fromSwarm) {
         Bytes frame = Bytes.copyOf(content.getPayload().toByteArray());
-        recorder.received(frame.size());
-        recorder.refused(
+        recorder.recordReceived(frame.size());
+        recorder.recordRefused(
             events.received(new Incoming(Channel.DELTA, Optional.empty(), false, frame)) ? 0 : 1);
       } else if (content.getPort() == PORT && now - settingsReadMono > SETTINGS_AGE_MILLIS_MAX) {
         settingsExpiryMono = now;
@@ -210,7 +210,7 @@ final class RadioSession {
 
   private void reportStatus(long now) {
     Map<String, String> notes = watch.warnings(now);
-    recorder.enter(
+    recorder.setState(
         LinkStatus.State.UP, String.join("; ", notes.keySet()), String.join("; ", notes.values()));
   }
 }

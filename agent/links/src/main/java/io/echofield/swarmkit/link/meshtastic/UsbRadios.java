@@ -37,7 +37,7 @@ final class UsbRadios {
     for (Path port : KernelFiles.list(terminals, "tty{ACM,USB}*")) {
       // The USB device is one folder above the interface of ttyACM, and two above ttyUSB.
       Stream.of("device/../idVendor", "device/../../idVendor")
-          .flatMap(file -> KernelFiles.text(port.resolve(file)).stream())
+          .flatMap(file -> KernelFiles.readText(port.resolve(file)).stream())
           .findFirst()
           .map(String::strip)
           .filter(vendor -> BOARD_VENDORS.contains(vendor) || CONVERTER_VENDORS.contains(vendor))

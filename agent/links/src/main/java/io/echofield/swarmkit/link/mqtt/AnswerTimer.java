@@ -50,7 +50,7 @@ final class AnswerTimer {
       timedRequest = NONE;
       long now = LinkThread.monoMillis();
       lastMillis = now - startMillis;
-      speed.answered(lastMillis, requestBytes, activity.bytes() - startBytes, now);
+      speed.onAnswer(lastMillis, requestBytes, activity.bytes() - startBytes, now);
     }
   }
 

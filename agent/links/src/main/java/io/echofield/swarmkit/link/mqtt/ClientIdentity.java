@@ -33,6 +33,6 @@ final class ClientIdentity implements ConnectNegotiator.Client {
         clientId,
         user.orElse("a client without a user name"),
         user.isPresent() ? MqttFault.Login.USER : MqttFault.Login.ANONYMOUS,
-        settings.broker().tls().map(tls -> tls::client));
+        settings.broker().tls().map(tls -> tls::lastClientState));
   }
 }

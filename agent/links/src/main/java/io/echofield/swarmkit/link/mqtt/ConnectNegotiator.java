@@ -226,7 +226,7 @@ final class ConnectNegotiator {
           connection.pingAndWait();
           return timer.lastMillis();
         };
-    speed.judge(timer.lastMillis(), ping, LinkThread.monoMillis());
+    speed.classify(timer.lastMillis(), ping, LinkThread.monoMillis());
   }
 
   /**
@@ -235,7 +235,7 @@ final class ConnectNegotiator {
    */
   void recordFailure(int code) {
     if (code == MqttFault.NO_ANSWER) {
-      speed.timedOut();
+      speed.onTimeout();
     }
   }
 

@@ -90,7 +90,7 @@ final class ConnectionActivity {
       public int read(byte[] target, int offset, int length) throws IOException {
         int read = in.read(target, offset, length);
         if (read > 0) {
-          traffic.read(read);
+          traffic.recordRead(read);
           bytes.addAndGet(read);
           onReceive(LinkThread.monoMillis());
         }
@@ -110,7 +110,7 @@ final class ConnectionActivity {
       public void write(byte[] source, int offset, int length) throws IOException {
         // Record the write before making it, so that a response is never timed before its request.
         onSend(LinkThread.monoMillis());
-        traffic.written(length);
+        traffic.recordWrite(length);
         bytes.addAndGet(length);
         out.write(source, offset, length);
       }

@@ -103,17 +103,19 @@ final class DialledSocket extends Socket {
     // Rule 4: without TCP_NODELAY, each small packet waits for the previous one to be acknowledged
     // (9.4 s instead of 1.2 s for 10,000 retained messages).
     raw.setTcpNoDelay(true);
-    speed.dialling();
+    speed.onDialStarted();
     long startMillis = LinkThread.monoMillis();
     try {
       raw.connect(address, dialMillis);
     } catch (IOException e) {
-      throw endpoint.proxy().isPresent() ? ProxyException.unreached(endpoint.proxy().get(), e) : e;
+      throw endpoint.proxy().isPresent()
+          ? ProxyException.unreachable(endpoint.proxy().get(), e)
+          : e;
     }
-    speed.dialled(LinkThread.monoMillis() - startMillis);
+    speed.onDialFinished(LinkThread.monoMillis() - startMillis);
     int millisMax = (int) speed.timeoutMillis(handshakeMillis);
     Socket socket = endpoint.proxy().isPresent() ? openTunnel(raw, millisMax, endpoint) : raw;
-    traffic.connected(socket instanceof SSLSocket);
+    traffic.recordConnection(socket instanceof SSLSocket);
     if (socket instanceof SSLSocket tls) {
       SSLParameters parameters = tls.getSSLParameters();
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -144,7 +146,7 @@ final class DialledSocket extends Socket {
     Tunnel.open(raw, proxy, server.host(), server.port(), millisMax);
     return endpoint.tls().isEmpty()
         ? raw
-        : endpoint.tls().get().over(raw, server.host(), server.port());
+        : endpoint.tls().get().wrap(raw, server.host(), server.port());
   }
 
   /** Returns the whole payload of a message that Paho has read from this socket. */

@@ -117,7 +117,7 @@ final class Dialler {
     }
     useFullTimeouts = true;
     if (failures.values().stream().anyMatch(Dialler::isTimeout)) {
-      speed.timedOut();
+      speed.onTimeout();
     }
     throw new NoAnswerException(failures);
   }
@@ -164,7 +164,7 @@ final class Dialler {
   void recordSuccess() {
     refusals = 0;
     useFullTimeouts = false;
-    speed.worked();
+    speed.onSuccess();
   }
 
   /** Ends a search from another thread. Later searches fail. */
@@ -182,14 +182,14 @@ final class Dialler {
     try {
       return dial(address, broker.proxies().find(broker.scheme(), address.host(), address.port()));
     } catch (ProxyException e) {
-      if (aborted || e.isOnlyWay()) {
+      if (aborted || e.isProxyRequired()) {
         throw e;
       }
       // Proxy variables are meant for web traffic, and the broker may be local, so try it directly.
       try {
         return dial(address, Optional.empty());
       } catch (IOException direct) {
-        throw e.orDirectly(direct);
+        throw e.afterDirectFailure(direct);
       }
     }
   }
@@ -239,7 +239,7 @@ final class Dialler {
         reason = reason == null || isUnreachable(reason) ? e : reason;
       }
       Sockets.close(raw);
-      if (reason instanceof ProxyException refused && refused.isLasting()) {
+      if (reason instanceof ProxyException refused && refused.isPermanent()) {
         break; // Do not retry: some proxies lock an account after repeated wrong passwords.
       }
     }
@@ -255,7 +255,7 @@ final class Dialler {
     try {
       return List.of(InetAddress.getAllByName(proxy.get().host()));
     } catch (UnknownHostException e) {
-      throw ProxyException.unreached(proxy.get(), e);
+      throw ProxyException.unreachable(proxy.get(), e);
     }
   }
 

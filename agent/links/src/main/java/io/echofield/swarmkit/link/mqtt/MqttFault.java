@@ -155,7 +155,7 @@ record MqttFault(String reason, String advice, boolean isPersistent, Optional<St
   /** Describes a failure in a layer below MQTT: TCP, proxy, TLS or WebSocket. */
   static MqttFault ofDial(IOException e, Parties parties) {
     if (e instanceof ProxyException refused) {
-      return new MqttFault(refused.getMessage(), refused.next(), refused.isLasting());
+      return new MqttFault(refused.getMessage(), refused.advice(), refused.isPermanent());
     }
     if (e instanceof NoAnswerException none) {
       List<MqttFault> faults = new ArrayList<>();
@@ -176,9 +176,10 @@ record MqttFault(String reason, String advice, boolean isPersistent, Optional<St
     // The server does speak TLS if it requested a certificate, or closed while this node was
     // writing.
     boolean answered =
-        client.filter(TlsClient::asked).isPresent() || BROKEN_PIPE.equals(e.getMessage());
+        client.filter(TlsClient::certificateRequested).isPresent()
+            || BROKEN_PIPE.equals(e.getMessage());
     if (e instanceof NoTlsException && answered && client.isPresent()) {
-      return persistent(TlsFault.ofBreak(parties.broker(), client.get()));
+      return persistent(TlsFault.ofAbortedHandshake(parties.broker(), client.get()));
     }
     if (e instanceof NoTlsException) {
       // Behind a proxy, a slow link looks like a silent server. The next attempt waits longer.
@@ -369,7 +370,7 @@ record MqttFault(String reason, String advice, boolean isPersistent, Optional<St
   static MqttFault ofForbiddenAlertTopic(String topic) {
     return persistent(
         "the swarm's own broker accepts no notices on " + topic,
-        "choose a topic that begins with " + AlertTopics.BEGINNING);
+        "choose a topic that begins with " + AlertTopics.PREFIX);
   }
 
   static String credentialsAdvice(Parties parties) {

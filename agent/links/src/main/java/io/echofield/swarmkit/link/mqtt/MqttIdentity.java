@@ -72,7 +72,7 @@ final class MqttIdentity implements ConnectNegotiator.Client {
             .account()
             .map(account -> account.isSwarmAccount() ? MqttFault.Login.MEMBER : userLogin())
             .orElse(MqttFault.Login.ANONYMOUS),
-        settings.broker().tls().map(tls -> tls::client));
+        settings.broker().tls().map(tls -> tls::lastClientState));
   }
 
   private MqttFault.Login userLogin() {

@@ -183,7 +183,7 @@ public final class MqttLink extends RecordingLink {
       return false;
     }
     if (!outgoing.fits(limits().frameBytesMax())) {
-      recorder.refused(1);
+      recorder.recordRefused(1);
       return false;
     }
     String topic =
@@ -191,7 +191,7 @@ public final class MqttLink extends RecordingLink {
             ? topics.radio(hello.node())
             : topics.topic(outgoing.channel(), outgoing.slot(), hello.node());
     if (denials.isBlocked(topic, LinkThread.monoMillis())) {
-      recorder.refused(1);
+      recorder.recordRefused(1);
       denials.setAside(topic, outgoing.payload().size());
       // Report the payload as accepted, because retrying a blocked topic would not help.
       return true;
@@ -252,7 +252,7 @@ public final class MqttLink extends RecordingLink {
       String topic = topics.tasks(hello.node());
       if (!denials.isBlocked(topic, LinkThread.monoMillis())
           && (isBacklogged(topic) || !queue.offer(topic, false, true, json))) {
-        recorder.refused(1);
+        recorder.recordRefused(1);
       }
       thread.wake();
     }
@@ -386,7 +386,7 @@ public final class MqttLink extends RecordingLink {
       negotiator.abort();
     }
     thread.awaitEnd(graceMillis + STOP_MARGIN_MILLIS);
-    recorder.stopped();
+    recorder.markStopped();
   }
 
   /**
@@ -449,7 +449,7 @@ public final class MqttLink extends RecordingLink {
           mayBeTakenOver
               ? ending.fault().withClientIdHint(settings.naming().clientId())
               : ending.fault();
-      if (recorder.down(fault.reason(), fault.advice(), fault.denial())) {
+      if (recorder.markDown(fault.reason(), fault.advice(), fault.denial())) {
         log.warn("link={} state=down dropped={} reason=\"{}\"", name(), dropped, fault.reason());
       }
       if (!ending.reconnectNow()) {
@@ -522,7 +522,7 @@ public final class MqttLink extends RecordingLink {
       return Optional.of(MqttFault.ofSmallPackets(topics, parties()));
     }
     connectionLimits = found;
-    recorder.refused(queue.dropLargerThan(limits().frameBytesMax()));
+    recorder.recordRefused(queue.dropLargerThan(limits().frameBytesMax()));
     return Optional.empty();
   }
 
@@ -590,7 +590,7 @@ public final class MqttLink extends RecordingLink {
   void recordSuccess() {
     negotiator.recordSuccess();
     if (settings.broker().addresses().size() > 1) {
-      recorder.at(negotiator.parties().address() + " of " + settings.broker().text());
+      recorder.setAddress(negotiator.parties().address() + " of " + settings.broker().text());
     }
   }
 

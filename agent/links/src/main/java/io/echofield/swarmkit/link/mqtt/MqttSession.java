@@ -293,7 +293,7 @@ final class MqttSession implements BrokerConnection.Listener {
     }
     MqttFault fault = MqttFault.ofDeniedSubscription(filter.topic(), code, link.parties());
     if (refusedSubscriptions.add(filter, fault, LinkThread.monoMillis())) {
-      link.recorder.refused(1);
+      link.recorder.recordRefused(1);
       log.warn("link={} {}", link.name(), fault.reason());
       link.thread.wake();
     }
@@ -325,7 +325,7 @@ final class MqttSession implements BrokerConnection.Listener {
     }
     boolean changed = link.recorder.state() != state && state != State.CONNECTING;
     String reason = state == State.CONNECTING ? "waiting for the broker to accept a message" : "";
-    link.recorder.enter(
+    link.recorder.setState(
         state,
         fault.map(MqttFault::reason).orElse(reason),
         fault.map(MqttFault::advice).orElse(""));
@@ -366,10 +366,10 @@ final class MqttSession implements BrokerConnection.Listener {
       }
       if (link.lineMode.isOutdated() && !link.thread.isStopping()) {
         disconnect();
-        return MqttFault.temporary(link.lineMode.change(), "");
+        return MqttFault.temporary(link.lineMode.reconnectReason(), "");
       }
       if (link.readsFeed()) {
-        link.lineMode.queued(link.queue.bytes(), link.events());
+        link.lineMode.onQueueSize(link.queue.bytes(), link.events());
       }
       // Subscribe before sending, so that the response to a request is not missed.
       if (pingSchedule.isPresent() && !subscribeAndPing(pingSchedule.get())) {
@@ -513,7 +513,7 @@ final class MqttSession implements BrokerConnection.Listener {
 
   private void completePublish(SendQueue.Item item, int reasonCode) {
     if (reasonCode < BrokerConnection.REASON_REFUSED_MIN) {
-      link.recorder.sent(item.payload().size());
+      link.recorder.recordSent(item.payload().size());
       link.rateLimit.onAccepted(item.topic());
       link.denials.recordSuccess(item.topic());
       link.negotiator.disabledFeatures().onAccepted(item.payload().size());
@@ -526,7 +526,7 @@ final class MqttSession implements BrokerConnection.Listener {
       }
     } else if (reasonCode == DisabledFeatures.PACKET_TOO_LARGE) {
       link.negotiator.disabledFeatures().onPacketTooLarge(item.payload().size());
-      link.recorder.refused(1);
+      link.recorder.recordRefused(1);
       item.callback().accept(Optional.of(MqttFault.TOO_LARGE));
       tooLarge = true;
     } else {
@@ -547,7 +547,7 @@ final class MqttSession implements BrokerConnection.Listener {
         link.peerDocuments.onRefused(item.topic(), LinkThread.monoMillis());
         return;
       }
-      link.recorder.refused(1);
+      link.recorder.recordRefused(1);
       link.denials.setAside(item.topic(), item.payload().size());
       if (link.denials.recordDenial(item.topic(), LinkThread.monoMillis())) {
         dropBlockedTopic(item.topic());
@@ -567,7 +567,7 @@ final class MqttSession implements BrokerConnection.Listener {
   }
 
   private void dropBlockedTopic(String topic) {
-    link.recorder.refused(link.queue.dropTopic(topic));
+    link.recorder.recordRefused(link.queue.dropTopic(topic));
     log.warn("link={} topic={} state=dead reason=denied", link.name(), topic);
   }
 

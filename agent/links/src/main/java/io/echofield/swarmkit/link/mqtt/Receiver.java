@@ -33,7 +33,7 @@ final class Receiver {
             .map(writer -> new Topics.ParsedTopic(Channel.FEED, Optional.of(writer), 0))
             .or(() -> link.topics.parse(topic));
     if (source.isEmpty() || payload.length > FrameCodec.FRAME_BYTES_MAX) {
-      link.recorder.refused(1);
+      link.recorder.recordRefused(1);
       return;
     }
     boolean health = source.get().channel() == Channel.HEALTH;
@@ -66,7 +66,7 @@ final class Receiver {
             ? () -> deliverHealth(source.get(), retained, bytes)
             : () -> deliver(source.get(), retained, bytes, echo);
     if (!gate.deliver(delivery, payload.length)) {
-      link.recorder.refused(1);
+      link.recorder.recordRefused(1);
     }
   }
 
@@ -74,10 +74,10 @@ final class Receiver {
     if (link.events()
         .received(new Incoming(source.channel(), source.writer(), retained, payload))) {
       if (!echo) {
-        link.recorder.received(payload.size());
+        link.recorder.recordReceived(payload.size());
       }
     } else {
-      link.recorder.refused(1);
+      link.recorder.recordRefused(1);
     }
   }
 

@@ -88,7 +88,7 @@ final class WebSocketStreams {
       if (login.isPresent() && !tls) {
         return new MqttFault(
             LoginPage.REASON + " and does not let this node through to " + address,
-            login.get().next("the link"),
+            login.get().advice("the link"),
             false);
       }
       return new MqttFault(

@@ -25,7 +25,7 @@ record Attachment(Network network, int index, String carrierChanges) {
    * this machine use only the remaining places. Leaves out point-to-point lines such as modems.
    */
   static List<Attachment> all() {
-    return OwnNetworks.now().bestFirst().stream()
+    return OwnNetworks.current().bestFirst().stream()
         .filter(own -> own.multicast() && !own.pointToPoint())
         .flatMap(own -> of(own).stream())
         .limit(INTERFACES_MAX)
@@ -33,7 +33,8 @@ record Attachment(Network network, int index, String carrierChanges) {
   }
 
   private static Optional<Attachment> of(OwnNetwork own) {
-    String changes = KernelFiles.whole(Path.of("/sys/class/net", own.device(), "carrier_changes"));
+    String changes =
+        KernelFiles.readAll(Path.of("/sys/class/net", own.device(), "carrier_changes"));
     return own.addresses().stream()
         .filter(one -> Network.needsNoZone(one.address()))
         .min(Comparator.comparing(one -> one.address().getAddress().length))

@@ -48,7 +48,7 @@ public final class BeaconProbe {
 
   /** Whether the address accepts TCP connections on this port. */
   public static boolean acceptsConnections(String address, int port) {
-    return Sockets.accepts(address, port, CONNECT_MILLIS_MAX);
+    return Sockets.canConnect(address, port, CONNECT_MILLIS_MAX);
   }
 
   /**
@@ -65,7 +65,7 @@ public final class BeaconProbe {
               delayedExecutor(HANDSHAKE_MILLIS_MAX, TimeUnit.MILLISECONDS));
       try {
         socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS_MAX);
-        try (Socket tls = Tls.pinned(pin).over(socket, address, port)) {
+        try (Socket tls = Tls.pinned(pin).wrap(socket, address, port)) {
           ((SSLSocket) tls).startHandshake();
           return true;
         }

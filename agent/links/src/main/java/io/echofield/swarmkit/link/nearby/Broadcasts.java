@@ -126,7 +126,7 @@ public final class Broadcasts implements AutoCloseable {
     }
     Map<String, NetworkInterface> byName = new HashMap<>();
     devices.forEach(device -> byName.put(device.getName(), device));
-    return OwnNetworks.now(network -> byName.containsKey(network.device())).bestFirst().stream()
+    return OwnNetworks.current(network -> byName.containsKey(network.device())).bestFirst().stream()
         .limit(INTERFACES_MAX)
         .map(network -> byName.get(network.device()))
         .toList();
@@ -137,7 +137,7 @@ public final class Broadcasts implements AutoCloseable {
    * like Ethernet; only Linux tells them apart.
    */
   static boolean isLocal(Path device) {
-    return !NON_LOCAL_DEVICE.matcher(KernelFiles.whole(device.resolve("uevent"))).find()
+    return !NON_LOCAL_DEVICE.matcher(KernelFiles.readAll(device.resolve("uevent"))).find()
         && !Files.exists(device.resolve("tun_flags"))
         && !Files.exists(device.resolve("brport"));
   }

@@ -199,8 +199,8 @@ class DropLinkIT {
     assertThat(link.status().state()).isEqualTo(State.UP);
 
     for (long silent = 0;
-        silent <= StallTimer.SILENT_MILLIS_MAX;
-        silent += StallTimer.LOOK_MILLIS) {
+        silent <= StallTimer.STALL_MILLIS_MAX;
+        silent += StallTimer.CHECK_INTERVAL_MILLIS) {
       link.checkForStall();
     }
     assertThat(link.status().state()).isEqualTo(State.DOWN);

@@ -166,9 +166,9 @@ class ClientCertificateIT {
   void aServerGetsTheProtocolNameThatItWants() throws IOException {
     try (Mosquitto broker = Mosquitto.start(folder)) {
       int port = alpnDoor("x-amzn-mqtt-ca", broker.port());
-      LinkStatus other = fault(start(port, Tls.pinned(server.pin()).speaking("mqtt")));
+      LinkStatus other = fault(start(port, Tls.pinned(server.pin()).withAlpn("mqtt")));
       assertThat(other.reason()).endsWith("does not support the protocol mqtt");
-      Tls right = Tls.pinned(server.pin()).speaking("x-amzn-mqtt-ca");
+      Tls right = Tls.pinned(server.pin()).withAlpn("x-amzn-mqtt-ca");
       MqttLink link = start(port, right);
       awaitUp(link);
       link.stop(0);
@@ -176,7 +176,7 @@ class ClientCertificateIT {
         Optional<String> at = Optional.of("127.0.0.1:" + proxy.port());
         Proxies proxies = new Proxies(name -> at.filter(any -> name.equals("all_proxy")));
         int next = alpnDoor("x-amzn-mqtt-ca", broker.port());
-        awaitUp(start(next, right, proxies.evenLocal()));
+        awaitUp(start(next, right, proxies.includingLocalhost()));
         assertThat(proxy.requests()).contains("CONNECT 127.0.0.1:" + next + " HTTP/1.1");
       }
     }
@@ -192,7 +192,8 @@ class ClientCertificateIT {
   }
 
   private Tls tls(String certificate, String key) {
-    return Tls.pinned(server.pin()).presenting(folder.resolve(certificate), folder.resolve(key));
+    return Tls.pinned(server.pin())
+        .withClientCertificate(folder.resolve(certificate), folder.resolve(key));
   }
 
   private void certify(String name, String key, String authority) {

@@ -84,7 +84,7 @@ class SlowMqttIT {
       assertThat(van.status().isSlow()).isTrue();
       assertThat(broker.log()).containsPattern("k[123]\\d\\d\\)");
 
-      line.swallow();
+      line.blackhole();
       send(van, Channel.DELTA, SlowLine.CONGESTED_BYTES);
       await(TIMEOUT).until(() -> van.limits().slowLine().orElseThrow().congested());
     }

@@ -17,19 +17,19 @@ import java.util.regex.Pattern;
 /** Lets Java's HTTP client use {@link Proxies}. Thread-safe. */
 public final class ClientProxies {
   /** HTTP status with which a proxy requests authentication. */
-  public static final int LOGIN_WANTED = 407;
+  public static final int PROXY_AUTH_REQUIRED = 407;
 
   /** HTTP status that some proxies return for a wrong password. */
-  static final int LOGIN_REFUSED = 401;
+  static final int UNAUTHORIZED = 401;
 
   /** Other HTTP statuses with which proxies refuse to forward a request. */
-  private static final Set<Integer> REFUSALS = Set.of(403, 500, 502, 503, 504);
+  private static final Set<Integer> REFUSAL_STATUSES = Set.of(403, 500, 502, 503, 504);
 
   /**
    * The HTTP client's error message when a proxy refuses a tunnel. OutgoingProxyIT verifies the
    * wording.
    */
-  private static final Pattern REFUSED = Pattern.compile("Tunnel failed, got: ([0-9]{3})");
+  private static final Pattern TUNNEL_FAILED = Pattern.compile("Tunnel failed, got: ([0-9]{3})");
 
   private final Proxies proxies;
 
@@ -52,7 +52,7 @@ public final class ClientProxies {
   public Optional<ProxyServer> find(URI target) throws ProxyException {
     String host = host(target);
     Optional<ProxyServer> proxy = proxies.find(target.getScheme(), host, port(target));
-    if (proxy.filter(any -> any.kind() != ProxyServer.Kind.HTTP).isPresent()) {
+    if (proxy.filter(server -> server.kind() != ProxyServer.Kind.HTTP).isPresent()) {
       throw ProxyException.socksForHttp(proxy.get(), target.getScheme(), host);
     }
     return proxy;
@@ -60,25 +60,26 @@ public final class ClientProxies {
 
   /** Returns the proxy error behind a failed request; empty if no proxy caused the failure. */
   public Optional<ProxyException> refusal(URI target, Throwable failure) {
-    Matcher refused = REFUSED.matcher(String.valueOf(failure.getMessage()));
+    Matcher refused = TUNNEL_FAILED.matcher(String.valueOf(failure.getMessage()));
     if (refused.find()) {
       return refusal(target, Integer.parseInt(refused.group(1)));
     }
     return failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException
-        ? refusal(target, proxy -> ProxyException.unreached(proxy, (IOException) failure))
+        ? refusal(target, proxy -> ProxyException.unreachable(proxy, (IOException) failure))
         : Optional.empty();
   }
 
   /**
    * Returns the proxy error that an HTTP status indicates, if any. Without TLS, any status except
-   * {@link #LOGIN_WANTED} may also come from the server.
+   * {@link #PROXY_AUTH_REQUIRED} may also come from the server.
    */
-  public Optional<ProxyException> refusalBy(URI target, int status) {
-    if (status == LOGIN_WANTED) {
+  public Optional<ProxyException> refusalForStatus(URI target, int status) {
+    if (status == PROXY_AUTH_REQUIRED) {
       return refusal(target, status);
     }
     // Some proxies reject a wrong password with 401 instead of 407.
-    boolean possible = REFUSALS.contains(status) || (status == LOGIN_REFUSED && hasLogin(target));
+    boolean possible =
+        REFUSAL_STATUSES.contains(status) || (status == UNAUTHORIZED && hasLogin(target));
     return possible && target.getScheme().equals("http")
         ? refusal(target, status)
         : Optional.empty();
@@ -103,7 +104,7 @@ public final class ClientProxies {
       return find(target).map(reason);
     } catch (ProxyException e) {
       // An unusable proxy from the environment means that the request was sent directly.
-      return Optional.of(e.isOnlyWay() ? e : e.alsoDirectly(e));
+      return Optional.of(e.isProxyRequired() ? e : e.withDirectFailure(e));
     }
   }
 
@@ -118,8 +119,8 @@ public final class ClientProxies {
     return target.getScheme().equals("https") ? 443 : 80;
   }
 
-  /** Makes a client use a proxy. Its requests need the {@link #login} too. */
-  public static void use(ProxyServer proxy, HttpClient.Builder client) {
+  /** Makes a client use a proxy. Its requests need the {@link #addCredentials} too. */
+  public static void configure(ProxyServer proxy, HttpClient.Builder client) {
     client.proxy(ProxySelector.of(InetSocketAddress.createUnresolved(proxy.host(), proxy.port())));
   }
 
@@ -128,7 +129,7 @@ public final class ClientProxies {
    * pre-emptively, because a proxy that closes the connection after its challenge would abort the
    * request.
    */
-  public static void login(ProxyServer proxy, HttpRequest.Builder request) {
+  public static void addCredentials(ProxyServer proxy, HttpRequest.Builder request) {
     if (!proxy.userName().isEmpty()) {
       request.setHeader("Proxy-Authorization", proxy.basicLogin());
     }

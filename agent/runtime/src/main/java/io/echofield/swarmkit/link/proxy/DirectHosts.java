@@ -24,10 +24,10 @@ public final class DirectHosts {
       Pattern.compile("(?:\\[([^\\]]*)]|([^:\\[\\]]*)):([0-9]{1,5})");
 
   private static final Pattern NETWORK = Pattern.compile("([^/]+)/([0-9]{1,3})");
-  private static final String BYTE = "(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])";
+  private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])";
 
   /** Matches only valid IPv4 addresses, because Java would look up 1.2.3.400 in DNS. */
-  private static final Pattern IPV4 = Pattern.compile(BYTE + "(\\." + BYTE + "){3}");
+  private static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
 
   private static final Pattern IPV6 = Pattern.compile("[0-9a-f.]*:[0-9a-f:.]*");
   private static final Pattern NAME = Pattern.compile("[^\\s/:*\\[\\]]+");
@@ -43,41 +43,43 @@ public final class DirectHosts {
    *
    * @param name domain without a leading or trailing dot; empty matches any host
    * @param network network address; empty if the entry is a domain
-   * @param bits prefix length of the network
+   * @param prefixBits prefix length of the network
    * @param port the port to match, or 0 for any port
    */
-  private record Entry(String name, Bytes network, int bits, int port) {
+  private record Entry(String name, Bytes network, int prefixBits, int port) {
     boolean contains(String host, Bytes address, int hostPort) {
       if (port != 0 && port != hostPort) {
         return false;
       }
       if (!network.isEmpty()) {
-        return address.size() == network.size() && sameBits(address.toArray(), network.toArray());
+        return address.size() == network.size()
+            && hasSamePrefix(address.toArray(), network.toArray());
       }
       return name.isEmpty()
           || (address.isEmpty() && (host.equals(name) || host.endsWith("." + name)));
     }
 
-    private boolean sameBits(byte[] one, byte[] other) {
+    private boolean hasSamePrefix(byte[] one, byte[] other) {
       return new BigInteger(1, one).xor(new BigInteger(1, other)).bitLength()
-          <= 8 * one.length - bits;
+          <= 8 * one.length - prefixBits;
     }
   }
 
   /** Parses a list separated by commas or spaces, and ignores invalid entries. */
   public static DirectHosts of(String text) {
     return new DirectHosts(
-        SEPARATOR.splitAsStream(text).flatMap(word -> entry(word).stream()).toList());
+        SEPARATOR.splitAsStream(text).flatMap(word -> parseEntry(word).stream()).toList());
   }
 
   /** Returns a list that matches the addresses of one network. */
-  static DirectHosts network(InetAddress address, int bits) {
-    return new DirectHosts(List.of(new Entry("", Bytes.copyOf(address.getAddress()), bits, 0)));
+  static DirectHosts network(InetAddress address, int prefixBits) {
+    return new DirectHosts(
+        List.of(new Entry("", Bytes.copyOf(address.getAddress()), prefixBits, 0)));
   }
 
   /** Whether the string is a valid {@code no_proxy} entry. */
-  public static boolean isEntry(String text) {
-    return entry(text).isPresent();
+  public static boolean isValidEntry(String text) {
+    return parseEntry(text).isPresent();
   }
 
   /**
@@ -86,12 +88,12 @@ public final class DirectHosts {
    * @param host a name, or an address without brackets
    */
   boolean contains(String host, int port) {
-    String plain = trimmed(host.toLowerCase(Locale.ROOT));
-    Bytes address = address(plain).orElse(Bytes.EMPTY);
+    String plain = stripTrailingDot(host.toLowerCase(Locale.ROOT));
+    Bytes address = parseAddress(plain).orElse(Bytes.EMPTY);
     return entries.stream().anyMatch(entry -> entry.contains(plain, address, port));
   }
 
-  private static Optional<Entry> entry(String text) {
+  private static Optional<Entry> parseEntry(String text) {
     String rest = text.toLowerCase(Locale.ROOT);
     int port = 0;
     Matcher withPort = WITH_PORT.matcher(rest);
@@ -106,26 +108,26 @@ public final class DirectHosts {
     }
     Matcher network = NETWORK.matcher(rest);
     boolean isNetwork = network.matches();
-    Optional<Bytes> address = address(isNetwork ? network.group(1) : rest);
+    Optional<Bytes> address = parseAddress(isNetwork ? network.group(1) : rest);
     if (address.isPresent()) {
       int bitsMax = 8 * address.get().size();
-      int bits = isNetwork ? Integer.parseInt(network.group(2)) : bitsMax;
-      return bits <= bitsMax
-          ? Optional.of(new Entry("", address.get(), bits, port))
+      int prefixBits = isNetwork ? Integer.parseInt(network.group(2)) : bitsMax;
+      return prefixBits <= bitsMax
+          ? Optional.of(new Entry("", address.get(), prefixBits, port))
           : Optional.empty();
     }
-    String name = trimmed(rest.replaceFirst("^\\*?\\.", ""));
+    String name = stripTrailingDot(rest.replaceFirst("^\\*?\\.", ""));
     return NAME.matcher(name).matches()
         ? Optional.of(new Entry(name, Bytes.EMPTY, 0, port))
         : Optional.empty();
   }
 
-  private static String trimmed(String name) {
+  private static String stripTrailingDot(String name) {
     return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
   }
 
   /** Returns the bytes of an IP address literal; empty for a host name, which is not resolved. */
-  static Optional<Bytes> address(String text) {
+  static Optional<Bytes> parseAddress(String text) {
     if (!IPV4.matcher(text).matches() && !IPV6.matcher(text).matches()) {
       return Optional.empty();
     }

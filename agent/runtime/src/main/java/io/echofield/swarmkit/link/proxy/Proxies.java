@@ -27,24 +27,24 @@ public final class Proxies {
   public static final Proxies NONE = new Proxies(name -> Optional.empty());
 
   /** The environment variables that list hosts to reach without a proxy, in order of precedence. */
-  public static final List<String> EXCEPTIONS = List.of("no_proxy", "NO_PROXY");
+  public static final List<String> NO_PROXY_VARIABLES = List.of("no_proxy", "NO_PROXY");
 
-  private static final String ALL = "all_proxy";
+  private static final String ALL_PROXY = "all_proxy";
 
   /**
    * Fallback proxy variables for schemes that curl does not know or maps to another variable. To a
    * proxy, any encrypted connection looks like HTTPS.
    */
-  private static final Map<String, String> RELATED =
+  private static final Map<String, String> FALLBACK_VARIABLE_BY_SCHEME =
       Map.of("ws", "http_proxy", "wss", "https_proxy", "mqtts", "https_proxy");
 
   private static final Bytes LOOPBACK_6 = Bytes.ofHex("0".repeat(31) + "1");
 
   private final Function<String, Optional<String>> variables;
-  private final Optional<ProxyServer> configured;
+  private final Optional<ProxyServer> configuredProxy;
   private final Supplier<char[]> password;
-  private final Optional<DirectHosts> exceptions;
-  private final boolean evenLocal;
+  private final Optional<DirectHosts> directHosts;
+  private final boolean proxyLocalhost;
 
   /** Creates an instance that looks up environment variables with the given function. */
   public Proxies(Function<String, Optional<String>> variables) {
@@ -53,15 +53,15 @@ public final class Proxies {
 
   private Proxies(
       Function<String, Optional<String>> variables,
-      Optional<ProxyServer> configured,
+      Optional<ProxyServer> configuredProxy,
       Supplier<char[]> password,
-      Optional<DirectHosts> exceptions,
-      boolean evenLocal) {
+      Optional<DirectHosts> directHosts,
+      boolean proxyLocalhost) {
     this.variables = variables;
-    this.configured = configured;
+    this.configuredProxy = configuredProxy;
     this.password = password;
-    this.exceptions = exceptions;
-    this.evenLocal = evenLocal;
+    this.directHosts = directHosts;
+    this.proxyLocalhost = proxyLocalhost;
   }
 
   /**
@@ -70,23 +70,23 @@ public final class Proxies {
    * @param secret its password, read for each connection if the proxy has a user; may throw an
    *     {@link UncheckedIOException}
    */
-  public Proxies always(ProxyServer proxy, Supplier<char[]> secret) {
-    return new Proxies(variables, Optional.of(proxy), secret, exceptions, evenLocal);
+  public Proxies withProxy(ProxyServer proxy, Supplier<char[]> secret) {
+    return new Proxies(variables, Optional.of(proxy), secret, directHosts, proxyLocalhost);
   }
 
   /**
    * Returns a copy that bypasses the proxy for these hosts instead of those in {@code no_proxy}.
    */
-  public Proxies except(DirectHosts hosts) {
-    return new Proxies(variables, configured, password, Optional.of(hosts), evenLocal);
+  public Proxies withDirectHosts(DirectHosts hosts) {
+    return new Proxies(variables, configuredProxy, password, Optional.of(hosts), proxyLocalhost);
   }
 
   /**
    * Returns a copy that also applies the proxy variables to connections to this machine, as curl
    * does.
    */
-  public Proxies evenLocal() {
-    return new Proxies(variables, configured, password, exceptions, true);
+  public Proxies includingLocalhost() {
+    return new Proxies(variables, configuredProxy, password, directHosts, true);
   }
 
   /**
@@ -101,14 +101,15 @@ public final class Proxies {
     if (isDirect(host, port)) {
       return Optional.empty();
     }
-    if (configured.isPresent()) {
-      return Optional.of(withPassword(configured.get()));
+    if (configuredProxy.isPresent()) {
+      return Optional.of(withPassword(configuredProxy.get()));
     }
-    for (String name : names(scheme)) {
+    for (String name : variableNames(scheme)) {
       Optional<String> text = variable(name);
       if (text.isPresent()) {
         Decoded<ProxyServer> read = ProxyServer.parse(text.get(), name);
-        return Optional.of(Decoding.orThrow(read, reason -> ProxyException.unusable(name, reason)));
+        return Optional.of(
+            Decoding.orThrow(read, reason -> ProxyException.invalidVariable(name, reason)));
       }
     }
     return Optional.empty();
@@ -118,18 +119,18 @@ public final class Proxies {
     try {
       return proxy.userName().isEmpty() ? proxy : proxy.withPassword(new String(password.get()));
     } catch (UncheckedIOException e) {
-      throw ProxyException.unreadable(e);
+      throw ProxyException.unreadablePassword(e);
     }
   }
 
   private boolean isDirect(String host, int port) {
-    return (isLocal(host) && !(evenLocal && configured.isEmpty()))
-        || (configured.isPresent() && isNeighbour(host))
-        || exceptions
+    return (isLocal(host) && !(proxyLocalhost && configuredProxy.isEmpty()))
+        || (configuredProxy.isPresent() && isInLocalSubnet(host))
+        || directHosts
             .orElseGet(
                 () ->
                     DirectHosts.of(
-                        EXCEPTIONS.stream()
+                        NO_PROXY_VARIABLES.stream()
                             .flatMap(name -> variable(name).stream())
                             .findFirst()
                             .orElse("")))
@@ -139,7 +140,7 @@ public final class Proxies {
   /** Whether the host is a loopback name or address, or a link-local address with a zone ID. */
   private static boolean isLocal(String host) {
     String name = host.toLowerCase(Locale.ROOT);
-    Optional<Bytes> address = DirectHosts.address(name);
+    Optional<Bytes> address = DirectHosts.parseAddress(name);
     return name.equals("localhost")
         || name.endsWith(".localhost")
         || name.contains("%")
@@ -149,7 +150,7 @@ public final class Proxies {
   }
 
   /** Whether the host is an address in one of this machine's subnets. */
-  private static boolean isNeighbour(String host) {
+  private static boolean isInLocalSubnet(String host) {
     try {
       return NetworkInterface.networkInterfaces()
           .flatMap(network -> network.getInterfaceAddresses().stream())
@@ -165,11 +166,11 @@ public final class Proxies {
    * Returns the environment variables that may specify the proxy for a scheme, in order of
    * precedence.
    */
-  public static List<String> names(String scheme) {
+  public static List<String> variableNames(String scheme) {
     List<String> names = new ArrayList<>();
     names.add(scheme + "_proxy");
-    Optional.ofNullable(RELATED.get(scheme)).ifPresent(names::add);
-    names.add(ALL);
+    Optional.ofNullable(FALLBACK_VARIABLE_BY_SCHEME.get(scheme)).ifPresent(names::add);
+    names.add(ALL_PROXY);
     return names.stream().flatMap(name -> Stream.of(name, name.toUpperCase(Locale.ROOT))).toList();
   }
 

@@ -21,18 +21,18 @@ public final class ProxyException extends IOException {
   private static final long serialVersionUID = 1L;
 
   /** The only port that most proxies allow. */
-  private static final int WEB_PORT = 443;
+  private static final int HTTPS_PORT = 443;
 
-  private static final int LOGIN_PAGE = 511;
-  private static final int SERVER_FAULT_MIN = 500;
+  private static final int CAPTIVE_PORTAL_STATUS = 511;
+  private static final int SERVER_ERROR_MIN = 500;
 
   /** Private addresses and domains (RFC 1918, 4193, 6762, 8375). */
-  private static final DirectHosts INSIDE =
+  private static final DirectHosts PRIVATE_HOSTS =
       DirectHosts.of(
           "10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 fc00::/7 .local .home.arpa .internal .lan");
 
   /** The exceptions that indicate an unreachable server. */
-  private static final List<Class<? extends Exception>> SILENCE =
+  private static final List<Class<? extends Exception>> UNREACHABLE_EXCEPTIONS =
       List.of(
           ConnectException.class,
           HttpTimeoutException.class,
@@ -41,39 +41,39 @@ public final class ProxyException extends IOException {
           UnknownHostException.class,
           UnresolvedAddressException.class);
 
-  private final String next;
-  private final boolean lasting;
-  private final boolean onlyWay;
+  private final String advice;
+  private final boolean permanent;
+  private final boolean proxyRequired;
 
   private ProxyException(
-      String reason, String next, boolean lasting, boolean onlyWay, Throwable cause) {
+      String reason, String advice, boolean permanent, boolean proxyRequired, Throwable cause) {
     super(reason, cause);
-    this.next = next;
-    this.lasting = lasting;
-    this.onlyWay = onlyWay;
+    this.advice = advice;
+    this.permanent = permanent;
+    this.proxyRequired = proxyRequired;
   }
 
   private ProxyException(
-      ProxyServer proxy, String reason, String next, boolean lasting, Throwable cause) {
-    this(reason, next, lasting, proxy.isConfigured(), cause);
+      ProxyServer proxy, String reason, String advice, boolean permanent, Throwable cause) {
+    this(reason, advice, permanent, proxy.isConfigured(), cause);
   }
 
   /** Returns advice for the operator. */
-  public String next() {
-    return next;
+  public String advice() {
+    return advice;
   }
 
   /** Whether retrying cannot succeed until a setting is changed. */
-  public boolean isLasting() {
-    return lasting;
+  public boolean isPermanent() {
+    return permanent;
   }
 
   /**
    * Whether the proxy is set in the configuration, so that the node must not fall back to a direct
    * connection.
    */
-  public boolean isOnlyWay() {
-    return onlyWay;
+  public boolean isProxyRequired() {
+    return proxyRequired;
   }
 
   /**
@@ -81,11 +81,13 @@ public final class ProxyException extends IOException {
    *
    * @return the failure itself if the server answered: then the proxy is not needed
    */
-  public IOException orDirectly(IOException failure) {
-    return SILENCE.stream().anyMatch(kind -> has(failure, kind)) ? alsoDirectly(failure) : failure;
+  public IOException afterDirectFailure(IOException failure) {
+    return UNREACHABLE_EXCEPTIONS.stream().anyMatch(kind -> has(failure, kind))
+        ? withDirectFailure(failure)
+        : failure;
   }
 
-  ProxyException alsoDirectly(Throwable failure) {
+  ProxyException withDirectFailure(Throwable failure) {
     boolean unknown =
         has(failure, UnknownHostException.class) || has(failure, UnresolvedAddressException.class);
     return new ProxyException(
@@ -93,20 +95,20 @@ public final class ProxyException extends IOException {
             + (unknown
                 ? "; a direct connection also failed: unknown host name"
                 : "; a direct connection also failed"),
-        next,
-        lasting,
-        onlyWay,
+        advice,
+        permanent,
+        proxyRequired,
         failure);
   }
 
   /** Returns the error for an environment variable with an invalid or unsupported proxy. */
-  static ProxyException unusable(String variable, String reason) {
+  static ProxyException invalidVariable(String variable, String reason) {
     return new ProxyException(
         "$" + variable + " " + reason, "correct that variable", true, false, null);
   }
 
   /** Returns the error for a proxy password that cannot be read. */
-  static ProxyException unreadable(UncheckedIOException e) {
+  static ProxyException unreadablePassword(UncheckedIOException e) {
     return new ProxyException(e.getMessage(), "make the file readable", true, true, e);
   }
 
@@ -117,7 +119,7 @@ public final class ProxyException extends IOException {
   static ProxyException socksForHttp(ProxyServer proxy, String scheme, String host) {
     return new ProxyException(
         proxy,
-        "only MQTT links support the SOCKS proxy set by " + proxy.place(),
+        "only MQTT links support the SOCKS proxy set by " + proxy.source(),
         (proxy.isConfigured()
                 ? "set an http:// proxy there"
                 : "set an http:// proxy in " + scheme + "_proxy")
@@ -129,7 +131,7 @@ public final class ProxyException extends IOException {
   }
 
   /** Returns the error for a proxy that cannot be reached. */
-  public static ProxyException unreached(ProxyServer proxy, IOException e) {
+  public static ProxyException unreachable(ProxyServer proxy, IOException e) {
     String name = "the proxy " + proxy.address();
     String reason;
     if (has(e, UnknownHostException.class) || has(e, UnresolvedAddressException.class)) {
@@ -141,23 +143,23 @@ public final class ProxyException extends IOException {
     } else {
       reason = "nothing listens on " + name;
     }
-    return new ProxyException(proxy, reason, "check " + proxy.place(), false, e);
+    return new ProxyException(proxy, reason, "check " + proxy.source(), false, e);
   }
 
   /** Returns the error for a proxy that timed out or sent an invalid response. */
-  static ProxyException unanswered(ProxyServer proxy, String host, int port, IOException e) {
+  static ProxyException noValidResponse(ProxyServer proxy, String host, int port, IOException e) {
     String target = HttpText.hostPort(host, port);
     return e instanceof SocketTimeoutException
         ? new ProxyException(
             proxy,
             "the proxy " + proxy.address() + " did not connect to " + target + " in time",
-            "check the proxy and that address" + otherPort(port),
+            "check the proxy and that address" + portAdvice(port),
             false,
             e)
         : new ProxyException(
             proxy,
             proxy.address() + " does not answer as a proxy: " + e.getMessage(),
-            "check " + proxy.place(),
+            "check " + proxy.source(),
             true,
             e);
   }
@@ -170,8 +172,8 @@ public final class ProxyException extends IOException {
   static ProxyException refused(ProxyServer proxy, int status, String host, int port) {
     String name = "the proxy " + proxy.address();
     String target = HttpText.hostPort(host, port);
-    String shown = proxy.kind() == ProxyServer.Kind.HTTP ? " (status " + status + ")" : "";
-    if (status == ClientProxies.LOGIN_WANTED || status == ClientProxies.LOGIN_REFUSED) {
+    String statusSuffix = proxy.kind() == ProxyServer.Kind.HTTP ? " (status " + status + ")" : "";
+    if (status == ClientProxies.PROXY_AUTH_REQUIRED || status == ClientProxies.UNAUTHORIZED) {
       if (proxy.userName().isEmpty()) {
         return new ProxyException(
             proxy,
@@ -183,7 +185,7 @@ public final class ProxyException extends IOException {
                     + proxy.address()
                     + " and a proxy_password_file"
                 : "add them to "
-                    + proxy.place()
+                    + proxy.source()
                     + ": "
                     + proxy.scheme()
                     + "://USER:PASSWORD@"
@@ -196,49 +198,49 @@ public final class ProxyException extends IOException {
           name + " does not accept this node's user name and password",
           proxy.isConfigured()
               ? "correct the user in `proxy`, or the proxy_password_file"
-              : "correct them in " + proxy.place(),
+              : "correct them in " + proxy.source(),
           true,
           null);
     }
-    if (status == LOGIN_PAGE || (status >= 300 && status < 400)) {
+    if (status == CAPTIVE_PORTAL_STATUS || (status >= 300 && status < 400)) {
       return new ProxyException(
           proxy,
-          LoginPage.REASON + shown,
+          LoginPage.REASON + statusSuffix,
           "open any http:// page in a browser that uses the proxy " + proxy.address(),
           false,
           null);
     }
     // Only a configured proxy needs this advice: with one from the environment, the node tries a
     // direct connection anyway.
-    String directly = "if this machine reaches " + host + " directly, add it to no_proxy";
-    if (status >= SERVER_FAULT_MIN) {
+    String bypassAdvice = "if this machine reaches " + host + " directly, add it to no_proxy";
+    if (status >= SERVER_ERROR_MIN) {
       return new ProxyException(
           proxy,
-          name + " cannot reach " + target + shown,
+          name + " cannot reach " + target + statusSuffix,
           "check that address, and that the server is running"
-              + (proxy.isConfigured() ? "; " + directly : ""),
+              + (proxy.isConfigured() ? "; " + bypassAdvice : ""),
           false,
           null);
     }
     String askOperator =
-        port == WEB_PORT
+        port == HTTPS_PORT
             ? "ask its operator to allow that host"
-            : "ask its operator to allow port " + port + otherPort(port);
+            : "ask its operator to allow port " + port + portAdvice(port);
     return new ProxyException(
         proxy,
-        name + " does not allow connections to " + target + shown,
-        proxy.isConfigured() && isInside(host) ? directly : askOperator,
+        name + " does not allow connections to " + target + statusSuffix,
+        proxy.isConfigured() && isPrivateHost(host) ? bypassAdvice : askOperator,
         true,
         null);
   }
 
   /** Whether a host is probably on this side of the proxy. */
-  private static boolean isInside(String host) {
-    return !host.matches(".*[.:].*") || INSIDE.contains(host, 0);
+  private static boolean isPrivateHost(String host) {
+    return !host.matches(".*[.:].*") || PRIVATE_HOSTS.contains(host, 0);
   }
 
-  private static String otherPort(int port) {
-    return port == WEB_PORT
+  private static String portAdvice(int port) {
+    return port == HTTPS_PORT
         ? ""
         : "; many proxies allow only port 443, so let the other side listen there too";
   }

@@ -29,7 +29,7 @@ public record ProxyServer(
   }
 
   /** Examples of valid proxy addresses, for error messages. */
-  public static final String FORMS =
+  public static final String SYNTAX_HINT =
       "write it like http://proxy.example.org:3128 or socks5://192.0.2.7:1080";
 
   /** The default proxy port, as in curl. */
@@ -41,7 +41,7 @@ public record ProxyServer(
    * Matches a proxy address. Groups: 1 the scheme, 2 the login, 3 the host, 4 the port. Only the
    * last @ ends the login.
    */
-  private static final Pattern FORM =
+  private static final Pattern ADDRESS_PATTERN =
       Pattern.compile(
           "(?:([A-Za-z][A-Za-z0-9+.-]*)://)?(?:([^/]*)@)?(\\[[0-9a-fA-F:.]+]|[^:/@\\[\\]\\s]+)"
               + "(?::([0-9]{1,5}))?/?");
@@ -52,9 +52,9 @@ public record ProxyServer(
    * @param variable the environment variable that the text comes from; empty for the configuration
    */
   public static Decoded<ProxyServer> parse(String text, String variable) {
-    Matcher form = FORM.matcher(text);
+    Matcher form = ADDRESS_PATTERN.matcher(text);
     if (!form.matches()) {
-      return new Decoded.Rejected<>("must be the address of a proxy; " + FORMS);
+      return new Decoded.Rejected<>("must be the address of a proxy; " + SYNTAX_HINT);
     }
     String scheme = form.group(1) == null ? "http" : form.group(1).toLowerCase(Locale.ROOT);
     Kind kind;
@@ -63,7 +63,7 @@ public record ProxyServer(
       case "socks", "socks5", "socks5h" -> kind = Kind.SOCKS;
       default -> {
         return new Decoded.Rejected<>(
-            "must be an http:// or socks5:// proxy, not " + scheme + "://; " + FORMS);
+            "must be an http:// or socks5:// proxy, not " + scheme + "://; " + SYNTAX_HINT);
       }
     }
     int port = form.group(4) == null ? PORT_DEFAULT : Integer.parseInt(form.group(4));
@@ -77,13 +77,13 @@ public record ProxyServer(
             kind,
             form.group(3).replaceAll("[\\[\\]]", ""),
             port,
-            HttpText.decoded(login[0]),
-            login.length == 1 ? "" : HttpText.decoded(login[1]),
+            HttpText.decode(login[0]),
+            login.length == 1 ? "" : HttpText.decode(login[1]),
             variable));
   }
 
-  ProxyServer withPassword(String changed) {
-    return new ProxyServer(kind, host, port, userName, changed, variable);
+  ProxyServer withPassword(String newPassword) {
+    return new ProxyServer(kind, host, port, userName, newPassword, variable);
   }
 
   String scheme() {
@@ -96,13 +96,13 @@ public record ProxyServer(
   }
 
   /** Returns the setting or environment variable that specifies this proxy, for messages. */
-  String place() {
+  String source() {
     return isConfigured() ? "`proxy` in the configuration" : "$" + variable;
   }
 
   /** Returns the credentials as an HTTP Basic authorisation value. */
   String basicLogin() {
-    return HttpText.basicLogin(userName, password);
+    return HttpText.basicAuth(userName, password);
   }
 
   /** Returns {@code host:port}, with an IPv6 address in brackets. */

@@ -31,10 +31,10 @@ public final class Tunnel {
   private final ProxyServer proxy;
   private final long deadlineNanos;
 
-  private Tunnel(Socket socket, ProxyServer proxy, int millisMax) {
+  private Tunnel(Socket socket, ProxyServer proxy, int timeoutMillis) {
     this.socket = socket;
     this.proxy = proxy;
-    this.deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
+    this.deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
   }
 
   /**
@@ -43,27 +43,28 @@ public final class Tunnel {
    *
    * @param socket connected to the proxy
    * @param host a name, or an address without brackets
-   * @param millisMax timeout for the proxy's complete response
+   * @param timeoutMillis timeout for the proxy's complete response
    * @throws ProxyException if the proxy refuses, or answers late or wrongly
    */
-  public static void open(Socket socket, ProxyServer proxy, String host, int port, int millisMax)
+  public static void open(
+      Socket socket, ProxyServer proxy, String host, int port, int timeoutMillis)
       throws IOException {
-    Tunnel tunnel = new Tunnel(socket, proxy, millisMax);
+    Tunnel tunnel = new Tunnel(socket, proxy, timeoutMillis);
     try {
       if (proxy.kind() == ProxyServer.Kind.SOCKS) {
-        tunnel.socks(host, port);
+        tunnel.connectSocks(host, port);
       } else {
-        tunnel.http(host, port);
+        tunnel.connectHttp(host, port);
       }
     } catch (ProxyException e) {
       throw e;
     } catch (IOException e) {
-      throw ProxyException.unanswered(proxy, host, port, e);
+      throw ProxyException.noValidResponse(proxy, host, port, e);
     }
     socket.setSoTimeout(0);
   }
 
-  private void http(String host, int port) throws IOException {
+  private void connectHttp(String host, int port) throws IOException {
     String target = HttpText.hostPort(host, port);
     String request =
         "CONNECT "
@@ -91,7 +92,7 @@ public final class Tunnel {
     }
   }
 
-  private void socks(String host, int port) throws IOException {
+  private void connectSocks(String host, int port) throws IOException {
     boolean hasLogin = !proxy.userName().isEmpty();
     byte[] methods =
         hasLogin ? new byte[] {SOCKS_VERSION, 2, 0, 2} : new byte[] {SOCKS_VERSION, 1, 0};
@@ -99,31 +100,32 @@ public final class Tunnel {
     try {
       requireSocks();
     } catch (SocketTimeoutException e) {
-      throw noSocks(); // An HTTP proxy would still be waiting for the end of the request line.
+      throw notSocksException(); // An HTTP proxy would still be waiting for the end of the request
+                                 // line.
     }
     int method = read();
     if (method == 2 && hasLogin) {
       ByteArrayOutputStream login = new ByteArrayOutputStream();
       login.write(1);
-      text(login, proxy.userName());
-      text(login, proxy.password());
+      writeString(login, proxy.userName());
+      writeString(login, proxy.password());
       socket.getOutputStream().write(login.toByteArray());
       int version = read();
       if (version != 1 || read() != 0) {
-        throw ProxyException.refused(proxy, ClientProxies.LOGIN_WANTED, host, port);
+        throw ProxyException.refused(proxy, ClientProxies.PROXY_AUTH_REQUIRED, host, port);
       }
     } else if (method != 0) {
-      throw ProxyException.refused(proxy, ClientProxies.LOGIN_WANTED, host, port);
+      throw ProxyException.refused(proxy, ClientProxies.PROXY_AUTH_REQUIRED, host, port);
     }
     ByteArrayOutputStream request = new ByteArrayOutputStream();
     request.write(new byte[] {SOCKS_VERSION, 1, 0});
-    Optional<byte[]> address = DirectHosts.address(host).map(bytes -> bytes.toArray());
+    Optional<byte[]> address = DirectHosts.parseAddress(host).map(bytes -> bytes.toArray());
     if (address.isPresent()) {
       request.write(address.get().length == 4 ? 1 : 4);
       request.write(address.get());
     } else {
       request.write(3);
-      text(request, host);
+      writeString(request, host);
     }
     request.write(port >> 8);
     request.write(port);
@@ -148,15 +150,15 @@ public final class Tunnel {
 
   private void requireSocks() throws IOException {
     if (read() != SOCKS_VERSION) {
-      throw noSocks();
+      throw notSocksException();
     }
   }
 
-  private static IOException noSocks() {
+  private static IOException notSocksException() {
     return new IOException("it does not speak SOCKS 5");
   }
 
-  private static void text(ByteArrayOutputStream out, String text) throws IOException {
+  private static void writeString(ByteArrayOutputStream out, String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     if (bytes.length > SOCKS_TEXT_MAX) {
       throw new IOException("a name or password is too long for SOCKS");

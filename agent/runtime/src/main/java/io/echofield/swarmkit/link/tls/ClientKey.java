@@ -31,7 +31,7 @@ final class ClientKey extends X509ExtendedKeyManager {
 
   private final PrivateKey key;
   private final X509Certificate[] chain;
-  private volatile boolean asked;
+  private volatile boolean certificateRequested;
 
   private ClientKey(PrivateKey key, List<X509Certificate> chain) {
     this.key = key;
@@ -53,10 +53,10 @@ final class ClientKey extends X509ExtendedKeyManager {
                 found ->
                     of(all, found)
                         .<Decoded<ClientKey>>map(Decoded.Accepted::new)
-                        .orElseGet(() -> strangers(certificates, privateKey))));
+                        .orElseGet(() -> mismatchError(certificates, privateKey))));
   }
 
-  private static Decoded<ClientKey> strangers(Path certificates, Path privateKey) {
+  private static Decoded<ClientKey> mismatchError(Path certificates, Path privateKey) {
     return new Decoded.Rejected<>(
         "the certificate in "
             + certificates
@@ -69,46 +69,47 @@ final class ClientKey extends X509ExtendedKeyManager {
     for (X509Certificate own : all) {
       Optional<PrivateKey> key = keyOf(own.getPublicKey(), found);
       if (key.isPresent()) {
-        return Optional.of(new ClientKey(key.get(), chain(own, all)));
+        return Optional.of(new ClientKey(key.get(), buildChain(own, all)));
       }
     }
     return Optional.empty();
   }
 
   /** Returns the key, if it belongs to this public key. */
-  private static Optional<PrivateKey> keyOf(PublicKey other, PemFile.Key found) {
+  private static Optional<PrivateKey> keyOf(PublicKey publicKey, PemFile.Key found) {
     byte[] der = found.der().toArray();
     try {
-      byte[] pkcs8 = found.kind().isEmpty() ? der : Pkcs8Converter.pkcs8(der, other.getEncoded());
+      byte[] pkcs8 =
+          found.kind().isEmpty() ? der : Pkcs8Converter.toPkcs8(der, publicKey.getEncoded());
       PrivateKey key =
-          KeyFactory.getInstance(other.getAlgorithm())
+          KeyFactory.getInstance(publicKey.getAlgorithm())
               .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-      return Optional.of(key).filter(own -> belongs(own, other));
+      return Optional.of(key).filter(own -> isKeyPair(own, publicKey));
     } catch (GeneralSecurityException e) {
       return Optional.empty(); // The key uses a different algorithm.
     }
   }
 
-  private static boolean belongs(PrivateKey key, PublicKey other) {
-    if (key instanceof RSAKey one && other instanceof RSAKey two) {
+  private static boolean isKeyPair(PrivateKey key, PublicKey publicKey) {
+    if (key instanceof RSAKey one && publicKey instanceof RSAKey two) {
       return one.getModulus().equals(two.getModulus());
     }
     try {
       String algorithm = key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : key.getAlgorithm();
       Signature signature = Signature.getInstance(algorithm);
       signature.initSign(key);
-      signature.update(other.getEncoded());
-      byte[] made = signature.sign();
-      signature.initVerify(other);
-      signature.update(other.getEncoded());
-      return signature.verify(made);
+      signature.update(publicKey.getEncoded());
+      byte[] signatureBytes = signature.sign();
+      signature.initVerify(publicKey);
+      signature.update(publicKey.getEncoded());
+      return signature.verify(signatureBytes);
     } catch (GeneralSecurityException e) {
       return false;
     }
   }
 
   /** Returns the certificate chain, starting with this node's certificate. */
-  private static List<X509Certificate> chain(X509Certificate own, List<X509Certificate> all) {
+  private static List<X509Certificate> buildChain(X509Certificate own, List<X509Certificate> all) {
     List<X509Certificate> chain = new ArrayList<>(List.of(own));
     Optional<X509Certificate> next = Optional.of(own);
     while (next.isPresent()) {
@@ -128,8 +129,8 @@ final class ClientKey extends X509ExtendedKeyManager {
   }
 
   /** Returns whether a server requested a client certificate, which proves that it speaks TLS. */
-  boolean isAsked() {
-    return asked;
+  boolean wasRequested() {
+    return certificateRequested;
   }
 
   private String alias(String... keyTypes) {
@@ -141,7 +142,7 @@ final class ClientKey extends X509ExtendedKeyManager {
 
   @Override
   public String chooseClientAlias(String[] keyTypes, Principal[] issuers, Socket socket) {
-    asked = true;
+    certificateRequested = true;
     return alias(keyTypes);
   }
 

@@ -26,11 +26,11 @@ public final class KeyPin extends X509ExtendedTrustManager {
   private static final int ATTEMPTS_PER_ROUND = 4;
 
   /** Number of pin bytes sent to request a key; enough to distinguish the keys of one server. */
-  private static final int REQUEST_BYTES = 4;
+  private static final int SNI_PIN_BYTES = 4;
 
   private final Bytes pin;
-  private final AtomicInteger refusals = new AtomicInteger();
-  private final AtomicBoolean justRefused = new AtomicBoolean();
+  private final AtomicInteger mismatchCount = new AtomicInteger();
+  private final AtomicBoolean lastKeyMismatched = new AtomicBoolean();
 
   /** Creates a trust manager for the key whose hash equals or starts with {@code pin}. */
   KeyPin(Bytes pin) {
@@ -42,11 +42,11 @@ public final class KeyPin extends X509ExtendedTrustManager {
     private static final long serialVersionUID = 1L;
 
     /** Whether every attempt of a full round was offered a wrong key. */
-    final boolean repeated;
+    final boolean roundExhausted;
 
-    WrongKeyException(boolean repeated) {
+    WrongKeyException(boolean roundExhausted) {
       super("the broker's key does not match the pin");
-      this.repeated = repeated;
+      this.roundExhausted = roundExhausted;
     }
   }
 
@@ -59,20 +59,20 @@ public final class KeyPin extends X509ExtendedTrustManager {
    * Returns the SNI name that requests the pinned key, once after each mismatch. It is not sent
    * otherwise, because a proxy may route by the real host name.
    */
-  Optional<String> takeRequest() {
-    return justRefused.getAndSet(false) ? Optional.of(requestFor(pin)) : Optional.empty();
+  Optional<String> takeSniName() {
+    return lastKeyMismatched.getAndSet(false) ? Optional.of(sniNameFor(pin)) : Optional.empty();
   }
 
-  static String requestFor(Bytes pin) {
-    return "key-" + pin.slice(0, Math.min(pin.size(), REQUEST_BYTES)).hex() + ".invalid";
+  static String sniNameFor(Bytes pin) {
+    return "key-" + pin.slice(0, Math.min(pin.size(), SNI_PIN_BYTES)).hex() + ".invalid";
   }
 
   private void check(X509Certificate[] chain) throws CertificateException {
     if (!pinOf(chain[0].getPublicKey()).startsWith(pin)) {
-      justRefused.set(true);
-      throw new WrongKeyException(refusals.incrementAndGet() % ATTEMPTS_PER_ROUND == 0);
+      lastKeyMismatched.set(true);
+      throw new WrongKeyException(mismatchCount.incrementAndGet() % ATTEMPTS_PER_ROUND == 0);
     }
-    refusals.set(0);
+    mismatchCount.set(0);
   }
 
   @Override

@@ -41,12 +41,12 @@ public final class PemFile {
 
   /** Returns all certificates, at least one; ignores other text in the file. */
   public static Decoded<List<X509Certificate>> certificates(Path file) {
-    return Decoding.flatMap(text(file, "certificates"), text -> certificates(file, text));
+    return Decoding.flatMap(readText(file, "certificates"), text -> certificates(file, text));
   }
 
   /** Returns the first private key; ignores other text in the file. */
   static Decoded<Key> key(Path file) {
-    return Decoding.flatMap(text(file, "a private key"), text -> key(file, text));
+    return Decoding.flatMap(readText(file, "a private key"), text -> key(file, text));
   }
 
   private static Decoded<List<X509Certificate>> certificates(Path file, String text) {
@@ -90,7 +90,7 @@ public final class PemFile {
     return rejected(file + " holds a damaged private key", "copy the file again");
   }
 
-  private static Decoded<String> text(Path file, String content) {
+  private static Decoded<String> readText(Path file, String content) {
     try {
       return new Decoded.Accepted<>(FileText.readLenient(file, BYTES_MAX));
     } catch (FileText.TooLongException e) {
@@ -106,7 +106,7 @@ public final class PemFile {
     }
   }
 
-  private static <T> Decoded<T> rejected(String what, String next) {
-    return new Decoded.Rejected<>(what + "; " + next);
+  private static <T> Decoded<T> rejected(String problem, String advice) {
+    return new Decoded.Rejected<>(problem + "; " + advice);
   }
 }

@@ -17,7 +17,7 @@ final class Pkcs8Converter {
   static boolean isComplete(byte[] der) {
     try {
       ByteBuffer in = ByteBuffer.wrap(der);
-      return in.get() == Der.SEQUENCE && length(in) == in.remaining();
+      return in.get() == Der.SEQUENCE && readLength(in) == in.remaining();
     } catch (BufferUnderflowException e) {
       return false;
     }
@@ -29,18 +29,18 @@ final class Pkcs8Converter {
    * @param key in the form of PKCS1 or SEC1
    * @param publicKey the encoded public key that belongs to it; it names the algorithm and curve
    */
-  static byte[] pkcs8(byte[] key, byte[] publicKey) {
+  static byte[] toPkcs8(byte[] key, byte[] publicKey) {
     ByteBuffer in = ByteBuffer.wrap(publicKey);
     in.get();
-    int unused = length(in);
+    int unused = readLength(in);
     int begin = in.position();
     in.get();
-    int algorithm = length(in);
+    int algorithm = readLength(in);
     byte[] id = Arrays.copyOfRange(publicKey, begin, in.position() + algorithm);
     return Der.sequence(VERSION_0, id, Der.value(Der.OCTET_STRING, key));
   }
 
-  private static int length(ByteBuffer in) {
+  private static int readLength(ByteBuffer in) {
     int first = in.get() & 0xff;
     if (first < 0x80) {
       return first;

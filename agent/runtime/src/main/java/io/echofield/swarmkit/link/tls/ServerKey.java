@@ -13,7 +13,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** A server's private key, its certificate, and the host names and addresses in the certificate. */
-public record ServerKey(PrivateKey secret, X509Certificate certificate, List<String> hosts) {
+public record ServerKey(PrivateKey privateKey, X509Certificate certificate, List<String> hosts) {
   /** Index of the name in the JDK's (type, name) pairs for subject alternative names. */
   private static final int NAME_INDEX = 1;
 
@@ -23,9 +23,9 @@ public record ServerKey(PrivateKey secret, X509Certificate certificate, List<Str
     KeyStore store = Tls.keyStore(file, password);
     List<ServerKey> keys = new ArrayList<>();
     for (String alias : Collections.list(store.aliases())) {
-      if (store.getKey(alias, password.toCharArray()) instanceof PrivateKey secret
+      if (store.getKey(alias, password.toCharArray()) instanceof PrivateKey privateKey
           && store.getCertificate(alias) instanceof X509Certificate certificate) {
-        keys.add(new ServerKey(secret, certificate, hostsIn(certificate)));
+        keys.add(new ServerKey(privateKey, certificate, hostsIn(certificate)));
       }
     }
     return keys;

@@ -37,7 +37,7 @@ public final class ServerKeys extends X509ExtendedKeyManager {
    * Name of the PKCS12 file with the inherited keys. It is next to the server's own key store and
    * has the same password.
    */
-  public static final String INHERITED_NAME = "broker-inherited.p12";
+  public static final String INHERITED_FILE_NAME = "broker-inherited.p12";
 
   /**
    * Maximum number of remembered key offers. Evicting the oldest may cost its client one more
@@ -49,7 +49,7 @@ public final class ServerKeys extends X509ExtendedKeyManager {
    * Time after which an unfinished handshake is considered failed. Needed because the JDK's HTTPS
    * server does not close its engine.
    */
-  private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long HANDSHAKE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
    * A TLS handshake in progress.
@@ -70,11 +70,11 @@ public final class ServerKeys extends X509ExtendedKeyManager {
           () ->
               engine.getHandshakeSession() == null
                   ? !engine.getSession().isValid()
-                  : System.nanoTime() - beginNanos > HANDSHAKE_NANOS);
+                  : System.nanoTime() - beginNanos > HANDSHAKE_TIMEOUT_NANOS);
     }
   }
 
-  private record Caller(String address, String dialled) {}
+  private record Caller(String address, String requestedHost) {}
 
   /**
    * A key offered to a client. {@code refusals} counts the consecutive refused offers before it.
@@ -86,7 +86,7 @@ public final class ServerKeys extends X509ExtendedKeyManager {
   private final Function<SSLEngine, Handshake> handshakes;
 
   // Guarded by this.
-  private final Map<Caller, Offer> offers = BoundedMap.lru(OFFERS_MAX);
+  private final Map<Caller, Offer> lastOfferByCaller = BoundedMap.lru(OFFERS_MAX);
 
   public ServerKeys(List<ServerKey> keys, Function<SSLEngine, Handshake> handshakes) {
     this.keys = List.copyOf(keys);
@@ -97,7 +97,7 @@ public final class ServerKeys extends X509ExtendedKeyManager {
   public static List<ServerKey> read(Path keyStore, String password)
       throws IOException, GeneralSecurityException {
     List<ServerKey> keys = new ArrayList<>(ServerKey.read(keyStore, password));
-    Path inherited = keyStore.resolveSibling(INHERITED_NAME);
+    Path inherited = keyStore.resolveSibling(INHERITED_FILE_NAME);
     if (Files.exists(inherited)) {
       keys.addAll(ServerKey.read(inherited, password));
     }
@@ -111,7 +111,7 @@ public final class ServerKeys extends X509ExtendedKeyManager {
     }
     Optional<String> name = serverName(engine.getHandshakeSession());
     for (int key = 0; key < keys.size(); key++) {
-      if (KeyPin.requestFor(keys.get(key).pin()).equals(name.orElse(""))) {
+      if (KeyPin.sniNameFor(keys.get(key).pin()).equals(name.orElse(""))) {
         return Integer.toString(key);
       }
     }
@@ -120,8 +120,8 @@ public final class ServerKeys extends X509ExtendedKeyManager {
     // Do not hold this object's lock here: checking the last handshake locks an earlier engine.
     Offer offer =
         lastOffer(caller)
-            .map(last -> after(last, handshake))
-            .orElseGet(() -> new Offer(keyFor(caller.dialled()), 0, handshake));
+            .map(last -> nextOffer(last, handshake))
+            .orElseGet(() -> new Offer(keyFor(caller.requestedHost()), 0, handshake));
     remember(caller, offer);
     return Integer.toString(offer.key());
   }
@@ -130,7 +130,7 @@ public final class ServerKeys extends X509ExtendedKeyManager {
    * Returns the next key to offer. Repeats a key once all were refused, because clients behind one
    * address may alternate so that each keeps getting the other's key.
    */
-  private Offer after(Offer last, Handshake handshake) {
+  private Offer nextOffer(Offer last, Handshake handshake) {
     if (!last.handshake().hasFailed().getAsBoolean()) {
       return new Offer(last.key(), 0, handshake);
     }
@@ -140,15 +140,15 @@ public final class ServerKeys extends X509ExtendedKeyManager {
   }
 
   private synchronized Optional<Offer> lastOffer(Caller caller) {
-    return Optional.ofNullable(offers.get(caller));
+    return Optional.ofNullable(lastOfferByCaller.get(caller));
   }
 
   private synchronized void remember(Caller caller, Offer offer) {
-    offers.put(caller, offer);
+    lastOfferByCaller.put(caller, offer);
   }
 
   private boolean hasType(String type) {
-    return keys.get(0).secret().getAlgorithm().equals(type);
+    return keys.get(0).privateKey().getAlgorithm().equals(type);
   }
 
   private static Optional<String> serverName(SSLSession handshake) {
@@ -173,7 +173,7 @@ public final class ServerKeys extends X509ExtendedKeyManager {
 
   @Override
   public PrivateKey getPrivateKey(String alias) {
-    return keys.get(Integer.parseInt(alias)).secret();
+    return keys.get(Integer.parseInt(alias)).privateKey();
   }
 
   @Override

@@ -30,30 +30,30 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public final class Tls {
   /** Supplies the trust managers, or null for the system's CAs. */
-  private interface Trust {
+  private interface TrustSupplier {
     TrustManager[] managers() throws IOException, GeneralSecurityException;
   }
 
-  private interface Contexts {
+  private interface ContextSupplier {
     SSLContext next() throws IOException, GeneralSecurityException;
   }
 
   /** The files with a client's certificate and key. */
   private record ClientFiles(Path certificates, Path key) {}
 
-  private final Trust trust;
-  private final Contexts contexts;
+  private final TrustSupplier trust;
+  private final ContextSupplier contexts;
   private final Optional<ClientFiles> client;
   private final Optional<String> alpn;
   private final Optional<KeyPin> pin;
 
   // state of the most recent connection
-  private volatile Optional<ClientKey> presented = Optional.empty();
+  private volatile Optional<ClientKey> presentedKey = Optional.empty();
   private volatile SSLSocket socket;
 
   private Tls(
-      Trust trust,
-      Contexts contexts,
+      TrustSupplier trust,
+      ContextSupplier contexts,
       Optional<ClientFiles> client,
       Optional<String> alpn,
       Optional<KeyPin> pin) {
@@ -64,7 +64,7 @@ public final class Tls {
     this.alpn = alpn;
   }
 
-  private Tls(Trust trust, Contexts contexts) {
+  private Tls(TrustSupplier trust, ContextSupplier contexts) {
     this(trust, contexts, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
@@ -79,12 +79,12 @@ public final class Tls {
    * @param file PEM; read for each connection, so that a changed file takes effect
    */
   public static Tls authorities(Path file) {
-    Trust trust = () -> managers(accepted(PemFile.certificates(file), false));
+    TrustSupplier trust = () -> managers(orThrow(PemFile.certificates(file), false));
     return new Tls(trust, () -> context(null, trust.managers()));
   }
 
   /** Trusts every server, for a probe that sends nothing secret. Weak keys pass too. */
-  public static Tls anyKey() {
+  public static Tls trustAll() {
     return pinned(Bytes.EMPTY); // The empty pin is a prefix of every hash.
   }
 
@@ -113,19 +113,20 @@ public final class Tls {
    * @param certificates PEM file, including the CA certificates if servers need them
    * @param key PEM; both are read for each connection, so that a changed file takes effect
    */
-  public Tls presenting(Path certificates, Path key) {
+  public Tls withClientCertificate(Path certificates, Path key) {
     return new Tls(trust, contexts, Optional.of(new ClientFiles(certificates, key)), alpn, pin);
   }
 
   /**
-   * Returns why {@link #presenting} cannot load these files, as "problem; advice"; empty if it can.
+   * Returns why {@link #withClientCertificate} cannot load these files, as "problem; advice"; empty
+   * if it can.
    */
-  public static Optional<String> clientFault(Path certificates, Path key) {
+  public static Optional<String> validateClientFiles(Path certificates, Path key) {
     return ClientKey.read(certificates, key).fold(good -> Optional.empty(), Optional::of);
   }
 
   /** Returns a copy whose sockets request this ALPN protocol, such as {@code x-amzn-mqtt-ca}. */
-  public Tls speaking(String protocol) {
+  public Tls withAlpn(String protocol) {
     return new Tls(trust, contexts, client, Optional.of(protocol), pin);
   }
 
@@ -162,7 +163,7 @@ public final class Tls {
 
   /** Like {@link #server}, for a server that also has the inherited {@link ServerKeys}. */
   public static SSLContext serverWithAllKeys(Path keyStore, String password) {
-    if (Files.notExists(keyStore.resolveSibling(ServerKeys.INHERITED_NAME))) {
+    if (Files.notExists(keyStore.resolveSibling(ServerKeys.INHERITED_FILE_NAME))) {
       return server(keyStore, password);
     }
     try {
@@ -176,45 +177,45 @@ public final class Tls {
 
   /** Returns an unconnected TLS socket. */
   public Socket socket() throws IOException {
-    return prepared(context().getSocketFactory().createSocket());
+    return configure(context().getSocketFactory().createSocket());
   }
 
   /** Returns a TLS socket, before its handshake, over a connection that a proxy made. */
-  public Socket over(Socket connected, String host, int port) throws IOException {
-    return prepared(context().getSocketFactory().createSocket(connected, host, port, true));
+  public Socket wrap(Socket connected, String host, int port) throws IOException {
+    return configure(context().getSocketFactory().createSocket(connected, host, port, true));
   }
 
-  private Socket prepared(Socket any) {
-    SSLSocket made = (SSLSocket) any;
+  private Socket configure(Socket created) {
+    SSLSocket sslSocket = (SSLSocket) created;
     if (alpn.isPresent()) {
-      SSLParameters parameters = made.getSSLParameters();
+      SSLParameters parameters = sslSocket.getSSLParameters();
       parameters.setApplicationProtocols(new String[] {alpn.get()});
-      made.setSSLParameters(parameters);
+      sslSocket.setSSLParameters(parameters);
     }
-    Optional<String> request = pin.flatMap(KeyPin::takeRequest);
+    Optional<String> request = pin.flatMap(KeyPin::takeSniName);
     if (request.isPresent()) {
-      SSLParameters parameters = made.getSSLParameters();
+      SSLParameters parameters = sslSocket.getSSLParameters();
       parameters.setServerNames(List.of(new SNIHostName(request.get())));
-      made.setSSLParameters(parameters);
+      sslSocket.setSSLParameters(parameters);
     }
-    socket = made;
-    return made;
+    socket = sslSocket;
+    return sslSocket;
   }
 
   /**
    * Returns what is known of the last connection, to explain why it failed. Waits for the end of a
    * handshake.
    */
-  public TlsClient client() {
+  public TlsClient lastClientState() {
     SSLSocket last = socket;
     // The JDK knows the peer's signature algorithms only if the server requested a certificate.
     boolean asked =
-        presented.filter(ClientKey::isAsked).isPresent()
+        presentedKey.filter(ClientKey::wasRequested).isPresent()
             || (last != null
                 && last.isConnected()
                 && last.getSession() instanceof ExtendedSSLSession session
                 && session.getPeerSupportedSignatureAlgorithms().length > 0);
-    return new TlsClient(presented.map(ClientKey::certificate), asked, alpn);
+    return new TlsClient(presentedKey.map(ClientKey::certificate), asked, alpn);
   }
 
   /** Returns the context for the next connection, without ALPN. */
@@ -224,16 +225,16 @@ public final class Tls {
         return contexts.next();
       }
       ClientKey key =
-          accepted(ClientKey.read(client.get().certificates(), client.get().key()), true);
-      presented = Optional.of(key);
+          orThrow(ClientKey.read(client.get().certificates(), client.get().key()), true);
+      presentedKey = Optional.of(key);
       return context(new KeyManager[] {key}, trust.managers());
     } catch (GeneralSecurityException e) {
       throw new IOException("TLS does not work on this machine: " + e.getMessage(), e);
     }
   }
 
-  private static <T> T accepted(Decoded<T> read, boolean ofClient) throws FileException {
-    return Decoding.orThrow(read, reason -> new FileException(ofClient, reason));
+  private static <T> T orThrow(Decoded<T> read, boolean clientFile) throws FileException {
+    return Decoding.orThrow(read, reason -> new FileException(clientFile, reason));
   }
 
   private static SSLContext context(KeyManager[] keys, TrustManager[] trusted)
@@ -259,17 +260,17 @@ public final class Tls {
   /** A file that the link needs for a connection is missing or cannot be used. */
   static final class FileException extends IOException {
     private static final long serialVersionUID = 1L;
-    private final boolean ofClient;
+    private final boolean clientFile;
 
     /** Creates the exception. {@code reason} has the form "problem; advice". */
-    FileException(boolean ofClient, String reason) {
+    FileException(boolean clientFile, String reason) {
       super(reason);
-      this.ofClient = ofClient;
+      this.clientFile = clientFile;
     }
 
     /** Whether the file holds the client certificate or key, rather than CA certificates. */
-    boolean isOfClient() {
-      return ofClient;
+    boolean isClientFile() {
+      return clientFile;
     }
   }
 }

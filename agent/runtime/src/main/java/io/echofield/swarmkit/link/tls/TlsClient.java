@@ -8,14 +8,14 @@ import java.util.Optional;
  * What a link presented to a server, to explain why a connection failed.
  *
  * @param certificate the client certificate, if any
- * @param asked whether the server asked for a certificate, as far as known
+ * @param certificateRequested whether the server asked for a certificate, as far as known
  * @param alpn the protocol that the link asked for
  */
 public record TlsClient(
-    Optional<X509Certificate> certificate, boolean asked, Optional<String> alpn) {
+    Optional<X509Certificate> certificate, boolean certificateRequested, Optional<String> alpn) {
 
   /** Returns {@code ", which expired on DATE"}, or an empty string if the certificate is valid. */
-  String expiry() {
+  String expiryNote() {
     return certificate
         .map(own -> own.getNotAfter().toInstant())
         .filter(end -> end.isBefore(Instant.now()))

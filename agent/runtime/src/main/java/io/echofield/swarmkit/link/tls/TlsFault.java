@@ -30,10 +30,10 @@ public record TlsFault(String reason, String next) {
   /** The JDK's message for an alert, with its name in RFC 8446, section 6. */
   private static final Pattern ALERT = Pattern.compile(".*Received fatal alert: (\\w+)");
 
-  private static final String GIVE_CERTIFICATE =
+  private static final String CLIENT_CERT_ADVICE =
       "set client_cert and client_key to this node's certificate and key";
 
-  private static final String REGISTER = "renew the certificate, or register it there";
+  private static final String RENEW_ADVICE = "renew the certificate, or register it there";
 
   /**
    * Explains a TLS failure. Returns empty if the exception is unrelated to TLS.
@@ -51,7 +51,7 @@ public record TlsFault(String reason, String next) {
    */
   public static boolean mayOfferAnotherKey(Throwable e) {
     return Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-        .anyMatch(cause -> cause instanceof WrongKeyException wrong && !wrong.repeated);
+        .anyMatch(cause -> cause instanceof WrongKeyException wrong && !wrong.roundExhausted);
   }
 
   /**
@@ -105,19 +105,19 @@ public record TlsFault(String reason, String next) {
   }
 
   private static Optional<TlsFault> ofFile(FileException file, String server, String address) {
-    String both = file.getMessage();
-    int next = both.lastIndexOf("; ");
+    String message = file.getMessage();
+    int separator = message.lastIndexOf("; ");
     String effect =
-        file.isOfClient()
+        file.isClientFile()
             ? "no client certificate for " + address + ": "
             : "cannot check the " + server + " at " + address + ": ";
-    return fault(effect + both.substring(0, next), both.substring(next + 2));
+    return fault(effect + message.substring(0, separator), message.substring(separator + 2));
   }
 
   private static TlsFault ofAlert(String alert, String server, Optional<TlsClient> client) {
-    boolean bare = client.isPresent() && client.get().certificate().isEmpty();
+    boolean noCertificate = client.isPresent() && client.get().certificate().isEmpty();
     return switch (alert) {
-      case "certificate_required" -> wantsCertificate(server);
+      case "certificate_required" -> certificateRequired(server);
       case "bad_certificate",
           "unsupported_certificate",
           "certificate_revoked",
@@ -125,16 +125,16 @@ public record TlsFault(String reason, String next) {
           "certificate_unknown",
           "unknown_ca",
           "access_denied" ->
-          bare
-              ? wantsCertificate(server)
+          noCertificate
+              ? certificateRequired(server)
               : new TlsFault(
                   server
                       + " does not accept this link's certificate"
-                      + client.map(TlsClient::expiry).orElse("")
+                      + client.map(TlsClient::expiryNote).orElse("")
                       + " ("
                       + alert
                       + ")",
-                  REGISTER);
+                  RENEW_ADVICE);
       case "no_application_protocol" ->
           new TlsFault(
               server
@@ -144,15 +144,15 @@ public record TlsFault(String reason, String next) {
       case "handshake_failure" ->
           new TlsFault(
               server + " refuses the TLS handshake",
-              bare
-                  ? "it may require a client certificate: " + GIVE_CERTIFICATE
+              noCertificate
+                  ? "it may require a client certificate: " + CLIENT_CERT_ADVICE
                   : "see its log; it may require another client certificate, or an older TLS");
       default -> new TlsFault(server + " refuses the TLS handshake: " + alert, "see its log");
     };
   }
 
-  private static TlsFault wantsCertificate(String server) {
-    return new TlsFault(server + " requires a client certificate", GIVE_CERTIFICATE);
+  private static TlsFault certificateRequired(String server) {
+    return new TlsFault(server + " requires a client certificate", CLIENT_CERT_ADVICE);
   }
 
   /**
@@ -162,29 +162,30 @@ public record TlsFault(String reason, String next) {
    * @param server such as "the broker at HOST:PORT"
    */
   public static Optional<TlsFault> ofClose(String server, TlsClient client) {
-    if (!client.asked()) {
+    if (!client.certificateRequested()) {
       return Optional.empty();
     }
     return Optional.of(
         client.certificate().isEmpty()
             ? new TlsFault(
                 server + " asks for a client certificate and closes the connection",
-                GIVE_CERTIFICATE)
+                CLIENT_CERT_ADVICE)
             : new TlsFault(
                 server
                     + " closed the connection after it received this link's certificate"
-                    + client.expiry(),
-                REGISTER));
+                    + client.expiryNote(),
+                RENEW_ADVICE));
   }
 
   /** Explains why a server closed the connection during the handshake. */
-  public static TlsFault ofBreak(String server, TlsClient client) {
+  public static TlsFault ofAbortedHandshake(String server, TlsClient client) {
     return client.certificate().isEmpty()
         ? new TlsFault(
             server + " aborted the TLS handshake",
-            "it may require a client certificate: " + GIVE_CERTIFICATE)
+            "it may require a client certificate: " + CLIENT_CERT_ADVICE)
         : new TlsFault(
-            server + " does not accept this link's certificate" + client.expiry(), REGISTER);
+            server + " does not accept this link's certificate" + client.expiryNote(),
+            RENEW_ADVICE);
   }
 
   private static Optional<TlsFault> fault(String reason, String next) {

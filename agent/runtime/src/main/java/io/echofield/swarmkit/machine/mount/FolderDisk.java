@@ -37,7 +37,7 @@ public final class FolderDisk {
   private final boolean inContainer;
 
   // the mount point on which the folder was last used
-  private Optional<Path> used = Optional.empty();
+  private Optional<Path> lastMountPoint = Optional.empty();
 
   /** Creates an instance that reads this machine's mount tables. */
   public FolderDisk(Path folder) {
@@ -54,17 +54,17 @@ public final class FolderDisk {
   /**
    * A disk that is not mounted.
    *
-   * @param isPlanned whether {@code mount} finds it in {@code /etc/fstab}
+   * @param isInFstab whether {@code mount} finds it in {@code /etc/fstab}
    */
-  public record Missing(Path point, boolean isPlanned) {
+  public record MissingDisk(Path point, boolean isInFstab) {
     /** Returns what is wrong: {@code /mnt/nas is not mounted}. */
     public String reason() {
       return point + " is not mounted";
     }
 
     /** Returns advice on how to mount the disk. */
-    public String next() {
-      return isPlanned
+    public String advice() {
+      return isInFstab
           ? "mount it: sudo mount "
               + ShellWord.of(point)
               + ", or remove its line from /etc/fstab if it is gone"
@@ -76,66 +76,69 @@ public final class FolderDisk {
    * Returns the disk of the folder if it is not mounted. Triggers an automount if there is one, and
    * waits for it.
    */
-  public Optional<Missing> missing() {
-    MountTable now = MountTable.now(proc);
-    Path real = resolved(folder, any -> false);
-    Optional<Mount> mount = now.of(real);
+  public Optional<MissingDisk> findMissingDisk() {
+    MountTable mounts = MountTable.current(proc);
+    Path real = resolveLinks(folder, any -> false);
+    Optional<Mount> mount = mounts.mountOf(real);
     if (mount.filter(Mount::automatic).isPresent()) {
       // Accessing the folder triggers the automount.
       boolean unused = Files.exists(real.resolve("."));
-      mount = MountTable.now(proc).of(real);
+      mount = MountTable.current(proc).mountOf(real);
       if (mount.filter(Mount::automatic).isPresent()) {
-        return Optional.of(new Missing(mount.get().point(), false));
+        return Optional.of(new MissingDisk(mount.get().point(), false));
       }
     }
     if (mount.isEmpty()) {
       return Optional.empty(); // this system does not report mounts
     }
     Path point = mount.get().point();
-    return planned(real, now)
+    return fstabMountPoint(real, mounts)
         .filter(expected -> !point.startsWith(expected))
-        .map(expected -> new Missing(expected, true))
+        .map(expected -> new MissingDisk(expected, true))
         .or(
             () ->
-                used.filter(expected -> !point.startsWith(expected))
-                    .map(expected -> new Missing(expected, false)));
+                lastMountPoint
+                    .filter(expected -> !point.startsWith(expected))
+                    .map(expected -> new MissingDisk(expected, false)));
   }
 
   /** Returns whether {@code /etc/fstab} names a disk for the folder, mounted or not. */
-  public boolean isPlanned() {
-    return planned(resolved(folder, any -> false), MountTable.now(proc)).isPresent();
+  public boolean isInFstab() {
+    return fstabMountPoint(resolveLinks(folder, any -> false), MountTable.current(proc))
+        .isPresent();
   }
 
   /**
    * Returns the mount point in {@code /etc/fstab} that contains a folder, unless it is the root.
    */
-  private Optional<Path> planned(Path real, MountTable now) {
-    return MountTable.listed(fstab, inContainer)
+  private Optional<Path> fstabMountPoint(Path real, MountTable mounts) {
+    return MountTable.fromFstab(fstab, inContainer)
         // Stop resolving at mount points, because another disk may hang.
-        .map(path -> resolved(path, now::has))
-        .of(real)
+        .map(path -> resolveLinks(path, mounts::has))
+        .mountOf(real)
         .map(Mount::point)
         .filter(point -> point.getNameCount() > 0);
   }
 
   /** Remembers the disk that the folder is on now, because the folder is in use there. */
-  public void use() {
-    used = MountTable.now(proc).of(resolved(folder, any -> false)).map(Mount::point);
+  public void rememberMount() {
+    lastMountPoint =
+        MountTable.current(proc).mountOf(resolveLinks(folder, any -> false)).map(Mount::point);
   }
 
   /**
    * Returns a path without symbolic links, whether or not it exists.
    *
-   * @param end matches the path at which to stop resolving; the rest is appended unchanged
+   * @param stopAt matches the path at which to stop resolving; the rest is appended unchanged
    */
-  private static Path resolved(Path path, Predicate<Path> end) {
+  private static Path resolveLinks(Path path, Predicate<Path> stopAt) {
     Deque<Path> rest = new ArrayDeque<>();
     path.forEach(rest::add);
     Path done = path.getRoot();
     int links = 0;
-    while (!rest.isEmpty() && (done.getNameCount() == 0 || !end.test(done))) {
+    while (!rest.isEmpty() && (done.getNameCount() == 0 || !stopAt.test(done))) {
       Path next = done.resolve(rest.remove()).normalize();
-      Optional<Path> target = links < LINKS_MAX ? target(next) : Optional.empty();
+      Optional<Path> target = links < LINKS_MAX ? linkTarget(next) : Optional.empty();
       if (target.isPresent()) {
         links++;
         Deque<Path> names = new ArrayDeque<>();
@@ -151,7 +154,7 @@ public final class FolderDisk {
     return done;
   }
 
-  private static Optional<Path> target(Path path) {
+  private static Optional<Path> linkTarget(Path path) {
     try {
       return Files.isSymbolicLink(path)
           ? Optional.of(Files.readSymbolicLink(path))

@@ -27,10 +27,10 @@ public final class MountTable {
    */
   private static final int BYTES_MAX = 1_048_576;
 
-  private final List<Mount> all;
+  private final List<Mount> mounts;
 
-  private MountTable(List<Mount> all) {
-    this.all = all;
+  private MountTable(List<Mount> mounts) {
+    this.mounts = mounts;
   }
 
   /**
@@ -42,9 +42,9 @@ public final class MountTable {
   public record Mount(Path point, boolean readOnly, boolean automatic, String device) {}
 
   /** Returns the current mounts. Format: proc(5), {@code /proc/pid/mountinfo}. */
-  public static MountTable now(Path proc) {
+  public static MountTable current(Path proc) {
     List<Mount> found = new ArrayList<>();
-    String text = text(proc.resolve("self/mountinfo"));
+    String text = readText(proc.resolve("self/mountinfo"));
     for (String line : text.split("\n")) {
       String[] words = line.split(" ");
       int dash = 6;
@@ -56,7 +56,7 @@ public final class MountTable {
         // read-only.
         boolean readOnly = has(words[dash + 3], "ro");
         boolean automatic = words[dash + 1].equals("autofs");
-        path(words[4])
+        parsePath(words[4])
             .ifPresent(point -> found.add(new Mount(point, readOnly, automatic, words[2])));
       }
     }
@@ -64,7 +64,7 @@ public final class MountTable {
   }
 
   /** Returns the fstab entries that are mounted at boot. */
-  public static MountTable planned(Path fstab) {
+  public static MountTable mountedAtBoot(Path fstab) {
     return read(fstab, words -> !has(words[3], "noauto"));
   }
 
@@ -74,21 +74,21 @@ public final class MountTable {
    * @param inContainer whether to skip block devices. A container may have a host's fstab, and
    *     systemd does not mount its disks either
    */
-  public static MountTable listed(Path fstab, boolean inContainer) {
+  public static MountTable fromFstab(Path fstab, boolean inContainer) {
     return read(fstab, words -> !inContainer || !DISK.matcher(words[0]).find());
   }
 
   /** Reads the fstab(5) lines that have an absolute mount point and match the predicate. */
   private static MountTable read(Path fstab, Predicate<String[]> wanted) {
     List<Mount> found = new ArrayList<>();
-    for (String line : text(fstab).split("\n")) {
+    for (String line : readText(fstab).split("\n")) {
       String[] words = line.strip().split("\\s+");
       if (words.length > 3
           && !words[0].startsWith("#")
           && words[1].startsWith("/")
           && wanted.test(words)) {
         boolean readOnly = has(words[3], "ro");
-        path(words[1]).ifPresent(point -> found.add(new Mount(point, readOnly, false, "")));
+        parsePath(words[1]).ifPresent(point -> found.add(new Mount(point, readOnly, false, "")));
       }
     }
     return new MountTable(found);
@@ -97,7 +97,7 @@ public final class MountTable {
   /** Returns a copy with the function applied to each mount point. */
   MountTable map(UnaryOperator<Path> change) {
     return new MountTable(
-        all.stream()
+        mounts.stream()
             .map(
                 each ->
                     new Mount(
@@ -112,9 +112,9 @@ public final class MountTable {
    * Returns the mount that contains a path: the deepest one, and of several at the same place the
    * last.
    */
-  public Optional<Mount> of(Path path) {
+  public Optional<Mount> mountOf(Path path) {
     Optional<Mount> found = Optional.empty();
-    for (Mount mount : all) {
+    for (Mount mount : mounts) {
       boolean covers = path.startsWith(mount.point());
       if (covers && found.filter(other -> !mount.point().startsWith(other.point())).isEmpty()) {
         found = Optional.of(mount);
@@ -126,26 +126,26 @@ public final class MountTable {
   /**
    * Returns the mount points directly below a folder, without automatic mounts that are not in use.
    */
-  public List<Path> below(Path folder) {
-    return all.stream()
+  public List<Path> mountPointsIn(Path folder) {
+    return mounts.stream()
         .map(Mount::point)
         .filter(point -> folder.equals(point.getParent()))
         .distinct()
-        .filter(point -> of(point).filter(mount -> !mount.automatic()).isPresent())
+        .filter(point -> mountOf(point).filter(mount -> !mount.automatic()).isPresent())
         .sorted()
         .toList();
   }
 
   boolean isEmpty() {
-    return all.isEmpty();
+    return mounts.isEmpty();
   }
 
   boolean has(Path point) {
-    return all.stream().anyMatch(mount -> mount.point().equals(point));
+    return mounts.stream().anyMatch(mount -> mount.point().equals(point));
   }
 
-  private static String text(Path file) {
-    return KernelFiles.text(file, BYTES_MAX).orElse("");
+  private static String readText(Path file) {
+    return KernelFiles.readText(file, BYTES_MAX).orElse("");
   }
 
   private static boolean has(String options, String option) {
@@ -156,7 +156,7 @@ public final class MountTable {
    * Parses a mount point. Returns empty if it is not a valid path, because the table is damaged or
    * uses another locale's characters.
    */
-  private static Optional<Path> path(String text) {
+  private static Optional<Path> parsePath(String text) {
     String plain =
         OCTAL
             .matcher(text)

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Mounts {
   private final Path proc;
   private final Path fstab;
-  private final Map<Path, Path> remembered = new ConcurrentHashMap<>();
+  private final Map<Path, Path> mountPointByPath = new ConcurrentHashMap<>();
 
   /** Creates an instance that reads this machine's mount tables. */
   public Mounts() {
@@ -27,25 +27,25 @@ public final class Mounts {
 
   /** Remembers on which disk a path is, to notice later if that disk is missing. */
   public void remember(Path path) {
-    Optional<Path> point = holder(path, MountTable.now(proc));
-    if (point.isPresent() && missing(path).isEmpty()) {
-      remembered.put(path, point.get());
+    Optional<Path> point = mountPointOf(path, MountTable.current(proc));
+    if (point.isPresent() && findMissingMount(path).isEmpty()) {
+      mountPointByPath.put(path, point.get());
     }
   }
 
   /** Returns the expected mount point of a path if its disk is not mounted; otherwise empty. */
-  public Optional<Path> missing(Path path) {
-    MountTable now = MountTable.now(proc);
+  public Optional<Path> findMissingMount(Path path) {
+    MountTable now = MountTable.current(proc);
     if (now.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.ofNullable(remembered.get(path))
-        .or(() -> holder(path, MountTable.planned(fstab)))
+    return Optional.ofNullable(mountPointByPath.get(path))
+        .or(() -> mountPointOf(path, MountTable.mountedAtBoot(fstab)))
         .filter(point -> !now.has(point));
   }
 
   /** Returns the mount point above a path, unless it is the root of the machine. */
-  private static Optional<Path> holder(Path path, MountTable table) {
-    return table.of(path).map(Mount::point).filter(point -> point.getNameCount() > 0);
+  private static Optional<Path> mountPointOf(Path path, MountTable table) {
+    return table.mountOf(path).map(Mount::point).filter(point -> point.getNameCount() > 0);
   }
 }

@@ -24,14 +24,14 @@ public final class Interfaces {
   private static final int UP = 0x1;
   private static final int LOOPBACK = 0x8;
   private static final long CARRIER_MILLIS_MAX = 5_000;
-  private static final long PAUSE_MILLIS = 50;
+  private static final long POLL_MILLIS = 50;
 
   private final Path root;
   private final Path folder;
-  private final Lock restarting = new ReentrantLock();
+  private final Lock restartLock = new ReentrantLock();
 
-  /** The saved routes and addresses of each interface. Guarded by {@link #restarting}. */
-  private final Map<String, NetworkSetup> remembered = new TreeMap<>();
+  /** The saved routes and addresses of each interface. Guarded by {@link #restartLock}. */
+  private final Map<String, NetworkSetup> setupByInterface = new TreeMap<>();
 
   /** Creates an instance for this machine's interfaces. */
   public Interfaces() {
@@ -49,7 +49,7 @@ public final class Interfaces {
   }
 
   /** Whether there is an interface with this name. */
-  public boolean has(String name) {
+  public boolean exists(String name) {
     return NAME.matcher(name).matches() && Files.exists(folder.resolve(name).resolve("flags"));
   }
 
@@ -57,24 +57,25 @@ public final class Interfaces {
    * Remembers the routes of an interface that is up. Runs a program only if they have changed, and
    * every few minutes. Does nothing during a restart, when half of them are missing.
    */
-  public void remember(String name, long deadlineNanos) throws IOException, InterruptedException {
-    if (restarting.tryLock()) {
+  public void saveRoutes(String name, long deadlineNanos) throws IOException, InterruptedException {
+    if (restartLock.tryLock()) {
       try {
-        read(name, deadlineNanos);
+        refreshSetup(name, deadlineNanos);
       } finally {
-        restarting.unlock();
+        restartLock.unlock();
       }
     }
   }
 
-  private void read(String name, long deadlineNanos) throws IOException, InterruptedException {
-    if (!has(name) || (flags(name) & UP) == 0) {
+  private void refreshSetup(String name, long deadlineNanos)
+      throws IOException, InterruptedException {
+    if (!exists(name) || (flags(name) & UP) == 0) {
       return;
     }
-    String mark = NetworkSetup.mark(name);
-    Optional<NetworkSetup> old = Optional.ofNullable(remembered.get(name));
-    if (old.isEmpty() || !old.get().mark().equals(mark)) {
-      remembered.put(name, NetworkSetup.read(name, mark, deadlineNanos));
+    String fingerprint = NetworkSetup.fingerprint(name);
+    Optional<NetworkSetup> old = Optional.ofNullable(setupByInterface.get(name));
+    if (old.isEmpty() || !old.get().fingerprint().equals(fingerprint)) {
+      setupByInterface.put(name, NetworkSetup.read(name, fingerprint, deadlineNanos));
     }
   }
 
@@ -85,62 +86,62 @@ public final class Interfaces {
    * @throws IOException if there is no such interface, it is the loopback, or it does not come up
    */
   public String restart(String name, long deadlineNanos) throws IOException, InterruptedException {
-    restarting.lock();
+    restartLock.lock();
     try {
-      return restartAlone(name, deadlineNanos);
+      return restartLocked(name, deadlineNanos);
     } finally {
-      restarting.unlock();
+      restartLock.unlock();
     }
   }
 
-  private String restartAlone(String name, long deadlineNanos)
+  private String restartLocked(String name, long deadlineNanos)
       throws IOException, InterruptedException {
-    if (!has(name)) {
+    if (!exists(name)) {
       throw new IOException("there is no network interface " + name);
     }
     if ((flags(name) & LOOPBACK) != 0) {
       throw new IOException(name + " is the loopback, which this machine itself needs");
     }
     if ((flags(name) & UP) != 0) {
-      remembered.remove(name);
+      setupByInterface.remove(name);
     }
-    read(name, deadlineNanos);
-    String index = text(name, "ifindex");
+    refreshSetup(name, deadlineNanos);
+    String index = readAttribute(name, "ifindex");
     Optional<NetworkManager> manager = NetworkManager.of(name, index, root, deadlineNanos);
     if (manager.isPresent()) {
       manager.get().restart(deadlineNanos);
-      return "by " + manager.get().up().get(0);
+      return "by " + manager.get().upCommand().get(0);
     }
-    NetworkSetup.ip(deadlineNanos, "link", "set", "dev", name, "down");
-    NetworkSetup.ip(deadlineNanos, "link", "set", "dev", name, "up");
+    NetworkSetup.runIp(deadlineNanos, "link", "set", "dev", name, "down");
+    NetworkSetup.runIp(deadlineNanos, "link", "set", "dev", name, "up");
     boolean carrier = awaitCarrier(name, deadlineNanos);
-    NetworkSetup before = remembered.get(name);
-    int back = before == null ? 0 : before.restore(name, deadlineNanos);
-    String noun = back == 1 ? " route" : " routes";
+    NetworkSetup savedSetup = setupByInterface.get(name);
+    int restoredCount = savedSetup == null ? 0 : savedSetup.restore(name, deadlineNanos);
+    String noun = restoredCount == 1 ? " route" : " routes";
     return (carrier ? "it has a carrier" : "it has no carrier, look at the cable or the radio")
-        + (before == null ? ", its earlier routes are unknown" : "")
-        + (back == 0 ? "" : ", restored " + back + noun);
+        + (savedSetup == null ? ", its earlier routes are unknown" : "")
+        + (restoredCount == 0 ? "" : ", restored " + restoredCount + noun);
   }
 
   /** Waits until the interface has a carrier. While it is down, the file cannot be read. */
   private boolean awaitCarrier(String name, long deadlineNanos) throws InterruptedException {
     long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CARRIER_MILLIS_MAX);
-    while (!text(name, "carrier").equals("1")) {
+    while (!readAttribute(name, "carrier").equals("1")) {
       if (System.nanoTime() - until >= 0 || System.nanoTime() - deadlineNanos >= 0) {
         return false;
       }
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
     return true;
   }
 
   private int flags(String name) {
-    String text = text(name, "flags");
+    String text = readAttribute(name, "flags");
     return text.isEmpty() ? 0 : Integer.decode(text);
   }
 
   /** Reads a sysfs attribute of an interface; an empty string if the interface is down or gone. */
-  private String text(String name, String file) {
-    return KernelFiles.whole(folder.resolve(name).resolve(file)).strip();
+  private String readAttribute(String name, String file) {
+    return KernelFiles.readAll(folder.resolve(name).resolve(file)).strip();
   }
 }

@@ -11,10 +11,10 @@ import java.util.Optional;
 /**
  * A program that controls a network interface and knows its addresses and routes.
  *
- * @param down the command that takes the interface down
- * @param up the command that brings it up
+ * @param downCommand the command that takes the interface down
+ * @param upCommand the command that brings it up
  */
-record NetworkManager(List<String> down, List<String> up) {
+record NetworkManager(List<String> downCommand, List<String> upCommand) {
   /**
    * Returns the program that controls an interface, if there is one.
    *
@@ -24,9 +24,9 @@ record NetworkManager(List<String> down, List<String> up) {
   static Optional<NetworkManager> of(String name, String index, Path root, long deadlineNanos)
       throws IOException, InterruptedException {
     String nmcli = root.resolve("usr/bin/nmcli").toString();
-    if (isThere(nmcli) && Files.isDirectory(root.resolve("run/NetworkManager"))) {
-      List<String> ask = List.of(nmcli, "-g", "GENERAL.STATE", "device", "show", name);
-      Program.Ended state = Program.run(ask, deadlineNanos);
+    if (isInstalled(nmcli) && Files.isDirectory(root.resolve("run/NetworkManager"))) {
+      List<String> query = List.of(nmcli, "-g", "GENERAL.STATE", "device", "show", name);
+      Program.Result state = Program.run(query, deadlineNanos);
       // State 10 is "unmanaged".
       if (state.exit() == 0 && !state.output().startsWith("10 ")) {
         return Optional.of(
@@ -37,7 +37,7 @@ record NetworkManager(List<String> down, List<String> up) {
     }
     String networkctl = root.resolve("usr/bin/networkctl").toString();
     Path link = root.resolve("run/systemd/netif/links").resolve(index);
-    if (isThere(networkctl)
+    if (isInstalled(networkctl)
         && Files.isReadable(link)
         && !Files.readString(link).contains("ADMIN_STATE=unmanaged")) {
       return Optional.of(
@@ -45,7 +45,7 @@ record NetworkManager(List<String> down, List<String> up) {
     }
     String ifup = root.resolve("sbin/ifup").toString();
     Path state = root.resolve("run/network/ifstate");
-    if (isThere(ifup)
+    if (isInstalled(ifup)
         && Files.isReadable(state)
         && Files.readAllLines(state, StandardCharsets.ISO_8859_1).contains(name + "=" + name)) {
       String ifdown = root.resolve("sbin/ifdown").toString();
@@ -55,7 +55,7 @@ record NetworkManager(List<String> down, List<String> up) {
     return Optional.empty();
   }
 
-  private static boolean isThere(String program) {
+  private static boolean isInstalled(String program) {
     return Files.isExecutable(Path.of(program));
   }
 
@@ -64,16 +64,16 @@ record NetworkManager(List<String> down, List<String> up) {
    * client.
    */
   void restart(long deadlineNanos) throws IOException, InterruptedException {
-    Program.launch(down, deadlineNanos);
-    check(up, Program.launch(up, deadlineNanos));
+    Program.launch(downCommand, deadlineNanos);
+    requireSuccess(upCommand, Program.launch(upCommand, deadlineNanos));
   }
 
   /** Fails unless the program ended in time and successfully. */
-  static void check(List<String> command, Program.Ended ended) throws IOException {
-    if (ended.late() || ended.exit() != 0) {
+  static void requireSuccess(List<String> command, Program.Result ended) throws IOException {
+    if (ended.timedOut() || ended.exit() != 0) {
       throw new IOException(
           String.join(" ", command)
-              + (ended.late()
+              + (ended.timedOut()
                   ? " did not end in time"
                   : " failed with exit code " + ended.exit() + ": " + ended.lastLine()));
     }

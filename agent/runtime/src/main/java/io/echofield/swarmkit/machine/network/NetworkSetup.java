@@ -17,22 +17,22 @@ import java.util.stream.Stream;
  * What an interface loses when it goes down: its routes in all tables, and its static IPv6
  * addresses. The rules that choose a table stay, even if they name the interface.
  *
- * @param mark summary of the routes as the kernel lists them, to notice changes cheaply
+ * @param fingerprint summary of the routes as the kernel lists them, to notice changes cheaply
  * @param routes IPv4 and IPv6 routes, those without a gateway first
  * @param addresses IPv6 addresses with their prefix length
  */
-record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
+record NetworkSetup(String fingerprint, List<Route> routes, List<String> addresses) {
   /** Route status flags that {@code ip} prints but does not accept. */
-  private static final Set<String> STATES =
+  private static final Set<String> STATUS_FLAGS =
       new TreeSet<>(List.of("linkdown", "dead", "offload", "trap", "rt_offload", "rt_trap"));
 
   private static final String NEXT_HOP = "nexthop";
 
   /**
-   * Interval after which the routes are read again, because {@link #mark} misses gateways of other
-   * IPv4 tables.
+   * Interval after which the routes are read again, because {@link #fingerprint} misses gateways of
+   * other IPv4 tables.
    */
-  private static final long READ_AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
+  private static final long REFRESH_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   /**
    * An entry of a routing table.
@@ -50,13 +50,13 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
     }
 
     /** Returns the same route with only the next hops of this interface. */
-    private Route through(String name) {
+    private Route restrictedTo(String name) {
       List<String> own = new ArrayList<>();
       int begin = 0;
       for (int i = 1; i <= words.size(); i++) {
         if (i == words.size() || words.get(i).equals(NEXT_HOP)) {
           List<String> part = words.subList(begin, i);
-          if (begin == 0 || isThrough(part, name)) {
+          if (begin == 0 || usesInterface(part, name)) {
             own.addAll(part);
           }
           begin = i;
@@ -67,15 +67,16 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
   }
 
   /** Runs {@code ip}, which must succeed, and returns its output. */
-  static String ip(long deadlineNanos, String... words) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(program()));
+  static String runIp(long deadlineNanos, String... words)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(findIpProgram()));
     command.addAll(List.of(words));
-    Program.Ended ended = Program.run(command, deadlineNanos);
-    NetworkManager.check(command, ended);
+    Program.Result ended = Program.run(command, deadlineNanos);
+    NetworkManager.requireSuccess(command, ended);
     return ended.output();
   }
 
-  private static String program() throws IOException {
+  private static String findIpProgram() throws IOException {
     return ProgramFile.find("/usr/sbin/ip", "/sbin/ip", "/usr/bin/ip", "/bin/ip")
         .orElseThrow(() -> new IOException("there is no program ip; install iproute2"));
   }
@@ -85,14 +86,14 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
    * usage counters. For IPv4 these are the routes of the main table; for the other tables the
    * kernel lists only targets, and those of all interfaces.
    */
-  static String mark(String name) {
-    return lines("/proc/net/route", name).map(words -> pick(words, 1, 2, 6, 7)).toList()
+  static String fingerprint(String name) {
+    return lines("/proc/net/route", name).map(words -> joinColumns(words, 1, 2, 6, 7)).toList()
         + ";"
-        + lines("/proc/net/ipv6_route", name).map(words -> pick(words, 0, 1, 4, 5)).toList()
+        + lines("/proc/net/ipv6_route", name).map(words -> joinColumns(words, 0, 1, 4, 5)).toList()
         + ";"
-        + lines("/proc/net/fib_trie").map(words -> pick(words, 0, 1, 2)).toList().hashCode()
+        + lines("/proc/net/fib_trie").map(words -> joinColumns(words, 0, 1, 2)).toList().hashCode()
         + ";"
-        + System.nanoTime() / READ_AGAIN_NANOS;
+        + System.nanoTime() / REFRESH_NANOS;
   }
 
   private static Stream<String[]> lines(String file, String name) {
@@ -101,10 +102,10 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
   }
 
   private static Stream<String[]> lines(String file) {
-    return KernelFiles.rows(Path.of(file)).stream();
+    return KernelFiles.readRows(Path.of(file)).stream();
   }
 
-  private static String pick(String[] words, int... columns) {
+  private static String joinColumns(String[] words, int... columns) {
     StringBuilder text = new StringBuilder();
     for (int column : columns) {
       text.append(column < words.length ? words[column] : "").append(' ');
@@ -112,22 +113,23 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
     return text.toString();
   }
 
-  static NetworkSetup read(String name, String mark, long deadlineNanos)
+  static NetworkSetup read(String name, String fingerprint, long deadlineNanos)
       throws IOException, InterruptedException {
     List<Route> routes = new ArrayList<>(routes(name, "-4", deadlineNanos));
     routes.addAll(routes(name, "-6", deadlineNanos));
     routes.sort((one, other) -> Boolean.compare(one.hasGateway(), other.hasGateway()));
     List<String> addresses = new ArrayList<>();
-    String shown =
-        ip(deadlineNanos, "-o", "-6", "addr", "show", "dev", name, "scope", "global", "permanent");
-    for (String line : shown.lines().toList()) {
+    String output =
+        runIp(
+            deadlineNanos, "-o", "-6", "addr", "show", "dev", name, "scope", "global", "permanent");
+    for (String line : output.lines().toList()) {
       List<String> words = List.of(line.strip().split("\\s+"));
       int at = words.indexOf("inet6");
       if (at >= 0 && at + 1 < words.size()) {
         addresses.add(words.get(at + 1));
       }
     }
-    return new NetworkSetup(mark, routes, addresses);
+    return new NetworkSetup(fingerprint, routes, addresses);
   }
 
   /**
@@ -136,12 +138,12 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
    */
   private static List<Route> routes(String name, String family, long deadlineNanos)
       throws IOException, InterruptedException {
-    String all = ip(deadlineNanos, "-o", family, "route", "show", "table", "all");
+    String all = runIp(deadlineNanos, "-o", family, "route", "show", "table", "all");
     Stream<String> lines = all.lines();
     if (all.length() >= Program.OUTPUT_BYTES_MAX) {
       // The output was truncated. The list of one interface is shorter, but does not name the
       // interface and lacks the routes with several next hops.
-      String own = ip(deadlineNanos, "-o", family, "route", "show", "table", "all", "dev", name);
+      String own = runIp(deadlineNanos, "-o", family, "route", "show", "table", "all", "dev", name);
       lines = own.lines().map(line -> line + " dev " + name);
     }
     return lines
@@ -160,26 +162,26 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
    */
   private static List<String> words(String line, String name) {
     List<String> words = new ArrayList<>(List.of(line.replace('\\', ' ').strip().split("\\s+")));
-    words.removeIf(STATES::contains);
+    words.removeIf(STATUS_FLAGS::contains);
     // A next-hop ID is lost when the link goes down; the line also contains the hop itself.
-    cut(words, "nhid");
-    if (!isThrough(words, name)) {
+    removeOption(words, "nhid");
+    if (!usesInterface(words, name)) {
       return List.of();
     }
     if (!words.contains(NEXT_HOP)) {
-      cut(words, "dev");
+      removeOption(words, "dev");
     }
     return words;
   }
 
-  private static void cut(List<String> words, String key) {
+  private static void removeOption(List<String> words, String key) {
     int at = words.indexOf(key);
     if (at >= 0) {
       words.subList(at, Math.min(at + 2, words.size())).clear();
     }
   }
 
-  private static boolean isThrough(List<String> words, String name) {
+  private static boolean usesInterface(List<String> words, String name) {
     return Collections.indexOfSubList(words, List.of("dev", name)) >= 0;
   }
 
@@ -192,7 +194,7 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
   int restore(String name, long deadlineNanos) throws IOException, InterruptedException {
     for (String address : addresses) {
       // Skip duplicate address detection, during which no route can use the address as its source.
-      ip(deadlineNanos, "-6", "addr", "replace", address, "dev", name, "nodad");
+      runIp(deadlineNanos, "-6", "addr", "replace", address, "dev", name, "nodad");
     }
     List<Route> missing = new ArrayList<>(routes);
     missing.removeAll(routes(name, "-4", deadlineNanos));
@@ -206,10 +208,11 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
       }
     }
     if (!failures.isEmpty()) {
-      int back = missing.size() - failures.size();
+      int restoredCount = missing.size() - failures.size();
       IOException first = failures.get(0);
       throw new IOException(
-          "restored " + back + " of " + missing.size() + " routes: " + first.getMessage(), first);
+          "restored " + restoredCount + " of " + missing.size() + " routes: " + first.getMessage(),
+          first);
     }
     return missing.size();
   }
@@ -224,7 +227,7 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
       replace(route, deadlineNanos);
     } catch (IOException e) {
       // Another interface of this route is down.
-      replace(route.through(name), deadlineNanos);
+      replace(route.restrictedTo(name), deadlineNanos);
     }
   }
 
@@ -233,6 +236,6 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
     List<String> command = new ArrayList<>(List.of(route.family(), "route", "replace"));
     command.addAll(route.words());
     command.addAll(List.of(more));
-    ip(deadlineNanos, command.toArray(String[]::new));
+    runIp(deadlineNanos, command.toArray(String[]::new));
   }
 }

@@ -29,11 +29,11 @@ public record OwnNetwork(
      * Whether the address is neither link-local nor loopback, so that other machines can use it as
      * it is.
      */
-    boolean isPlain() {
+    boolean isRoutable() {
       return !address.isLinkLocalAddress() && !address.isLoopbackAddress();
     }
 
-    boolean isVersion4() {
+    boolean isIpv4() {
       return address instanceof Inet4Address;
     }
   }

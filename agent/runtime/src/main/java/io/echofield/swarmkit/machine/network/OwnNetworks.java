@@ -34,14 +34,14 @@ import java.util.stream.Stream;
  */
 public final class OwnNetworks {
   /** The kinds of network, from most to least useful to other machines. */
-  private enum Reach {
+  private enum NetworkKind {
     DEFAULT_ROUTE,
     PHYSICAL,
     VIRTUAL,
-    INSIDE
+    HOST_ONLY
   }
 
-  private record Ranked(OwnNetwork network, Reach reach, long metric) {}
+  private record RankedNetwork(OwnNetwork network, NetworkKind kind, long metric) {}
 
   // Kernel flags: RTF_UP, RTF_REJECT, IFF_BROADCAST, IFF_NOARP, IFA_F_TEMPORARY
   private static final int ROUTE_UP = 0x1;
@@ -50,18 +50,18 @@ public final class OwnNetworks {
   private static final int NO_ARP = 0x80;
   private static final int TEMPORARY = 0x1;
 
-  private static final long UNSIGNED = 0xFFFF_FFFFL;
+  private static final long UNSIGNED_INT_MASK = 0xFFFF_FFFFL;
   private static final String ANY_4 = "00000000";
   private static final String ANY_6 = "0".repeat(32);
 
-  private static final Comparator<Ranked> BEST_FIRST =
-      Comparator.comparing(Ranked::reach)
-          .thenComparing(Ranked::metric)
+  private static final Comparator<RankedNetwork> BEST_FIRST =
+      Comparator.comparing(RankedNetwork::kind)
+          .thenComparing(RankedNetwork::metric)
           .thenComparing(ranked -> !hasAddress(ranked.network()))
           .thenComparing(ranked -> ranked.network().index());
 
   private final Path root;
-  private final List<Ranked> all;
+  private final List<RankedNetwork> rankedNetworks;
 
   /**
    * Orders networks by what the kernel says about them.
@@ -71,18 +71,18 @@ public final class OwnNetworks {
   OwnNetworks(Path root, List<OwnNetwork> networks) {
     this.root = root;
     Map<String, Long> defaults = defaultRoutes();
-    this.all =
-        networks.stream().map(network -> ranked(network, defaults)).sorted(BEST_FIRST).toList();
+    this.rankedNetworks =
+        networks.stream().map(network -> rank(network, defaults)).sorted(BEST_FIRST).toList();
   }
 
   /** Returns this machine's current networks; none if they cannot be read. */
-  public static OwnNetworks now() {
+  public static OwnNetworks current() {
     // Skip interfaces without an address: each container adds one.
-    return now(OwnNetworks::hasAddress);
+    return current(OwnNetworks::hasAddress);
   }
 
   /** Reads the networks that {@code wanted} accepts, also those with only a link-local address. */
-  public static OwnNetworks now(Predicate<OwnNetwork> wanted) {
+  public static OwnNetworks current(Predicate<OwnNetwork> wanted) {
     List<OwnNetwork> networks = new ArrayList<>();
     try {
       for (NetworkInterface each : Collections.list(NetworkInterface.getNetworkInterfaces())) {
@@ -98,7 +98,7 @@ public final class OwnNetworks {
   }
 
   private static boolean hasAddress(OwnNetwork network) {
-    return network.addresses().stream().anyMatch(one -> one.isPlain() || one.isVersion4());
+    return network.addresses().stream().anyMatch(one -> one.isRoutable() || one.isIpv4());
   }
 
   private static OwnNetwork read(NetworkInterface device) throws SocketException {
@@ -118,7 +118,7 @@ public final class OwnNetworks {
 
   /** Returns all networks, the most useful to other machines first. */
   public List<OwnNetwork> bestFirst() {
-    return all.stream().map(Ranked::network).toList();
+    return rankedNetworks.stream().map(RankedNetwork::network).toList();
   }
 
   /**
@@ -126,62 +126,67 @@ public final class OwnNetworks {
    * bridges inside this machine, link-local addresses, and IPv6 addresses that change daily, unless
    * there are no others.
    */
-  public List<InetAddress> forOthers() {
-    Set<InetAddress> temporary = temporary();
-    Predicate<Ranked> outside = ranked -> ranked.reach() != Reach.INSIDE;
+  public List<InetAddress> reachableAddresses() {
+    Set<InetAddress> temporary = temporaryAddresses();
+    Predicate<RankedNetwork> outside = ranked -> ranked.kind() != NetworkKind.HOST_ONLY;
     return Stream.of(
-            pick(outside, one -> one.isPlain() && !temporary.contains(one.address())),
-            pick(outside, one -> one.isPlain() || one.isVersion4()),
-            pick(ranked -> true, Address::isPlain))
+            selectAddresses(outside, one -> one.isRoutable() && !temporary.contains(one.address())),
+            selectAddresses(outside, one -> one.isRoutable() || one.isIpv4()),
+            selectAddresses(ranked -> true, Address::isRoutable))
         .filter(found -> !found.isEmpty())
         .findFirst()
         .orElse(List.of());
   }
 
   /** Returns the addresses of all networks, also those inside this machine; no link-local ones. */
-  public List<InetAddress> forEveryone() {
-    return pick(ranked -> true, Address::isPlain);
+  public List<InetAddress> allAddresses() {
+    return selectAddresses(ranked -> true, Address::isRoutable);
   }
 
   /** Returns the matching addresses, ordered by kind of network and then with IPv4 first. */
-  private List<InetAddress> pick(Predicate<Ranked> networks, Predicate<Address> addresses) {
+  private List<InetAddress> selectAddresses(
+      Predicate<RankedNetwork> networks, Predicate<Address> addresses) {
     List<InetAddress> picked = new ArrayList<>();
-    for (Reach reach : Reach.values()) {
-      all.stream()
-          .filter(ranked -> ranked.reach() == reach && networks.test(ranked))
+    for (NetworkKind kind : NetworkKind.values()) {
+      rankedNetworks.stream()
+          .filter(ranked -> ranked.kind() == kind && networks.test(ranked))
           .flatMap(ranked -> ranked.network().addresses().stream())
           .filter(addresses)
-          .sorted(Comparator.comparing(one -> !one.isVersion4()))
+          .sorted(Comparator.comparing(one -> !one.isIpv4()))
           .map(Address::address)
           .forEach(picked::add);
     }
     return picked;
   }
 
-  private Ranked ranked(OwnNetwork network, Map<String, Long> defaults) {
+  private RankedNetwork rank(OwnNetwork network, Map<String, Long> defaults) {
     String device = network.device();
-    Reach reach = reach(device);
+    NetworkKind kind = kind(device);
     long metric = defaults.getOrDefault(device, Long.MAX_VALUE);
     // A VPN may take all traffic, but machines nearby still use the physical port.
-    boolean isLine = network.pointToPoint() && reach != Reach.PHYSICAL;
-    return new Ranked(
-        network, defaults.containsKey(device) && !isLine ? Reach.DEFAULT_ROUTE : reach, metric);
+    boolean isTunnel = network.pointToPoint() && kind != NetworkKind.PHYSICAL;
+    return new RankedNetwork(
+        network,
+        defaults.containsKey(device) && !isTunnel ? NetworkKind.DEFAULT_ROUTE : kind,
+        metric);
   }
 
-  private Reach reach(String device) {
+  private NetworkKind kind(String device) {
     Path folder = root.resolve("sys/class/net").resolve(device);
     if (Files.exists(folder.resolve("device"))) {
-      return Reach.PHYSICAL;
+      return NetworkKind.PHYSICAL;
     }
-    if (KernelFiles.whole(folder.resolve("uevent")).contains("DEVTYPE=vxlan")) {
+    if (KernelFiles.readAll(folder.resolve("uevent")).contains("DEVTYPE=vxlan")) {
       // A VXLAN uses a physical port, but is a separate network.
-      return Reach.VIRTUAL;
+      return NetworkKind.VIRTUAL;
     }
     // A bridge, bond or VLAN has the address of the ports below it.
-    if (below(folder).stream().anyMatch(port -> reach(port) == Reach.PHYSICAL)) {
-      return Reach.PHYSICAL;
+    if (lowerDevices(folder).stream().anyMatch(port -> kind(port) == NetworkKind.PHYSICAL)) {
+      return NetworkKind.PHYSICAL;
     }
-    return Files.exists(folder.resolve("bridge")) || isDummy(folder) ? Reach.INSIDE : Reach.VIRTUAL;
+    return Files.exists(folder.resolve("bridge")) || isDummy(folder)
+        ? NetworkKind.HOST_ONLY
+        : NetworkKind.VIRTUAL;
   }
 
   /**
@@ -189,12 +194,12 @@ public final class OwnNetworks {
    * services of a cluster.
    */
   private static boolean isDummy(Path folder) {
-    String flags = KernelFiles.whole(folder.resolve("flags")).strip();
-    int silent = BROADCAST | NO_ARP;
-    return !flags.isEmpty() && (Integer.decode(flags) & silent) == silent;
+    String flags = KernelFiles.readAll(folder.resolve("flags")).strip();
+    int dummyFlags = BROADCAST | NO_ARP;
+    return !flags.isEmpty() && (Integer.decode(flags) & dummyFlags) == dummyFlags;
   }
 
-  private static List<String> below(Path folder) {
+  private static List<String> lowerDevices(Path folder) {
     return KernelFiles.list(folder, "lower_*").stream()
         .map(link -> link.getFileName().toString().substring("lower_".length()))
         .toList();
@@ -215,7 +220,7 @@ public final class OwnNetworks {
     for (String[] route : lines("route", 8)) {
       if (route[1].equals(ANY_4) && route[7].equals(ANY_4) && isUsable(route[3])) {
         // The kernel prints very large metrics as negative numbers.
-        metrics4.merge(route[0], Long.parseLong(route[6]) & UNSIGNED, Math::min);
+        metrics4.merge(route[0], Long.parseLong(route[6]) & UNSIGNED_INT_MASK, Math::min);
       }
     }
     metrics.putAll(metrics4);
@@ -227,7 +232,7 @@ public final class OwnNetworks {
   }
 
   /** Returns the IPv6 addresses that the kernel replaces regularly, for privacy. */
-  private Set<InetAddress> temporary() {
+  private Set<InetAddress> temporaryAddresses() {
     Set<InetAddress> found = new HashSet<>();
     // Columns: address, interface number, prefix, scope, flags, interface
     for (String[] line : lines("if_inet6", 6)) {
@@ -243,7 +248,7 @@ public final class OwnNetworks {
   }
 
   private List<String[]> lines(String file, int columns) {
-    return KernelFiles.rows(root.resolve("proc/net").resolve(file)).stream()
+    return KernelFiles.readRows(root.resolve("proc/net").resolve(file)).stream()
         .filter(words -> words.length >= columns && !words[0].equals("Iface"))
         .toList();
   }

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * @param unit the systemd service that runs it; empty if none does
  */
 public record PortUser(String program, long pid, Optional<String> unit) {
-  private static final String LISTENS = "0A";
+  private static final String TCP_LISTEN_STATE = "0A";
   private static final Pattern UNIT = Pattern.compile("/([A-Za-z0-9_.@-]+[.]service)$");
 
   /**
@@ -33,10 +33,10 @@ public record PortUser(String program, long pid, Optional<String> unit) {
   static Optional<PortUser> of(Path proc, int port) {
     List<String> sockets = new ArrayList<>();
     for (String table : List.of("net/tcp", "net/tcp6")) {
-      for (String[] words : KernelFiles.rows(proc.resolve(table))) {
+      for (String[] words : KernelFiles.readRows(proc.resolve(table))) {
         // Columns: number, local address and port, remote address and port, state, ..., inode
         if (words.length > 9
-            && words[3].equals(LISTENS)
+            && words[3].equals(TCP_LISTEN_STATE)
             && Integer.parseInt(words[1].substring(words[1].indexOf(':') + 1), 16) == port) {
           sockets.add("socket:[" + words[9] + "]");
         }
@@ -50,8 +50,9 @@ public record PortUser(String program, long pid, Optional<String> unit) {
   private static Optional<PortUser> owner(Path proc, List<String> sockets) {
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(proc, "[0-9]*")) {
       for (Path process : processes) {
-        if (has(process, sockets)) {
-          String name = KernelFiles.whole(process.resolve("comm")).replaceAll("[\r\n]", "").strip();
+        if (ownsSocket(process, sockets)) {
+          String name =
+              KernelFiles.readAll(process.resolve("comm")).replaceAll("[\r\n]", "").strip();
           long pid = Long.parseLong(process.getFileName().toString());
           return Optional.of(new PortUser(name, pid, unit(process)));
         }
@@ -63,7 +64,7 @@ public record PortUser(String program, long pid, Optional<String> unit) {
     return Optional.empty();
   }
 
-  private static boolean has(Path process, List<String> sockets) {
+  private static boolean ownsSocket(Path process, List<String> sockets) {
     try (DirectoryStream<Path> open = Files.newDirectoryStream(process.resolve("fd"))) {
       for (Path file : open) {
         if (Files.isSymbolicLink(file)
@@ -79,7 +80,7 @@ public record PortUser(String program, long pid, Optional<String> unit) {
   }
 
   private static Optional<String> unit(Path process) {
-    return KernelFiles.whole(process.resolve("cgroup"))
+    return KernelFiles.readAll(process.resolve("cgroup"))
         .lines()
         .map(UNIT::matcher)
         .filter(Matcher::find)

@@ -12,9 +12,9 @@ public final class Sockets {
   private Sockets() {}
 
   /** Whether a server accepts a connection in time. Sends nothing. */
-  public static boolean accepts(String host, int port, int millisMax) {
+  public static boolean canConnect(String host, int port, int timeoutMillis) {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(host, port), millisMax);
+      socket.connect(new InetSocketAddress(host, port), timeoutMillis);
       return true;
     } catch (IOException e) {
       return false;

@@ -18,17 +18,17 @@ import java.util.concurrent.locks.LockSupport;
  * port and forwards every connection to the target.
  *
  * <p>{@link #cut} closes the listener and all connections, so both ends notice at once, as with an
- * unplugged cable. {@link #heal} listens on the same port again. {@link #swallow} simulates a
+ * unplugged cable. {@link #heal} listens on the same port again. {@link #blackhole} simulates a
  * silent failure: no data arrives, and neither end gets an error. Thread-safe. Uses two threads per
  * connection.
  */
 public final class TcpProxy implements AutoCloseable {
   private static final int BUFFER_BYTES = 16_384;
   private static final int CONNECT_MILLIS_MAX = 2_000;
-  private static final int ACCEPT_ENDS_MILLIS_MAX = CONNECT_MILLIS_MAX + 1_000;
+  private static final int ACCEPTOR_JOIN_MILLIS_MAX = CONNECT_MILLIS_MAX + 1_000;
 
   /** Maximum late wake-up of a forwarding thread for which the rate limiter compensates. */
-  private static final long LATE_NANOS_MAX = 5_000_000;
+  private static final long CATCH_UP_NANOS_MAX = 5_000_000;
 
   /** Injects additional faults, such as those of a proxy or a cellular network. */
   public interface Faults {
@@ -56,15 +56,15 @@ public final class TcpProxy implements AutoCloseable {
   private final int port;
 
   // totals over all connections
-  private final AtomicLong bytesThere = new AtomicLong();
-  private final AtomicLong bytesBack = new AtomicLong();
+  private final AtomicLong bytesToTarget = new AtomicLong();
+  private final AtomicLong bytesFromTarget = new AtomicLong();
 
   // while connected; guarded by this object's monitor
   private ServerSocket listener;
   private Thread acceptor;
   private final List<Socket> connections = new ArrayList<>();
 
-  private volatile boolean swallowing;
+  private volatile boolean blackholing;
 
   /** Rate limit for each direction of each connection; 0 for no limit. */
   private volatile long bytesPerSecond;
@@ -84,9 +84,9 @@ public final class TcpProxy implements AutoCloseable {
   /** Starts a proxy to a loopback port that injects the given faults. */
   public static TcpProxy to(int targetPort, Faults faults) throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
-    TcpProxy cable = new TcpProxy(new InetSocketAddress(loopback, targetPort), faults, listen(0));
-    cable.acceptor = cable.acceptAll(cable.listener);
-    return cable;
+    TcpProxy proxy = new TcpProxy(new InetSocketAddress(loopback, targetPort), faults, listen(0));
+    proxy.acceptor = proxy.startAcceptor(proxy.listener);
+    return proxy;
   }
 
   /** Returns the port on which the proxy listens. */
@@ -95,20 +95,20 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   /** Returns the number of TCP payload bytes forwarded to the target so far. */
-  public long bytesThere() {
-    return bytesThere.get();
+  public long bytesToTarget() {
+    return bytesToTarget.get();
   }
 
   /** Returns the number of TCP payload bytes forwarded from the target so far. */
-  public long bytesBack() {
-    return bytesBack.get();
+  public long bytesFromTarget() {
+    return bytesFromTarget.get();
   }
 
   /**
    * Limits the throughput in bytes per second. The kernel's buffers then fill up, like those of a
    * modem.
    */
-  public void limit(long perSecond) {
+  public void limitRate(long perSecond) {
     bytesPerSecond = perSecond;
   }
 
@@ -122,36 +122,36 @@ public final class TcpProxy implements AutoCloseable {
       ending = acceptor;
     }
     // The kernel frees the port only after the accepting thread has left accept().
-    Daemons.awaitEnd(ending, ACCEPT_ENDS_MILLIS_MAX);
+    Daemons.awaitEnd(ending, ACCEPTOR_JOIN_MILLIS_MAX);
   }
 
   /**
    * Drops all data from now on but closes nothing, like a router without power. New connections
    * succeed but never get an answer.
    */
-  public synchronized void swallow() {
-    swallowing = true;
+  public synchronized void blackhole() {
+    blackholing = true;
   }
 
   /**
-   * Resumes forwarding. Closes connections that lost data to {@link #swallow}.
+   * Resumes forwarding. Closes connections that lost data to {@link #blackhole}.
    *
    * @throws IOException if another program has taken the port
    */
   public synchronized void heal() throws IOException {
-    if (swallowing) {
+    if (blackholing) {
       endConnections();
     }
     if (listener == null) {
       listener = listen(port);
-      acceptor = acceptAll(listener);
+      acceptor = startAcceptor(listener);
     }
   }
 
   private synchronized void endConnections() {
     connections.forEach(Sockets::close);
     connections.clear();
-    swallowing = false;
+    blackholing = false;
   }
 
   @Override
@@ -166,7 +166,7 @@ public final class TcpProxy implements AutoCloseable {
     return socket;
   }
 
-  private Thread acceptAll(ServerSocket accepting) {
+  private Thread startAcceptor(ServerSocket accepting) {
     return Daemons.start("cable-accept", () -> acceptUntilClosed(accepting));
   }
 
@@ -181,35 +181,35 @@ public final class TcpProxy implements AutoCloseable {
     }
   }
 
-  private void connect(ServerSocket accepting, Socket near) throws IOException {
-    Socket far = new Socket();
+  private void connect(ServerSocket accepting, Socket client) throws IOException {
+    Socket upstream = new Socket();
     Filter filter;
     try {
-      far.connect(target, CONNECT_MILLIS_MAX);
-      near.setTcpNoDelay(true);
-      far.setTcpNoDelay(true);
-      filter = faults.filter(near, far);
+      upstream.connect(target, CONNECT_MILLIS_MAX);
+      client.setTcpNoDelay(true);
+      upstream.setTcpNoDelay(true);
+      filter = faults.filter(client, upstream);
     } catch (IOException e) {
-      Sockets.close(near);
-      Sockets.close(far);
+      Sockets.close(client);
+      Sockets.close(upstream);
       throw e;
     }
-    if (keep(accepting, near, far)) {
-      Daemons.start("cable-there", () -> pump(near, far, filter, bytesThere));
-      Daemons.start("cable-back", () -> pump(far, near, filter, bytesBack));
+    if (register(accepting, client, upstream)) {
+      Daemons.start("cable-there", () -> pump(client, upstream, filter, bytesToTarget));
+      Daemons.start("cable-back", () -> pump(upstream, client, filter, bytesFromTarget));
     }
   }
 
   /** Registers a connection. Closes it and returns false if the proxy was cut meanwhile. */
-  private synchronized boolean keep(ServerSocket accepting, Socket near, Socket far) {
+  private synchronized boolean register(ServerSocket accepting, Socket client, Socket upstream) {
     if (listener != accepting) {
-      Sockets.close(near);
-      Sockets.close(far);
+      Sockets.close(client);
+      Sockets.close(upstream);
       return false;
     }
     connections.removeIf(Socket::isClosed);
-    connections.add(near);
-    connections.add(far);
+    connections.add(client);
+    connections.add(upstream);
     return true;
   }
 
@@ -220,8 +220,8 @@ public final class TcpProxy implements AutoCloseable {
       OutputStream out = to.getOutputStream();
       long freeNanos = System.nanoTime();
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-        freeNanos = pace(count, freeNanos);
-        if (!swallowing && filter.forwards(buffer, count)) {
+        freeNanos = throttle(count, freeNanos);
+        if (!blackholing && filter.forwards(buffer, count)) {
           // Count first, so that a receiver of the bytes always finds them counted.
           bytes.addAndGet(count);
           out.write(buffer, 0, count);
@@ -232,7 +232,7 @@ public final class TcpProxy implements AutoCloseable {
       Sockets.close(from);
     } finally {
       Sockets.close(from);
-      if (!swallowing && filter.forwards(buffer, 0)) {
+      if (!blackholing && filter.forwards(buffer, 0)) {
         Sockets.close(to);
       }
     }
@@ -242,13 +242,13 @@ public final class TcpProxy implements AutoCloseable {
    * Sleeps for the transmission time of these bytes, and returns the time at which the transmission
    * ends.
    */
-  private long pace(int count, long freeNanos) {
+  private long throttle(int count, long freeNanos) {
     long rate = bytesPerSecond;
     if (rate == 0) {
       return System.nanoTime();
     }
     long end =
-        Math.max(freeNanos, System.nanoTime() - LATE_NANOS_MAX) + count * 1_000_000_000L / rate;
+        Math.max(freeNanos, System.nanoTime() - CATCH_UP_NANOS_MAX) + count * 1_000_000_000L / rate;
     while (end - System.nanoTime() > 0) {
       LockSupport.parkNanos(end - System.nanoTime());
     }

@@ -17,13 +17,13 @@ import java.util.regex.Pattern;
  */
 public record CommandOutput(Bytes out, String errors, boolean complete) {
   /** The marker that replaces the middle of a truncated stream. */
-  public static final String GAP = "\n[... the middle is left out ...]\n";
+  public static final String TRUNCATION_MARKER = "\n[... the middle is left out ...]\n";
 
-  private static final String MARK = "\n--- end of standard output";
+  private static final String SEPARATOR = "\n--- end of standard output";
   private static final String BASE64 = " in Base64";
   private static final String INCOMPLETE = ", incomplete";
-  private static final Pattern END =
-      Pattern.compile(MARK + "(" + BASE64 + ")?(" + INCOMPLETE + ")? ---\n");
+  private static final Pattern SEPARATOR_LINE =
+      Pattern.compile(SEPARATOR + "(" + BASE64 + ")?(" + INCOMPLETE + ")? ---\n");
 
   /** Returns the output of a command that printed only this text. */
   public static CommandOutput plain(String out, boolean complete) {
@@ -31,9 +31,9 @@ public record CommandOutput(Bytes out, String errors, boolean complete) {
   }
 
   /** Parses the result of {@link #text}. */
-  public static CommandOutput read(String text) {
-    int mark = text.lastIndexOf(MARK);
-    Matcher end = END.matcher(text).region(Math.max(0, mark), text.length());
+  public static CommandOutput parse(String text) {
+    int mark = text.lastIndexOf(SEPARATOR);
+    Matcher end = SEPARATOR_LINE.matcher(text).region(Math.max(0, mark), text.length());
     if (!end.lookingAt()) {
       return plain(text, true);
     }
@@ -60,14 +60,14 @@ public record CommandOutput(Bytes out, String errors, boolean complete) {
   public String text() {
     // Truncation may split a character; that is no reason to encode the whole output as Base64.
     boolean encoded = complete && isBinary();
-    if (!encoded && complete && errors.isEmpty() && !outText().contains(MARK)) {
+    if (!encoded && complete && errors.isEmpty() && !outText().contains(SEPARATOR)) {
       return outText();
     }
     return (encoded ? Base64.getMimeEncoder().encodeToString(out.toArray()) : outText())
-        + MARK
+        + SEPARATOR
         + (encoded ? BASE64 : "")
         + (complete ? "" : INCOMPLETE)
         + " ---"
-        + ("\n" + errors).replace(MARK, "\n " + MARK.strip());
+        + ("\n" + errors).replace(SEPARATOR, "\n " + SEPARATOR.strip());
   }
 }

@@ -18,11 +18,11 @@ import java.util.concurrent.TimeUnit;
  * <p>A board without a battery-backed clock starts with an old date and sets it forward by weeks
  * when it finds a network. Files written before that would seem to be weeks old.
  *
- * @param startMillis boot time according to the current wall clock
+ * @param bootMillis boot time according to the current wall clock
  * @param uptimeMillis time since boot
  * @param readings wall-clock timestamps taken at various moments since boot, in any order
  */
-public record FileClock(long startMillis, long uptimeMillis, List<Long> readings) {
+public record FileClock(long bootMillis, long uptimeMillis, List<Long> readings) {
   private static final long TOLERANCE_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
   /** A folder that is empty at boot, so that all timestamps in it are from the current boot. */
@@ -36,12 +36,12 @@ public record FileClock(long startMillis, long uptimeMillis, List<Long> readings
         Files.getLastModifiedTime(ProcessTable.PROC).toMillis()
             - ProcessTable.bootTicks() * ProcessTable.TICK_MILLIS);
     if (Files.isDirectory(RUN) && Files.getFileStore(RUN).type().equals("tmpfs")) {
-      FolderListing.of(RUN).forEach(entry -> changed(entry).ifPresent(readings::add));
+      FolderListing.of(RUN).forEach(entry -> changeTimeMillis(entry).ifPresent(readings::add));
     }
     return new FileClock(System.currentTimeMillis() - uptime, uptime, readings);
   }
 
-  private static Optional<Long> changed(Path entry) {
+  private static Optional<Long> changeTimeMillis(Path entry) {
     try {
       Object time = Files.getAttribute(entry, "unix:ctime", LinkOption.NOFOLLOW_LINKS);
       return Optional.of(((FileTime) time).toMillis());
@@ -55,15 +55,15 @@ public record FileClock(long startMillis, long uptimeMillis, List<Long> readings
    * and that reading plus the uptime is from the current boot, so it cannot precede the boot time.
    */
   public long correct(long fileMillis) {
-    if (fileMillis >= startMillis) {
+    if (fileMillis >= bootMillis) {
       return fileMillis;
     }
     // Use the earliest matching reading: it makes the file youngest, so it is not deleted early.
     return readings.stream()
-        .filter(reading -> reading < startMillis - TOLERANCE_MILLIS)
+        .filter(reading -> reading < bootMillis - TOLERANCE_MILLIS)
         .filter(reading -> reading <= fileMillis && fileMillis - reading <= uptimeMillis)
         .min(Comparator.naturalOrder())
-        .map(reading -> startMillis + fileMillis - reading)
+        .map(reading -> bootMillis + fileMillis - reading)
         .orElse(fileMillis);
   }
 }

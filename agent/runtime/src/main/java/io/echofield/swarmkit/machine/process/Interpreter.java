@@ -20,10 +20,10 @@ import java.util.regex.Pattern;
  * execvp(3).
  *
  * @param words the program and at most one argument, as for the kernel
- * @param converts whether the script is not plain UTF-8 with LF, so that a converted copy must run
- *     instead
+ * @param needsConversion whether the script is not plain UTF-8 with LF, so that a converted copy
+ *     must run instead
  */
-record Interpreter(List<String> words, boolean converts) {
+record Interpreter(List<String> words, boolean needsConversion) {
   /** The shell for scripts without a {@code #!} line, as in cron. */
   static final String SHELL = "/bin/sh";
 
@@ -36,7 +36,7 @@ record Interpreter(List<String> words, boolean converts) {
   /**
    * Matches a mistyped {@code #!} line, except for {@code /bin/sh}, which is the default anyway.
    */
-  private static final Pattern SLIP =
+  private static final Pattern MISTYPED_SHEBANG =
       Pattern.compile("(?:#\\s+!\\s*|!#?\\s*|#)/(?!bin/sh$)[\\w/]{0,64}bin/.*");
 
   /**
@@ -50,33 +50,33 @@ record Interpreter(List<String> words, boolean converts) {
   }
 
   private static Optional<Interpreter> of(Path program, boolean always) throws IOException {
-    byte[] head = head(program);
+    byte[] head = readHead(program);
     if (isCompiled(head)) {
       return Optional.empty();
     }
-    List<String> lines = List.of(FileText.lenient(head).split("\n", -1));
+    List<String> lines = List.of(FileText.decodeLenient(head).split("\n", -1));
     String first = lines.get(0) + (lines.size() > 1 ? "\n" : "");
-    boolean converts = !new String(head, UTF_8).startsWith(first);
+    boolean needsConversion = !new String(head, UTF_8).startsWith(first);
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).strip();
-      String place = program + ", line " + (i + 1) + ": ";
+      String location = program + ", line " + (i + 1) + ": ";
       if (line.startsWith("#!")) {
         List<String> words = List.of(line.substring(2).strip().split("[ \t]+", 2));
-        byte[] interpreter = head(path(words.get(0), place));
+        byte[] interpreter = readHead(requireInterpreter(words.get(0), location));
         boolean isPlain =
             first.startsWith("#!")
                 && first.getBytes(UTF_8).length <= LINE_BYTES_MAX
                 && isCompiled(interpreter);
-        return isPlain && !converts && !always
+        return isPlain && !needsConversion && !always
             ? Optional.empty()
-            : Optional.of(new Interpreter(words, converts));
-      } else if (SLIP.matcher(line).matches()) {
-        throw new IOException(place + "to name an interpreter, begin the line with #!");
+            : Optional.of(new Interpreter(words, needsConversion));
+      } else if (MISTYPED_SHEBANG.matcher(line).matches()) {
+        throw new IOException(location + "to name an interpreter, begin the line with #!");
       } else if (!line.isEmpty() && !line.startsWith("#")) {
         break;
       }
     }
-    return converts ? Optional.of(new Interpreter(List.of(SHELL), true)) : Optional.empty();
+    return needsConversion ? Optional.of(new Interpreter(List.of(SHELL), true)) : Optional.empty();
   }
 
   /** Returns the interpreter of a script, even if the kernel would find it. */
@@ -84,16 +84,16 @@ record Interpreter(List<String> words, boolean converts) {
     return of(script, true).orElse(new Interpreter(List.of(SHELL), false));
   }
 
-  private static Path path(String interpreter, String place) throws IOException {
+  private static Path requireInterpreter(String interpreter, String location) throws IOException {
     if (!interpreter.startsWith("/")) {
-      throw new IOException(place + "the interpreter must be an absolute path, like #!/bin/sh");
+      throw new IOException(location + "the interpreter must be an absolute path, like #!/bin/sh");
     }
     String missing =
-        place + "there is no interpreter " + interpreter + "; install it, or correct the line";
+        location + "there is no interpreter " + interpreter + "; install it, or correct the line";
     try {
       Path path = Path.of(interpreter);
       // The interpreter of a script that root runs may be hidden from this user.
-      if (Files.isRegularFile(path) || ThisUser.isBlindTo(path)) {
+      if (Files.isRegularFile(path) || ThisUser.isExistenceUnknown(path)) {
         return path;
       }
     } catch (InvalidPathException e) {
@@ -108,8 +108,8 @@ record Interpreter(List<String> words, boolean converts) {
    */
   List<String> command(List<String> script, WorkFolder folder) throws IOException {
     Path file = Path.of(script.get(0));
-    if (converts) {
-      file = folder.write(file.getFileName().toString(), text(file));
+    if (needsConversion) {
+      file = folder.write(file.getFileName().toString(), readScript(file));
     }
     List<String> command = new ArrayList<>(words);
     command.add(file.toString());
@@ -117,7 +117,7 @@ record Interpreter(List<String> words, boolean converts) {
     return command;
   }
 
-  private static String text(Path script) throws IOException {
+  private static String readScript(Path script) throws IOException {
     try {
       return FileText.read(script, COPY_BYTES_MAX);
     } catch (FileText.NoTextException | FileText.TooLongException e) {
@@ -131,10 +131,10 @@ record Interpreter(List<String> words, boolean converts) {
    * from it.
    */
   private static boolean isCompiled(byte[] head) {
-    return head.length == 0 || FileText.lenient(head).split("\n", 2)[0].contains("\0");
+    return head.length == 0 || FileText.decodeLenient(head).split("\n", 2)[0].contains("\0");
   }
 
-  private static byte[] head(Path program) throws IOException {
+  private static byte[] readHead(Path program) throws IOException {
     if (!Files.isReadable(program)) {
       return new byte[0];
     }

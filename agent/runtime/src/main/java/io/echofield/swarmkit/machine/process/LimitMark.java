@@ -13,43 +13,43 @@ import java.util.stream.Stream;
  * inherited even with a new session and an empty environment, and has had no effect since Linux
  * 2.4.25. Source: getrlimit(2).
  *
- * @param agent PID of the agent that runs the program
- * @param run sequence number of the program run within that agent
+ * @param agentPid PID of the agent that runs the program
+ * @param runNumber sequence number of the program run within that agent
  */
-record LimitMark(long agent, long run) {
-  private static final long SIGN = 8_461;
-  private static final long NUMBERS = 10_000_000;
-  private static final String TITLE = "Max file locks";
+record LimitMark(long agentPid, long runNumber) {
+  private static final long MAGIC = 8_461;
+  private static final long FIELD_RANGE = 10_000_000;
+  private static final String LIMIT_LABEL = "Max file locks";
 
   /** The path of {@code prlimit}, if it works. Like {@code setsid}, it is part of util-linux. */
-  private static final Optional<Path> TOOL =
+  private static final Optional<Path> PRLIMIT =
       Stream.of("/usr/bin/prlimit", "/bin/prlimit")
           .map(Path::of)
-          .filter(LimitMark::works)
+          .filter(LimitMark::isUsable)
           .findFirst();
 
   LimitMark {
-    run %= NUMBERS;
+    runNumber %= FIELD_RANGE;
   }
 
   /** Wraps the command so that it starts with this mark, if the machine supports it. */
-  List<String> on(List<String> command) {
-    List<String> whole = new ArrayList<>();
-    TOOL.ifPresent(tool -> whole.addAll(List.of(tool.toString(), option())));
-    whole.addAll(command);
-    return whole;
+  List<String> wrap(List<String> command) {
+    List<String> wrapped = new ArrayList<>();
+    PRLIMIT.ifPresent(tool -> wrapped.addAll(List.of(tool.toString(), option())));
+    wrapped.addAll(command);
+    return wrapped;
   }
 
   private String option() {
-    return "--locks=" + ((SIGN * NUMBERS + agent) * NUMBERS + run) + ":";
+    return "--locks=" + ((MAGIC * FIELD_RANGE + agentPid) * FIELD_RANGE + runNumber) + ":";
   }
 
   /**
    * Whether {@code prlimit} can run. A sandbox may forbid it, and then no wrapped command could
    * start.
    */
-  private static boolean works(Path tool) {
-    if (!Files.isExecutable(tool) || limit(ProcessHandle.current().pid()).isEmpty()) {
+  private static boolean isUsable(Path tool) {
+    if (!Files.isExecutable(tool) || readLimit(ProcessHandle.current().pid()).isEmpty()) {
       return false;
     }
     return ProgramFile.succeeds(
@@ -58,14 +58,14 @@ record LimitMark(long agent, long run) {
 
   /** Returns the mark of a process; empty if it has none or has ended. */
   static Optional<LimitMark> of(long pid) {
-    return limit(pid)
+    return readLimit(pid)
         .filter(limit -> limit.matches("[0-9]{18}"))
         .map(Long::parseLong)
-        .filter(limit -> limit / NUMBERS / NUMBERS == SIGN)
-        .map(limit -> new LimitMark(limit / NUMBERS % NUMBERS, limit % NUMBERS));
+        .filter(limit -> limit / FIELD_RANGE / FIELD_RANGE == MAGIC)
+        .map(limit -> new LimitMark(limit / FIELD_RANGE % FIELD_RANGE, limit % FIELD_RANGE));
   }
 
-  private static Optional<String> limit(long pid) {
-    return KernelFiles.word(ProcessTable.read(pid, "limits"), TITLE, 0);
+  private static Optional<String> readLimit(long pid) {
+    return KernelFiles.wordAfter(ProcessTable.read(pid, "limits"), LIMIT_LABEL, 0);
   }
 }

@@ -28,21 +28,21 @@ public final class OpenFiles {
    * @param key identifies the file, and is the same for all its hard links
    * @param path the file's current or last path
    * @param deleted whether it has no name any more but still uses space
-   * @param written whether it is open for writing
-   * @param process name of the program, never its arguments
+   * @param openForWriting whether it is open for writing
+   * @param processName name of the program, never its arguments
    */
-  public record Use(
+  public record OpenFile(
       Object key,
       Path path,
       long bytes,
       boolean deleted,
-      boolean written,
+      boolean openForWriting,
       long pid,
-      String process) {}
+      String processName) {}
 
   /** Returns the open files on one file system, as far as they are found before the deadline. */
-  public static List<Use> on(Path folder, long deadlineNanos) throws IOException {
-    return all(Optional.of(Files.getAttribute(folder, "unix:dev")), deadlineNanos);
+  public static List<OpenFile> onFileSystemOf(Path folder, long deadlineNanos) throws IOException {
+    return scan(Optional.of(Files.getAttribute(folder, "unix:dev")), deadlineNanos);
   }
 
   /**
@@ -50,37 +50,38 @@ public final class OpenFiles {
    * are indexed by file key, because on overlayfs a file may report a different device from its
    * folder.
    */
-  public static Map<Object, Use> written(long deadlineNanos) {
-    Map<Object, Use> written = new HashMap<>();
-    all(Optional.empty(), deadlineNanos).stream()
-        .filter(Use::written)
-        .forEach(use -> written.put(use.key(), use));
-    return written;
+  public static Map<Object, OpenFile> openForWriting(long deadlineNanos) {
+    Map<Object, OpenFile> openForWriting = new HashMap<>();
+    scan(Optional.empty(), deadlineNanos).stream()
+        .filter(OpenFile::openForWriting)
+        .forEach(use -> openForWriting.put(use.key(), use));
+    return openForWriting;
   }
 
-  private static List<Use> all(Optional<Object> device, long deadlineNanos) {
-    List<Use> uses = new ArrayList<>();
+  private static List<OpenFile> scan(Optional<Object> device, long deadlineNanos) {
+    List<OpenFile> uses = new ArrayList<>();
     for (long pid : ProcessTable.pids()) {
       if (System.nanoTime() - deadlineNanos >= 0) {
         break;
       }
       // The list is empty if the process has ended or belongs to another user.
       for (Path file : KernelFiles.list(ProcessTable.PROC.resolve(pid + "/fd"), "*")) {
-        use(pid, file, device).ifPresent(uses::add);
+        readDescriptor(pid, file, device).ifPresent(uses::add);
       }
     }
     return uses;
   }
 
-  private static Optional<Use> use(long pid, Path open, Optional<Object> device) {
+  private static Optional<OpenFile> readDescriptor(
+      long pid, Path descriptor, Optional<Object> device) {
     try {
-      String target = Files.readSymbolicLink(open).toString();
+      String target = Files.readSymbolicLink(descriptor).toString();
       if (!target.startsWith("/")) {
         return Optional.empty();
       }
-      BasicFileAttributes file = Files.readAttributes(open, BasicFileAttributes.class);
+      BasicFileAttributes file = Files.readAttributes(descriptor, BasicFileAttributes.class);
       boolean isElsewhere =
-          device.isPresent() && !device.get().equals(Files.getAttribute(open, "unix:dev"));
+          device.isPresent() && !device.get().equals(Files.getAttribute(descriptor, "unix:dev"));
       if (!file.isRegularFile() || isElsewhere) {
         return Optional.empty();
       }
@@ -88,12 +89,12 @@ public final class OpenFiles {
       String path = deleted ? target.substring(0, target.length() - DELETED.length()) : target;
       String name = ProcessTable.stat(pid).map(ProcessTable.Stat::name).orElse("?");
       return Optional.of(
-          new Use(
+          new OpenFile(
               file.fileKey(),
               Path.of(path),
               file.size(),
               deleted,
-              isWritten(pid, open),
+              isOpenForWriting(pid, descriptor),
               pid,
               name));
     } catch (IOException e) {
@@ -102,8 +103,8 @@ public final class OpenFiles {
     }
   }
 
-  private static boolean isWritten(long pid, Path open) throws IOException {
-    Path info = ProcessTable.PROC.resolve(pid + "/fdinfo").resolve(open.getFileName());
+  private static boolean isOpenForWriting(long pid, Path descriptor) throws IOException {
+    Path info = ProcessTable.PROC.resolve(pid + "/fdinfo").resolve(descriptor.getFileName());
     return Files.readAllLines(info, StandardCharsets.ISO_8859_1).stream()
         .filter(line -> line.startsWith("flags:"))
         .anyMatch(line -> (Integer.parseInt(line.substring(6).strip(), 8) & ACCESS_MODE) != 0);

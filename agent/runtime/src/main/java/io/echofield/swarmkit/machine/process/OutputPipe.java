@@ -15,24 +15,24 @@ record OutputPipe(Process process, InputStream output) {
   private static final File CAT = new File("/bin/cat");
 
   /** Starts a process with Java's pipe. */
-  static OutputPipe usual(ProcessBuilder builder) throws IOException {
+  static OutputPipe start(ProcessBuilder builder) throws IOException {
     Process process = builder.start();
     return new OutputPipe(process, process.getInputStream());
   }
 
   /** Starts a process with a pipe that stays open for its children, if the machine has /proc. */
-  static OutputPipe lasting(ProcessBuilder builder) throws IOException {
+  static OutputPipe startWithPersistentPipe(ProcessBuilder builder) throws IOException {
     if (!CAT.canExecute()) {
-      return usual(builder);
+      return start(builder);
     }
     // Java cannot create such a pipe, so reopen the stdout pipe of an idle helper process.
-    Process lender = new ProcessBuilder(CAT.getPath()).start();
+    Process helper = new ProcessBuilder(CAT.getPath()).start();
     try {
-      lender.getInputStream().close();
-      File pipe = ProcessTable.PROC.resolve(lender.pid() + "/fd/1").toFile();
+      helper.getInputStream().close();
+      File pipe = ProcessTable.PROC.resolve(helper.pid() + "/fd/1").toFile();
       if (!pipe.canWrite()
-          || lender.toHandle().parent().filter(ProcessHandle.current()::equals).isEmpty()) {
-        return usual(builder); // This also happens if /proc belongs to another PID namespace.
+          || helper.toHandle().parent().filter(ProcessHandle.current()::equals).isEmpty()) {
+        return start(builder); // This also happens if /proc belongs to another PID namespace.
       }
       InputStream output = new FileInputStream(pipe);
       try {
@@ -42,7 +42,7 @@ record OutputPipe(Process process, InputStream output) {
         throw e;
       }
     } finally {
-      lender.destroyForcibly();
+      helper.destroyForcibly();
     }
   }
 }

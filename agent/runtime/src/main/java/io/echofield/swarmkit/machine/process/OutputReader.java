@@ -9,48 +9,51 @@ import java.util.function.ObjIntConsumer;
 
 /** Reads the whole output of a program and keeps its beginning and its end. */
 final class OutputReader implements Runnable {
-  private static final int BEGINNING_BYTES = Program.OUTPUT_BYTES_MAX / 2;
+  private static final int HEAD_BYTES = Program.OUTPUT_BYTES_MAX / 2;
 
-  private static final int BUFFER_BYTES = BEGINNING_BYTES / 2 - 1;
+  private static final int BUFFER_BYTES = HEAD_BYTES / 2 - 1;
 
   private static final long STEP_MILLIS = 10;
 
-  private final InputStream from;
+  private final InputStream input;
   private final Thread thread;
-  private final ObjIntConsumer<byte[]> copy;
+  private final ObjIntConsumer<byte[]> listener;
 
   /** The marker that replaces the omitted middle of the output. */
-  private final byte[] gap;
+  private final byte[] truncationMarker;
 
   // Guarded by this.
-  private final ByteArrayOutputStream beginning = new ByteArrayOutputStream();
-  private final byte[] end;
-  private int endBytes;
-  private boolean cut;
+  private final ByteArrayOutputStream head = new ByteArrayOutputStream();
+  private final byte[] tail;
+  private int tailBytes;
+  private boolean truncated;
 
   private volatile boolean stopped;
 
-  private OutputReader(InputStream from, int bytesMax, String gap, ObjIntConsumer<byte[]> copy) {
-    this.copy = copy;
-    this.from = from;
-    this.gap = gap.getBytes(StandardCharsets.UTF_8);
-    this.end = new byte[bytesMax - BEGINNING_BYTES];
+  private OutputReader(
+      InputStream input, int bytesMax, String truncationMarker, ObjIntConsumer<byte[]> listener) {
+    this.listener = listener;
+    this.input = input;
+    this.truncationMarker = truncationMarker.getBytes(StandardCharsets.UTF_8);
+    this.tail = new byte[bytesMax - HEAD_BYTES];
     this.thread = Daemons.thread("program-output", this);
   }
 
-  static OutputReader of(InputStream from) {
-    return started(new OutputReader(from, Program.OUTPUT_BYTES_MAX, "\n", (bytes, length) -> {}));
+  static OutputReader of(InputStream input) {
+    return start(new OutputReader(input, Program.OUTPUT_BYTES_MAX, "\n", (bytes, length) -> {}));
   }
 
   /**
-   * Starts a reader with the larger limit for user-visible output. {@code copy} receives each
+   * Starts a reader with the larger limit for user-visible output. {@code listener} receives each
    * buffer and its length.
    */
-  static OutputReader ofLong(InputStream from, ObjIntConsumer<byte[]> copy) {
-    return started(new OutputReader(from, Program.LONG_OUTPUT_BYTES_MAX, CommandOutput.GAP, copy));
+  static OutputReader ofLong(InputStream input, ObjIntConsumer<byte[]> listener) {
+    return start(
+        new OutputReader(
+            input, Program.LONG_OUTPUT_BYTES_MAX, CommandOutput.TRUNCATION_MARKER, listener));
   }
 
-  private static OutputReader started(OutputReader reader) {
+  private static OutputReader start(OutputReader reader) {
     reader.thread.start();
     return reader;
   }
@@ -58,9 +61,9 @@ final class OutputReader implements Runnable {
   @Override
   public void run() {
     byte[] buffer = new byte[BUFFER_BYTES];
-    try (from) {
-      for (int read = from.read(buffer); read >= 0 && !stopped; read = from.read(buffer)) {
-        keep(buffer, read);
+    try (input) {
+      for (int read = input.read(buffer); read >= 0 && !stopped; read = input.read(buffer)) {
+        append(buffer, read);
       }
     } catch (IOException e) {
       // The stream was closed when the process ended; keep the output read so far.
@@ -68,21 +71,21 @@ final class OutputReader implements Runnable {
     }
   }
 
-  private synchronized void keep(byte[] buffer, int read) {
-    copy.accept(buffer, read);
-    int first = Math.min(read, BEGINNING_BYTES - beginning.size());
-    beginning.write(buffer, 0, first);
+  private synchronized void append(byte[] buffer, int read) {
+    listener.accept(buffer, read);
+    int first = Math.min(read, HEAD_BYTES - head.size());
+    head.write(buffer, 0, first);
     int more = read - first;
-    int dropped = Math.max(0, endBytes + more - end.length);
-    endBytes -= dropped;
-    System.arraycopy(end, dropped, end, 0, endBytes);
-    System.arraycopy(buffer, first, end, endBytes, more);
-    endBytes += more;
-    cut |= dropped > 0;
+    int dropped = Math.max(0, tailBytes + more - tail.length);
+    tailBytes -= dropped;
+    System.arraycopy(tail, dropped, tail, 0, tailBytes);
+    System.arraycopy(buffer, first, tail, tailBytes, more);
+    tailBytes += more;
+    truncated |= dropped > 0;
   }
 
-  synchronized boolean isCut() {
-    return cut;
+  synchronized boolean isTruncated() {
+    return truncated;
   }
 
   String text(long waitMillis) {
@@ -106,10 +109,10 @@ final class OutputReader implements Runnable {
     stopped = true;
     synchronized (this) {
       ByteArrayOutputStream all = new ByteArrayOutputStream();
-      all.writeBytes(beginning.toByteArray());
-      int replaced = cut ? gap.length : 0;
-      all.write(gap, 0, replaced);
-      all.write(end, replaced, endBytes - replaced);
+      all.writeBytes(head.toByteArray());
+      int replaced = truncated ? truncationMarker.length : 0;
+      all.write(truncationMarker, 0, replaced);
+      all.write(tail, replaced, tailBytes - replaced);
       return all.toByteArray();
     }
   }

@@ -18,7 +18,7 @@ public final class PackageLocks {
           "var/lib/rpm/.rpm.lock",
           "usr/lib/sysimage/rpm/.rpm.lock");
 
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private PackageLocks() {}
 
@@ -28,28 +28,29 @@ public final class PackageLocks {
    * the script ends meanwhile, neither applies.
    */
   static boolean await(ProcessTree tree, long deadlineNanos) throws InterruptedException {
-    InterruptedException stop = null;
+    InterruptedException interruption = null;
     long until = deadlineNanos;
-    boolean installed = false;
+    boolean wasInstalling = false;
     while (true) {
       try {
         if (tree.await(until)) {
           return true;
         }
       } catch (InterruptedException e) {
-        stop = e;
+        interruption = e;
       }
-      until = System.nanoTime() + LOOK_NANOS;
-      boolean installs = until - deadlineNanos < Program.INSTALLATION_NANOS_MAX && installs(tree);
+      until = System.nanoTime() + POLL_NANOS;
+      boolean installing =
+          until - deadlineNanos < Program.INSTALLATION_NANOS_MAX && pauseCallersIfInstalling(tree);
       // Wait one more round after the installation: the lock may be free because the script is
       // exiting.
-      if (!installs && !installed) {
+      if (!installing && !wasInstalling) {
         break;
       }
-      installed = installs;
+      wasInstalling = installing;
     }
-    if (stop != null) {
-      throw stop;
+    if (interruption != null) {
+      throw interruption;
     }
     return false;
   }
@@ -59,9 +60,9 @@ public final class PackageLocks {
    * installer, so that their next command does not run. A shell that reads the installer's output
    * must keep running.
    */
-  private static boolean installs(ProcessTree tree) {
-    List<ProcessHandle> alive = tree.alive();
-    List<ProcessHandle> installers = alive.stream().filter(PackageLocks::holds).toList();
+  private static boolean pauseCallersIfInstalling(ProcessTree tree) {
+    List<ProcessHandle> alive = tree.liveProcesses();
+    List<ProcessHandle> installers = alive.stream().filter(PackageLocks::holdsLock).toList();
     for (ProcessHandle installer : installers) {
       List<ProcessHandle> callers =
           Stream.iterate(
@@ -79,7 +80,7 @@ public final class PackageLocks {
     return !installers.isEmpty();
   }
 
-  private static boolean holds(ProcessHandle process) {
+  private static boolean holdsLock(ProcessHandle process) {
     File[] open = ProcessTable.PROC.resolve(process.pid() + "/fd").toFile().listFiles();
     return Stream.ofNullable(open).flatMap(Stream::of).anyMatch(PackageLocks::isLock);
   }

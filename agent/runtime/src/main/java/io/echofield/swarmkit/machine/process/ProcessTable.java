@@ -20,7 +20,7 @@ public final class ProcessTable {
   /** Length of a clock tick, the unit of CPU times and start times in /proc. */
   public static final long TICK_MILLIS = 10;
 
-  private static final int FAMILY_MAX = 1_000;
+  private static final int DESCENDANTS_MAX = 1_000;
   private static final int GROUP_DEPTH_MAX = 4;
 
   /**
@@ -72,15 +72,17 @@ public final class ProcessTable {
    * denied.
    */
   static String read(long pid, String file) {
-    return KernelFiles.whole(PROC.resolve(pid + "/" + file));
+    return KernelFiles.readAll(PROC.resolve(pid + "/" + file));
   }
 
   /**
    * Returns an ID that changes with each boot. It includes the start time of PID 1, because a
    * container shares its host's boot ID.
    */
-  public static String boot() {
-    return KernelFiles.whole(PROC.resolve("sys/kernel/random/boot_id")).strip() + "/" + bootTicks();
+  public static String bootId() {
+    return KernelFiles.readAll(PROC.resolve("sys/kernel/random/boot_id")).strip()
+        + "/"
+        + bootTicks();
   }
 
   /** Returns the {@link Stat#startTicks} of the first process of this machine or container. */
@@ -120,7 +122,7 @@ public final class ProcessTable {
   /**
    * Returns the processes that are still alive. A new process that reuses a PID is not included.
    */
-  public static List<Stat> remaining(List<Stat> old) {
+  public static List<Stat> stillAlive(List<Stat> old) {
     return old.stream()
         .map(
             before ->
@@ -131,11 +133,11 @@ public final class ProcessTable {
   }
 
   /** Returns the live process that a string "PID START_TICKS" identifies; empty if it has ended. */
-  public static Optional<Stat> sameAs(String note) {
-    if (!note.matches("[0-9]{1,9} [0-9]{1,18}")) {
+  public static Optional<Stat> findByIdentity(String identity) {
+    if (!identity.matches("[0-9]{1,9} [0-9]{1,18}")) {
       return Optional.empty();
     }
-    String[] words = note.split(" ");
+    String[] words = identity.split(" ");
     return stat(Long.parseLong(words[0]))
         .filter(now -> !now.isDead() && now.startTicks() == Long.parseLong(words[1]));
   }
@@ -160,11 +162,11 @@ public final class ProcessTable {
       return Optional.of(Path.of(file.replaceFirst(" \\(deleted\\)$", "")));
     } catch (IOException e) {
       // Only the owner may read the exe link, but the command line usually starts with the program.
-      return arguments(pid).stream().findFirst().flatMap(ProcessTable::named);
+      return arguments(pid).stream().findFirst().flatMap(ProcessTable::findOnPath);
     }
   }
 
-  private static Optional<Path> named(String program) {
+  private static Optional<Path> findOnPath(String program) {
     return Stream.of(Program.SEARCH_PATH.split(":"))
         .map(folder -> Path.of(folder).resolve(program))
         .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
@@ -180,9 +182,9 @@ public final class ProcessTable {
   }
 
   /** Returns a process and all its descendants, itself first. */
-  public static List<Long> family(long pid) {
+  public static List<Long> withDescendants(long pid) {
     List<Long> family = new ArrayList<>(List.of(pid));
-    for (int i = 0; i < family.size() && i < FAMILY_MAX; i++) {
+    for (int i = 0; i < family.size() && i < DESCENDANTS_MAX; i++) {
       family.addAll(children(family.get(i)));
     }
     return family;
@@ -205,7 +207,7 @@ public final class ProcessTable {
   }
 
   /** Returns the processes of a control group and of those below it. */
-  public static List<Long> members(Path group) {
+  public static List<Long> cgroupPids(Path group) {
     try (Stream<Path> folders = Files.walk(group, GROUP_DEPTH_MAX)) {
       List<Long> pids = new ArrayList<>();
       for (Path file : folders.filter(path -> path.endsWith("cgroup.procs")).sorted().toList()) {
@@ -228,8 +230,8 @@ public final class ProcessTable {
   }
 
   /** Returns the ID of the user who started a process; empty if it has ended. */
-  public static Optional<Integer> user(long pid) {
-    return KernelFiles.word(read(pid, "status"), "Uid:", 0).map(Integer::parseUnsignedInt);
+  public static Optional<Integer> uid(long pid) {
+    return KernelFiles.wordAfter(read(pid, "status"), "Uid:", 0).map(Integer::parseUnsignedInt);
   }
 
   public static long memoryBytes(List<Long> pids) {
@@ -237,16 +239,17 @@ public final class ProcessTable {
     long shared = 0;
     for (long pid : pids) {
       String status = read(pid, "status");
-      long all = KernelFiles.word(status, "VmRSS:", 0).map(Long::parseLong).orElse(0L);
-      long alone = KernelFiles.word(status, "RssAnon:", 0).map(Long::parseLong).orElse(all);
-      own += alone;
-      shared = Math.max(shared, all - alone);
+      long all = KernelFiles.wordAfter(status, "VmRSS:", 0).map(Long::parseLong).orElse(0L);
+      long anonymous =
+          KernelFiles.wordAfter(status, "RssAnon:", 0).map(Long::parseLong).orElse(all);
+      own += anonymous;
+      shared = Math.max(shared, all - anonymous);
     }
     return (own + shared) * 1_024;
   }
 
   /** Sends SIGTERM to a process. */
-  public static void end(Stat process) {
+  public static void terminate(Stat process) {
     ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroy);
   }
 

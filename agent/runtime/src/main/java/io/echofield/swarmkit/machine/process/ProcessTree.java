@@ -18,22 +18,22 @@ import java.util.stream.Stream;
  */
 final class ProcessTree {
   private static final long KILL_MILLIS = 2_000;
-  private static final long PAUSE_MILLIS = 20;
-  private static final long LAST_ONES_MILLIS = 50;
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long POLL_MILLIS = 20;
+  private static final long STRAGGLER_WAIT_MILLIS = 50;
+  private static final long SCAN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final Process leader;
   private final String marker;
-  private final LimitMark limit;
+  private final LimitMark limitMark;
   private final long startTicks;
-  private final boolean proc = Files.isReadable(ProcessTable.PROC.resolve("self/stat"));
-  private final Map<Long, ProcessHandle> seen = new LinkedHashMap<>();
-  private final List<ProcessHandle> paused = new ArrayList<>();
+  private final boolean hasProcFs = Files.isReadable(ProcessTable.PROC.resolve("self/stat"));
+  private final Map<Long, ProcessHandle> processByPid = new LinkedHashMap<>();
+  private final List<ProcessHandle> suspendedProcesses = new ArrayList<>();
 
-  ProcessTree(Process leader, String marker, LimitMark limit) {
+  ProcessTree(Process leader, String marker, LimitMark limitMark) {
     this.leader = leader;
     this.marker = marker;
-    this.limit = limit;
+    this.limitMark = limitMark;
     // If the program has already exited, use the agent's start time: all descendants started later.
     this.startTicks =
         ProcessTable.stat(leader.pid())
@@ -45,12 +45,13 @@ final class ProcessTree {
   /** Waits for the program itself; returns false if it still runs at the deadline. */
   boolean await(long deadlineNanos) throws InterruptedException {
     long left = deadlineNanos - System.nanoTime();
-    while (!leader.waitFor(proc ? left : Math.min(left, LOOK_NANOS), TimeUnit.NANOSECONDS)) {
+    while (!leader.waitFor(
+        hasProcFs ? left : Math.min(left, SCAN_INTERVAL_NANOS), TimeUnit.NANOSECONDS)) {
       left = deadlineNanos - System.nanoTime();
       if (left <= 0) {
         return false;
       }
-      remember();
+      recordDescendants();
     }
     return true;
   }
@@ -60,19 +61,19 @@ final class ProcessTree {
    *
    * @return the names of the killed processes
    */
-  List<String> clear() throws InterruptedException {
-    if (alive().isEmpty()) {
+  List<String> killLeftovers() throws InterruptedException {
+    if (liveProcesses().isEmpty()) {
       return List.of();
     }
     // The last program of a pipeline may be about to end.
-    TimeUnit.MILLISECONDS.sleep(LAST_ONES_MILLIS);
+    TimeUnit.MILLISECONDS.sleep(STRAGGLER_WAIT_MILLIS);
     List<String> left = names();
     kill();
     return left;
   }
 
   private List<String> names() {
-    return alive().stream()
+    return liveProcesses().stream()
         .map(
             process ->
                 ProcessTable.stat(process.pid())
@@ -83,27 +84,27 @@ final class ProcessTree {
 
   /** Waits for the end of all processes. That may take months, so it watches one at a time. */
   void awaitAll() throws InterruptedException {
-    while (!isGone()) {
-      Optional<Long> watched = alive().stream().map(ProcessHandle::pid).findFirst();
+    while (!allExited()) {
+      Optional<Long> watched = liveProcesses().stream().map(ProcessHandle::pid).findFirst();
       do {
         TimeUnit.SECONDS.sleep(1);
-      } while (watched.filter(this::isOurs).isPresent());
+      } while (watched.filter(this::contains).isPresent());
     }
   }
 
   /**
-   * Like {@link #clear}, but first waits up to {@code nanos} for the processes to exit, and sends
-   * SIGTERM before SIGKILL.
+   * Like {@link #killLeftovers}, but first waits up to {@code nanos} for the processes to exit, and
+   * sends SIGTERM before SIGKILL.
    */
   List<String> finish(long nanos) throws InterruptedException {
     long until = System.nanoTime() + nanos;
-    while (!isGone()) {
+    while (!allExited()) {
       if (System.nanoTime() - until >= 0) {
         List<String> left = names();
-        end(Program.GRACE_MILLIS);
+        terminate(Program.GRACE_MILLIS);
         return left;
       }
-      TimeUnit.MILLISECONDS.sleep(LAST_ONES_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(STRAGGLER_WAIT_MILLIS);
     }
     return List.of();
   }
@@ -112,14 +113,14 @@ final class ProcessTree {
    * Sends SIGTERM to all processes, and kills those still alive after the grace period. An
    * interrupt does not shorten the wait, and the interrupt flag stays set.
    */
-  void end(long graceMillis) {
+  void terminate(long graceMillis) {
     boolean interrupted = Thread.interrupted();
-    alive().forEach(ProcessHandle::destroy);
-    paused.forEach(process -> signal("CONT", process));
+    liveProcesses().forEach(ProcessHandle::destroy);
+    suspendedProcesses.forEach(process -> signal("CONT", process));
     long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(graceMillis);
-    while (!isGone() && System.nanoTime() - until < 0) {
+    while (!allExited() && System.nanoTime() - until < 0) {
       try {
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       } catch (InterruptedException e) {
         interrupted = true;
       }
@@ -130,9 +131,9 @@ final class ProcessTree {
     }
   }
 
-  /** Suspends a process with SIGSTOP until {@link #end} has sent SIGTERM. */
+  /** Suspends a process with SIGSTOP until {@link #terminate} has sent SIGTERM. */
   void pause(ProcessHandle process) {
-    paused.add(process);
+    suspendedProcesses.add(process);
     signal("STOP", process);
   }
 
@@ -144,37 +145,37 @@ final class ProcessTree {
    * Whether all processes have exited. Scans twice, because one scan can miss the child of a
    * process that forks and exits meanwhile.
    */
-  private boolean isGone() {
-    return Stream.generate(this::alive).limit(2).allMatch(List::isEmpty);
+  private boolean allExited() {
+    return Stream.generate(this::liveProcesses).limit(2).allMatch(List::isEmpty);
   }
 
   /** Kills all processes, repeating until none is left, since one may fork while another dies. */
   void kill() {
     long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KILL_MILLIS);
-    List<ProcessHandle> alive = alive();
+    List<ProcessHandle> alive = liveProcesses();
     while (!alive.isEmpty() && System.nanoTime() - until < 0) {
       alive.forEach(ProcessHandle::destroyForcibly);
       Thread.onSpinWait();
-      alive = alive();
+      alive = liveProcesses();
     }
   }
 
-  List<ProcessHandle> alive() {
+  List<ProcessHandle> liveProcesses() {
     List<ProcessHandle> alive = new ArrayList<>();
-    if (proc) {
+    if (hasProcFs) {
       for (long pid : ProcessTable.pids()) {
-        if (isOurs(pid)) {
+        if (contains(pid)) {
           ProcessHandle.of(pid).ifPresent(alive::add);
         }
       }
     } else {
-      remember();
-      seen.values().stream().filter(ProcessHandle::isAlive).forEach(alive::add);
+      recordDescendants();
+      processByPid.values().stream().filter(ProcessHandle::isAlive).forEach(alive::add);
     }
     return alive;
   }
 
-  private boolean isOurs(long pid) {
+  private boolean contains(long pid) {
     return ProcessTable.stat(pid)
         .filter(stat -> !stat.isDead() && stat.startTicks() >= startTicks)
         .filter(
@@ -188,21 +189,21 @@ final class ProcessTree {
 
   private boolean isMarked(long pid) {
     return ProcessTable.read(pid, "environ").contains(marker)
-        || LimitMark.of(pid).filter(limit::equals).isPresent();
+        || LimitMark.of(pid).filter(limitMark::equals).isPresent();
   }
 
   /** Returns the value of a marker in the environment of a process. */
-  static Optional<String> mark(long pid, String name) {
+  static Optional<String> markerValue(long pid, String name) {
     return Stream.of(ProcessTable.read(pid, "environ").split("\0"))
         .filter(variable -> variable.startsWith(name + "="))
         .map(variable -> variable.substring(name.length() + 1))
         .findFirst();
   }
 
-  private void remember() {
-    seen.put(leader.pid(), leader.toHandle());
-    List.copyOf(seen.values()).stream()
+  private void recordDescendants() {
+    processByPid.put(leader.pid(), leader.toHandle());
+    List.copyOf(processByPid.values()).stream()
         .flatMap(ProcessHandle::descendants)
-        .forEach(process -> seen.putIfAbsent(process.pid(), process));
+        .forEach(process -> processByPid.putIfAbsent(process.pid(), process));
   }
 }

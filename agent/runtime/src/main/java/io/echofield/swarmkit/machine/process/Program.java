@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * supplies: it gets the {@link ScriptEnvironment} and its {@link Interpreter}.
  *
  * <p>A program may fork, leave its session, ignore signals and write without end. It is asked to
- * end at the deadline, or when the calling thread is interrupted ({@link Stopped}), and killed
- * {@link #GRACE_MILLIS} later, together with every process that it started.
+ * end at the deadline, or when the calling thread is interrupted ({@link StoppedException}), and
+ * killed {@link #GRACE_MILLIS} later, together with every process that it started.
  */
 public final class Program {
   /** Maximum size of the captured output. Longer output keeps its beginning and its end. */
@@ -33,7 +33,7 @@ public final class Program {
    * A deadline further ahead than this means no timeout: the script runs until its last process
    * exits.
    */
-  private static final long ENDLESS_NANOS = TimeUnit.DAYS.toNanos(10 * 365);
+  private static final long NO_TIMEOUT_NANOS = TimeUnit.DAYS.toNanos(10 * 365);
 
   /** Time between SIGTERM and SIGKILL. */
   public static final long GRACE_MILLIS = 5_000;
@@ -59,10 +59,10 @@ public final class Program {
   static final String SEARCH_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
   /** How long the children of an order's script may outlast it, within its deadline. */
-  private static final long CHILDREN_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long CHILDREN_GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  private static final long LAST_OUTPUT_MILLIS = 500;
-  private static final AtomicLong RUNS = new AtomicLong();
+  private static final long OUTPUT_DRAIN_MILLIS = 500;
+  private static final AtomicLong RUN_COUNTER = new AtomicLong();
 
   private Program() {}
 
@@ -71,13 +71,19 @@ public final class Program {
    *
    * @param exit its exit code, 128 + N after signal N
    * @param output standard output and error, at most {@link #OUTPUT_BYTES_MAX}
-   * @param late whether the program timed out and was killed
-   * @param livesOn whether the program passed its deadline but is a service and keeps running
+   * @param timedOut whether the program timed out and was killed
+   * @param stillRunning whether the program passed its deadline but is a service and keeps running
    * @param strays the names of the processes that it left behind and that were killed
-   * @param errors standard error after {@link #runApart}, which keeps it out of {@code output}
+   * @param errors standard error after {@link #runWithSeparateStderr}, which keeps it out of {@code
+   *     output}
    */
-  public record Ended(
-      int exit, String output, boolean late, boolean livesOn, List<String> strays, String errors) {
+  public record Result(
+      int exit,
+      String output,
+      boolean timedOut,
+      boolean stillRunning,
+      List<String> strays,
+      String errors) {
 
     /** Returns the last line of the output that is not empty. */
     public String lastLine() {
@@ -89,12 +95,12 @@ public final class Program {
   /**
    * Thrown when the calling thread was interrupted; the program and all its processes have ended.
    */
-  public static final class Stopped extends InterruptedException {
+  public static final class StoppedException extends InterruptedException {
     private static final long serialVersionUID = 1L;
 
     private final String output;
 
-    private Stopped(String output) {
+    private StoppedException(String output) {
       super("the program was stopped");
       this.output = output;
     }
@@ -106,7 +112,7 @@ public final class Program {
   }
 
   /** Decides whether a program that is still running at its deadline may continue. */
-  public interface Judge {
+  public interface ServiceDetector {
     /** Whether the process has become a service, which keeps running. */
     boolean isService(long pid) throws IOException, InterruptedException;
   }
@@ -114,34 +120,41 @@ public final class Program {
   /**
    * Options for running a program.
    *
-   * @param launches whether the processes that it started keep running if it ends in time
-   * @param reads whether to capture the output
-   * @param apart whether standard error is captured separately
+   * @param keepsChildren whether the processes that it started keep running if it ends in time
+   * @param capturesOutput whether to capture the output
+   * @param separateStderr whether standard error is captured separately
    * @param script whether it gets the environment of a script
    * @param verbose whether its output may have {@link #LONG_OUTPUT_BYTES_MAX}
    */
-  private record Terms(
-      boolean launches,
-      boolean reads,
-      Judge judge,
-      boolean apart,
+  private record Options(
+      boolean keepsChildren,
+      boolean capturesOutput,
+      ServiceDetector serviceDetector,
+      boolean separateStderr,
       boolean script,
       boolean verbose,
       Optional<LiveOutput> live) {
-    static final Terms VERBOSE = new Terms(false, true, pid -> false, false, false, true);
+    static final Options VERBOSE = new Options(false, true, pid -> false, false, false, true);
 
-    Terms(boolean launches, boolean reads) {
-      this(launches, reads, pid -> false, false, false, false);
+    Options(boolean keepsChildren, boolean capturesOutput) {
+      this(keepsChildren, capturesOutput, pid -> false, false, false, false);
     }
 
-    Terms(
-        boolean launches,
-        boolean reads,
-        Judge judge,
-        boolean apart,
+    Options(
+        boolean keepsChildren,
+        boolean capturesOutput,
+        ServiceDetector serviceDetector,
+        boolean separateStderr,
         boolean script,
         boolean verbose) {
-      this(launches, reads, judge, apart, script, verbose, Optional.empty());
+      this(
+          keepsChildren,
+          capturesOutput,
+          serviceDetector,
+          separateStderr,
+          script,
+          verbose,
+          Optional.empty());
     }
 
     OutputReader reader(InputStream from, int descriptor) {
@@ -152,11 +165,12 @@ public final class Program {
     }
 
     boolean isCheck() {
-      return apart && !verbose;
+      return separateStderr && !verbose;
     }
 
-    Terms ofScript() {
-      return new Terms(launches, reads, judge, apart, true, verbose, live);
+    Options ofScript() {
+      return new Options(
+          keepsChildren, capturesOutput, serviceDetector, separateStderr, true, verbose, live);
     }
   }
 
@@ -186,25 +200,25 @@ public final class Program {
    * @throws IOException if it cannot be started or must not be; the message gives the reason and
    *     what to do
    */
-  public static Ended run(List<String> command, long deadlineNanos)
+  public static Result run(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
-    return run(command, "", new Terms(false, true), deadlineNanos);
+    return run(command, "", new Options(false, true), deadlineNanos);
   }
 
   /** Like {@link #run}, for a script. */
-  public static Ended runScript(List<String> command, long deadlineNanos)
+  public static Result runScript(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
-    return script(command, "", new Terms(false, true), deadlineNanos);
+    return script(command, "", new Options(false, true), deadlineNanos);
   }
 
   /** Like {@link #run}, with up to {@link #LONG_OUTPUT_BYTES_MAX} of output. */
-  public static Ended runVerbose(List<String> command, long deadlineNanos)
+  public static Result runVerbose(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
-    return run(command, "", Terms.VERBOSE, deadlineNanos);
+    return run(command, "", Options.VERBOSE, deadlineNanos);
   }
 
   /** Like {@link #runVerbose}, for a script. Its children get some time to finish. */
-  public static Ended runVerboseScript(List<String> command, long deadlineNanos)
+  public static Result runVerboseScript(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
     return runVerboseScript(command, false, Optional.empty(), deadlineNanos);
   }
@@ -215,33 +229,36 @@ public final class Program {
    * @param exact whether the output is the text of a {@link CommandOutput}
    * @param live receives a copy of the output while the script runs
    */
-  public static Ended runVerboseScript(
+  public static Result runVerboseScript(
       List<String> command, boolean exact, Optional<LiveOutput> live, long deadlineNanos)
       throws IOException, InterruptedException {
     return script(
-        command, "", new Terms(false, true, pid -> false, exact, true, true, live), deadlineNanos);
+        command,
+        "",
+        new Options(false, true, pid -> false, exact, true, true, live),
+        deadlineNanos);
   }
 
-  /** Like {@link #askAndLaunch}, for a script without input. */
-  public static Ended launchScriptAndRead(List<String> command, long deadlineNanos)
+  /** Like {@link #launchAndRead}, for a script without input. */
+  public static Result launchScriptAndRead(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
-    return script(command, "", new Terms(true, true), deadlineNanos);
+    return script(command, "", new Options(true, true), deadlineNanos);
   }
 
   /** Like {@link #runScript}, but keeps standard error apart from the output. */
-  public static Ended runApart(List<String> command, long deadlineNanos)
+  public static Result runWithSeparateStderr(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
     return script(
-        command, "", new Terms(false, true, pid -> false, true, true, false), deadlineNanos);
+        command, "", new Options(false, true, pid -> false, true, true, false), deadlineNanos);
   }
 
   /**
    * Like {@link #launch}, for a script with this text on standard input, such as a mailer, which
    * may deliver later.
    */
-  public static Ended tell(List<String> command, String input, long deadlineNanos)
+  public static Result launchScriptWithInput(List<String> command, String input, long deadlineNanos)
       throws IOException, InterruptedException {
-    return script(command, input, new Terms(true, false), deadlineNanos);
+    return script(command, input, new Options(true, false), deadlineNanos);
   }
 
   /**
@@ -250,121 +267,127 @@ public final class Program {
    *
    * <p>Its output is discarded, because the service may inherit it and write to it for years.
    */
-  public static Ended launch(List<String> command, long deadlineNanos)
+  public static Result launch(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
-    return run(command, "", new Terms(true, false), deadlineNanos);
+    return run(command, "", new Options(true, false), deadlineNanos);
   }
 
   /** Like {@link #launch}, for a program that may become the service instead of starting it. */
-  public static Ended launch(List<String> command, Judge judge, long deadlineNanos)
+  public static Result launch(
+      List<String> command, ServiceDetector serviceDetector, long deadlineNanos)
       throws IOException, InterruptedException {
-    return run(command, "", new Terms(true, false, judge, false, false, false), deadlineNanos);
+    return run(
+        command, "", new Options(true, false, serviceDetector, false, false, false), deadlineNanos);
   }
 
   /**
    * Like {@link #launch}, with this text on standard input, and reads the output. For programs
    * whose services write elsewhere.
    */
-  public static Ended askAndLaunch(List<String> command, String input, long deadlineNanos)
+  public static Result launchAndRead(List<String> command, String input, long deadlineNanos)
       throws IOException, InterruptedException {
-    return run(command, input, new Terms(true, true), deadlineNanos);
+    return run(command, input, new Options(true, true), deadlineNanos);
   }
 
-  private static Ended script(List<String> command, String input, Terms terms, long deadlineNanos)
+  private static Result script(
+      List<String> command, String input, Options options, long deadlineNanos)
       throws IOException, InterruptedException {
     ProgramFile.check(command.get(0));
     // Health checks run too often for a full repair, so they repair only a missing home.
     ScriptHome.of(System.getenv())
-        .filter(home -> !terms.isCheck() || !Files.exists(home.path()))
+        .filter(home -> !options.isCheck() || !Files.exists(home.path()))
         .ifPresent(ScriptHome::repair);
     Optional<Interpreter> interpreter = Interpreter.of(Path.of(command.get(0)));
     if (interpreter.isEmpty()) {
-      return runChecked(command, input, terms.ofScript(), deadlineNanos);
+      return runChecked(command, input, options.ofScript(), deadlineNanos);
     }
     try (WorkFolder copy =
-        interpreter.get().converts() ? WorkFolder.forCopy() : WorkFolder.root()) {
+        interpreter.get().needsConversion() ? WorkFolder.forCopy() : WorkFolder.root()) {
       List<String> words = interpreter.get().command(command, copy);
-      return runChecked(words, input, terms.ofScript(), deadlineNanos);
+      return runChecked(words, input, options.ofScript(), deadlineNanos);
     }
   }
 
-  private static Ended run(List<String> command, String input, Terms terms, long deadlineNanos)
+  private static Result run(List<String> command, String input, Options options, long deadlineNanos)
       throws IOException, InterruptedException {
     ProgramFile.check(command.get(0));
-    return runChecked(command, input, terms, deadlineNanos);
+    return runChecked(command, input, options, deadlineNanos);
   }
 
-  private static Ended runChecked(
-      List<String> command, String input, Terms terms, long deadlineNanos)
+  private static Result runChecked(
+      List<String> command, String input, Options options, long deadlineNanos)
       throws IOException, InterruptedException {
-    boolean launches = terms.launches();
-    LimitMark limit = new LimitMark(ProcessHandle.current().pid(), RUNS.addAndGet(1));
-    String mark = limit.agent() + "-" + System.nanoTime() + "-" + limit.run();
+    boolean keepsChildren = options.keepsChildren();
+    LimitMark limit = new LimitMark(ProcessHandle.current().pid(), RUN_COUNTER.addAndGet(1));
+    String mark = limit.agentPid() + "-" + System.nanoTime() + "-" + limit.runNumber();
     // Do not mark launched programs: a service would keep the limit for as long as it runs.
-    List<String> words = launches ? command : limit.on(command);
-    try (WorkFolder folder = launches ? WorkFolder.root() : WorkFolder.fresh()) {
-      OutputPipe pipe = start(words, folder.path(), mark, terms);
+    List<String> words = keepsChildren ? command : limit.wrap(command);
+    try (WorkFolder folder = keepsChildren ? WorkFolder.root() : WorkFolder.createOrRoot()) {
+      OutputPipe pipe = start(words, folder.path(), mark, options);
       Process process = pipe.process();
-      ProcessTree tree = new ProcessTree(process, marker(launches) + "=" + mark, limit);
-      boolean over = false;
+      ProcessTree tree = new ProcessTree(process, marker(keepsChildren) + "=" + mark, limit);
+      boolean finished = false;
       OutputReader output = null;
       OutputReader errors = null;
       try {
-        output = terms.reader(pipe.output(), LiveOutput.STDOUT);
-        errors = terms.apart() ? terms.reader(process.getErrorStream(), LiveOutput.STDERR) : null;
-        give(process, input);
-        boolean late =
-            (terms.script() && terms.verbose())
+        output = options.reader(pipe.output(), LiveOutput.STDOUT);
+        errors =
+            options.separateStderr()
+                ? options.reader(process.getErrorStream(), LiveOutput.STDERR)
+                : null;
+        writeInput(process, input);
+        boolean timedOut =
+            (options.script() && options.verbose())
                 ? !PackageLocks.await(tree, deadlineNanos)
                 : !tree.await(deadlineNanos);
         List<String> strays = List.of();
-        if (late && terms.judge().isService(process.pid())) {
-          over = true;
-          return new Ended(0, "", false, true, List.of(), "");
-        } else if (late) {
-          tree.end(GRACE_MILLIS);
-        } else if (terms.script() && terms.verbose()) {
-          if (deadlineNanos - System.nanoTime() > ENDLESS_NANOS) {
+        if (timedOut && options.serviceDetector().isService(process.pid())) {
+          finished = true;
+          return new Result(0, "", false, true, List.of(), "");
+        } else if (timedOut) {
+          tree.terminate(GRACE_MILLIS);
+        } else if (options.script() && options.verbose()) {
+          if (deadlineNanos - System.nanoTime() > NO_TIMEOUT_NANOS) {
             tree.awaitAll();
           }
-          strays = tree.finish(Math.min(CHILDREN_NANOS, deadlineNanos - System.nanoTime()));
-        } else if (!launches) {
-          strays = tree.clear();
+          strays = tree.finish(Math.min(CHILDREN_GRACE_NANOS, deadlineNanos - System.nanoTime()));
+        } else if (!keepsChildren) {
+          strays = tree.killLeftovers();
         }
-        over = true;
-        if (late && Thread.interrupted()) {
+        finished = true;
+        if (timedOut && Thread.interrupted()) {
           throw new InterruptedException();
         }
         int exit = exit(process);
-        String said = errors == null ? "" : errors.text(LAST_OUTPUT_MILLIS);
-        return new Ended(exit, text(output, errors, terms), late, false, strays, said);
+        String stderr = errors == null ? "" : errors.text(OUTPUT_DRAIN_MILLIS);
+        return new Result(exit, text(output, errors, options), timedOut, false, strays, stderr);
       } catch (InterruptedException e) {
-        if (!over) {
-          tree.end(GRACE_MILLIS);
+        if (!finished) {
+          tree.terminate(GRACE_MILLIS);
         }
-        over = true;
-        Stopped stopped = new Stopped(text(output, errors, terms));
+        finished = true;
+        StoppedException stopped = new StoppedException(text(output, errors, options));
         Thread.interrupted(); // Clear the flag: the exception also covers later interrupts.
         throw stopped;
       } finally {
-        if (!over) {
+        if (!finished) {
           tree.kill();
         }
       }
     }
   }
 
-  private static String text(OutputReader output, OutputReader errors, Terms terms) {
-    if (!terms.apart() || terms.isCheck()) {
-      return output.text(LAST_OUTPUT_MILLIS);
+  private static String text(OutputReader output, OutputReader errors, Options options) {
+    if (!options.separateStderr() || options.isCheck()) {
+      return output.text(OUTPUT_DRAIN_MILLIS);
     }
-    Bytes out = Bytes.copyOf(output.bytes(LAST_OUTPUT_MILLIS));
-    String said = errors.text(LAST_OUTPUT_MILLIS);
-    return new CommandOutput(out, said, !output.isCut() && !errors.isCut()).text();
+    Bytes out = Bytes.copyOf(output.bytes(OUTPUT_DRAIN_MILLIS));
+    String stderr = errors.text(OUTPUT_DRAIN_MILLIS);
+    return new CommandOutput(out, stderr, !output.isTruncated() && !errors.isTruncated()).text();
   }
 
-  private static String marker(boolean launches) {
-    return launches ? LAUNCH_MARKER : MARKER;
+  private static String marker(boolean keepsChildren) {
+    return keepsChildren ? LAUNCH_MARKER : MARKER;
   }
 
   /**
@@ -373,14 +396,14 @@ public final class Program {
    *
    * @return the number of killed processes
    */
-  public static int endLeftovers() {
+  public static int killLeftovers() {
     int ended = 0;
     for (long pid : ProcessTable.pids()) {
       boolean orphan =
-          ProcessTree.mark(pid, MARKER)
+          ProcessTree.markerValue(pid, MARKER)
                   .filter(mark -> mark.matches("[0-9]{1,18}-.*"))
                   .map(mark -> Long.parseLong(mark.substring(0, mark.indexOf('-'))))
-                  .or(() -> LimitMark.of(pid).map(LimitMark::agent))
+                  .or(() -> LimitMark.of(pid).map(LimitMark::agentPid))
                   .filter(agent -> ProcessTable.stat(agent).isEmpty())
                   // Skip other containers, where the agent's PID would refer to a different
                   // process.
@@ -393,32 +416,32 @@ public final class Program {
     return ended;
   }
 
-  private static OutputPipe start(List<String> command, Path folder, String mark, Terms terms)
+  private static OutputPipe start(List<String> command, Path folder, String mark, Options options)
       throws IOException {
     List<String> words = ProgramFile.inOwnSession(command);
     ProcessBuilder builder =
-        new ProcessBuilder(terms.script() ? ScriptEnvironment.withSignals(words) : words);
-    builder.directory(folder.toFile()).redirectErrorStream(!terms.apart());
-    if (!terms.reads()) {
+        new ProcessBuilder(options.script() ? ScriptEnvironment.withDefaultSignals(words) : words);
+    builder.directory(folder.toFile()).redirectErrorStream(!options.separateStderr());
+    if (!options.capturesOutput()) {
       builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
     }
     Map<String, String> environment = builder.environment();
     environment.clear();
     environment.putAll(
-        terms.script()
+        options.script()
             ? ScriptEnvironment.of(System.getenv())
             : Map.of("PATH", SEARCH_PATH, "LC_ALL", "C"));
-    environment.put(marker(terms.launches()), mark);
-    return terms.script() && !terms.launches() && !terms.isCheck()
-        ? OutputPipe.lasting(builder)
-        : OutputPipe.usual(builder);
+    environment.put(marker(options.keepsChildren()), mark);
+    return options.script() && !options.keepsChildren() && !options.isCheck()
+        ? OutputPipe.startWithPersistentPipe(builder)
+        : OutputPipe.start(builder);
   }
 
   /**
    * Writes to the program's standard input. The input is short and fits into the pipe, so this does
    * not block; the program need not read it.
    */
-  private static void give(Process process, String input) {
+  private static void writeInput(Process process, String input) {
     try (OutputStream pipe = process.getOutputStream()) {
       pipe.write(input.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {

@@ -33,7 +33,8 @@ public final class ProgramFile {
       throw new IOException("there is no program " + program);
     }
     if (!Files.isExecutable(path)) {
-      throw new IOException(program + " is not executable; type: " + ThisUser.chmod("a+rx", path));
+      throw new IOException(
+          program + " is not executable; type: " + ThisUser.chmodCommand("a+rx", path));
     }
     int owner = (Integer) Files.getAttribute(path, "unix:uid");
     if (owner != 0 && owner != ownUid()) {
@@ -50,7 +51,7 @@ public final class ProgramFile {
           "refused to run "
               + program
               + ": others may change it; type: "
-              + ThisUser.chmod("go-w", path));
+              + ThisUser.chmodCommand("go-w", path));
     }
   }
 
@@ -59,10 +60,10 @@ public final class ProgramFile {
    * supports it.
    */
   static List<String> inOwnSession(List<String> command) {
-    List<String> whole = new ArrayList<>();
-    find("/usr/bin/setsid", "/bin/setsid").ifPresent(whole::add);
-    whole.addAll(command);
-    return whole;
+    List<String> wrapped = new ArrayList<>();
+    find("/usr/bin/setsid", "/bin/setsid").ifPresent(wrapped::add);
+    wrapped.addAll(command);
+    return wrapped;
   }
 
   /**
@@ -89,7 +90,9 @@ public final class ProgramFile {
   }
 
   /** Returns the first of these paths that is executable. */
-  public static Optional<String> find(String... places) {
-    return Stream.of(places).filter(place -> Files.isExecutable(Path.of(place))).findFirst();
+  public static Optional<String> find(String... candidates) {
+    return Stream.of(candidates)
+        .filter(candidate -> Files.isExecutable(Path.of(candidate)))
+        .findFirst();
   }
 }

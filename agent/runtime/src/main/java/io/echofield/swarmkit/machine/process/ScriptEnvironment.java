@@ -16,22 +16,24 @@ import java.util.stream.Stream;
  */
 final class ScriptEnvironment {
   /** Variables that scripts inherit, because they determine where a node registers itself. */
-  private static final List<String> INHERITED = List.of("XDG_RUNTIME_DIR", "ECHOFIELD_RUN");
+  private static final List<String> INHERITED_VARIABLES =
+      List.of("XDG_RUNTIME_DIR", "ECHOFIELD_RUN");
 
-  private static final String ARCHIVE = "ECHOFIELD_CLASS_ARCHIVE";
+  private static final String CLASS_ARCHIVE_VARIABLE = "ECHOFIELD_CLASS_ARCHIVE";
 
   /**
    * Command prefix that resets ignored signals; needs coreutils 8.31. The launcher and nohup ignore
    * signals, which a shell then cannot trap.
    */
-  private static final List<String> WITH_SIGNALS = List.of("/usr/bin/env", "--default-signal");
+  private static final List<String> RESET_SIGNALS_PREFIX =
+      List.of("/usr/bin/env", "--default-signal");
 
   /**
    * Lazy holder that tests {@code env --default-signal} at the first script, so that a node without
    * scripts starts no process for it.
    */
-  private static final class Trial {
-    static final boolean RESETS_SIGNALS = ProgramFile.succeeds(WITH_SIGNALS);
+  private static final class EnvSupport {
+    static final boolean RESETS_SIGNALS = ProgramFile.succeeds(RESET_SIGNALS_PREFIX);
   }
 
   private ScriptEnvironment() {}
@@ -39,12 +41,15 @@ final class ScriptEnvironment {
   /**
    * Returns the environment variables for a script.
    *
-   * @param own the environment of this process
+   * @param agentEnvironment the environment of this process
    */
-  static Map<String, String> of(Map<String, String> own) {
+  static Map<String, String> of(Map<String, String> agentEnvironment) {
     Map<String, String> variables = new TreeMap<>();
     variables.put(
-        "HOME", ScriptHome.of(own).map(home -> home.path().toString()).orElseGet(() -> home(own)));
+        "HOME",
+        ScriptHome.of(agentEnvironment)
+            .map(home -> home.path().toString())
+            .orElseGet(() -> home(agentEnvironment)));
     variables.put("LOGNAME", ThisUser.name());
     variables.put("USER", ThisUser.name());
     variables.put("SHELL", Interpreter.SHELL);
@@ -53,27 +58,29 @@ final class ScriptEnvironment {
     variables.put(
         "PATH", Program.SEARCH_PATH + (installation == null ? "" : ":" + installation + "/bin"));
     Path java = Path.of(System.getProperty("java.home"));
-    if (!isUsual(java)) {
+    if (!isDefaultJava(java)) {
       variables.put("JAVA_HOME", java.toString());
     }
     // Never create a class archive: that runs in the background and would be killed with the
     // script.
-    variables.put(ARCHIVE, "off".equals(own.get(ARCHIVE)) ? "off" : "use");
-    for (String name : INHERITED) {
-      if (!own.getOrDefault(name, "").isBlank()) {
-        variables.put(name, Path.of(own.get(name)).toAbsolutePath().toString());
+    variables.put(
+        CLASS_ARCHIVE_VARIABLE,
+        "off".equals(agentEnvironment.get(CLASS_ARCHIVE_VARIABLE)) ? "off" : "use");
+    for (String name : INHERITED_VARIABLES) {
+      if (!agentEnvironment.getOrDefault(name, "").isBlank()) {
+        variables.put(name, Path.of(agentEnvironment.get(name)).toAbsolutePath().toString());
       }
     }
     Stream.of("TZ", "TZDIR")
-        .filter(own::containsKey)
-        .forEach(name -> variables.put(name, own.get(name)));
+        .filter(agentEnvironment::containsKey)
+        .forEach(name -> variables.put(name, agentEnvironment.get(name)));
     return variables;
   }
 
   /** Wraps the command so that it starts with no signal ignored, if the machine supports it. */
-  static List<String> withSignals(List<String> command) {
-    return Trial.RESETS_SIGNALS && !command.get(0).contains("=")
-        ? Stream.concat(WITH_SIGNALS.stream(), command.stream()).toList()
+  static List<String> withDefaultSignals(List<String> command) {
+    return EnvSupport.RESETS_SIGNALS && !command.get(0).contains("=")
+        ? Stream.concat(RESET_SIGNALS_PREFIX.stream(), command.stream()).toList()
         : command;
   }
 
@@ -81,8 +88,8 @@ final class ScriptEnvironment {
    * Returns this user's home. Ignores a {@code HOME} owned by another user: sudo may pass on the
    * caller's, whose files must not configure root's programs.
    */
-  static String home(Map<String, String> own) {
-    return Optional.ofNullable(own.get("HOME"))
+  static String home(Map<String, String> agentEnvironment) {
+    return Optional.ofNullable(agentEnvironment.get("HOME"))
         .filter(home -> home.startsWith("/") && ThisUser.owns(Path.of(home)))
         .or(() -> Optional.of(System.getProperty("user.home")).filter(home -> home.startsWith("/")))
         .orElse("/");
@@ -92,7 +99,7 @@ final class ScriptEnvironment {
    * Whether this JVM is the first {@code java} on the search path. {@code JAVA_HOME} is then left
    * unset, since a Java upgrade may remove that folder.
    */
-  private static boolean isUsual(Path java) {
+  private static boolean isDefaultJava(Path java) {
     Optional<Path> first =
         Stream.of(Program.SEARCH_PATH.split(":"))
             .map(folder -> Path.of(folder, "java"))

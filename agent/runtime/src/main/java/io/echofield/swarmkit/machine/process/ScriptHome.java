@@ -23,29 +23,29 @@ import java.util.stream.Stream;
  * in the scripts' home.
  */
 public final class ScriptHome {
-  private static final String OF_SERVICE = "/var/lib/echofield";
+  private static final String SERVICE_HOME = "/var/lib/echofield";
   private static final int DATA_DEPTH_MAX = 3;
-  private static final List<String> OF_DATA = List.of("keys", "store");
+  private static final List<String> DATA_SUBFOLDERS = List.of("keys", "store");
 
   /**
    * Paths that always stay in the account's home and are linked: ssh ignores {@code HOME}, and the
    * {@code echofield} command finds the node through the state folder.
    */
-  private static final List<String> LINKED = List.of(".ssh", ".local/state/echofield");
+  private static final List<String> LINKED_PATHS = List.of(".ssh", ".local/state/echofield");
 
   /** The files that {@code echofield-container} keeps in the account's home. */
-  private static final List<String> OF_CONTAINER =
+  private static final List<String> CONTAINER_FILES =
       List.of("config-path", "config.yaml", "data-path", "join-options", "joined", "name", "tmp");
 
-  private final Path account;
+  private final Path accountHome;
 
   /**
    * Creates an instance.
    *
-   * @param account the home directory of the service account, which contains the data folder
+   * @param accountHome the home directory of the service account, which contains the data folder
    */
-  public ScriptHome(Path account) {
-    this.account = account;
+  public ScriptHome(Path accountHome) {
+    this.accountHome = accountHome;
   }
 
   /**
@@ -54,13 +54,13 @@ public final class ScriptHome {
    */
   public static Optional<ScriptHome> of(Map<String, String> environment) {
     boolean applies =
-        OF_SERVICE.equals(ScriptEnvironment.home(environment))
-            || (OF_SERVICE.equals(environment.get("HOME")) && !ThisUser.isRoot());
-    return applies ? Optional.of(new ScriptHome(Path.of(OF_SERVICE))) : Optional.empty();
+        SERVICE_HOME.equals(ScriptEnvironment.home(environment))
+            || (SERVICE_HOME.equals(environment.get("HOME")) && !ThisUser.isRoot());
+    return applies ? Optional.of(new ScriptHome(Path.of(SERVICE_HOME))) : Optional.empty();
   }
 
   Path path() {
-    return account.resolve("script-home");
+    return accountHome.resolve("script-home");
   }
 
   /**
@@ -70,31 +70,33 @@ public final class ScriptHome {
    */
   public void create(Predicate<Path> needed) {
     if (!Files.exists(path())) {
-      fill(account, needed.or(any -> isData(account)));
+      populateFrom(accountHome, needed.or(any -> isDataFolder(accountHome)));
     }
   }
 
   /** Recreates the home and its symbolic links if they are missing. */
   void repair() {
-    fill(account, any -> true);
+    populateFrom(accountHome, any -> true);
   }
 
-  private void fill(Path folder, Predicate<Path> stays) {
+  private void populateFrom(Path folder, Predicate<Path> stays) {
     Stream<Path> always =
-        folder.equals(account) ? LINKED.stream().map(account::resolve) : Stream.empty();
+        folder.equals(accountHome)
+            ? LINKED_PATHS.stream().map(accountHome::resolve)
+            : Stream.empty();
     for (Path entry : Stream.concat(always, entries(folder)).toList()) {
       try {
-        offer(entry, stays);
+        moveOrLink(entry, stays);
       } catch (IOException e) {
         // Run the script anyway: it may be meant to fix a full disk. The next run retries.
       }
     }
   }
 
-  private void offer(Path entry, Predicate<Path> stays) throws IOException {
-    Path name = account.relativize(entry);
+  private void moveOrLink(Path entry, Predicate<Path> stays) throws IOException {
+    Path name = accountHome.relativize(entry);
     Path inHome = path().resolve(name);
-    boolean linked = LINKED.contains(name.toString());
+    boolean linked = LINKED_PATHS.contains(name.toString());
     if (linked) {
       createFolder(entry);
     }
@@ -102,13 +104,13 @@ public final class ScriptHome {
       if (Files.notExists(inHome, NOFOLLOW_LINKS)) {
         Files.delete(entry);
       }
-    } else if (!linked && LINKED.stream().anyMatch(link -> Path.of(link).startsWith(name))) {
-      fill(entry, stays);
-    } else if (isOfNode(entry, name.toString()) || Files.isSymbolicLink(inHome)) {
+    } else if (!linked && LINKED_PATHS.stream().anyMatch(link -> Path.of(link).startsWith(name))) {
+      populateFrom(entry, stays);
+    } else if (belongsToNode(entry, name.toString()) || Files.isSymbolicLink(inHome)) {
       return;
-    } else if (hasData(entry, DATA_DEPTH_MAX)) {
+    } else if (containsDataFolder(entry, DATA_DEPTH_MAX)) {
       if (!Files.isSymbolicLink(entry)) {
-        fill(entry, stays);
+        populateFrom(entry, stays);
       }
     } else if (!Files.exists(inHome)) {
       createFolder(inHome.getParent());
@@ -120,22 +122,22 @@ public final class ScriptHome {
     }
   }
 
-  private boolean isOfNode(Path entry, String name) {
+  private boolean belongsToNode(Path entry, String name) {
     return entry.equals(path())
         || name.equals("upgrades")
-        || isData(entry)
-        || (OF_CONTAINER.contains(name) && Files.exists(account.resolve("config-path")))
-        || (OF_DATA.contains(name) && isData(account));
+        || isDataFolder(entry)
+        || (CONTAINER_FILES.contains(name) && Files.exists(accountHome.resolve("config-path")))
+        || (DATA_SUBFOLDERS.contains(name) && isDataFolder(accountHome));
   }
 
-  private static boolean isData(Path folder) {
+  private static boolean isDataFolder(Path folder) {
     return Files.exists(folder.resolve("keys/node.key"))
-        || OF_DATA.stream().map(folder::resolve).allMatch(Files::isDirectory);
+        || DATA_SUBFOLDERS.stream().map(folder::resolve).allMatch(Files::isDirectory);
   }
 
-  private static boolean hasData(Path folder, int depth) {
-    return isData(folder)
-        || (depth > 0 && entries(folder).anyMatch(one -> hasData(one, depth - 1)));
+  private static boolean containsDataFolder(Path folder, int depth) {
+    return isDataFolder(folder)
+        || (depth > 0 && entries(folder).anyMatch(one -> containsDataFolder(one, depth - 1)));
   }
 
   /**

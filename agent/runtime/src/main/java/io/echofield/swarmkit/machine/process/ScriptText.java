@@ -14,19 +14,19 @@ import java.util.stream.Stream;
  * root, the user {@code nobody} runs it.
  */
 public final class ScriptText {
-  private static final String NOBODY = "65534";
+  private static final String NOBODY_UID = "65534";
 
   /**
    * Shell wrapper that makes the output pipes writable for all. They belong to root, so {@code
    * nobody} could not otherwise open {@code /dev/stdout} or {@code /dev/stderr}.
    */
-  private static final String OPEN_OUTPUT =
+  private static final String OPEN_OUTPUT_WRAPPER =
       "chmod a+w /proc/self/fd/1 /proc/self/fd/3 3>&2 2>&-; exec \"$@\" </dev/null";
 
-  private static final String IN_HOME =
+  private static final String SET_HOME_WRAPPER =
       "mkdir \"$0\" && cd \"$0\" && export HOME=\"$0\" USER=nobody LOGNAME=nobody && exec \"$@\"";
 
-  private static final String WITH_INPUT = "exec \"$@\" <\"$0\"";
+  private static final String STDIN_WRAPPER = "exec \"$@\" <\"$0\"";
 
   private ScriptText() {}
 
@@ -36,13 +36,13 @@ public final class ScriptText {
    * @param name file name of the temporary copy
    * @param exact whether the output is the text of a {@link CommandOutput}
    */
-  public static Program.Ended run(String name, String text, boolean exact, long deadlineNanos)
+  public static Program.Result run(String name, String text, boolean exact, long deadlineNanos)
       throws IOException, InterruptedException {
     return run(name, text, exact, ScriptStreams.NONE, deadlineNanos);
   }
 
   /** Runs a script given as a string, with optional standard input and live output. */
-  public static Program.Ended run(
+  public static Program.Result run(
       String name, String text, boolean exact, ScriptStreams streams, long deadlineNanos)
       throws IOException, InterruptedException {
     if (ThisUser.isRoot()) {
@@ -54,22 +54,29 @@ public final class ScriptText {
     }
   }
 
-  private static Program.Ended runAsNobody(
+  private static Program.Result runAsNobody(
       String name, String text, boolean exact, ScriptStreams streams, long deadlineNanos)
       throws IOException, InterruptedException {
     List<String> nobody =
         List.of(
-            setpriv(), "--reuid", NOBODY, "--regid", NOBODY, "--clear-groups", "--no-new-privs");
-    List<String> command = new ArrayList<>(List.of(Interpreter.SHELL, "-c", OPEN_OUTPUT, name));
+            setpriv(),
+            "--reuid",
+            NOBODY_UID,
+            "--regid",
+            NOBODY_UID,
+            "--clear-groups",
+            "--no-new-privs");
+    List<String> command =
+        new ArrayList<>(List.of(Interpreter.SHELL, "-c", OPEN_OUTPUT_WRAPPER, name));
     // Use /tmp, because root's own temporary folder may be inaccessible to the user nobody.
     WorkFolder copy = WorkFolder.forCopy("/tmp");
     try {
       Path file = copy.write(name, text);
       command.addAll(nobody);
-      command.addAll(List.of(Interpreter.SHELL, "-c", IN_HOME, copy.path() + "/.home"));
+      command.addAll(List.of(Interpreter.SHELL, "-c", SET_HOME_WRAPPER, copy.path() + "/.home"));
       command.addAll(command(file, streams));
-      Files.setAttribute(file, "unix:uid", Integer.valueOf(NOBODY));
-      Files.setAttribute(copy.path(), "unix:uid", Integer.valueOf(NOBODY));
+      Files.setAttribute(file, "unix:uid", Integer.valueOf(NOBODY_UID));
+      Files.setAttribute(copy.path(), "unix:uid", Integer.valueOf(NOBODY_UID));
     } catch (IOException e) {
       copy.close();
       throw e;
@@ -95,7 +102,7 @@ public final class ScriptText {
       Path input = Files.copy(streams.input().get(), file.resolveSibling(".input"));
       // The file can be world-readable, because only the script's user can enter the folder.
       Files.setPosixFilePermissions(input, PosixFilePermissions.fromString("r--r--r--"));
-      words.addAll(List.of(Interpreter.SHELL, "-c", WITH_INPUT, input.toString()));
+      words.addAll(List.of(Interpreter.SHELL, "-c", STDIN_WRAPPER, input.toString()));
     }
     words.addAll(Interpreter.ofScript(file).words());
     words.add(file.toString());

@@ -13,7 +13,7 @@ import java.util.function.ToDoubleFunction;
  * may contain secrets.
  */
 public final class TopProcesses {
-  private static final long LOOK_MILLIS = 200;
+  private static final long SAMPLE_MILLIS = 200;
 
   private TopProcesses() {}
 
@@ -25,31 +25,31 @@ public final class TopProcesses {
   public record Usage(long pid, String name, long memoryBytes, double cpuPercent) {}
 
   /** Returns the processes that use most memory, then the others that use most CPU time. */
-  public static List<Usage> now(int most) throws InterruptedException {
-    Map<Long, Long> before = new TreeMap<>();
+  public static List<Usage> sample(int limit) throws InterruptedException {
+    Map<Long, Long> cpuTicksByPid = new TreeMap<>();
     for (long pid : ProcessTable.pids()) {
-      ProcessTable.stat(pid).ifPresent(stat -> before.put(pid, stat.cpuTicks()));
+      ProcessTable.stat(pid).ifPresent(stat -> cpuTicksByPid.put(pid, stat.cpuTicks()));
     }
     long start = System.nanoTime();
-    TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+    TimeUnit.MILLISECONDS.sleep(SAMPLE_MILLIS);
     double ticks = (System.nanoTime() - start) / 1e6 / ProcessTable.TICK_MILLIS;
     List<Usage> all = new ArrayList<>();
-    for (ProcessTable.Stat stat : ProcessTable.stats(List.copyOf(before.keySet()))) {
-      double used = 100 * (stat.cpuTicks() - before.get(stat.pid())) / ticks;
+    for (ProcessTable.Stat stat : ProcessTable.stats(List.copyOf(cpuTicksByPid.keySet()))) {
+      double used = 100 * (stat.cpuTicks() - cpuTicksByPid.get(stat.pid())) / ticks;
       long memory = ProcessTable.memoryBytes(List.of(stat.pid()));
       all.add(new Usage(stat.pid(), stat.name(), memory, used));
     }
-    List<Usage> found = new ArrayList<>(top(all, most, Usage::memoryBytes));
+    List<Usage> found = new ArrayList<>(top(all, limit, Usage::memoryBytes));
     all.removeAll(found);
-    found.addAll(top(all, most, Usage::cpuPercent));
+    found.addAll(top(all, limit, Usage::cpuPercent));
     return found;
   }
 
-  private static List<Usage> top(List<Usage> all, int most, ToDoubleFunction<Usage> by) {
+  private static List<Usage> top(List<Usage> all, int limit, ToDoubleFunction<Usage> metric) {
     return all.stream()
-        .filter(usage -> by.applyAsDouble(usage) > 0)
-        .sorted(Comparator.comparingDouble(by).reversed())
-        .limit(most)
+        .filter(usage -> metric.applyAsDouble(usage) > 0)
+        .sorted(Comparator.comparingDouble(metric).reversed())
+        .limit(limit)
         .toList();
   }
 }

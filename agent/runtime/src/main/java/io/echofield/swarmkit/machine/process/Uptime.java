@@ -15,9 +15,9 @@ import java.util.concurrent.FutureTask;
  * from the container's start, while processes are dated from the machine's. Source: lxcfs(1).
  */
 public final class Uptime {
-  private static final long FIRST_PROCESS = 1;
+  private static final long INIT_PID = 1;
 
-  private static final Path THREAD = ProcessTable.PROC.resolve("thread-self/stat");
+  private static final Path THREAD_STAT = ProcessTable.PROC.resolve("thread-self/stat");
 
   private Uptime() {}
 
@@ -26,17 +26,17 @@ public final class Uptime {
    * its machine; empty if unknown.
    */
   public static OptionalLong sinceStartMillis() {
-    return ProcessTable.stat(FIRST_PROCESS).stream().mapToLong(ProcessTable::ageMillis).findFirst();
+    return ProcessTable.stat(INIT_PID).stream().mapToLong(ProcessTable::ageMillis).findFirst();
   }
 
   public static long millis() throws IOException {
     FutureTask<String> line =
-        new FutureTask<>(() -> Files.readString(THREAD, StandardCharsets.ISO_8859_1));
+        new FutureTask<>(() -> Files.readString(THREAD_STAT, StandardCharsets.ISO_8859_1));
     new Thread(line, "uptime").start();
     try {
       return ProcessTable.stat(0, line.get()).startTicks() * ProcessTable.TICK_MILLIS;
     } catch (ExecutionException e) {
-      throw new IOException("cannot read " + THREAD, e);
+      throw new IOException("cannot read " + THREAD_STAT, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);

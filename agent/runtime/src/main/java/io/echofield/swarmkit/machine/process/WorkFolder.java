@@ -11,9 +11,9 @@ import java.util.stream.Stream;
  * The folder in which a program runs: the root folder, or a temporary one that is deleted
  * afterwards.
  *
- * @param own whether it is deleted on close
+ * @param deleteOnClose whether it is deleted on close
  */
-record WorkFolder(Path path, boolean own) implements AutoCloseable {
+record WorkFolder(Path path, boolean deleteOnClose) implements AutoCloseable {
   static WorkFolder root() {
     return new WorkFolder(Path.of("/"), false);
   }
@@ -32,17 +32,17 @@ record WorkFolder(Path path, boolean own) implements AutoCloseable {
    * Creates a folder for the copy of a script, below the preferred folder unless programs cannot
    * run there.
    */
-  static WorkFolder forCopy(String usual) throws IOException {
+  static WorkFolder forCopy(String preferredParent) throws IOException {
     Path parent =
-        Stream.of(usual, "/var/tmp", "/dev/shm")
+        Stream.of(preferredParent, "/var/tmp", "/dev/shm")
             .map(Path::of)
-            .filter(WorkFolder::runsPrograms)
+            .filter(WorkFolder::allowsExecution)
             .findFirst()
-            .orElse(Path.of(usual));
+            .orElse(Path.of(preferredParent));
     return new WorkFolder(Files.createTempDirectory(parent, "echofield-run-"), true);
   }
 
-  private static boolean runsPrograms(Path parent) {
+  private static boolean allowsExecution(Path parent) {
     try (WorkFolder trial =
         new WorkFolder(Files.createTempDirectory(parent, "echofield-run-"), true)) {
       return Files.isExecutable(trial.write("trial", "\n"));
@@ -58,7 +58,7 @@ record WorkFolder(Path path, boolean own) implements AutoCloseable {
   }
 
   /** Like {@link #create}, but returns the root folder if the disk is full. */
-  static WorkFolder fresh() {
+  static WorkFolder createOrRoot() {
     try {
       return create();
     } catch (IOException e) {
@@ -70,7 +70,7 @@ record WorkFolder(Path path, boolean own) implements AutoCloseable {
   @Override
   public void close() {
     try {
-      if (own) {
+      if (deleteOnClose) {
         FolderRemoval.remove(path);
       }
     } catch (IOException e) {

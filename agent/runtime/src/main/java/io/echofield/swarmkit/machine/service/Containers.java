@@ -23,9 +23,9 @@ final class Containers implements ServiceManager {
   private static final Pattern STATUS = Pattern.compile("\"Status\":\\s*\"([a-z]+)\"");
   private static final Pattern PID = Pattern.compile("\"Pid\":\\s*([0-9]{1,9})");
   private static final Pattern EXIT = Pattern.compile("\"ExitCode\":\\s*([0-9]{1,3})");
-  private static final Pattern BY_USER =
+  private static final Pattern STOPPED_BY_USER =
       Pattern.compile("\"(StoppedByUser|HasBeenManuallyStopped)\":\\s*true");
-  private static final int AFTER_TERM = 128 + 15;
+  private static final int SIGTERM_EXIT_CODE = 128 + 15;
 
   private final Path root;
   private final Path program;
@@ -35,7 +35,7 @@ final class Containers implements ServiceManager {
    * The main process of each container, cached so that checking a running container starts no
    * program.
    */
-  private final Map<String, ProcessTable.Stat> known = new ConcurrentHashMap<>();
+  private final Map<String, ProcessTable.Stat> mainProcessByName = new ConcurrentHashMap<>();
 
   Containers(Path root, String program) {
     this.root = root;
@@ -44,26 +44,26 @@ final class Containers implements ServiceManager {
   }
 
   @Override
-  public Optional<Service> look(String name, long deadlineNanos)
+  public Optional<Service> status(String name, long deadlineNanos)
       throws IOException, InterruptedException {
     Optional<ProcessTable.Stat> main =
-        Optional.ofNullable(known.get(name))
-            .flatMap(old -> ProcessTable.remaining(List.of(old)).stream().findFirst());
+        Optional.ofNullable(mainProcessByName.get(name))
+            .flatMap(old -> ProcessTable.stillAlive(List.of(old)).stream().findFirst());
     if (main.isPresent()) {
-      return Optional.of(runs(name, main.get()));
+      return Optional.of(runningService(name, main.get()));
     }
-    return ask(name, deadlineNanos);
+    return uncachedStatus(name, deadlineNanos);
   }
 
-  private boolean isHere() {
+  private boolean isAvailable() {
     return Files.isExecutable(program)
         && (!docker || Files.exists(root.resolve("run/docker.sock")));
   }
 
   @Override
   public List<String> names(long deadlineNanos) throws IOException, InterruptedException {
-    return isHere()
-        ? call(deadlineNanos, "container", "ls", "--all", "--format", "{{.Names}}")
+    return isAvailable()
+        ? runCommand(deadlineNanos, "container", "ls", "--all", "--format", "{{.Names}}")
             .output()
             .lines()
             .filter(Services::isLegalName)
@@ -72,53 +72,56 @@ final class Containers implements ServiceManager {
   }
 
   @Override
-  public Optional<Service> ask(String name, long deadlineNanos)
+  public Optional<Service> uncachedStatus(String name, long deadlineNanos)
       throws IOException, InterruptedException {
-    if (!isHere()) {
+    if (!isAvailable()) {
       return Optional.empty();
     }
-    Program.Ended ended =
-        call(deadlineNanos, "container", "inspect", "--format", "{{.Id}} {{json .State}}", name);
+    Program.Result ended =
+        runCommand(
+            deadlineNanos, "container", "inspect", "--format", "{{.Id}} {{json .State}}", name);
     String state = ended.output();
-    Optional<String> status = value(STATUS, state);
+    Optional<String> status = firstGroup(STATUS, state);
     if (ended.exit() != 0 && state.toLowerCase(Locale.ROOT).contains("no such container")) {
       return Optional.empty();
     }
-    if (ended.late() || status.isEmpty()) {
+    if (ended.timedOut() || status.isEmpty()) {
       throw new IOException(program + " gives no answer: " + ended.lastLine());
     }
     if (status.get().equals("running")) {
       Optional<ProcessTable.Stat> main =
-          value(PID, state).map(Long::parseLong).flatMap(ProcessTable::stat);
-      main.ifPresent(found -> known.put(name, found));
+          firstGroup(PID, state).map(Long::parseLong).flatMap(ProcessTable::stat);
+      main.ifPresent(found -> mainProcessByName.put(name, found));
       return Optional.of(
-          main.map(found -> runs(name, found))
-              .orElseGet(() -> state(name, Service.Life.RUNS, "running")));
+          main.map(found -> runningService(name, found))
+              .orElseGet(() -> state(name, Service.State.RUNS, "running")));
     }
-    String exit = value(EXIT, state).orElse("0");
-    boolean wanted = wantedStop(state, Integer.parseInt(exit));
+    String exit = firstGroup(EXIT, state).orElse("0");
+    boolean intended = wasStoppedOnPurpose(state, Integer.parseInt(exit));
     return Optional.of(
         switch (status.get()) {
           case "restarting", "configured", "initialized" ->
-              state(name, Service.Life.STARTING, status.get());
+              state(name, Service.State.STARTING, status.get());
           case "exited", "stopped", "dead" ->
               state(
                   name,
-                  wanted ? Service.Life.STOPPED : Service.Life.DOWN,
+                  intended ? Service.State.STOPPED : Service.State.DOWN,
                   "ended with exit code " + exit);
-          default -> state(name, Service.Life.STOPPED, status.get());
+          default -> state(name, Service.State.STOPPED, status.get());
         });
   }
 
   /** Whether the container was stopped on purpose. Docker records that only in its own file. */
-  private boolean wantedStop(String state, int exit) {
-    if (BY_USER.matcher(state).find() || exit == 0 || exit == AFTER_TERM) {
+  private boolean wasStoppedOnPurpose(String state, int exit) {
+    if (STOPPED_BY_USER.matcher(state).find() || exit == 0 || exit == SIGTERM_EXIT_CODE) {
       return true;
     }
     String id = state.split(" ", 2)[0];
     Path file = root.resolve("var/lib/docker/containers").resolve(id).resolve("config.v2.json");
     // Without root, or with an engine that uses a custom data folder, only the exit code is known.
-    return docker && id.matches("[0-9a-f]{64}") && BY_USER.matcher(KernelFiles.whole(file)).find();
+    return docker
+        && id.matches("[0-9a-f]{64}")
+        && STOPPED_BY_USER.matcher(KernelFiles.readAll(file)).find();
   }
 
   @Override
@@ -130,35 +133,36 @@ final class Containers implements ServiceManager {
   @Override
   public String start(String name, long deadlineNanos) throws IOException, InterruptedException {
     // Podman has no daemon: this call spawns the processes that run the container.
-    Program.Ended ended =
-        Program.askAndLaunch(
+    Program.Result ended =
+        Program.launchAndRead(
             List.of(program.toString(), "restart", "--time", "5", name), "", deadlineNanos);
-    if (ended.late() || ended.exit() != 0) {
+    if (ended.timedOut() || ended.exit() != 0) {
       throw new IOException(
           program
               + " restart "
               + name
-              + (ended.late() ? " did not end in time" : " failed: " + ended.lastLine()));
+              + (ended.timedOut() ? " did not end in time" : " failed: " + ended.lastLine()));
     }
     return "";
   }
 
-  private Program.Ended call(long deadlineNanos, String... words)
+  private Program.Result runCommand(long deadlineNanos, String... words)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(List.of(words));
     return Program.run(command, deadlineNanos);
   }
 
-  private static Optional<String> value(Pattern pattern, String text) {
+  private static Optional<String> firstGroup(Pattern pattern, String text) {
     return pattern.matcher(text).results().findFirst().map((MatchResult found) -> found.group(1));
   }
 
-  private static Service runs(String name, ProcessTable.Stat main) {
-    return Service.alive(name, Service.Kind.CONTAINER, main, ProcessTable.family(main.pid()));
+  private static Service runningService(String name, ProcessTable.Stat main) {
+    return Service.ofLiveProcess(
+        name, Service.Kind.CONTAINER, main, ProcessTable.withDescendants(main.pid()));
   }
 
-  private static Service state(String name, Service.Life life, String reason) {
+  private static Service state(String name, Service.State life, String reason) {
     return new Service(name, Service.Kind.CONTAINER, life, List.of(), 0, reason);
   }
 }

@@ -35,7 +35,7 @@ record InitScriptFacts(
     String text) {
   private static final Pattern BLANK_LINES = Pattern.compile("(?:[ \\t]*+\\R){2,}+");
 
-  private static final Pattern VARIABLE =
+  private static final Pattern ASSIGNMENT =
       Pattern.compile(
           "(?m)^\\s*(?:(?:export|readonly|local)\\s+)?([A-Za-z_]\\w*)="
               + "(\"[^\"\\n]*\"|'[^'\\n]*'|[^\\s;#]*)");
@@ -44,23 +44,23 @@ record InitScriptFacts(
    * Matches a variable reference. The length of a default value is limited, or each open brace
    * would scan its whole line.
    */
-  private static final Pattern USE =
+  private static final Pattern VARIABLE_REFERENCE =
       Pattern.compile("\\$(?:([A-Za-z_]\\w*)|\\{([A-Za-z_]\\w*)(?::?-([^}\\n]{0,255}+))?\\})");
 
-  private static final Pattern RUN_OPTION =
+  private static final Pattern EXEC_OPTION =
       Pattern.compile(
           "(?:\\s-x\\s*|\\s--exec[= ]\\s*|\\s--startas[= ]\\s*|\\s-a\\s*)[\"']?(/[^\\s\"';]+)");
-  private static final Pattern MAKES_FILE =
+  private static final Pattern CREATES_PID_FILE =
       Pattern.compile(
           "start-stop-daemon(?:(?!\\s--\\s)[^\\n])*\\s(?:-[A-Za-z]*m|--make-pidfile)\\s");
-  private static final Pattern REMOVES_FILE =
+  private static final Pattern REMOVES_PID_FILE =
       Pattern.compile("(?i)--remove-pidfile|\\bkillproc\\s|\\b(?:rm|unlink)\\s[^\\n]*pid");
 
   /**
    * Matches the start section of a script. If that section removes the pid file, the previous stop
    * must have left it.
    */
-  private static final Pattern START =
+  private static final Pattern START_SECTION =
       Pattern.compile("(?s)\\bstart\\)\\s.*?;;|\\b(?:\\w+_)?start\\s*\\(\\)\\s*\\{.*?\\n\\}");
 
   private static final Pattern OWN_NAME =
@@ -84,7 +84,7 @@ record InitScriptFacts(
 
   private static final byte[] ELF = {0x7f, 'E', 'L', 'F'};
 
-  static InitScriptFacts read(String name, String text) {
+  static InitScriptFacts parse(String name, String text) {
     // Remove zero bytes, which a crash may leave and paths must not contain. Collapse blank lines,
     // which line-anchored searches would scan repeatedly.
     String intact = BLANK_LINES.matcher(text.replace("\0", "")).replaceAll("\n");
@@ -94,21 +94,21 @@ record InitScriptFacts(
             .replaceAll(Matcher.quoteReplacement(name));
     String lines = LONG_LINE.matcher(joined).replaceAll("$1");
     Map<String, String> variables = new TreeMap<>();
-    VARIABLE
+    ASSIGNMENT
         .matcher(lines)
         .results()
         .forEach(
             found -> variables.put(found.group(1), found.group(2).replaceAll("^[\"']|[\"']$", "")));
     String expanded = expand(lines.replaceAll("(?m)^\\s*#.*$", ""), variables);
-    String bare = expanded.replaceAll("[\"'\\\\]", "");
+    String unquoted = expanded.replaceAll("[\"'\\\\]", "");
     Map<String, String> values = new TreeMap<>();
     variables.forEach((key, value) -> values.put(key, expand(value, variables)));
-    List<String> named = new PidFileParser(values, lines, bare).find();
+    List<String> named = new PidFileParser(values, lines, unquoted).find();
     List<Path> files = new ArrayList<>(named.stream().map(Path::of).toList());
     files.add(Path.of("/run", name + ".pid"));
     files.add(Path.of("/run", name, name + ".pid"));
     Optional<String> program =
-        RUN_OPTION
+        EXEC_OPTION
             .matcher(expanded)
             .results()
             .map(found -> found.group(1))
@@ -116,7 +116,7 @@ record InitScriptFacts(
             .or(() -> Optional.ofNullable(values.get("DAEMON")))
             .filter(path -> path.startsWith("/") && !path.contains("$"));
     program
-        .map(path -> Path.of("/run", base(path) + ".pid"))
+        .map(path -> Path.of("/run", baseName(path) + ".pid"))
         .filter(file -> !files.contains(file))
         .ifPresent(files::add); // the default of the LSB helper functions
     return new InitScriptFacts(
@@ -124,26 +124,27 @@ record InitScriptFacts(
         !named.isEmpty(),
         files,
         program,
-        leavesPidFile(bare, named),
-        StatusCommand.isIn(lines),
-        bare);
+        leavesPidFile(unquoted, named),
+        StatusCommand.isSupportedBy(lines),
+        unquoted);
   }
 
   /**
    * Whether the pid file stays after a stop. A program that writes the file itself removes it too;
    * a script that writes it may not.
    */
-  private static boolean leavesPidFile(String bare, List<String> pidFiles) {
+  private static boolean leavesPidFile(String unquoted, List<String> pidFiles) {
     boolean makes =
-        MAKES_FILE.matcher(bare).find() || isAfter("(?:>\\|?|\\btee\\s)", pidFiles, bare);
-    String rest = START.matcher(bare).replaceAll("");
+        CREATES_PID_FILE.matcher(unquoted).find()
+            || isArgumentOf("(?:>\\|?|\\btee\\s)", pidFiles, unquoted);
+    String rest = START_SECTION.matcher(unquoted).replaceAll("");
     return makes
-        && !REMOVES_FILE.matcher(rest).find()
-        && !isAfter("\\b(?:rm|unlink)\\s", pidFiles, rest);
+        && !REMOVES_PID_FILE.matcher(rest).find()
+        && !isArgumentOf("\\b(?:rm|unlink)\\s", pidFiles, rest);
   }
 
   /** Whether the name of a pid file follows a command. */
-  private static boolean isAfter(String command, List<String> pidFiles, String text) {
+  private static boolean isArgumentOf(String command, List<String> pidFiles, String text) {
     return pidFiles.stream()
         .map(file -> Pattern.quote(Path.of(file).getFileName().toString()))
         .anyMatch(
@@ -154,21 +155,22 @@ record InitScriptFacts(
    * Expands shell variables. Stops if the text grows too much, as with a self-referencing variable.
    */
   private static String expand(String text, Map<String, String> variables) {
-    AtomicLong room = new AtomicLong(PATH_CHARS_MAX + (long) DEPTH_MAX * text.length());
-    String now = text;
-    for (int depth = 0; depth < DEPTH_MAX && now.contains("$"); depth++) {
-      now =
-          USE.matcher(now)
+    AtomicLong budget = new AtomicLong(PATH_CHARS_MAX + (long) DEPTH_MAX * text.length());
+    String result = text;
+    for (int depth = 0; depth < DEPTH_MAX && result.contains("$"); depth++) {
+      result =
+          VARIABLE_REFERENCE
+              .matcher(result)
               .replaceAll(
                   found -> {
                     String name = found.group(1) == null ? found.group(2) : found.group(1);
                     String value = variables.get(name);
-                    String usual = found.group(3) == null ? found.group() : found.group(3);
-                    boolean fits = value != null && room.addAndGet(-value.length()) >= 0;
-                    return Matcher.quoteReplacement(fits ? value : usual);
+                    String fallback = found.group(3) == null ? found.group() : found.group(3);
+                    boolean fits = value != null && budget.addAndGet(-value.length()) >= 0;
+                    return Matcher.quoteReplacement(fits ? value : fallback);
                   });
     }
-    return now;
+    return result;
   }
 
   /**
@@ -177,7 +179,7 @@ record InitScriptFacts(
    *
    * @param file the program that it runs; empty if that is not visible
    */
-  PidFile.Holder holder(ProcessTable.Stat stat, Optional<Path> file, List<String> words) {
+  PidFile.Holder identify(ProcessTable.Stat stat, Optional<Path> file, List<String> words) {
     boolean isMentioned = file.map(path -> text.contains("/" + path.getFileName())).orElse(false);
     if (program.isEmpty()) {
       boolean isNamed =
@@ -187,12 +189,14 @@ record InitScriptFacts(
     String wanted = program.get();
     boolean isSame =
         words.contains(wanted)
-            || file.map(path -> path.equals(real(wanted)) || path.equals(Path.of(wanted)))
+            || file.map(path -> path.equals(realPath(wanted)) || path.equals(Path.of(wanted)))
                 .orElse(false);
     if (isSame) {
       // One interpreter runs many services; other programs may rewrite their arguments.
-      List<String> own = words.stream().skip(1).filter(InitScriptFacts::tells).toList();
-      return own.isEmpty() || !is(INTERPRETER, wanted) || own.stream().anyMatch(this::mentions)
+      List<String> own = words.stream().skip(1).filter(InitScriptFacts::isDistinctive).toList();
+      return own.isEmpty()
+              || !baseNameMatches(INTERPRETER, wanted)
+              || own.stream().anyMatch(this::mentions)
           ? PidFile.Holder.SERVICE
           : PidFile.Holder.UNKNOWN;
     }
@@ -202,10 +206,10 @@ record InitScriptFacts(
 
   /** Whether a program, such as a shell, may exec any other program. */
   static boolean isLauncher(String program) {
-    return is(LAUNCHER, program);
+    return baseNameMatches(LAUNCHER, program);
   }
 
-  private static boolean tells(String argument) {
+  private static boolean isDistinctive(String argument) {
     return argument.length() > 2 && !argument.startsWith("-");
   }
 
@@ -213,12 +217,12 @@ record InitScriptFacts(
     return text.contains(words.replaceAll("[\"'\\\\]", ""));
   }
 
-  private static boolean is(Pattern kind, String program) {
-    return kind.matcher(base(program)).matches();
+  private static boolean baseNameMatches(Pattern kind, String program) {
+    return kind.matcher(baseName(program)).matches();
   }
 
   /** Returns the name of a program without its folder. */
-  static String base(String program) {
+  static String baseName(String program) {
     return program.substring(program.lastIndexOf('/') + 1);
   }
 
@@ -233,7 +237,7 @@ record InitScriptFacts(
     }
   }
 
-  private static Path real(String program) {
+  private static Path realPath(String program) {
     try {
       return Path.of(program).toRealPath();
     } catch (IOException e) {

@@ -35,113 +35,117 @@ final class InitScripts implements ServiceManager {
   private static final long START_MILLIS_MAX = TimeUnit.MINUTES.toMillis(2);
 
   /** Timeout for repeating a failed start to capture its output. */
-  private static final long AGAIN_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+  private static final long RERUN_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
   /**
    * Divisor that gives the share of the start timeout which is reserved for checking the result.
    */
-  private static final int LOOKS_PART = 8;
+  private static final int CHECK_TIME_DIVISOR = 8;
 
-  private static final DateTimeFormatter TIME =
+  private static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("HH:mm 'UTC'", Locale.ENGLISH).withZone(ZoneOffset.UTC);
 
   private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
 
-  private static final DateTimeFormatter DAY =
+  private static final DateTimeFormatter DATE_TIME_FORMAT =
       DateTimeFormatter.ofPattern("d MMM HH:mm 'UTC'", Locale.ENGLISH).withZone(ZoneOffset.UTC);
 
   private final Path root;
   private final Path folder;
-  private final boolean asks;
+  private final boolean runsStatusCommand;
 
-  private final LastProcesses last;
+  private final LastProcesses lastProcesses;
 
   /**
    * Services that this program started and whose scripts did not return. Nothing else knows their
    * processes.
    */
-  private final LastProcesses foreground;
+  private final LastProcesses foregroundProcesses;
 
   /** Facts about each script, so that it is read only once. */
-  private final Map<String, Known> read = new ConcurrentHashMap<>();
+  private final Map<String, CachedFacts> factsByName = new ConcurrentHashMap<>();
 
-  private record Known(String mark, InitScriptFacts facts) {}
+  private record CachedFacts(String fingerprint, InitScriptFacts facts) {}
 
   /**
-   * Creates the manager. If {@code asks} is false, it never runs a script's {@code status} command.
+   * Creates the manager. If {@code runsStatusCommand} is false, it never runs a script's {@code
+   * status} command.
    */
-  InitScripts(Path root, boolean asks) {
+  InitScripts(Path root, boolean runsStatusCommand) {
     this.root = root;
-    this.asks = asks;
+    this.runsStatusCommand = runsStatusCommand;
     this.folder = root.resolve("etc/init.d");
-    this.last = new LastProcesses(root, "echofield-services");
-    this.foreground = new LastProcesses(root, "echofield-foreground");
+    this.lastProcesses = new LastProcesses(root, "echofield-services");
+    this.foregroundProcesses = new LastProcesses(root, "echofield-foreground");
   }
 
   @Override
-  public Optional<Service> look(String name, long deadlineNanos)
+  public Optional<Service> status(String name, long deadlineNanos)
       throws IOException, InterruptedException {
     Path script = folder.resolve(name);
     if (!Files.isRegularFile(script) || !Files.isExecutable(script)) {
       return Optional.empty();
     }
-    Service service = seen(name, script, deadlineNanos);
+    Service service = currentState(name, script, deadlineNanos);
     return Optional.of(
-        service.life() != Service.Life.RUNS && isAtWork(script, service)
-            ? service(name, Service.Life.STARTING, "its script is at work")
+        service.state() != Service.State.RUNS && isScriptRunning(script, service)
+            ? service(name, Service.State.STARTING, "its script is at work")
             : service);
   }
 
   /** Returns the state of the service, ignoring whether its script is running at the moment. */
-  private Service seen(String name, Path script, long deadlineNanos)
+  private Service currentState(String name, Path script, long deadlineNanos)
       throws IOException, InterruptedException {
     InitScriptFacts facts = facts(name, script);
-    Service known = known(name, facts);
+    Service known = stateWithoutScript(name, facts);
     // Most scripts only check whether any process has the PID, even a zombie.
-    if (isFound(known) || !facts.hasStatus() || isNumberInUse(facts)) {
+    if (isConclusive(known) || !facts.hasStatus() || isPidInUse(facts)) {
       return known;
     }
-    if (!asks) {
-      return known.life() == Service.Life.UNSEEN
-          ? service(name, Service.Life.UNKNOWN, "only its script can tell")
+    if (!runsStatusCommand) {
+      return known.state() == Service.State.UNREPORTED
+          ? service(name, Service.State.UNKNOWN, "only its script can tell")
           : known;
     }
-    Service asked = asked(known, script, deadlineNanos);
+    Service scriptState = stateFromScript(known, script, deadlineNanos);
     // The service may have started in the meantime.
-    Service again = asked.life() == Service.Life.RUNS ? known(name, facts) : asked;
-    return isFound(again) ? again : asked;
+    Service again =
+        scriptState.state() == Service.State.RUNS ? stateWithoutScript(name, facts) : scriptState;
+    return isConclusive(again) ? again : scriptState;
   }
 
   /** Returns the state without asking the script. */
-  private Service known(String name, InitScriptFacts facts) throws IOException {
+  private Service stateWithoutScript(String name, InitScriptFacts facts) throws IOException {
     Optional<PidFile> pidFile = pidFiles(facts).findFirst();
-    return pidFile.isPresent() ? byFile(name, pidFile.get(), facts) : withoutFile(name, facts);
+    return pidFile.isPresent()
+        ? stateWithPidFile(name, pidFile.get(), facts)
+        : stateWithoutPidFile(name, facts);
   }
 
-  private static boolean isFound(Service service) {
-    return service.life() == Service.Life.UNKNOWN
-        || (service.life() != Service.Life.STOPPED && !service.pids().isEmpty());
+  private static boolean isConclusive(Service service) {
+    return service.state() == Service.State.UNKNOWN
+        || (service.state() != Service.State.STOPPED && !service.pids().isEmpty());
   }
 
-  private static boolean isNumberInUse(InitScriptFacts facts) throws IOException {
+  private static boolean isPidInUse(InitScriptFacts facts) throws IOException {
     Optional<PidFile> pidFile = pidFiles(facts).findFirst();
     return pidFile.isPresent() && pidFile.get().process().isPresent();
   }
 
-  private Service withoutFile(String name, InitScriptFacts facts) {
-    Optional<ProcessTable.Stat> main = foreground.living(name);
+  private Service stateWithoutPidFile(String name, InitScriptFacts facts) {
+    Optional<ProcessTable.Stat> main = foregroundProcesses.findAlive(name);
     if (main.isPresent()) {
-      return of(name, main.get());
+      return runningService(name, main.get());
     }
     long likely = facts.namesPidFile() ? 1 : facts.pidFiles().size();
-    if (facts.pidFiles().stream().limit(likely).anyMatch(ThisUser::isBlindTo)) {
-      return service(name, Service.Life.UNKNOWN, "this user may not see its pid file");
+    if (facts.pidFiles().stream().limit(likely).anyMatch(ThisUser::isExistenceUnknown)) {
+      return service(name, Service.State.UNKNOWN, "this user may not see its pid file");
     }
     return facts.namesPidFile()
-        ? stopped(name, "it was stopped, no pid file")
+        ? stoppedService(name, "it was stopped, no pid file")
         : service(
             name,
-            Service.Life.UNSEEN,
+            Service.State.UNREPORTED,
             "its script has no status and no pid file: let start write /run/"
                 + name
                 + ".pid, and stop remove it");
@@ -150,30 +154,41 @@ final class InitScripts implements ServiceManager {
   /**
    * Returns the state according to the script itself.
    *
-   * @param seen the state according to the pid file, if there is one
+   * @param pidFileState the state according to the pid file, if there is one
    */
-  private Service asked(Service seen, Path script, long deadlineNanos)
+  private Service stateFromScript(Service pidFileState, Path script, long deadlineNanos)
       throws IOException, InterruptedException {
     long now = System.nanoTime();
     // Use half of the remaining time, so that a hung script leaves time to probe the service.
-    ScriptStatus status = ScriptStatus.ask(script, now + (deadlineNanos - now) / 2);
-    String name = seen.name();
-    boolean isUnseen = seen.life() == Service.Life.UNSEEN;
+    ScriptStatus status = ScriptStatus.query(script, now + (deadlineNanos - now) / 2);
+    String name = pidFileState.name();
+    boolean isUnseen = pidFileState.state() == Service.State.UNREPORTED;
     if (isUnseen && status.answer() == ScriptStatus.Answer.NONE) {
-      throw new IOException(script + " status gave no answer" + Texts.afterColon(status.words()));
+      throw new IOException(
+          script + " status gave no answer" + Texts.afterColon(status.lastLine()));
     }
     return switch (status.answer()) {
       case NONE, SILENT ->
-          isUnseen ? service(name, Service.Life.RUNS, "its script reports that it runs") : seen;
-      case RUNS ->
-          new Service(name, seen.kind(), Service.Life.RUNS, seen.pids(), 0, status.saysOr(""));
-      case RUNS_NOT -> {
-        if (seen.life() != Service.Life.DOWN) {
-          yield stopped(name, status.saysOr("its script reports that it is stopped"));
+          isUnseen
+              ? service(name, Service.State.RUNS, "its script reports that it runs")
+              : pidFileState;
+      case RUNNING ->
+          new Service(
+              name,
+              pidFileState.kind(),
+              Service.State.RUNS,
+              pidFileState.pids(),
+              0,
+              status.messageOr(""));
+      case STOPPED -> {
+        if (pidFileState.state() != Service.State.DOWN) {
+          yield stoppedService(name, status.messageOr("its script reports that it is stopped"));
         }
-        yield status.words().isEmpty() ? seen : down(name, "no process; " + status.saysOr(""));
+        yield status.lastLine().isEmpty()
+            ? pidFileState
+            : downService(name, "no process; " + status.messageOr(""));
       }
-      case CRASHED -> down(name, status.saysOr(""));
+      case CRASHED -> downService(name, status.messageOr(""));
     };
   }
 
@@ -188,7 +203,7 @@ final class InitScripts implements ServiceManager {
 
   @Override
   public String stop(String name, long deadlineNanos) throws IOException, InterruptedException {
-    String remark = putOldPidFilesAside(name);
+    String remark = renameStalePidFiles(name);
     // Ignore a failure: the processes of a hung service are killed next.
     Program.launch(List.of(folder.resolve(name).toString(), "stop"), deadlineNanos);
     return remark;
@@ -197,37 +212,37 @@ final class InitScripts implements ServiceManager {
   @Override
   public String start(String name, long deadlineNanos) throws IOException, InterruptedException {
     Path script = folder.resolve(name);
-    putOldPidFilesAside(name);
-    long begun = System.nanoTime();
-    long end = deadlineNanos - (deadlineNanos - begun) / LOOKS_PART;
-    Program.Ended ended = launch(name, script, begun, deadlineNanos, end);
-    if (ended.exit() != 0 && !ended.late()) {
-      Optional<String> words = whyNot(name, script, end);
+    renameStalePidFiles(name);
+    long startTime = System.nanoTime();
+    long end = deadlineNanos - (deadlineNanos - startTime) / CHECK_TIME_DIVISOR;
+    Program.Result ended = launch(name, script, startTime, deadlineNanos, end);
+    if (ended.exit() != 0 && !ended.timedOut()) {
+      Optional<String> words = captureStartError(name, script, end);
       if (words.isPresent()) {
-        throw new IOException(failed(script, ended) + Texts.afterColon(words.get()));
+        throw new IOException(startFailureMessage(script, ended) + Texts.afterColon(words.get()));
       }
       // The failure was transient, so start the service again.
-      putOldPidFilesAside(name);
-      ended = launch(name, script, begun, deadlineNanos, end);
+      renameStalePidFiles(name);
+      ended = launch(name, script, startTime, deadlineNanos, end);
     }
-    if (ended.late()) {
+    if (ended.timedOut()) {
       throw new IOException(script + " start did not end in time and was killed");
     }
     if (ended.exit() != 0) {
-      throw new IOException(failed(script, ended));
+      throw new IOException(startFailureMessage(script, ended));
     }
-    return ended.livesOn()
+    return ended.stillRunning()
         ? "its start does not return: end the line that runs the program with &, or add -b to"
             + " start-stop-daemon"
         : "";
   }
 
-  private Program.Ended launch(
-      String name, Path script, long begunNanos, long deadlineNanos, long endNanos)
+  private Program.Result launch(
+      String name, Path script, long startNanos, long deadlineNanos, long endNanos)
       throws IOException, InterruptedException {
     return Program.launch(
         List.of(script.toString(), "start"),
-        pid -> isService(name, script, pid, begunNanos, deadlineNanos),
+        pid -> isService(name, script, pid, startNanos, deadlineNanos),
         endNanos);
   }
 
@@ -238,39 +253,40 @@ final class InitScripts implements ServiceManager {
    * @return the script's message, possibly an empty string; an empty Optional if the start does not
    *     fail again
    */
-  private Optional<String> whyNot(String name, Path script, long endNanos)
+  private Optional<String> captureStartError(String name, Path script, long endNanos)
       throws IOException, InterruptedException {
-    Service now = seen(name, script, endNanos);
-    if (now.life() == Service.Life.RUNS) {
+    Service now = currentState(name, script, endNanos);
+    if (now.state() == Service.State.RUNS) {
       return Optional.of(now.pids().isEmpty() ? now.reason() : "");
     }
-    long soon = System.nanoTime() + AGAIN_NANOS_MAX;
-    Program.Ended again =
+    long soon = System.nanoTime() + RERUN_NANOS_MAX;
+    Program.Result again =
         Program.run(List.of(script.toString(), "start"), soon - endNanos < 0 ? soon : endNanos);
-    return again.exit() == 0 ? Optional.empty() : Optional.of(ScriptStatus.words(again));
+    return again.exit() == 0 ? Optional.empty() : Optional.of(ScriptStatus.lastLine(again));
   }
 
-  private static String failed(Path script, Program.Ended start) {
+  private static String startFailureMessage(Path script, Program.Result start) {
     return script + " start failed with exit code " + start.exit();
   }
 
   /** Whether a start command that has not returned is running the service in the foreground. */
-  private boolean isService(String name, Path script, long pid, long begunNanos, long deadlineNanos)
+  private boolean isService(String name, Path script, long pid, long startNanos, long deadlineNanos)
       throws IOException, InterruptedException {
-    Service service = seen(name, script, deadlineNanos);
-    if (service.life() == Service.Life.RUNS || service.life() == Service.Life.DOWN) {
-      return service.life() == Service.Life.RUNS;
+    Service service = currentState(name, script, deadlineNanos);
+    if (service.state() == Service.State.RUNS || service.state() == Service.State.DOWN) {
+      return service.state() == Service.State.RUNS;
     }
     // Look for a long-lived child: a script that is merely waiting runs only short programs.
-    long longMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos) / 2;
+    long longMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) / 2;
     boolean runs =
-        ProcessTable.stats(ProcessTable.family(pid)).stream()
+        ProcessTable.stats(ProcessTable.withDescendants(pid)).stream()
             .filter(process -> !process.isDead() && !process.name().equals("sleep"))
             .filter(process -> ProcessTable.ageMillis(process) > longMillis)
             .anyMatch(
                 process -> !ProcessTable.arguments(process.pid()).contains(script.toString()));
     if (runs) {
-      ProcessTable.stat(pid).ifPresent(main -> foreground.note(name, main, Optional.empty()));
+      ProcessTable.stat(pid)
+          .ifPresent(main -> foregroundProcesses.put(name, main, Optional.empty()));
     }
     return runs;
   }
@@ -283,26 +299,26 @@ final class InitScripts implements ServiceManager {
    * @return a note for the user; empty unless another program has reused the PID
    * @throws IOException if the file cannot be renamed; the script must then not be run
    */
-  String putOldPidFilesAside(String name) throws IOException {
+  String renameStalePidFiles(String name) throws IOException {
     InitScriptFacts facts = facts(name, folder.resolve(name));
     Optional<PidFile> old = pidFiles(facts).findFirst();
-    if (old.isEmpty() || !isOld(named(name, old.get(), facts))) {
+    if (old.isEmpty() || !isStale(stateFromPidFile(name, old.get(), facts))) {
       return "";
     }
-    Optional<Long> number = old.get().number();
+    Optional<Long> number = old.get().pid();
     boolean isTaken = old.get().process().filter(process -> !process.isDead()).isPresent();
     for (PidFile file : pidFiles(facts).toList()) {
       // Two paths may refer to the same file.
-      if (Files.exists(file.path()) && file.number().equals(number)) {
+      if (Files.exists(file.path()) && file.pid().equals(number)) {
         move(file);
       }
     }
-    return isTaken ? "its old pid file is " + aside(old.get()) + " now" : "";
+    return isTaken ? "its old pid file is " + renamedPath(old.get()) + " now" : "";
   }
 
   private static void move(PidFile file) throws IOException {
     try {
-      Files.move(file.path(), aside(file), StandardCopyOption.REPLACE_EXISTING);
+      Files.move(file.path(), renamedPath(file), StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
       String path = file.path().toString();
       throw new IOException(
@@ -310,38 +326,38 @@ final class InitScripts implements ServiceManager {
     }
   }
 
-  private static boolean isOld(Service named) {
-    return named.life() == Service.Life.DOWN && named.pids().isEmpty();
+  private static boolean isStale(Service service) {
+    return service.state() == Service.State.DOWN && service.pids().isEmpty();
   }
 
-  private static Path aside(PidFile file) {
+  private static Path renamedPath(PidFile file) {
     return file.path().resolveSibling(file.path().getFileName() + ".old");
   }
 
   private InitScriptFacts facts(String name, Path script) throws IOException {
     Path defaults = root.resolve("etc/default").resolve(name);
-    String mark = mark(script) + mark(defaults);
-    Known old = read.get(name);
-    if (old != null && old.mark().equals(mark)) {
+    String fingerprint = fingerprint(script) + fingerprint(defaults);
+    CachedFacts old = factsByName.get(name);
+    if (old != null && old.fingerprint().equals(fingerprint)) {
       return old.facts();
     }
     StringBuilder text = new StringBuilder(Files.readString(script, StandardCharsets.ISO_8859_1));
     if (Files.isReadable(defaults)) {
       text.append('\n').append(Files.readString(defaults, StandardCharsets.ISO_8859_1));
     }
-    InitScriptFacts facts = InitScriptFacts.read(name, text.toString());
-    read.put(name, new Known(mark, facts));
+    InitScriptFacts facts = InitScriptFacts.parse(name, text.toString());
+    factsByName.put(name, new CachedFacts(fingerprint, facts));
     return facts;
   }
 
   /** Returns a fingerprint made of the file's modification time and size. */
-  private static String mark(Path path) {
+  private static String fingerprint(Path path) {
     File file = path.toFile();
     return file.lastModified() + ":" + file.length() + ";";
   }
 
   @Override
-  public boolean hidesStops(String name) throws IOException {
+  public boolean reportsStopAsFailure(String name) throws IOException {
     return facts(name, folder.resolve(name)).leavesPidFile();
   }
 
@@ -349,41 +365,43 @@ final class InitScripts implements ServiceManager {
     return facts.pidFiles().stream().filter(Files::isRegularFile).map(PidFile::new);
   }
 
-  private Service byFile(String name, PidFile file, InitScriptFacts facts) throws IOException {
-    Service named = named(name, file, facts);
-    if (!named.pids().isEmpty()) {
-      ProcessTable.stat(named.pids().get(0))
-          .ifPresent(main -> last.note(name, main, lasting(main)));
-      return named;
+  private Service stateWithPidFile(String name, PidFile file, InitScriptFacts facts)
+      throws IOException {
+    Service service = stateFromPidFile(name, file, facts);
+    if (!service.pids().isEmpty()) {
+      ProcessTable.stat(service.pids().get(0))
+          .ifPresent(main -> lastProcesses.put(name, main, stableProgramName(main)));
+      return service;
     }
-    return last.living(name).map(main -> of(name, main)).orElse(named);
+    return lastProcesses.findAlive(name).map(main -> runningService(name, main)).orElse(service);
   }
 
   /**
    * Returns the state according to the pid file; without processes if the PID belongs to another
    * program.
    */
-  private Service named(String name, PidFile file, InitScriptFacts facts) throws IOException {
-    Optional<Long> number = file.number();
+  private Service stateFromPidFile(String name, PidFile file, InitScriptFacts facts)
+      throws IOException {
+    Optional<Long> number = file.pid();
     if (number.isEmpty()) {
-      return down(name, file.path() + " holds no process number");
+      return downService(name, file.path() + " holds no process number");
     }
     long pid = number.get();
     Optional<ProcessTable.Stat> found = ProcessTable.stat(pid).filter(stat -> !stat.isDead());
     if (found.isEmpty()) {
-      return down(name, "no process");
+      return downService(name, "no process");
     }
     ProcessTable.Stat stat = found.get();
-    if (last.living(name).filter(before -> before.pid() == pid).isPresent()) {
-      return of(name, stat);
+    if (lastProcesses.findAlive(name).filter(before -> before.pid() == pid).isPresent()) {
+      return runningService(name, stat);
     }
-    return switch (file.holder(stat, byProgram(name, stat, facts))) {
-      case SERVICE -> of(name, stat);
-      case OTHER -> down(name, taken(name, stat, facts));
+    return switch (file.identify(stat, identifyByProgram(name, stat, facts))) {
+      case SERVICE -> runningService(name, stat);
+      case OTHER -> downService(name, pidReusedMessage(name, stat, facts));
       case UNKNOWN ->
           service(
               name,
-              Service.Life.UNKNOWN,
+              Service.State.UNKNOWN,
               "cannot tell whether process "
                   + pid
                   + " ("
@@ -391,20 +409,21 @@ final class InitScripts implements ServiceManager {
                   + ") is "
                   + name
                   + ": "
-                  + file.doubt(stat));
+                  + file.explainUnknown(stat));
     };
   }
 
   /** Decides from a process's executable and arguments whether it is the service. */
-  private PidFile.Holder byProgram(String name, ProcessTable.Stat process, InitScriptFacts facts) {
+  private PidFile.Holder identifyByProgram(
+      String name, ProcessTable.Stat process, InitScriptFacts facts) {
     PidFile.Holder holder =
-        facts.holder(
+        facts.identify(
             process, ProcessTable.program(process.pid()), ProcessTable.arguments(process.pid()));
-    if (holder != PidFile.Holder.UNKNOWN || last.living(name).isPresent()) {
+    if (holder != PidFile.Holder.UNKNOWN || lastProcesses.findAlive(name).isPresent()) {
       return holder;
     }
-    Optional<String> now = lasting(process);
-    Optional<String> before = last.program(name);
+    Optional<String> now = stableProgramName(process);
+    Optional<String> before = lastProcesses.program(name);
     boolean isOther = now.isPresent() && before.isPresent() && !now.equals(before);
     return isOther ? PidFile.Holder.OTHER : holder;
   }
@@ -413,31 +432,38 @@ final class InitScripts implements ServiceManager {
    * Returns the program name of a process without its version; empty for a launcher, which may
    * still exec another program. A shell may run for minutes before it execs the service.
    */
-  private static Optional<String> lasting(ProcessTable.Stat process) {
+  private static Optional<String> stableProgramName(ProcessTable.Stat process) {
     return ProcessTable.program(process.pid())
-        .map(path -> InitScriptFacts.base(path.toString()))
+        .map(path -> InitScriptFacts.baseName(path.toString()))
         .filter(program -> !InitScriptFacts.isLauncher(program))
         .map(program -> program.replaceFirst("(?<=.)[-.0-9]+$", ""));
   }
 
   /** Returns the message for a service whose PID was reused by another program. */
-  private String taken(String name, ProcessTable.Stat other, InitScriptFacts facts) {
+  private String pidReusedMessage(String name, ProcessTable.Stat other, InitScriptFacts facts) {
     String program =
-        facts.program().map(InitScriptFacts::base).or(() -> last.program(name)).orElse(name);
+        facts
+            .program()
+            .map(InitScriptFacts::baseName)
+            .or(() -> lastProcesses.program(name))
+            .orElse(name);
     long ageMillis = ProcessTable.ageMillis(other);
-    Instant begun = Instant.now().minusMillis(ageMillis);
+    Instant startTime = Instant.now().minusMillis(ageMillis);
     return Texts.format(
         "no %s process; its number %d is %s now, started %s",
-        program, other.pid(), other.name(), (ageMillis < DAY_MILLIS ? TIME : DAY).format(begun));
+        program,
+        other.pid(),
+        other.name(),
+        (ageMillis < DAY_MILLIS ? TIME_FORMAT : DATE_TIME_FORMAT).format(startTime));
   }
 
-  private static Service of(String name, ProcessTable.Stat main) {
-    List<Long> pids = ProcessTable.family(main.pid());
-    return Service.alive(name, Service.Kind.INIT_SCRIPT, main, pids);
+  private static Service runningService(String name, ProcessTable.Stat main) {
+    List<Long> pids = ProcessTable.withDescendants(main.pid());
+    return Service.ofLiveProcess(name, Service.Kind.INIT_SCRIPT, main, pids);
   }
 
   /** Whether another run of the script is starting or stopping something at the moment. */
-  private static boolean isAtWork(Path script, Service service) {
+  private static boolean isScriptRunning(Path script, Service service) {
     return ProcessTable.pids().stream()
         .filter(pid -> !service.pids().contains(pid))
         .anyMatch(
@@ -446,7 +472,7 @@ final class InitScripts implements ServiceManager {
               return words.size() < 5
                   && words.contains(script.toString())
                   && !words.contains("status")
-                  && !(words.contains("start") && isLasting(pid));
+                  && !(words.contains("start") && isLongRunning(pid));
             });
   }
 
@@ -454,24 +480,27 @@ final class InitScripts implements ServiceManager {
    * Whether a start command has been running for so long that it will not return, or left a loop
    * behind.
    */
-  private static boolean isLasting(long pid) {
+  private static boolean isLongRunning(long pid) {
     return ProcessTable.stat(pid)
         .filter(process -> ProcessTable.ageMillis(process) > START_MILLIS_MAX)
         .isPresent();
   }
 
-  private static Service down(String name, String reason) {
-    return service(name, Service.Life.DOWN, reason);
+  private static Service downService(String name, String reason) {
+    return service(name, Service.State.DOWN, reason);
   }
 
   /** Returns a stopped service. A process that its script did not end still belongs to it. */
-  private Service stopped(String name, String reason) {
+  private Service stoppedService(String name, String reason) {
     List<Long> left =
-        last.living(name).map(main -> ProcessTable.family(main.pid())).orElse(List.of());
-    return new Service(name, Service.Kind.INIT_SCRIPT, Service.Life.STOPPED, left, 0, reason);
+        lastProcesses
+            .findAlive(name)
+            .map(main -> ProcessTable.withDescendants(main.pid()))
+            .orElse(List.of());
+    return new Service(name, Service.Kind.INIT_SCRIPT, Service.State.STOPPED, left, 0, reason);
   }
 
-  private static Service service(String name, Service.Life life, String reason) {
+  private static Service service(String name, Service.State life, String reason) {
     return new Service(name, Service.Kind.INIT_SCRIPT, life, List.of(), 0, reason);
   }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 final class LastProcesses {
   private final Path folder;
-  private final Map<String, String> own = new ConcurrentHashMap<>();
+  private final Map<String, String> entryByService = new ConcurrentHashMap<>();
 
   /** Creates a store in the given subfolder of /run. Each kind of record needs its own folder. */
   LastProcesses(Path root, String folder) {
@@ -31,14 +31,14 @@ final class LastProcesses {
    * Records a service's main process. {@code program} is empty if it is unknown, or if the process
    * may still exec another one.
    */
-  void note(String name, ProcessTable.Stat process, Optional<String> program) {
-    String note = process.pid() + " " + process.startTicks() + "\n" + program.orElse("") + "\n";
-    if (note.equals(own.put(name, note)) || note.equals(stored(name))) {
+  void put(String name, ProcessTable.Stat process, Optional<String> program) {
+    String entry = process.pid() + " " + process.startTicks() + "\n" + program.orElse("") + "\n";
+    if (entry.equals(entryByService.put(name, entry)) || entry.equals(readStored(name))) {
       return;
     }
     try {
       Files.createDirectories(folder);
-      Files.writeString(folder.resolve(name), note, StandardCharsets.ISO_8859_1);
+      Files.writeString(folder.resolve(name), entry, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
       // Only root may write to /run. For other users, the record is kept only in memory.
       return;
@@ -46,17 +46,17 @@ final class LastProcesses {
   }
 
   /** Returns the process if it still runs; empty if it has ended or was never seen. */
-  Optional<ProcessTable.Stat> living(String name) {
-    return notes(name)
-        .flatMap(note -> note.lines().limit(1))
-        .flatMap(line -> ProcessTable.sameAs(line).stream())
+  Optional<ProcessTable.Stat> findAlive(String name) {
+    return entries(name)
+        .flatMap(entry -> entry.lines().limit(1))
+        .flatMap(line -> ProcessTable.findByIdentity(line).stream())
         .findFirst();
   }
 
   /** Returns the program that the service last ran; empty if that is unknown. */
   Optional<String> program(String name) {
-    return notes(name)
-        .flatMap(note -> note.lines().skip(1))
+    return entries(name)
+        .flatMap(entry -> entry.lines().skip(1))
         .filter(program -> !program.isEmpty())
         .findFirst();
   }
@@ -65,11 +65,11 @@ final class LastProcesses {
    * Returns the in-memory and the stored record. Another process, such as the one that restarts
    * services, may have stored a newer one.
    */
-  private Stream<String> notes(String name) {
-    return Stream.of(own.getOrDefault(name, ""), stored(name));
+  private Stream<String> entries(String name) {
+    return Stream.of(entryByService.getOrDefault(name, ""), readStored(name));
   }
 
-  private String stored(String name) {
-    return KernelFiles.whole(folder.resolve(name));
+  private String readStored(String name) {
+    return KernelFiles.readAll(folder.resolve(name));
   }
 }

@@ -13,13 +13,13 @@ import java.util.stream.Stream;
  */
 public final class ManagedUnits {
   /** Excludes a unit if the value of a property matches a regular expression. */
-  private record Exclusion(String property, String values, String why) {}
+  private record Exclusion(String property, String values, String reason) {}
 
   /**
    * Units whose restart can open or stop the machine. {@code Id} is never an alias. The ledger
    * stores these reasons and other nodes read them, so their words must not change.
    */
-  private static final List<Exclusion> DANGEROUS =
+  private static final List<Exclusion> DANGEROUS_UNITS =
       List.of(
           new Exclusion("Id", ".*(?<!\\.service)", "it is no service"),
           new Exclusion("Id", "echofield[-@.].*", "it belongs to EchoField"),
@@ -29,7 +29,7 @@ public final class ManagedUnits {
           new Exclusion("SuccessAction", "(?!none$).+", "its end stops the machine"),
           new Exclusion("FailureAction", "(?!none$).+", "its end stops the machine"));
 
-  private static final List<Exclusion> OTHERS =
+  private static final List<Exclusion> UNSUITABLE_UNITS =
       List.of(
           new Exclusion("Transient", "yes", "it is transient"),
           new Exclusion("Type", "oneshot", "it is a one-shot unit"),
@@ -46,14 +46,14 @@ public final class ManagedUnits {
    * @param refusal the reason for which the unit's machine refused it; if empty, only the name is
    *     checked
    */
-  public static Optional<String> danger(String name, String refusal) {
+  public static Optional<String> dangerReason(String name, String refusal) {
     String id = name.matches(".*\\.(service|target)") ? name : name + ".service";
-    return DANGEROUS.stream()
+    return DANGEROUS_UNITS.stream()
         .filter(
             one ->
-                refusal.endsWith(one.why())
+                refusal.endsWith(one.reason())
                     || (one.property().equals("Id") && id.matches(one.values())))
-        .map(Exclusion::why)
+        .map(Exclusion::reason)
         .findFirst();
   }
 
@@ -63,7 +63,7 @@ public final class ManagedUnits {
    * @param root the directory that contains usr/bin/systemctl
    * @throws IOException with the reason, if the service is not covered
    */
-  public static String require(Path root, String name, long deadlineNanos)
+  public static String requireCovered(Path root, String name, long deadlineNanos)
       throws IOException, InterruptedException {
     if (!Services.isLegalName(name)) {
       throw new IOException("it is not the name of a service");
@@ -74,13 +74,14 @@ public final class ManagedUnits {
             + UnitReport.PROPERTIES;
     List<String> show =
         List.of(root.resolve("usr/bin/systemctl").toString(), "show", properties, "--", name);
-    UnitReport unit = UnitReport.read(Program.run(show, deadlineNanos).output());
+    UnitReport unit = UnitReport.parse(Program.run(show, deadlineNanos).output());
     if (!unit.value("LoadState").equals("loaded")) {
       throw new IOException("systemd cannot load such a unit");
     }
-    for (Exclusion exclusion : Stream.concat(DANGEROUS.stream(), OTHERS.stream()).toList()) {
+    for (Exclusion exclusion :
+        Stream.concat(DANGEROUS_UNITS.stream(), UNSUITABLE_UNITS.stream()).toList()) {
       if (unit.value(exclusion.property()).matches(exclusion.values())) {
-        throw new IOException(exclusion.why());
+        throw new IOException(exclusion.reason());
       }
     }
     // A unit that has crashed is "failed", until somebody resets or starts it.
@@ -90,8 +91,8 @@ public final class ManagedUnits {
     // The crashed daemon of an init script looks to systemd like a script that has done its work.
     if (unit.value("SubState").equals("exited")
         && new Services(root)
-            .look(name, deadlineNanos)
-            .filter(one -> one.life() == Service.Life.DOWN)
+            .status(name, deadlineNanos)
+            .filter(one -> one.state() == Service.State.DOWN)
             .isEmpty()) {
       throw new IOException("systemd knows no process of it");
     }

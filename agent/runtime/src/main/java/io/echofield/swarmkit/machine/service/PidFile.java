@@ -17,7 +17,7 @@ import java.util.Set;
  * program that it starts, and some daemons rename themselves.
  */
 record PidFile(Path path) {
-  private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs");
+  private static final Set<String> RAM_FILE_SYSTEMS = Set.of("tmpfs", "ramfs");
   private static final int OTHERS_WRITE = 0002;
 
   /** Which process the PID in the file belongs to. */
@@ -29,11 +29,11 @@ record PidFile(Path path) {
 
   /** Returns the process that has the PID now, even a zombie; empty if there is none. */
   Optional<ProcessTable.Stat> process() throws IOException {
-    return number().flatMap(ProcessTable::stat);
+    return pid().flatMap(ProcessTable::stat);
   }
 
   /** Returns the PID; empty if the file contains none. */
-  Optional<Long> number() throws IOException {
+  Optional<Long> pid() throws IOException {
     String text = Files.readString(path, StandardCharsets.ISO_8859_1);
     return text.lines()
         .findFirst()
@@ -47,11 +47,11 @@ record PidFile(Path path) {
    *
    * @param byProgram the verdict based only on the program that the process runs
    */
-  Holder holder(ProcessTable.Stat process, Holder byProgram) throws IOException {
-    if (isAboveUs(process)) {
+  Holder identify(ProcessTable.Stat process, Holder byProgram) throws IOException {
+    if (isAgentOrAncestor(process)) {
       return byProgram == Holder.SERVICE ? Holder.SERVICE : Holder.UNKNOWN;
     }
-    Holder byTime = byTime(process);
+    Holder byTime = identifyByTime(process);
     // A process that started after the file was written, or runs another program, is never the
     // service.
     Holder holder = byTime == Holder.OTHER || byProgram == Holder.UNKNOWN ? byTime : byProgram;
@@ -60,22 +60,22 @@ record PidFile(Path path) {
         : Holder.UNKNOWN;
   }
 
-  private Holder byTime(ProcessTable.Stat process) throws IOException {
+  private Holder identifyByTime(ProcessTable.Stat process) throws IOException {
     long now = System.currentTimeMillis();
     return new PidFileTimes(
             Files.getLastModifiedTime(path).toMillis(),
-            IN_MEMORY.contains(Files.getFileStore(path).type()),
+            RAM_FILE_SYSTEMS.contains(Files.getFileStore(path).type()),
             process.startTicks() * ProcessTable.TICK_MILLIS,
             now,
             now - Uptime.millis(),
             Files.getLastModifiedTime(ProcessTable.PROC).toMillis()
                 - ProcessTable.bootTicks() * ProcessTable.TICK_MILLIS)
-        .holder();
+        .identify();
   }
 
   /** Explains why the process cannot be identified as the service. */
-  String doubt(ProcessTable.Stat process) throws IOException {
-    if (isAboveUs(process)) {
+  String explainUnknown(ProcessTable.Stat process) throws IOException {
+    if (isAgentOrAncestor(process)) {
       return "it runs this agent";
     }
     return isTrusted(process) ? "the clock was set since" : "others may write " + path;
@@ -86,17 +86,18 @@ record PidFile(Path path) {
    * unprivileged service could have any process killed; start-stop-daemon refuses such files too.
    */
   private boolean isTrusted(ProcessTable.Stat process) throws IOException {
-    Map<String, Object> rights = Files.readAttributes(path, "unix:uid,mode");
-    int owner = (Integer) rights.get("uid");
-    boolean isOpen = ((Integer) rights.get("mode") & OTHERS_WRITE) != 0;
-    return !isOpen && (owner == 0 || ProcessTable.user(process.pid()).equals(Optional.of(owner)));
+    Map<String, Object> attributes = Files.readAttributes(path, "unix:uid,mode");
+    int owner = (Integer) attributes.get("uid");
+    boolean worldWritable = ((Integer) attributes.get("mode") & OTHERS_WRITE) != 0;
+    return !worldWritable
+        && (owner == 0 || ProcessTable.uid(process.pid()).equals(Optional.of(owner)));
   }
 
   /**
    * Whether the process is this agent or one of its ancestors, such as init or a shell, which are
    * not services.
    */
-  private static boolean isAboveUs(ProcessTable.Stat process) {
+  private static boolean isAgentOrAncestor(ProcessTable.Stat process) {
     ProcessHandle us = ProcessHandle.current();
     for (Optional<ProcessHandle> at = Optional.of(us); at.isPresent(); at = at.get().parent()) {
       if (at.get().pid() == process.pid()) {

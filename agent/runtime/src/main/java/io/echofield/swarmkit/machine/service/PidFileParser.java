@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  */
 final class PidFileParser {
   private static final String FILE = "([^\\s;|&()<>`]+)";
-  private static final String INTO = "\\s*(?:>>?\\|?|\\|\\s*(?:sudo\\s+)?tee\\s(?:\\s*-a\\s)?)\\s*";
+  private static final String REDIRECT =
+      "\\s*(?:>>?\\|?|\\|\\s*(?:sudo\\s+)?tee\\s(?:\\s*-a\\s)?)\\s*";
 
   private static final Pattern VARIABLE = Pattern.compile("(?i)PID(_?FILE)?|.*_PID_?FILE");
   private static final Pattern COMMENT = Pattern.compile("(?m)^#\\s*pidfile:\\s*(/\\S+)");
@@ -23,28 +24,29 @@ final class PidFileParser {
       Pattern.compile("\\s(?:-p\\s*|--?[\\w.-]*pid[\\w-]*(?:=|\\s+))(/[^\\s;]+)");
 
   /** Matches a command that writes {@code $!} or {@code $$} to a file. */
-  private static final Pattern OWN_NUMBER = Pattern.compile("\\$(?:[!$]|\\{[!$]\\})" + INTO + FILE);
+  private static final Pattern PID_WRITE =
+      Pattern.compile("\\$(?:[!$]|\\{[!$]\\})" + REDIRECT + FILE);
 
-  private static final Pattern WRITTEN = Pattern.compile("(?<![0-9&<>])" + INTO + FILE);
-  private static final Pattern USED =
+  private static final Pattern FILE_WRITE = Pattern.compile("(?<![0-9&<>])" + REDIRECT + FILE);
+  private static final Pattern FILE_USE =
       Pattern.compile(
           "(?:\\b(?:cat|head|rm|unlink|pkill|pgrep)\\s|(?<!<)<(?!<))\\s*([^\\n;|&()<>`]+)");
-  private static final Pattern IN_FOLDER = Pattern.compile("\\bcd\\s+(/[^\\s;|&()]*)");
+  private static final Pattern CD_COMMAND = Pattern.compile("\\bcd\\s+(/[^\\s;|&()]*)");
 
   /**
    * Matches commands to ignore: those whose options do not name a pid file, and those that only
    * signal another program.
    */
-  private static final Pattern OTHER =
+  private static final Pattern IGNORED_COMMAND =
       Pattern.compile(
           "\\b(?:(?:mkdir|cp|install)\\s|kill\\s+-(?:s\\s*)?(?:SIG)?(?:0|1|10|12|HUP|USR[12])\\b)"
               + "[^\\n;&|]*");
 
-  private static final Pattern NAMED_SO =
+  private static final Pattern PID_FILE_NAME =
       Pattern.compile("(?i)(?:.*[^a-z])?pid(?:file)?(?:[^a-z/][^/]*)?");
 
   private final Map<String, String> variables;
-  private final String comments;
+  private final String textWithComments;
   private final String text;
 
   /**
@@ -52,15 +54,15 @@ final class PidFileParser {
    *
    * @param text the script without comments, quotes and backslashes, its variables replaced
    */
-  PidFileParser(Map<String, String> variables, String comments, String text) {
+  PidFileParser(Map<String, String> variables, String textWithComments, String text) {
     this.variables = variables;
-    this.comments = comments;
+    this.textWithComments = textWithComments;
     this.text = text;
   }
 
   /** Returns absolute paths, the most likely first. */
   List<String> find() {
-    String own = OTHER.matcher(text).replaceAll("");
+    String own = IGNORED_COMMAND.matcher(text).replaceAll("");
     List<String> files = new ArrayList<>();
     variables.forEach(
         (name, value) -> {
@@ -68,40 +70,43 @@ final class PidFileParser {
             files.add(value);
           }
         });
-    all(OPTION, own).forEach(files::add);
-    all(COMMENT, comments).forEach(files::add);
-    all(OWN_NUMBER, own).map(this::absolute).forEach(files::add);
-    all(WRITTEN, own).filter(PidFileParser::isNamedSo).map(this::absolute).forEach(files::add);
-    List<String> known = usable(files);
+    findAll(OPTION, own).forEach(files::add);
+    findAll(COMMENT, textWithComments).forEach(files::add);
+    findAll(PID_WRITE, own).map(this::toAbsolute).forEach(files::add);
+    findAll(FILE_WRITE, own)
+        .filter(PidFileParser::looksLikePidFile)
+        .map(this::toAbsolute)
+        .forEach(files::add);
+    List<String> known = usablePaths(files);
     return known.isEmpty()
-        ? usable(
-            all(USED, own)
+        ? usablePaths(
+            findAll(FILE_USE, own)
                 .flatMap(words -> Stream.of(words.split("\\s+")))
-                .filter(PidFileParser::isNamedSo)
-                .map(this::absolute)
+                .filter(PidFileParser::looksLikePidFile)
+                .map(this::toAbsolute)
                 .toList())
         : known;
   }
 
-  private static Stream<String> all(Pattern pattern, String text) {
+  private static Stream<String> findAll(Pattern pattern, String text) {
     return pattern.matcher(text).results().map(found -> found.group(1));
   }
 
-  private static boolean isNamedSo(String file) {
-    return NAMED_SO.matcher(file).matches();
+  private static boolean looksLikePidFile(String file) {
+    return PID_FILE_NAME.matcher(file).matches();
   }
 
   /**
    * Completes a relative path with the folder that the script changes to, if there is exactly one.
    */
-  private String absolute(String file) {
-    List<String> folders = all(IN_FOLDER, text).distinct().toList();
+  private String toAbsolute(String file) {
+    List<String> folders = findAll(CD_COMMAND, text).distinct().toList();
     return file.startsWith("/") || folders.size() != 1
         ? file
         : Path.of(folders.get(0)).resolve(file).normalize().toString();
   }
 
-  private static List<String> usable(List<String> files) {
+  private static List<String> usablePaths(List<String> files) {
     return files.stream()
         .filter(file -> file.matches("/[^$`*?\\[{]+") && !file.startsWith("/dev/"))
         .distinct()

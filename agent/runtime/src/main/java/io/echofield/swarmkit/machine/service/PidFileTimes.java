@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * and then the order may be unknown.
  *
  * @param writtenMillis when the pid file was written, by the wall clock
- * @param isOfThisBoot whether the file must have been written since boot
+ * @param writtenSinceBoot whether the file must have been written since boot
  * @param startMillis start time of the process since boot
  * @param nowMillis the current wall-clock time
  * @param bootMillis boot time according to the current wall clock
@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  */
 record PidFileTimes(
     long writtenMillis,
-    boolean isOfThisBoot,
+    boolean writtenSinceBoot,
     long startMillis,
     long nowMillis,
     long bootMillis,
@@ -32,21 +32,21 @@ record PidFileTimes(
   private static final long TOLERANCE_MILLIS = TimeUnit.SECONDS.toMillis(10);
 
   /** Time after boot within which no PID is assumed to be reused. */
-  private static final long FIRST_NUMBERS_MILLIS = TimeUnit.MINUTES.toMillis(5);
+  private static final long NO_PID_REUSE_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
-  Holder holder() {
+  Holder identify() {
     boolean wasSetBack = writtenMillis > nowMillis + TOLERANCE_MILLIS;
-    if (!wasSetBack && isBefore(bootMillis)) {
+    if (!wasSetBack && startedBeforeWrite(bootMillis)) {
       return Holder.SERVICE;
     }
-    if (!wasSetBack && !isBefore(Math.min(bootMillis, firstBootMillis))) {
+    if (!wasSetBack && !startedBeforeWrite(Math.min(bootMillis, firstBootMillis))) {
       return Holder.OTHER;
     }
-    return isOfThisBoot && startMillis < FIRST_NUMBERS_MILLIS ? Holder.SERVICE : Holder.UNKNOWN;
+    return writtenSinceBoot && startMillis < NO_PID_REUSE_MILLIS ? Holder.SERVICE : Holder.UNKNOWN;
   }
 
   /** Whether the process started before the file was written, assuming the given boot time. */
-  private boolean isBefore(long machineStartMillis) {
+  private boolean startedBeforeWrite(long machineStartMillis) {
     return machineStartMillis + startMillis <= writtenMillis + TOLERANCE_MILLIS;
   }
 }

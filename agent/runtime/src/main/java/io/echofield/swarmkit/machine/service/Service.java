@@ -13,29 +13,29 @@ import java.util.Optional;
  *     services only set something up and end
  * @param ageMillis how long its main process has been running; 0 if there is none
  * @param reason a short explanation of the state
- * @param loop describes recent restarts by its manager if they suggest a restart loop; otherwise
- *     empty. Such a service gets no start-up grace period
+ * @param restartLoop describes recent restarts by its manager if they suggest a restart loop;
+ *     otherwise empty. Such a service gets no start-up grace period
  */
 public record Service(
     String name,
     Kind kind,
-    Life life,
+    State state,
     List<Long> pids,
     long ageMillis,
     String reason,
-    Optional<String> loop) {
+    Optional<String> restartLoop) {
   public Service {
     pids = List.copyOf(pids);
   }
 
   /** Creates the state of a service that is not in a restart loop. */
   public Service(
-      String name, Kind kind, Life life, List<Long> pids, long ageMillis, String reason) {
-    this(name, kind, life, pids, ageMillis, reason, Optional.empty());
+      String name, Kind kind, State state, List<Long> pids, long ageMillis, String reason) {
+    this(name, kind, state, pids, ageMillis, reason, Optional.empty());
   }
 
-  Service with(Optional<String> otherLoop) {
-    return new Service(name, kind, life, pids, ageMillis, reason, otherLoop);
+  Service withRestartLoop(Optional<String> newRestartLoop) {
+    return new Service(name, kind, state, pids, ageMillis, reason, newRestartLoop);
   }
 
   /** The kind of service manager that runs a service. */
@@ -44,20 +44,20 @@ public record Service(
     INIT_SCRIPT("init script"),
     CONTAINER("container");
 
-    private final String words;
+    private final String displayName;
 
-    Kind(String words) {
-      this.words = words;
+    Kind(String displayName) {
+      this.displayName = displayName;
     }
 
     /** Returns the display name of this kind. */
-    public String words() {
-      return words;
+    public String displayName() {
+      return displayName;
     }
   }
 
   /** The state of a service. */
-  public enum Life {
+  public enum State {
     RUNS,
     /** The service is starting, so its health is not known yet. */
     STARTING,
@@ -78,16 +78,16 @@ public record Service(
      * The init script does not report whether the service runs, so only its function can be
      * checked.
      */
-    UNSEEN
+    UNREPORTED
   }
 
   /** Returns the state of a service whose main process is alive. */
-  static Service alive(String name, Kind kind, ProcessTable.Stat main, List<Long> pids) {
+  static Service ofLiveProcess(String name, Kind kind, ProcessTable.Stat main, List<Long> pids) {
     boolean halted = main.state() == 'T';
     return new Service(
         name,
         kind,
-        halted ? Life.DOWN : Life.RUNS,
+        halted ? State.DOWN : State.RUNS,
         pids,
         ProcessTable.ageMillis(main),
         halted ? "its process " + main.pid() + " is halted by a signal" : "runs");

@@ -47,42 +47,43 @@ public final class ServiceLog {
    */
   public String lines(String name, long sinceSeconds, int lines, long deadlineNanos)
       throws IOException, InterruptedException {
-    return lines(name, look(name, deadlineNanos), sinceSeconds, lines, deadlineNanos);
+    return lines(name, findService(name, deadlineNanos), sinceSeconds, lines, deadlineNanos);
   }
 
-  private Optional<Service> look(String name, long deadlineNanos)
+  private Optional<Service> findService(String name, long deadlineNanos)
       throws IOException, InterruptedException {
     if (!Services.isLegalName(name)) {
       throw new IOException(name + " is not the name of a service");
     }
-    return new Services(root).withoutAskingScripts().look(name, deadlineNanos);
+    return new Services(root).withoutStatusCommands().status(name, deadlineNanos);
   }
 
   private String lines(
       String name, Optional<Service> service, long sinceSeconds, int lines, long deadlineNanos)
       throws IOException, InterruptedException {
     if (service.map(Service::kind).equals(Optional.of(Service.Kind.CONTAINER))) {
-      return last(
-          lines, run(name, engine(name, sinceSeconds, lines, deadlineNanos), deadlineNanos));
+      return lastLines(
+          lines,
+          run(name, containerLogsCommand(name, sinceSeconds, lines, deadlineNanos), deadlineNanos));
     }
     // Given both --lines and --since, journalctl 252 prints the first lines of the period instead
     // of the last. So try --lines first. If those reach back too far, the period has fewer lines,
     // and neither call reads many.
     boolean byLines = sinceSeconds == 0 || lines < LINES_MAX;
-    String text = byLines ? run(name, journal(name, "--lines=" + lines), deadlineNanos) : "";
-    if (sinceSeconds > 0 && firstSeconds(text) < sinceSeconds) {
-      text = run(name, journal(name, "--since=@" + sinceSeconds), deadlineNanos);
+    String text = byLines ? run(name, journalCommand(name, "--lines=" + lines), deadlineNanos) : "";
+    if (sinceSeconds > 0 && firstEntrySeconds(text) < sinceSeconds) {
+      text = run(name, journalCommand(name, "--since=@" + sinceSeconds), deadlineNanos);
     }
     // The journal still has the lines of a unit that was removed.
     if (service.isEmpty() && (text.isBlank() || text.contains("-- No entries --"))) {
       throw new IOException(
           "there is no service " + name + ": no unit, init script or container of root");
     }
-    return last(lines, text);
+    return lastLines(lines, text);
   }
 
   /** Returns the time of the first entry in the output of journalctl; 0 if it has none. */
-  private static long firstSeconds(String text) {
+  private static long firstEntrySeconds(String text) {
     return ENTRY_TIME
         .matcher(text)
         .results()
@@ -93,16 +94,16 @@ public final class ServiceLog {
 
   private static String run(String name, List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
-    Program.Ended ended = Program.runVerbose(command, deadlineNanos);
-    if (ended.late() || ended.exit() != 0) {
-      String why = ended.late() ? "it takes too long; ask for less" : ended.lastLine();
+    Program.Result ended = Program.runVerbose(command, deadlineNanos);
+    if (ended.timedOut() || ended.exit() != 0) {
+      String why = ended.timedOut() ? "it takes too long; ask for less" : ended.lastLine();
       throw new IOException("cannot read the log of " + name + ": " + why);
     }
     return ended.output();
   }
 
   /** Returns the last lines of a text, each with its line end. */
-  public static String last(int lines, String text) {
+  public static String lastLines(int lines, String text) {
     int at = text.length() - 1;
     for (int left = lines; left > 0 && at >= 0; left--) {
       at = text.lastIndexOf('\n', at - 1);
@@ -110,7 +111,7 @@ public final class ServiceLog {
     return text.substring(at + 1);
   }
 
-  private List<String> journal(String name, String range) throws IOException {
+  private List<String> journalCommand(String name, String range) throws IOException {
     Path program =
         Stream.of("usr/bin/journalctl", "bin/journalctl")
             .map(root::resolve)
@@ -124,9 +125,10 @@ public final class ServiceLog {
         program.toString(), "--unit=" + name, range, "--output=short-iso", "--all", "--no-pager");
   }
 
-  private List<String> engine(String name, long sinceSeconds, int lines, long deadlineNanos)
+  private List<String> containerLogsCommand(
+      String name, long sinceSeconds, int lines, long deadlineNanos)
       throws IOException, InterruptedException {
-    boolean docker = new Containers(root, "docker").look(name, deadlineNanos).isPresent();
+    boolean docker = new Containers(root, "docker").status(name, deadlineNanos).isPresent();
     return List.of(
         root.resolve(docker ? "usr/bin/docker" : "usr/bin/podman").toString(),
         "logs",
@@ -144,11 +146,11 @@ public final class ServiceLog {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(REPORT_SECONDS_MAX);
     StringBuilder text = new StringBuilder("--- service " + name + "\n");
     try {
-      Optional<Service> service = look(name, deadline);
+      Optional<Service> service = findService(name, deadline);
       if (service.isEmpty()) {
         return ""; // The name is not a service; it may be a network interface.
       }
-      text.append(service.get().kind().words()).append(": ").append(service.get().reason());
+      text.append(service.get().kind().displayName()).append(": ").append(service.get().reason());
       text.append("\n--- its last log lines\n");
       text.append(lines(name, service, 0, REPORT_LINES, deadline));
     } catch (IOException e) {

@@ -7,19 +7,22 @@ import java.util.Optional;
 /** A system that runs services. */
 interface ServiceManager {
   /** Returns the state of a service; empty if this manager does not know it. */
-  Optional<Service> look(String name, long deadlineNanos) throws IOException, InterruptedException;
+  Optional<Service> status(String name, long deadlineNanos)
+      throws IOException, InterruptedException;
 
-  /** Like {@link #look}, but always queries the manager instead of relying on a cached process. */
-  default Optional<Service> ask(String name, long deadlineNanos)
+  /**
+   * Like {@link #status}, but always queries the manager instead of relying on a cached process.
+   */
+  default Optional<Service> uncachedStatus(String name, long deadlineNanos)
       throws IOException, InterruptedException {
-    return look(name, deadlineNanos);
+    return status(name, deadlineNanos);
   }
 
   /** Returns the names of all services that it runs or could start, in any order. */
   List<String> names(long deadlineNanos) throws IOException, InterruptedException;
 
   /** Whether a service that was stopped on purpose looks as if it had failed. */
-  default boolean hidesStops(String name) throws IOException {
+  default boolean reportsStopAsFailure(String name) throws IOException {
     return false;
   }
 

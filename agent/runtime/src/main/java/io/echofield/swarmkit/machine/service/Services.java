@@ -24,26 +24,26 @@ public final class Services {
   static final long IDLE_MILLIS_MAX = 5_000;
 
   /** Time without CPU activity after which a stopping main process is sent SIGTERM. */
-  private static final long ASK_IDLE_MILLIS = 1_000;
+  private static final long SIGTERM_IDLE_MILLIS = 1_000;
 
   /**
    * Time after which even a busy main process is sent SIGTERM, in case the first stop request did
    * not reach it.
    */
-  private static final long ASK_MILLIS = 10_000;
+  private static final long SIGTERM_BUSY_MILLIS = 10_000;
 
   /** Maximum shutdown time of a busy process, such as a database that is still writing. */
   static final long STOP_MILLIS_MAX = 25_000;
 
   /** Maximum time for a started service to come up. */
-  private static final long SHOW_MILLIS_MAX = 5_000;
+  private static final long START_MILLIS_MAX = 5_000;
 
-  private static final long PAUSE_MILLIS = 50;
+  private static final long POLL_MILLIS = 50;
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9@._:\\\\-]{0,127}");
 
   private final Path root;
   private final List<ServiceManager> managers;
-  private final UnfinishedRestarts unfinished;
+  private final UnfinishedRestarts unfinishedRestarts;
 
   /** Creates an instance for this machine's services. */
   public Services() {
@@ -61,10 +61,10 @@ public final class Services {
 
   private Services(Path root, InitScripts scripts) {
     this.root = root;
-    this.unfinished = new UnfinishedRestarts(root);
+    this.unfinishedRestarts = new UnfinishedRestarts(root);
     this.managers =
         List.of(
-            new SystemdUnits(root, scripts, unfinished),
+            new SystemdUnits(root, scripts, unfinishedRestarts),
             scripts,
             new Containers(root, "docker"),
             new Containers(root, "podman"));
@@ -74,7 +74,7 @@ public final class Services {
    * Returns an instance whose status checks never run an init script. A state that only the script
    * could report is then unknown.
    */
-  public Services withoutAskingScripts() {
+  public Services withoutStatusCommands() {
     return new Services(root, new InitScripts(root, false));
   }
 
@@ -88,27 +88,29 @@ public final class Services {
    * @return empty if no manager on this machine knows it
    * @throws IOException if its manager gave no answer
    */
-  public Optional<Service> look(String name, long deadlineNanos)
+  public Optional<Service> status(String name, long deadlineNanos)
       throws IOException, InterruptedException {
     return state(name, false, deadlineNanos);
   }
 
   /**
-   * Like {@link #look}, but queries the manager even if the service's process is alive, since it
+   * Like {@link #status}, but queries the manager even if the service's process is alive, since it
    * may be stopping.
    */
-  public Optional<Service> ask(String name, long deadlineNanos)
+  public Optional<Service> uncachedStatus(String name, long deadlineNanos)
       throws IOException, InterruptedException {
     return isLegalName(name) ? state(name, true, deadlineNanos) : Optional.empty();
   }
 
-  private Optional<Service> state(String name, boolean asks, long deadlineNanos)
+  private Optional<Service> state(String name, boolean uncached, long deadlineNanos)
       throws IOException, InterruptedException {
     for (ServiceManager manager : managers) {
       Optional<Service> service =
-          asks ? manager.ask(name, deadlineNanos) : found(manager, name, deadlineNanos);
+          uncached
+              ? manager.uncachedStatus(name, deadlineNanos)
+              : statusFrom(manager, name, deadlineNanos);
       if (service.isPresent()) {
-        return Optional.of(unfinished.judge(service.get()));
+        return Optional.of(unfinishedRestarts.correctState(service.get()));
       }
     }
     return Optional.empty();
@@ -120,11 +122,11 @@ public final class Services {
    *
    * @throws IOException if its manager gave no answer
    */
-  public boolean hidesStops(String name, long deadlineNanos)
+  public boolean reportsStopAsFailure(String name, long deadlineNanos)
       throws IOException, InterruptedException {
     for (ServiceManager manager : managers) {
-      if (found(manager, name, deadlineNanos).isPresent()) {
-        return manager.hidesStops(name);
+      if (statusFrom(manager, name, deadlineNanos).isPresent()) {
+        return manager.reportsStopAsFailure(name);
       }
     }
     return false;
@@ -163,7 +165,7 @@ public final class Services {
    * @param service the service's state after the restart
    * @param remark a note or advice for the user; usually empty
    */
-  public record Restarted(Service service, String remark) {}
+  public record RestartResult(Service service, String remark) {}
 
   /**
    * Ends a service, with KILL if necessary, and starts it and the units that stopped with it.
@@ -171,24 +173,24 @@ public final class Services {
    * @throws IOException if no manager knows it, its process cannot be identified, or it does not
    *     run afterwards
    */
-  public Restarted restart(String name, long deadlineNanos)
+  public RestartResult restart(String name, long deadlineNanos)
       throws IOException, InterruptedException {
     for (ServiceManager manager : managers) {
-      Optional<Service> before = found(manager, name, deadlineNanos);
+      Optional<Service> before = statusFrom(manager, name, deadlineNanos);
       if (before.isPresent()) {
-        if (before.get().life() == Service.Life.UNKNOWN) {
+        if (before.get().state() == Service.State.UNKNOWN) {
           throw new IOException(before.get().reason() + "; restart it by hand");
         }
         manager.prepareRestart(name, deadlineNanos);
         List<ProcessTable.Stat> old =
-            unfinished.begin(name, ProcessTable.stats(before.get().pids()));
-        String stopped = stop(manager, name, old, deadlineNanos);
-        String begun = manager.start(name, deadlineNanos);
-        Service after = started(manager, name, deadlineNanos);
-        unfinished.end(name);
-        return new Restarted(
+            unfinishedRestarts.begin(name, ProcessTable.stats(before.get().pids()));
+        String stopRemark = stop(manager, name, old, deadlineNanos);
+        String startRemark = manager.start(name, deadlineNanos);
+        Service after = awaitStarted(manager, name, deadlineNanos);
+        unfinishedRestarts.end(name);
+        return new RestartResult(
             after,
-            Stream.of(stopped, begun)
+            Stream.of(stopRemark, startRemark)
                 .filter(remark -> !remark.isEmpty())
                 .collect(Collectors.joining("; ")));
       }
@@ -196,9 +198,10 @@ public final class Services {
     throw new IOException("no service " + name + " here: no unit, init script or container");
   }
 
-  private static Optional<Service> found(ServiceManager manager, String name, long deadlineNanos)
+  private static Optional<Service> statusFrom(
+      ServiceManager manager, String name, long deadlineNanos)
       throws IOException, InterruptedException {
-    return isLegalName(name) ? manager.look(name, deadlineNanos) : Optional.empty();
+    return isLegalName(name) ? manager.status(name, deadlineNanos) : Optional.empty();
   }
 
   /**
@@ -212,22 +215,25 @@ public final class Services {
       ServiceManager manager, String name, List<ProcessTable.Stat> old, long deadlineNanos)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
-    String remark = manager.stop(name, earlier(deadlineNanos, start, IDLE_MILLIS_MAX));
-    long end = earlier(deadlineNanos, start, STOP_MILLIS_MAX);
+    String remark = manager.stop(name, earlierDeadline(deadlineNanos, start, IDLE_MILLIS_MAX));
+    long end = earlierDeadline(deadlineNanos, start, STOP_MILLIS_MAX);
     long idleSince = start;
     long ticks = 0;
-    boolean isAsked = false;
-    List<ProcessTable.Stat> left = ProcessTable.remaining(old);
-    while (!left.isEmpty() && System.nanoTime() - earlier(end, idleSince, IDLE_MILLIS_MAX) < 0) {
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-      left = ProcessTable.remaining(old);
+    boolean sigtermSent = false;
+    List<ProcessTable.Stat> left = ProcessTable.stillAlive(old);
+    while (!left.isEmpty()
+        && System.nanoTime() - earlierDeadline(end, idleSince, IDLE_MILLIS_MAX) < 0) {
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      left = ProcessTable.stillAlive(old);
       long now = left.stream().mapToLong(ProcessTable.Stat::cpuTicks).sum();
       idleSince = now > ticks ? System.nanoTime() : idleSince;
       ticks = Math.max(ticks, now);
-      long ask = earlier(earlier(end, start, ASK_MILLIS), idleSince, ASK_IDLE_MILLIS);
-      if (!isAsked && !left.isEmpty() && System.nanoTime() - ask >= 0) {
-        ProcessTable.end(left.get(0));
-        isAsked = true;
+      long sigtermNanos =
+          earlierDeadline(
+              earlierDeadline(end, start, SIGTERM_BUSY_MILLIS), idleSince, SIGTERM_IDLE_MILLIS);
+      if (!sigtermSent && !left.isEmpty() && System.nanoTime() - sigtermNanos >= 0) {
+        ProcessTable.terminate(left.get(0));
+        sigtermSent = true;
       }
     }
     ProcessTable.kill(left);
@@ -235,12 +241,12 @@ public final class Services {
     return remark;
   }
 
-  private static Service started(ServiceManager manager, String name, long deadlineNanos)
+  private static Service awaitStarted(ServiceManager manager, String name, long deadlineNanos)
       throws IOException, InterruptedException {
-    long until = earlier(deadlineNanos, System.nanoTime(), SHOW_MILLIS_MAX);
+    long until = earlierDeadline(deadlineNanos, System.nanoTime(), START_MILLIS_MAX);
     while (true) {
-      Optional<Service> now = manager.look(name, deadlineNanos);
-      boolean up = now.filter(service -> isUp(service.life())).isPresent();
+      Optional<Service> now = manager.status(name, deadlineNanos);
+      boolean up = now.filter(service -> isUp(service.state())).isPresent();
       if (up) {
         return now.get();
       }
@@ -248,18 +254,18 @@ public final class Services {
         throw new IOException(
             "started " + name + ", but " + now.map(Service::reason).orElse("it is gone"));
       }
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
   }
 
-  private static boolean isUp(Service.Life life) {
-    return switch (life) {
-      case RUNS, STARTING, IDLE, UNSEEN -> true;
+  private static boolean isUp(Service.State state) {
+    return switch (state) {
+      case RUNS, STARTING, IDLE, UNREPORTED -> true;
       case STOPPED, DOWN, FAILING, UNKNOWN -> false;
     };
   }
 
-  private static long earlier(long deadlineNanos, long fromNanos, long millis) {
+  private static long earlierDeadline(long deadlineNanos, long fromNanos, long millis) {
     long other = fromNanos + TimeUnit.MILLISECONDS.toNanos(millis);
     return other - deadlineNanos < 0 ? other : deadlineNanos;
   }

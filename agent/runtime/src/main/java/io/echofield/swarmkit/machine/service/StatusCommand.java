@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 final class StatusCommand {
   /** Matches the {@code #!} line of interpreters that implement {@code status} themselves. */
-  private static final Pattern RUN_BY =
+  private static final Pattern HELPER_SHEBANG =
       Pattern.compile(
           "\\A#!\\s*(?:\\S*/env\\s+)?(?:/lib/init/init-d-script|(?:/usr)?/sbin/openrc-run)\\s");
 
@@ -22,17 +22,17 @@ final class StatusCommand {
    * Matches a line that sources Debian's {@code init-d-script}, as on systems whose {@code #!} line
    * must name a shell.
    */
-  private static final Pattern HANDS_OVER =
+  private static final Pattern SOURCES_HELPER =
       Pattern.compile("(?m)(?:^|[\\s;])(?:\\.|source)\\s+/lib/init/init-d-script\\s*$");
 
-  private static final Pattern TEXT_FOLLOWS =
+  private static final Pattern HEREDOC_START =
       Pattern.compile("(?<!<)<<-?\\s*[\"'\\\\]?([A-Za-z_]\\w*)");
 
-  private static final Pattern QUOTED_OR_REMARK =
+  private static final Pattern QUOTED_OR_COMMENT =
       Pattern.compile("(?s)\\\\.|'[^']*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|(?<![^\\s;&|()])#[^\\n]*+");
 
   /** Matches the pattern of a shell {@code case} branch. */
-  private static final Pattern LABEL =
+  private static final Pattern CASE_LABEL =
       Pattern.compile(
           "(?:;;&?|;&|\\sin\\s)\\s*+\\(?\\s*+((?:[^\\s()|;]++\\s*+\\|\\s*+)*+[^\\s()|;]++)\\s*+\\)");
 
@@ -42,7 +42,7 @@ final class StatusCommand {
    * Matches commands that change the service. A branch that also handles one of them does more than
    * report the status.
    */
-  private static final Pattern ACTS =
+  private static final Pattern MUTATING_COMMAND =
       Pattern.compile("(?<![\\w-])\\w?(?:start|stop|(?:force-)?re(?:start|load))(?![\\w-])|\\*");
 
   private static final Pattern COMPARISON =
@@ -51,32 +51,34 @@ final class StatusCommand {
   private StatusCommand() {}
 
   /** Whether a script supports {@code status}. Continuation lines must already be joined. */
-  static boolean isIn(String script) {
-    if (RUN_BY.matcher(script).find()) {
+  static boolean isSupportedBy(String script) {
+    if (HELPER_SHEBANG.matcher(script).find()) {
       return true;
     }
-    String code = QUOTED_OR_REMARK.matcher(withoutTexts(script)).replaceAll(StatusCommand::plain);
-    return HANDS_OVER.matcher(code).find()
-        || LABEL.matcher(code).results().anyMatch(found -> isOnlyStatus(found.group(1)))
+    String code =
+        QUOTED_OR_COMMENT.matcher(withoutHeredocs(script)).replaceAll(StatusCommand::simplifyToken);
+    return SOURCES_HELPER.matcher(code).find()
+        || CASE_LABEL.matcher(code).results().anyMatch(found -> isOnlyStatus(found.group(1)))
         || code.lines()
             .flatMap(line -> Arrays.stream(line.split(";")))
-            .anyMatch(part -> COMPARISON.matcher(part).find() && !ACTS.matcher(part).find());
+            .anyMatch(
+                part -> COMPARISON.matcher(part).find() && !MUTATING_COMMAND.matcher(part).find());
   }
 
   private static boolean isOnlyStatus(String label) {
     return Arrays.stream(label.split("\\|"))
             .anyMatch(word -> STATUS.matcher(word.strip()).matches())
-        && !ACTS.matcher(label).find();
+        && !MUTATING_COMMAND.matcher(label).find();
   }
 
   /** Removes the bodies of here-documents. */
-  private static String withoutTexts(String script) {
+  private static String withoutHeredocs(String script) {
     StringBuilder code = new StringBuilder();
     String end = "";
     for (String line : script.lines().toList()) {
       if (end.isEmpty()) {
         code.append(line).append('\n');
-        end = TEXT_FOLLOWS.matcher(line).results().map(at -> at.group(1)).findFirst().orElse("");
+        end = HEREDOC_START.matcher(line).results().map(at -> at.group(1)).findFirst().orElse("");
       } else if (line.strip().equals(end)) {
         end = "";
       }
@@ -88,7 +90,7 @@ final class StatusCommand {
    * Unquotes a single word, and discards comments and quoted strings with spaces, which are
    * messages.
    */
-  private static String plain(MatchResult found) {
+  private static String simplifyToken(MatchResult found) {
     String text = found.group();
     if (text.startsWith("#")) {
       return "";

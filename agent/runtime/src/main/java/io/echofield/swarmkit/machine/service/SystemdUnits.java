@@ -18,59 +18,59 @@ import java.util.stream.IntStream;
 /** Manages services that systemd runs. Finds none if systemd did not start the machine. */
 final class SystemdUnits implements ServiceManager {
   /** Age up to which a service may still be starting, so that systemctl is always queried. */
-  private static final long YOUNG_MILLIS = 90_000;
+  private static final long STARTUP_MILLIS = 90_000;
 
   private static final String SUFFIX = ".service";
 
   /** Time reserved at the end of a slow restart for starting the dependent units. */
-  private static final long DEPENDENTS_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long DEPENDENTS_RESERVE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final Path running;
-  private final Path groups;
+  private final Path systemdRunFolder;
+  private final Path cgroupRoot;
   private final String systemctl;
   private final InitScripts scripts;
-  private final UnfinishedRestarts unfinished;
+  private final UnfinishedRestarts unfinishedRestarts;
 
   /** The dependent units found during the latest restart of each service. */
-  private final Map<String, UnitDependents> dependents = new ConcurrentHashMap<>();
+  private final Map<String, UnitDependents> dependentsByName = new ConcurrentHashMap<>();
 
   /** The control group of each unit, cached so that checking a running unit starts no program. */
-  private final Map<String, Known> known = new ConcurrentHashMap<>();
+  private final Map<String, CachedUnit> cachedUnitByName = new ConcurrentHashMap<>();
 
   /**
    * A unit's control group and main PID. A different main PID shows that the unit was restarted.
    */
-  private record Known(Path group, long main) {}
+  private record CachedUnit(Path group, long main) {}
 
-  private final Map<String, UnitRestarts> restarts = new ConcurrentHashMap<>();
+  private final Map<String, UnitRestarts> restartsByName = new ConcurrentHashMap<>();
 
   /** Units that systemd made from init scripts. */
-  private final Set<String> ofScripts = ConcurrentHashMap.newKeySet();
+  private final Set<String> initScriptUnits = ConcurrentHashMap.newKeySet();
 
   /**
    * @param scripts provides the state of services that systemd runs through an init script
    */
-  SystemdUnits(Path root, InitScripts scripts, UnfinishedRestarts unfinished) {
-    this.unfinished = unfinished;
+  SystemdUnits(Path root, InitScripts scripts, UnfinishedRestarts unfinishedRestarts) {
+    this.unfinishedRestarts = unfinishedRestarts;
     this.scripts = scripts;
-    this.running = root.resolve("run/systemd/system");
-    this.groups = root.resolve("sys/fs/cgroup");
+    this.systemdRunFolder = root.resolve("run/systemd/system");
+    this.cgroupRoot = root.resolve("sys/fs/cgroup");
     this.systemctl = root.resolve("usr/bin/systemctl").toString();
   }
 
   @Override
-  public Optional<Service> look(String name, long deadlineNanos)
+  public Optional<Service> status(String name, long deadlineNanos)
       throws IOException, InterruptedException {
-    Known unit = known.get(name);
+    CachedUnit unit = cachedUnitByName.get(name);
     if (unit != null) {
-      Service service = runs(name, unit.group());
-      if (service.ageMillis() > YOUNG_MILLIS
-          && service.life() == Service.Life.RUNS
+      Service service = stateFromCgroup(name, unit.group());
+      if (service.ageMillis() > STARTUP_MILLIS
+          && service.state() == Service.State.RUNS
           && main(service) == unit.main()) {
-        return Optional.of(service.with(history(name).unproven(System.nanoTime())));
+        return Optional.of(service.withRestartLoop(history(name).suspectedLoop(System.nanoTime())));
       }
     }
-    return ask(name, deadlineNanos);
+    return uncachedStatus(name, deadlineNanos);
   }
 
   private static long main(Service service) {
@@ -78,131 +78,138 @@ final class SystemdUnits implements ServiceManager {
   }
 
   private UnitRestarts history(String name) {
-    return restarts.computeIfAbsent(name, key -> new UnitRestarts());
+    return restartsByName.computeIfAbsent(name, key -> new UnitRestarts());
   }
 
   @Override
-  public Optional<Service> ask(String name, long deadlineNanos)
+  public Optional<Service> uncachedStatus(String name, long deadlineNanos)
       throws IOException, InterruptedException {
-    if (!Files.isDirectory(running)) {
+    if (!Files.isDirectory(systemdRunFolder)) {
       return Optional.empty();
     }
-    Program.Ended ended =
+    Program.Result ended =
         systemctl(deadlineNanos, "show", "--property=" + UnitReport.PROPERTIES, "--", name);
-    UnitReport unit = UnitReport.read(ended.output());
-    if (ended.late() || unit.value("ActiveState").isEmpty()) {
+    UnitReport unit = UnitReport.parse(ended.output());
+    if (ended.timedOut() || unit.value("ActiveState").isEmpty()) {
       throw new IOException("systemctl gives no answer: " + ended.lastLine());
     }
     if (unit.value("LoadState").equals("not-found")) {
       return Optional.empty();
     }
     String group = unit.value("ControlGroup");
-    if (unit.isOfScript()) {
-      ofScripts.add(name);
+    if (unit.isFromInitScript()) {
+      initScriptUnits.add(name);
     }
-    Service service = group.isEmpty() ? none(name) : runs(name, group(group));
+    Service service = group.isEmpty() ? withoutProcess(name) : stateFromCgroup(name, group(group));
     // Only systemd can tell when a start is over, however long it takes.
     if (!group.isEmpty() && !unit.value("ActiveState").equals("activating")) {
-      known.put(name, new Known(group(group), main(service)));
+      cachedUnitByName.put(name, new CachedUnit(group(group), main(service)));
     }
     long now = System.nanoTime();
-    Optional<String> loop = history(name).seen(unit, now);
-    Service judged = judged(service, unit, loop, deadlineNanos);
+    Optional<String> restartLoop = history(name).observe(unit, now);
+    Service derived = deriveState(service, unit, restartLoop, deadlineNanos);
     // With socket activation, systemd accepts the connection, so a response proves nothing.
     boolean canProve =
-        judged.life() != Service.Life.FAILING
-            || unit.triggers().stream().noneMatch(SystemdUnits::isByRequest);
-    return Optional.of(canProve ? judged.with(history(name).unproven(now)) : judged);
+        derived.state() != Service.State.FAILING
+            || unit.triggers().stream().noneMatch(SystemdUnits::isOnDemandTrigger);
+    return Optional.of(
+        canProve ? derived.withRestartLoop(history(name).suspectedLoop(now)) : derived);
   }
 
   /**
-   * Derives the service state from systemd's report. {@code loop} holds the reason if the unit
-   * keeps failing.
+   * Derives the service state from systemd's report. {@code restartLoop} holds the reason if the
+   * unit keeps failing.
    */
-  private Service judged(
-      Service service, UnitReport unit, Optional<String> loop, long deadlineNanos)
+  private Service deriveState(
+      Service service, UnitReport unit, Optional<String> restartLoop, long deadlineNanos)
       throws IOException, InterruptedException {
-    Optional<Service> failing = loop.map(reason -> with(service, Service.Life.FAILING, reason));
+    Optional<Service> failing =
+        restartLoop.map(reason -> withState(service, Service.State.FAILING, reason));
     return switch (unit.value("ActiveState")) {
       case "active", "reloading", "refreshing" ->
-          failing.isPresent() ? failing.get() : active(service, unit, deadlineNanos);
+          failing.isPresent() ? failing.get() : activeState(service, unit, deadlineNanos);
       case "activating" ->
-          failing.orElseGet(() -> with(service, Service.Life.STARTING, starting(service, unit)));
+          failing.orElseGet(
+              () -> withState(service, Service.State.STARTING, startingReason(service, unit)));
       case "deactivating" -> {
-        if (unit.isWell()) {
-          yield with(service, Service.Life.STOPPED, unit.state());
+        if (unit.isSuccessful()) {
+          yield withState(service, Service.State.STOPPED, unit.state());
         }
         // After a failure systemd decides next whether to restart it.
-        yield failing.orElseGet(() -> with(service, Service.Life.STARTING, unit.state()));
+        yield failing.orElseGet(() -> withState(service, Service.State.STARTING, unit.state()));
       }
-      case "failed" -> failed(service, unit, deadlineNanos);
-      default -> inactive(service, unit, deadlineNanos);
+      case "failed" -> failedState(service, unit, deadlineNanos);
+      default -> inactiveState(service, unit, deadlineNanos);
     };
   }
 
-  private Service active(Service service, UnitReport unit, long deadlineNanos)
+  private Service activeState(Service service, UnitReport unit, long deadlineNanos)
       throws IOException, InterruptedException {
-    if (service.life() == Service.Life.DOWN && !service.pids().isEmpty()) {
+    if (service.state() == Service.State.DOWN && !service.pids().isEmpty()) {
       return service;
     }
-    if (service.pids().isEmpty() && unit.isOfScript()) {
+    if (service.pids().isEmpty() && unit.isFromInitScript()) {
       // Unless the script names its pid file, systemd takes a crashed service for a running one.
       Optional<Service> seen =
           scripts
-              .look(service.name(), deadlineNanos)
-              .filter(one -> one.life() == Service.Life.DOWN || one.life() == Service.Life.STOPPED);
+              .status(service.name(), deadlineNanos)
+              .filter(
+                  one -> one.state() == Service.State.DOWN || one.state() == Service.State.STOPPED);
       if (seen.isPresent()) {
-        return with(service, seen.get().life(), seen.get().reason());
+        return withState(service, seen.get().state(), seen.get().reason());
       }
     }
-    return with(service, Service.Life.RUNS, unit.state());
+    return withState(service, Service.State.RUNS, unit.state());
   }
 
   /**
    * Describes a starting unit, with the duration if it is long: systemd aborts a start only if the
    * unit has a timeout.
    */
-  private static String starting(Service service, UnitReport unit) {
-    String fault = unit.isWell() ? "" : ": " + unit.fault();
-    return service.ageMillis() > YOUNG_MILLIS
+  private static String startingReason(Service service, UnitReport unit) {
+    String fault = unit.isSuccessful() ? "" : ": " + unit.failureReason();
+    return service.ageMillis() > STARTUP_MILLIS
         ? unit.state() + " for " + Spans.approximate(service.ageMillis())
         : unit.state() + fault;
   }
 
-  private Service failed(Service service, UnitReport unit, long deadlineNanos)
+  private Service failedState(Service service, UnitReport unit, long deadlineNanos)
       throws IOException, InterruptedException {
     // A request would activate the failed unit again and make it look healthy.
     boolean isStartedByRequest =
-        activeTriggers(unit, deadlineNanos).stream().anyMatch(SystemdUnits::isByRequest);
-    return with(
+        activeTriggers(unit, deadlineNanos).stream().anyMatch(SystemdUnits::isOnDemandTrigger);
+    return withState(
         service,
-        isStartedByRequest ? Service.Life.FAILING : Service.Life.DOWN,
-        "failed: " + unit.fault());
+        isStartedByRequest ? Service.State.FAILING : Service.State.DOWN,
+        "failed: " + unit.failureReason());
   }
 
   /** Returns the state of a unit that does not run, perhaps because nothing needs it now. */
-  private Service inactive(Service service, UnitReport unit, long deadlineNanos)
+  private Service inactiveState(Service service, UnitReport unit, long deadlineNanos)
       throws IOException, InterruptedException {
     String name = service.name();
     String load = unit.value("LoadState");
     if (load.equals("masked")) {
-      return with(
-          service, Service.Life.STOPPED, "it is masked; to allow its start, " + unmask(name));
+      return withState(
+          service,
+          Service.State.STOPPED,
+          "it is masked; to allow its start, " + unmaskAdvice(name));
     } else if (load.equals("bad-setting") || load.equals("error")) {
       String hint = "its unit file has a mistake; type: systemctl status " + name;
-      return with(service, Service.Life.STOPPED, hint);
+      return withState(service, Service.State.STOPPED, hint);
     }
     List<String> triggers = activeTriggers(unit, deadlineNanos);
-    Optional<String> request = triggers.stream().filter(SystemdUnits::isByRequest).findFirst();
+    Optional<String> request =
+        triggers.stream().filter(SystemdUnits::isOnDemandTrigger).findFirst();
     if (request.isPresent()) {
-      return with(service, Service.Life.IDLE, request.get() + " starts it when needed");
+      return withState(service, Service.State.IDLE, request.get() + " starts it when needed");
     }
     return triggers.isEmpty()
-        ? with(service, Service.Life.STOPPED, unit.state())
-        : with(service, Service.Life.RUNS, "waits for " + triggers.get(0));
+        ? withState(service, Service.State.STOPPED, unit.state())
+        : withState(service, Service.State.RUNS, "waits for " + triggers.get(0));
   }
 
-  private static boolean isByRequest(String trigger) {
+  private static boolean isOnDemandTrigger(String trigger) {
     return !trigger.endsWith(".timer");
   }
 
@@ -230,7 +237,7 @@ final class SystemdUnits implements ServiceManager {
    */
   @Override
   public List<String> names(long deadlineNanos) throws IOException, InterruptedException {
-    return Files.isDirectory(running)
+    return Files.isDirectory(systemdRunFolder)
         ? systemctl(deadlineNanos, "list-unit-files", "--type=service", "--no-legend", "--no-pager")
             .output()
             .lines()
@@ -244,15 +251,15 @@ final class SystemdUnits implements ServiceManager {
   @Override
   public void prepareRestart(String name, long deadlineNanos)
       throws IOException, InterruptedException {
-    UnitDependents others = new UnitDependents(name, this::systemctl, unfinished);
+    UnitDependents others = new UnitDependents(name, this::systemctl, unfinishedRestarts);
     others.find(deadlineNanos);
-    dependents.put(name, others);
+    dependentsByName.put(name, others);
   }
 
   @Override
   public String stop(String name, long deadlineNanos) throws IOException, InterruptedException {
-    String remark = ofScripts.contains(name) ? scripts.putOldPidFilesAside(name) : "";
-    if (dependents.get(name).mayStop()) {
+    String remark = initScriptUnits.contains(name) ? scripts.renameStalePidFiles(name) : "";
+    if (dependentsByName.get(name).mayStop()) {
       systemctl(deadlineNanos, "stop", "--no-block", "--", name);
     } else {
       // The dependent units keep running until systemd propagates the restart to them.
@@ -265,33 +272,41 @@ final class SystemdUnits implements ServiceManager {
   public String start(String name, long deadlineNanos) throws IOException, InterruptedException {
     // After five failures in a row systemd refuses a plain start.
     systemctl(deadlineNanos, "reset-failed", "--", name);
-    UnitDependents others = dependents.get(name);
-    Program.Ended ended =
-        systemctl(deadlineNanos - (others.isEmpty() ? 0 : DEPENDENTS_NANOS), "restart", "--", name);
+    UnitDependents others = dependentsByName.get(name);
+    Program.Result ended =
+        systemctl(
+            deadlineNanos - (others.isEmpty() ? 0 : DEPENDENTS_RESERVE_NANOS),
+            "restart",
+            "--",
+            name);
     // Start the dependents even after a failure: systemd may still be starting the service, and a
     // firewall may run without it.
     others.start(deadlineNanos);
     String remark = others.await(deadlineNanos);
-    if (ended.late() || ended.exit() != 0) {
+    if (ended.timedOut() || ended.exit() != 0) {
       throw new IOException(
           "systemctl restart "
               + name
-              + (ended.late() ? " did not end in time" : " failed: " + first(ended.output()))
-              + (ended.output().contains(" is masked.") ? " To allow it, " + unmask(name) : ""));
+              + (ended.timedOut()
+                  ? " did not end in time"
+                  : " failed: " + firstLine(ended.output()))
+              + (ended.output().contains(" is masked.")
+                  ? " To allow it, " + unmaskAdvice(name)
+                  : ""));
     }
     return remark;
   }
 
-  private static String unmask(String name) {
+  private static String unmaskAdvice(String name) {
     return "type: sudo systemctl unmask " + name;
   }
 
   /** Returns the first line of systemctl's output, which holds the reason. */
-  private static String first(String output) {
+  private static String firstLine(String output) {
     return output.strip().lines().findFirst().orElse("no reason given");
   }
 
-  private Program.Ended systemctl(long deadlineNanos, String... words)
+  private Program.Result systemctl(long deadlineNanos, String... words)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(systemctl));
     command.addAll(List.of(words));
@@ -299,25 +314,25 @@ final class SystemdUnits implements ServiceManager {
   }
 
   private Path group(String name) {
-    Path legacy = groups.resolve("systemd" + name);
-    return Files.isDirectory(legacy) ? legacy : groups.resolve(name.substring(1));
+    Path legacy = cgroupRoot.resolve("systemd" + name);
+    return Files.isDirectory(legacy) ? legacy : cgroupRoot.resolve(name.substring(1));
   }
 
-  private static Service none(String name) {
-    return new Service(name, Service.Kind.UNIT, Service.Life.DOWN, List.of(), 0, "no process");
+  private static Service withoutProcess(String name) {
+    return new Service(name, Service.Kind.UNIT, Service.State.DOWN, List.of(), 0, "no process");
   }
 
-  private static Service runs(String name, Path group) {
-    List<Long> pids = ProcessTable.members(group);
+  private static Service stateFromCgroup(String name, Path group) {
+    List<Long> pids = ProcessTable.cgroupPids(group);
     return ProcessTable.stats(pids).stream()
         .filter(stat -> !stat.isDead())
         .findFirst()
-        .map(main -> Service.alive(name, Service.Kind.UNIT, main, pids))
-        .orElseGet(() -> none(name));
+        .map(main -> Service.ofLiveProcess(name, Service.Kind.UNIT, main, pids))
+        .orElseGet(() -> withoutProcess(name));
   }
 
-  private static Service with(Service service, Service.Life life, String reason) {
+  private static Service withState(Service service, Service.State state, String reason) {
     return new Service(
-        service.name(), service.kind(), life, service.pids(), service.ageMillis(), reason);
+        service.name(), service.kind(), state, service.pids(), service.ageMillis(), reason);
   }
 }

@@ -38,7 +38,7 @@ final class UnfinishedRestarts {
    * Start times of restarts after which the service has run again, in case their file cannot be
    * deleted.
    */
-  private final Map<String, FileTime> over = new ConcurrentHashMap<>();
+  private final Map<String, FileTime> finishedRestartByName = new ConcurrentHashMap<>();
 
   UnfinishedRestarts(Path root) {
     this.folder = root.resolve("run/echofield-restarts");
@@ -51,7 +51,7 @@ final class UnfinishedRestarts {
    *     manager may have forgotten them, and they keep its port
    */
   List<ProcessTable.Stat> begin(String name, List<ProcessTable.Stat> processes) {
-    List<ProcessTable.Stat> all = new ArrayList<>(left(name));
+    List<ProcessTable.Stat> all = new ArrayList<>(leftoverProcesses(name));
     all.removeIf(left -> processes.stream().anyMatch(other -> other.pid() == left.pid()));
     all.addAll(processes);
     write(name, all.stream().map(process -> process.pid() + " " + process.startTicks()).toList());
@@ -61,22 +61,22 @@ final class UnfinishedRestarts {
   /**
    * Records a dependent unit that stops with a service.
    *
-   * @param started the unit's last start time, as reported by systemd
+   * @param startTimestamp the unit's last start time, as reported by systemd
    */
-  void beginDependent(String unit, String service, String started) {
-    write(unit, List.of(unit + " with " + plain(service) + " " + started));
+  void beginDependent(String unit, String service, String startTimestamp) {
+    write(unit, List.of(unit + " with " + stripSuffix(service) + " " + startTimestamp));
   }
 
   void endDependent(String unit) {
-    forget(file(unit));
+    deleteQuietly(file(unit));
   }
 
   /** Returns the units that earlier restarts of a service left stopped, with their last starts. */
   Map<String, String> dependents(String service) {
     Map<String, String> units = new TreeMap<>();
     for (String name : Objects.requireNonNullElse(folder.toFile().list(), new String[0])) {
-      Matcher line = DEPENDENT.matcher(KernelFiles.whole(folder.resolve(name)).strip());
-      if (line.matches() && line.group(2).equals(plain(service))) {
+      Matcher line = DEPENDENT.matcher(KernelFiles.readAll(folder.resolve(name)).strip());
+      if (line.matches() && line.group(2).equals(stripSuffix(service))) {
         units.put(line.group(1), line.group(3));
       }
     }
@@ -94,18 +94,18 @@ final class UnfinishedRestarts {
   }
 
   private Path file(String name) {
-    return folder.resolve(plain(name));
+    return folder.resolve(stripSuffix(name));
   }
 
   /** Removes the optional {@code .service} suffix from a unit name. */
-  private static String plain(String name) {
+  private static String stripSuffix(String name) {
     return name.endsWith(SUFFIX) ? name.substring(0, name.length() - SUFFIX.length()) : name;
   }
 
-  private List<ProcessTable.Stat> left(String name) {
-    return KernelFiles.whole(file(name))
+  private List<ProcessTable.Stat> leftoverProcesses(String name) {
+    return KernelFiles.readAll(file(name))
         .lines()
-        .flatMap(line -> ProcessTable.sameAs(line).stream())
+        .flatMap(line -> ProcessTable.findByIdentity(line).stream())
         .toList();
   }
 
@@ -113,7 +113,7 @@ final class UnfinishedRestarts {
     Files.deleteIfExists(file(name));
   }
 
-  private static void forget(Path file) {
+  private static void deleteQuietly(Path file) {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
@@ -127,22 +127,23 @@ final class UnfinishedRestarts {
    *
    * <p>Once anything else has started the service, the next stop counts as intended again.
    */
-  Service judge(Service service) throws IOException {
+  Service correctState(Service service) throws IOException {
     Path file = file(service.name());
     if (!Files.exists(file)) {
       return service;
     }
-    FileTime begun = Files.getLastModifiedTime(file);
-    long sinceMillis = System.currentTimeMillis() - begun.toMillis();
-    if (service.life() == Service.Life.RUNS && service.ageMillis() < sinceMillis) {
-      over.put(service.name(), begun);
-      forget(file);
+    FileTime restartTime = Files.getLastModifiedTime(file);
+    long sinceMillis = System.currentTimeMillis() - restartTime.toMillis();
+    if (service.state() == Service.State.RUNS && service.ageMillis() < sinceMillis) {
+      finishedRestartByName.put(service.name(), restartTime);
+      deleteQuietly(file);
     }
-    boolean isOver = begun.equals(over.get(service.name()));
+    boolean isOver = restartTime.equals(finishedRestartByName.get(service.name()));
     return !isOver
-            && (service.life() == Service.Life.STOPPED || service.life() == Service.Life.UNSEEN)
+            && (service.state() == Service.State.STOPPED
+                || service.state() == Service.State.UNREPORTED)
         ? new Service(
-            service.name(), service.kind(), Service.Life.DOWN, List.of(), 0, "its restart failed")
+            service.name(), service.kind(), Service.State.DOWN, List.of(), 0, "its restart failed")
         : service;
   }
 }

@@ -26,11 +26,11 @@ final class UnitDependents {
       List.of("RequiredBy", "RequisiteOf", "BoundBy", "ConsistsOf", "PropagatesStopTo");
 
   /** The property with a unit's last start time; 0 once systemd has unloaded the unit. */
-  private static final String STARTED = "ActiveEnterTimestampMonotonic";
+  private static final String START_TIME_PROPERTY = "ActiveEnterTimestampMonotonic";
 
   private static final String PROPERTIES =
       "Id,ActiveState,Job,Result,CanStart,Transient,ControlGroup,"
-          + STARTED
+          + START_TIME_PROPERTY
           + ","
           + String.join(",", RELATIONS);
 
@@ -38,7 +38,7 @@ final class UnitDependents {
    * Glob for the device units of network interfaces. A VPN removes its interface when it stops,
    * which stops the units that are bound to that.
    */
-  private static final String INTERFACES = "sys-subsystem-net-devices-*.device";
+  private static final String INTERFACE_UNITS = "sys-subsystem-net-devices-*.device";
 
   /** Maximum number of units per systemctl call, so that its output is not truncated. */
   private static final int UNITS_PER_CALL = 32;
@@ -46,22 +46,23 @@ final class UnitDependents {
   /** Maximum wait for the dependent units to start. systemd continues to start them afterwards. */
   private static final long START_MILLIS_MAX = 10_000;
 
-  private static final long PAUSE_MILLIS = 200;
+  private static final long POLL_MILLIS = 200;
 
   /** Runs systemctl. */
   interface Systemctl {
-    Program.Ended run(long deadlineNanos, String... words) throws IOException, InterruptedException;
+    Program.Result run(long deadlineNanos, String... words)
+        throws IOException, InterruptedException;
   }
 
   private final String service;
   private final Systemctl systemctl;
-  private final UnfinishedRestarts unfinished;
-  private final Map<String, UnitReport> units = new TreeMap<>();
+  private final UnfinishedRestarts unfinishedRestarts;
+  private final Map<String, UnitReport> unitById = new TreeMap<>();
 
-  UnitDependents(String service, Systemctl systemctl, UnfinishedRestarts unfinished) {
+  UnitDependents(String service, Systemctl systemctl, UnfinishedRestarts unfinishedRestarts) {
     this.service = service;
     this.systemctl = systemctl;
-    this.unfinished = unfinished;
+    this.unfinishedRestarts = unfinishedRestarts;
   }
 
   /**
@@ -69,44 +70,44 @@ final class UnitDependents {
    * Call before the stop.
    */
   void find(long deadlineNanos) throws IOException, InterruptedException {
-    List<UnitReport> level = show(List.of(service, INTERFACES), deadlineNanos);
+    List<UnitReport> level = show(List.of(service, INTERFACE_UNITS), deadlineNanos);
     Set<String> seen = new HashSet<>();
     level.forEach(unit -> seen.add(unit.value("Id")));
     while (!level.isEmpty()) {
       // A stop also propagates through inactive units.
       List<String> next =
-          level.stream().flatMap(UnitDependents::related).filter(seen::add).toList();
+          level.stream().flatMap(UnitDependents::dependentsOf).filter(seen::add).toList();
       level = show(next, deadlineNanos);
-      level.stream().filter(UnitDependents::runs).forEach(this::add);
+      level.stream().filter(UnitDependents::isActive).forEach(this::add);
     }
-    Map<String, String> left = unfinished.dependents(service);
+    Map<String, String> left = unfinishedRestarts.dependents(service);
     for (UnitReport unit : show(left.keySet(), deadlineNanos)) {
-      String started = unit.value(STARTED);
+      String started = unit.value(START_TIME_PROPERTY);
       if (started.equals("0") || started.equals(left.get(unit.value("Id")))) {
         add(unit);
-      } else if (!runs(unit)) {
+      } else if (!isActive(unit)) {
         // The unit was started and stopped again since that restart.
-        unfinished.endDependent(unit.value("Id"));
+        unfinishedRestarts.endDependent(unit.value("Id"));
       }
     }
   }
 
-  private static Stream<String> related(UnitReport unit) {
+  private static Stream<String> dependentsOf(UnitReport unit) {
     return RELATIONS.stream().flatMap(relation -> unit.units(relation).stream());
   }
 
-  private static boolean runs(UnitReport unit) {
+  private static boolean isActive(UnitReport unit) {
     return List.of("active", "activating", "reloading", "refreshing")
         .contains(unit.value("ActiveState"));
   }
 
   private void add(UnitReport unit) {
-    units.put(unit.value("Id"), unit);
-    unfinished.beginDependent(unit.value("Id"), service, unit.value(STARTED));
+    unitById.put(unit.value("Id"), unit);
+    unfinishedRestarts.beginDependent(unit.value("Id"), service, unit.value(START_TIME_PROPERTY));
   }
 
   boolean isEmpty() {
-    return units.isEmpty();
+    return unitById.isEmpty();
   }
 
   /**
@@ -114,8 +115,8 @@ final class UnitDependents {
    * then, some refuse a manual start, and one may be this process itself.
    */
   boolean mayStop() {
-    String groups = KernelFiles.whole(Path.of("/proc/self/cgroup"));
-    return units.values().stream()
+    String groups = KernelFiles.readAll(Path.of("/proc/self/cgroup"));
+    return unitById.values().stream()
         .noneMatch(
             unit ->
                 unit.value("Transient").equals("yes")
@@ -125,10 +126,10 @@ final class UnitDependents {
 
   /** Asks systemd to start the dependent units, without waiting. */
   void start(long deadlineNanos) throws IOException, InterruptedException {
-    if (!units.isEmpty()) {
+    if (!unitById.isEmpty()) {
       // Reset the units first, or their start rate limit may prevent the start.
-      call(deadlineNanos, units.keySet(), "reset-failed");
-      call(deadlineNanos, units.keySet(), "start", "--no-block");
+      runSystemctl(deadlineNanos, unitById.keySet(), "reset-failed");
+      runSystemctl(deadlineNanos, unitById.keySet(), "start", "--no-block");
     }
   }
 
@@ -142,18 +143,18 @@ final class UnitDependents {
     long now = System.nanoTime();
     long end =
         now + Math.min(TimeUnit.MILLISECONDS.toNanos(START_MILLIS_MAX), (deadlineNanos - now) / 2);
-    List<UnitReport> after = show(units.keySet(), deadlineNanos);
+    List<UnitReport> after = show(unitById.keySet(), deadlineNanos);
     while (after.stream().anyMatch(UnitDependents::hasJob) && System.nanoTime() - end < 0) {
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-      after = show(units.keySet(), deadlineNanos);
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      after = show(unitById.keySet(), deadlineNanos);
     }
     List<String> failed = new ArrayList<>();
     for (UnitReport unit : after) {
       String id = unit.value("Id");
-      if (runs(unit) || hasJob(unit) || hasEnded(unit)) {
-        unfinished.endDependent(id);
+      if (isActive(unit) || hasJob(unit) || hasEnded(unit)) {
+        unfinishedRestarts.endDependent(id);
       } else {
-        unfinished.beginDependent(id, service, unit.value(STARTED));
+        unfinishedRestarts.beginDependent(id, service, unit.value(START_TIME_PROPERTY));
         failed.add(id);
       }
     }
@@ -172,8 +173,8 @@ final class UnitDependents {
    * successfully.
    */
   private boolean hasEnded(UnitReport unit) {
-    UnitReport before = units.getOrDefault(unit.value("Id"), unit);
-    return before.value("ActiveState").equals("activating") && unit.isWell();
+    UnitReport before = unitById.getOrDefault(unit.value("Id"), unit);
+    return before.value("ActiveState").equals("activating") && unit.isSuccessful();
   }
 
   private List<UnitReport> show(Collection<String> names, long deadlineNanos)
@@ -182,21 +183,21 @@ final class UnitDependents {
     List<UnitReport> reports = new ArrayList<>();
     for (int from = 0; from < all.size(); from += UNITS_PER_CALL) {
       List<String> some = all.subList(from, Math.min(all.size(), from + UNITS_PER_CALL));
-      Stream.of(call(deadlineNanos, some, "show", "--property=" + PROPERTIES).split("\n\n"))
-          .map(UnitReport::read)
+      Stream.of(runSystemctl(deadlineNanos, some, "show", "--property=" + PROPERTIES).split("\n\n"))
+          .map(UnitReport::parse)
           .filter(unit -> !unit.value("Id").isEmpty())
           .forEach(reports::add);
     }
     return reports;
   }
 
-  private String call(long deadlineNanos, Collection<String> names, String... command)
+  private String runSystemctl(long deadlineNanos, Collection<String> names, String... command)
       throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of(command));
     words.add("--");
     words.addAll(names);
-    Program.Ended ended = systemctl.run(deadlineNanos, words.toArray(String[]::new));
-    if (ended.late()) {
+    Program.Result ended = systemctl.run(deadlineNanos, words.toArray(String[]::new));
+    if (ended.timedOut()) {
       throw new IOException("systemctl gives no answer about the units that depend on " + service);
     }
     return ended.output();

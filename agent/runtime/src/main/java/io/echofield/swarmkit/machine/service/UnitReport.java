@@ -8,9 +8,10 @@ import java.util.stream.Stream;
 /**
  * What {@code systemctl show} reports about a unit. Source: org.freedesktop.systemd1(5).
  *
- * @param values property values by name; properties that this systemd does not know are missing
+ * @param valueByProperty property values by name; properties that this systemd does not know are
+ *     missing
  */
-record UnitReport(Map<String, String> values) {
+record UnitReport(Map<String, String> valueByProperty) {
   static final String PROPERTIES =
       "LoadState,ActiveState,SubState,ControlGroup,SourcePath,TriggeredBy,NRestarts,Result"
           + ",ExecMainCode,ExecMainStatus";
@@ -20,22 +21,22 @@ record UnitReport(Map<String, String> values) {
 
   private static final String NOT_ENDED = "0";
 
-  static UnitReport read(String output) {
-    Map<String, String> values = new TreeMap<>();
+  static UnitReport parse(String output) {
+    Map<String, String> valueByProperty = new TreeMap<>();
     output
         .lines()
         .map(line -> line.split("=", 2))
         .filter(pair -> pair.length == 2)
-        .forEach(pair -> values.put(pair[0], pair[1]));
-    return new UnitReport(values);
+        .forEach(pair -> valueByProperty.put(pair[0], pair[1]));
+    return new UnitReport(valueByProperty);
   }
 
   String value(String property) {
-    return values.getOrDefault(property, "");
+    return valueByProperty.getOrDefault(property, "");
   }
 
   /** Whether systemd made the unit from a script in /etc/init.d. */
-  boolean isOfScript() {
+  boolean isFromInitScript() {
     return value("SourcePath").contains("/init.d/");
   }
 
@@ -63,13 +64,13 @@ record UnitReport(Map<String, String> values) {
   }
 
   /** Whether the last run succeeded, or has not ended. */
-  boolean isWell() {
+  boolean isSuccessful() {
     String result = value("Result");
     return result.isEmpty() || result.equals("success");
   }
 
   /** Returns why the last run failed: {@code exit code 1}, {@code signal 9}, {@code timeout}. */
-  String fault() {
+  String failureReason() {
     String status = value("ExecMainStatus");
     String end =
         switch (value("ExecMainCode")) {

@@ -52,7 +52,7 @@ class DirectHostsTest {
   @ParameterizedTest
   @ValueSource(strings = {"10.0.0.0/33", "http://hq", "a/b", "h*q", "", "192.0.2.0/24/1"})
   void otherTextsAreNoEntries(String text) {
-    assertThat(DirectHosts.isEntry(text)).isFalse();
+    assertThat(DirectHosts.isValidEntry(text)).isFalse();
   }
 
   /** Compares with arithmetic on whole numbers. */

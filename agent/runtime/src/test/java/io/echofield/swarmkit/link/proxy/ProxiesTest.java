@@ -73,10 +73,12 @@ class ProxiesTest {
 
   @Test
   void linksOverHttpUseTheVariablesForThisMachineToo() throws Exception {
-    Proxies proxies = of(Map.of("http_proxy", "web.example:3128")).evenLocal();
+    Proxies proxies = of(Map.of("http_proxy", "web.example:3128")).includingLocalhost();
     assertThat(find(proxies, "http://127.0.0.1:8480")).isEqualTo("http://web.example:3128");
     assertThat(
-            find(proxies.always(server("http://other:1"), () -> new char[0]), "http://localhost:1"))
+            find(
+                proxies.withProxy(server("http://other:1"), () -> new char[0]),
+                "http://localhost:1"))
         .isEqualTo("direct");
   }
 
@@ -85,10 +87,10 @@ class ProxiesTest {
     StringBuilder file = new StringBuilder("one");
     Proxies proxies =
         of(Map.of("https_proxy", "web.example:3128", "no_proxy", "hq"))
-            .always(server("http://me@office:8080"), () -> file.toString().toCharArray());
+            .withProxy(server("http://me@office:8080"), () -> file.toString().toCharArray());
     assertThat(find(proxies, "mqtt://mast:1883")).isEqualTo("http://me@office:8080");
     assertThat(find(proxies, "mqtt://hq:1883")).isEqualTo("direct");
-    assertThat(find(proxies.except(DirectHosts.of("")), "mqtt://hq:1883"))
+    assertThat(find(proxies.withDirectHosts(DirectHosts.of("")), "mqtt://hq:1883"))
         .isEqualTo("http://me@office:8080");
     assertThat(proxies.find("https", "mast", 1).orElseThrow().password()).isEqualTo("one");
     file.replace(0, 3, "two");
@@ -97,7 +99,7 @@ class ProxiesTest {
 
   @Test
   void theConfiguredProxyDoesNotServeThisMachinesOwnNetworks() throws Exception {
-    Proxies proxies = of(Map.of()).always(server("http://office:8080"), () -> new char[0]);
+    Proxies proxies = of(Map.of()).withProxy(server("http://office:8080"), () -> new char[0]);
     for (NetworkInterface network : NetworkInterface.networkInterfaces().toList()) {
       for (InterfaceAddress own : network.getInterfaceAddresses()) {
         String address = own.getAddress().getHostAddress().replaceFirst("%.*", "");
@@ -116,7 +118,7 @@ class ProxiesTest {
   })
   void theNextStepDependsOnWhereTheHostProbablyIs(String host, int status, String next) {
     ProxyServer proxy = server("http://office:8080");
-    assertThat(ProxyException.refused(proxy, status, host, 8883).next()).startsWith(next);
+    assertThat(ProxyException.refused(proxy, status, host, 8883).advice()).startsWith(next);
   }
 
   @ParameterizedTest
@@ -138,7 +140,7 @@ class ProxiesTest {
   })
   void aStatusCanBeTheAnswerOfAProxy(String target, int status, boolean ofProxy) {
     ClientProxies proxies = new ClientProxies(of(Map.of("all_proxy", "a:1", "no_proxy", "lan")));
-    assertThat(proxies.refusalBy(URI.create(target), status).isPresent()).isEqualTo(ofProxy);
+    assertThat(proxies.refusalForStatus(URI.create(target), status).isPresent()).isEqualTo(ofProxy);
   }
 
   @Test

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.machine.mount;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.machine.mount.FolderDisk.Missing;
+import io.echofield.swarmkit.machine.mount.FolderDisk.MissingDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,52 +49,55 @@ class FolderDiskTest {
   void aFolderWaitsForEveryKindOfMount(String line) throws Exception {
     Files.writeString(fstab, line.formatted(nas));
     FolderDisk disk = disk(nas.resolve("fleet/sync"));
-    assertThat(disk.missing()).contains(new Missing(nas, true));
-    assertThat(disk(nas).missing()).isPresent();
-    assertThat(disk(nas.resolveSibling("nas2")).missing()).isEmpty();
+    assertThat(disk.findMissingDisk()).contains(new MissingDisk(nas, true));
+    assertThat(disk(nas).findMissingDisk()).isPresent();
+    assertThat(disk(nas.resolveSibling("nas2")).findMissingDisk()).isEmpty();
     mounted("nfs", nas);
-    assertThat(disk.missing()).isEmpty();
-    assertThat(disk.isPlanned()).isTrue();
-    assertThat(disk(root).isPlanned()).isFalse();
+    assertThat(disk.findMissingDisk()).isEmpty();
+    assertThat(disk.isInFstab()).isTrue();
+    assertThat(disk(root).isInFstab()).isFalse();
   }
 
   @Test
   void theReasonSaysWhatToType() {
-    assertThat(new Missing(Path.of("/mnt/nas"), true).reason())
+    assertThat(new MissingDisk(Path.of("/mnt/nas"), true).reason())
         .isEqualTo("/mnt/nas is not mounted");
-    assertThat(new Missing(Path.of("/mnt/nas"), true).next())
+    assertThat(new MissingDisk(Path.of("/mnt/nas"), true).advice())
         .startsWith("mount it: sudo mount /mnt/nas, or remove");
-    assertThat(new Missing(Path.of("/mnt/a b"), true).next()).contains("sudo mount '/mnt/a b',");
-    assertThat(new Missing(Path.of("/media/x"), false).next()).isEqualTo("mount its disk there");
+    assertThat(new MissingDisk(Path.of("/mnt/a b"), true).advice())
+        .contains("sudo mount '/mnt/a b',");
+    assertThat(new MissingDisk(Path.of("/media/x"), false).advice())
+        .isEqualTo("mount its disk there");
   }
 
   @Test
   void aDiskMountedByHandIsMissedOnlyAfterItsUse() throws Exception {
     FolderDisk disk = disk(nas.resolve("sync"));
-    assertThat(disk.missing()).isEmpty();
-    disk.use();
+    assertThat(disk.findMissingDisk()).isEmpty();
+    disk.rememberMount();
     mounted("vfat", nas);
-    assertThat(disk.missing()).as("a disk on top").isEmpty();
-    disk.use();
+    assertThat(disk.findMissingDisk()).as("a disk on top").isEmpty();
+    disk.rememberMount();
     mounted("");
-    assertThat(disk.missing()).contains(new Missing(nas, false));
+    assertThat(disk.findMissingDisk()).contains(new MissingDisk(nas, false));
     mounted("vfat", nas);
-    assertThat(disk.missing()).isEmpty();
+    assertThat(disk.findMissingDisk()).isEmpty();
   }
 
   @Test
   void symbolicLinksLeadToTheDisk() throws Exception {
     Files.writeString(fstab, "x " + nas + " nfs rw");
     Path link = Files.createSymbolicLink(root.resolve("share"), Path.of("mnt/nas/not/there"));
-    assertThat(disk(link.resolve("sync")).missing()).contains(new Missing(nas, true));
+    assertThat(disk(link.resolve("sync")).findMissingDisk()).contains(new MissingDisk(nas, true));
     Files.writeString(
         fstab, "x " + Files.createSymbolicLink(root.resolve("data"), nas) + " nfs rw");
-    assertThat(disk(nas.resolve("sync")).missing()).contains(new Missing(nas, true));
-    assertThat(disk(root.resolve("data/sync")).missing()).contains(new Missing(nas, true));
+    assertThat(disk(nas.resolve("sync")).findMissingDisk()).contains(new MissingDisk(nas, true));
+    assertThat(disk(root.resolve("data/sync")).findMissingDisk())
+        .contains(new MissingDisk(nas, true));
     mounted("nfs", nas);
-    assertThat(disk(root.resolve("data/sync")).missing()).isEmpty();
+    assertThat(disk(root.resolve("data/sync")).findMissingDisk()).isEmpty();
     Path loop = Files.createSymbolicLink(root.resolve("loop"), root.resolve("loop"));
-    assertThat(disk(loop.resolve("sync")).missing()).isEmpty();
+    assertThat(disk(loop.resolve("sync")).findMissingDisk()).isEmpty();
   }
 
   @Test
@@ -102,32 +105,32 @@ class FolderDiskTest {
     Files.writeString(fstab, "x " + nas + " nfs noauto");
     Path stick = Files.createDirectory(nas.resolve("stick"));
     mounted("vfat", stick);
-    assertThat(disk(stick.resolve("sync")).missing()).isEmpty();
+    assertThat(disk(stick.resolve("sync")).findMissingDisk()).isEmpty();
   }
 
   @Test
   void anAutomaticMountThatFailsIsMissing() throws Exception {
     mounted("autofs", nas);
-    assertThat(disk(nas.resolve("sync")).missing()).contains(new Missing(nas, false));
+    assertThat(disk(nas.resolve("sync")).findMissingDisk()).contains(new MissingDisk(nas, false));
     Files.writeString(
         root.resolve("self/mountinfo"),
         "37 36 0:10 / " + nas + " rw - nfs x rw\n",
         java.nio.file.StandardOpenOption.APPEND);
-    assertThat(disk(nas.resolve("sync")).missing()).isEmpty();
+    assertThat(disk(nas.resolve("sync")).findMissingDisk()).isEmpty();
   }
 
   @Test
   void inAContainerTheDisksOfTheMachineAreNotExpected() throws Exception {
     Files.writeString(fstab, "LABEL=data " + nas + " ext4 rw\n");
-    assertThat(new FolderDisk(nas, root, fstab, true).missing()).isEmpty();
+    assertThat(new FolderDisk(nas, root, fstab, true).findMissingDisk()).isEmpty();
     Files.writeString(fstab, "10.0.0.2:/x " + nas + " nfs rw\n");
-    assertThat(new FolderDisk(nas, root, fstab, true).missing()).isPresent();
+    assertThat(new FolderDisk(nas, root, fstab, true).findMissingDisk()).isPresent();
   }
 
   @Test
   void withoutAMountTableNothingIsMissing() throws Exception {
     Files.writeString(fstab, "x " + nas + " nfs rw");
     Files.delete(root.resolve("self/mountinfo"));
-    assertThat(disk(nas).missing()).isEmpty();
+    assertThat(disk(nas).findMissingDisk()).isEmpty();
   }
 }

@@ -33,21 +33,21 @@ class MountsTest {
   void aDiskThatWasMountedIsReportedMissing() throws Exception {
     mounted(ROOT + CARD);
     mounts.remember(SPOOL);
-    assertThat(mounts.missing(SPOOL)).isEmpty();
+    assertThat(mounts.findMissingMount(SPOOL)).isEmpty();
     mounted(ROOT);
     mounts.remember(SPOOL);
-    assertThat(mounts.missing(SPOOL)).contains(Path.of("/mnt/my card"));
+    assertThat(mounts.findMissingMount(SPOOL)).contains(Path.of("/mnt/my card"));
     mounted(ROOT + CARD);
-    assertThat(mounts.missing(SPOOL)).isEmpty();
+    assertThat(mounts.findMissingMount(SPOOL)).isEmpty();
   }
 
   @Test
   void anExpectedDiskIsReportedMissingFromTheStart() throws Exception {
     mounted(ROOT);
     Files.writeString(fstab, "# /dev/x /srv ext4 rw 0 0\n" + PLAN);
-    assertThat(mounts.missing(SPOOL)).contains(Path.of("/mnt/my card"));
-    assertThat(mounts.missing(Path.of("/srv/x"))).isEmpty();
+    assertThat(mounts.findMissingMount(SPOOL)).contains(Path.of("/mnt/my card"));
+    assertThat(mounts.findMissingMount(Path.of("/srv/x"))).isEmpty();
     Files.writeString(fstab, PLAN.replace("rw", "rw,noauto"));
-    assertThat(mounts.missing(SPOOL)).isEmpty();
+    assertThat(mounts.findMissingMount(SPOOL)).isEmpty();
   }
 }

@@ -164,17 +164,17 @@ class InterfacesIT {
     // The test kit is not on the class path of this process.
     long end = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
     Interfaces interfaces = new Interfaces(Path.of("/nowhere"));
-    interfaces.remember("a0", end);
+    interfaces.saveRoutes("a0", end);
     for (String step : steps) {
       switch (step) {
         case "restart" -> System.out.println(restart(interfaces, end));
         case "show" -> show(end);
-        default -> NetworkSetup.ip(end, step.split(" "));
+        default -> NetworkSetup.runIp(end, step.split(" "));
       }
-      interfaces.remember("a0", end);
+      interfaces.saveRoutes("a0", end);
     }
-    System.out.println(NetworkSetup.ip(end, "-4", "route", "show"));
-    System.out.println(NetworkSetup.ip(end, "-6", "route", "show"));
+    System.out.println(NetworkSetup.runIp(end, "-4", "route", "show"));
+    System.out.println(NetworkSetup.runIp(end, "-6", "route", "show"));
   }
 
   private static String restart(Interfaces interfaces, long end) throws InterruptedException {
@@ -188,8 +188,8 @@ class InterfacesIT {
   /** Returns all rules and routes except those that the kernel creates itself, after some time. */
   private static void show(long end) throws IOException, InterruptedException {
     for (String family : List.of("-4", "-6")) {
-      String rules = NetworkSetup.ip(end, "-o", family, "rule", "show");
-      String routes = NetworkSetup.ip(end, "-o", family, "route", "show", "table", "all");
+      String rules = NetworkSetup.runIp(end, "-o", family, "rule", "show");
+      String routes = NetworkSetup.runIp(end, "-o", family, "route", "show", "table", "all");
       (rules + routes)
           .lines()
           .filter(line -> !line.contains("proto kernel"))

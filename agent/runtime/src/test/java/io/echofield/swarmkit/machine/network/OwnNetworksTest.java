@@ -80,7 +80,7 @@ class OwnNetworksTest {
 
   private List<String> forOthers() {
     return new OwnNetworks(root, networks)
-        .forOthers().stream().map(InetAddress::getHostAddress).toList();
+        .reachableAddresses().stream().map(InetAddress::getHostAddress).toList();
   }
 
   private List<String> devices() {
@@ -95,7 +95,7 @@ class OwnNetworksTest {
     physical("eth0", "192.168.1.20/24");
     assertThat(forOthers()).containsExactly("192.168.1.20");
     assertThat(devices()).hasSize(9).startsWith("eth0", "br-0");
-    assertThat(new OwnNetworks(root, networks).forEveryone()).hasSize(9);
+    assertThat(new OwnNetworks(root, networks).allAddresses()).hasSize(9);
   }
 
   @Test
@@ -187,7 +187,7 @@ class OwnNetworksTest {
     physical("en1", "10.0.1.2/24");
     assertThat(
             new OwnNetworks(root.resolve("none"), networks)
-                .forOthers().stream().map(InetAddress::getHostAddress))
+                .reachableAddresses().stream().map(InetAddress::getHostAddress))
         .containsExactly("10.0.0.2", "10.0.1.2");
   }
 }

@@ -52,8 +52,8 @@ class TcpProxyTest {
   void countsBytesInEachDirection() throws IOException {
     try (Socket socket = connect()) {
       assertThat(said(socket, "hello")).isEqualTo("hello");
-      assertThat(cable.bytesThere()).isEqualTo(5);
-      assertThat(cable.bytesBack()).isEqualTo(5);
+      assertThat(cable.bytesToTarget()).isEqualTo(5);
+      assertThat(cable.bytesFromTarget()).isEqualTo(5);
     }
   }
 
@@ -87,10 +87,10 @@ class TcpProxyTest {
   void swallowClosesNeitherEnd() throws IOException {
     try (Socket socket = connect()) {
       assertThat(said(socket, "x")).isEqualTo("x");
-      cable.swallow();
+      cable.blackhole();
       socket.setSoTimeout(SILENCE_MILLIS);
       assertThatThrownBy(() -> said(socket, "lost")).isInstanceOf(SocketTimeoutException.class);
-      assertThat(cable.bytesThere()).isEqualTo(1);
+      assertThat(cable.bytesToTarget()).isEqualTo(1);
       cable.heal();
       socket.setSoTimeout(READ_MILLIS_MAX);
       assertThat(endsOf(socket)).isTrue();
@@ -108,7 +108,7 @@ class TcpProxyTest {
       assertThat(said(socket, "y")).isEqualTo("y");
       socket.setSoTimeout(SILENCE_MILLIS);
       assertThatThrownBy(() -> said(socket, "x")).isInstanceOf(SocketTimeoutException.class);
-      assertThat(lossy.bytesThere()).isEqualTo(1);
+      assertThat(lossy.bytesToTarget()).isEqualTo(1);
     }
   }
 

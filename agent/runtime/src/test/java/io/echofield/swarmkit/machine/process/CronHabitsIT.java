@@ -26,7 +26,7 @@ class CronHabitsIT {
         "trap 'echo one' QUIT; trap 'echo two' EXIT; kill -QUIT $$"
       })
   void aScriptWorksAsUnderCron(String line) throws Exception {
-    Program.Ended expected = new Program.Ended(0, "one\ntwo\n", false, false, List.of(), "");
+    Program.Result expected = new Program.Result(0, "one\ntwo\n", false, false, List.of(), "");
     String text = "#!/bin/bash\n" + line + "\n";
     assertThat(ScriptText.run("job", text, false, Waits.ampleDeadlineNanos())).isEqualTo(expected);
     for (String local : List.of(text, text.replace("\n", "\r\n"))) {
@@ -38,7 +38,7 @@ class CronHabitsIT {
   @Test
   void aChildThatStaysIsAskedToEndAndNothingIsLeft() throws Exception {
     String text = "(trap 'echo $0; exit' TERM; sleep 600 & wait) &";
-    Program.Ended ended = ScriptText.run("job", text, false, Waits.ampleDeadlineNanos());
+    Program.Result ended = ScriptText.run("job", text, false, Waits.ampleDeadlineNanos());
     assertThat(ended.strays()).hasSize(2);
     assertThat(ended.lastLine()).endsWith("/job");
     assertThat(Path.of(ended.lastLine()).getParent()).doesNotExist();

@@ -19,7 +19,7 @@ class PackageLocksTest {
   @TempDir Path folder;
 
   /** Interrupts a script during its installation, which is between these texts. */
-  private FutureTask<Program.Ended> interrupted(String before, String rest) throws IOException {
+  private FutureTask<Program.Result> interrupted(String before, String rest) throws IOException {
     Files.createDirectories(folder.resolve("var/lib/dpkg"));
     String text =
         """
@@ -35,7 +35,7 @@ class PackageLocksTest {
             .formatted(folder, before, rest);
     Path script = Files.writeString(folder.resolve("install"), text);
     Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
-    FutureTask<Program.Ended> run =
+    FutureTask<Program.Result> run =
         new FutureTask<>(
             () ->
                 Program.runVerboseScript(
@@ -50,7 +50,7 @@ class PackageLocksTest {
   @Test
   void aScriptIsStoppedOnlyAfterItsInstallation() throws Exception {
     assertThatThrownBy(interrupted("", "exec 9>&-; sleep 600")::get)
-        .hasCauseInstanceOf(Program.Stopped.class);
+        .hasCauseInstanceOf(Program.StoppedException.class);
     assertThat(folder.resolve("installed")).exists();
   }
 
@@ -61,12 +61,12 @@ class PackageLocksTest {
 
   @Test
   void theLineAfterTheInstallerDoesNotRunButTheTrapDoes() throws Exception {
-    FutureTask<Program.Ended> run =
+    FutureTask<Program.Result> run =
         interrupted(
             "trap ': >cleaned; exit 1' TERM; (",
             "until grep -q '^State:.T' /proc/$$/status; do sleep 0.05; done); : >next");
 
-    assertThatThrownBy(run::get).hasCauseInstanceOf(Program.Stopped.class);
+    assertThatThrownBy(run::get).hasCauseInstanceOf(Program.StoppedException.class);
     assertThat(folder.resolve("cleaned")).exists();
     assertThat(folder.resolve("next")).doesNotExist();
   }

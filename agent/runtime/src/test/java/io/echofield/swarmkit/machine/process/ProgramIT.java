@@ -33,15 +33,15 @@ class ProgramIT {
 
   @Test
   void exitCodeAndOutputAreReturned() throws Exception {
-    Program.Ended ended = run("echo one; echo two >&2; exit 3");
-    assertThat(ended).isEqualTo(new Program.Ended(3, "one\ntwo\n", false, false, List.of(), ""));
+    Program.Result ended = run("echo one; echo two >&2; exit 3");
+    assertThat(ended).isEqualTo(new Program.Result(3, "one\ntwo\n", false, false, List.of(), ""));
     assertThat(ended.lastLine()).isEqualTo("two");
     assertThat(run("kill -9 $$").exit()).isEqualTo(137);
   }
 
   @Test
   void theEnvironmentIsEmptyTheInputClosedAndTheFolderItsOwn() throws Exception {
-    Program.Ended ended = run("cat; pwd; ls -A; env | cut -d= -f1 | sort");
+    Program.Result ended = run("cat; pwd; ls -A; env | cut -d= -f1 | sort");
     assertThat(ended.output().lines().toList().subList(1, 5))
         .containsExactly("ECHOFIELD_PROGRAM", "LC_ALL", "PATH", "PWD");
     Path own = Path.of(ended.output().lines().findFirst().orElseThrow());
@@ -62,9 +62,9 @@ class ProgramIT {
 
   @Test
   void aProcessThatIgnoresSigtermIsKilled() throws Exception {
-    Program.Ended ended =
+    Program.Result ended =
         runLate("trap '' TERM; echo $$ >" + pidFile(1) + "; while :; do sleep 1; done");
-    assertThat(ended.late()).isTrue();
+    assertThat(ended.timedOut()).isTrue();
     assertThat(ended.exit()).isEqualTo(137);
     assertNoneLeft();
   }
@@ -73,21 +73,21 @@ class ProgramIT {
   void aProcessThatEndsOnSigtermCausesNoWait() throws Exception {
     String script = "trap 'echo bye; exit 4' TERM; sleep 50 & echo $! >" + pidFile(1) + "; wait";
     List<String> command = List.of(program("program", script).toString());
-    Program.Ended ended =
+    Program.Result ended =
         late(
             deadline -> {
-              FutureTask<Program.Ended> call =
+              FutureTask<Program.Result> call =
                   new FutureTask<>(() -> Program.run(command, deadline));
               new Thread(call).start();
               Duration halfTheGrace = Duration.ofMillis(Program.GRACE_MILLIS / 2);
               return Waits.resultOf(call, halfTheGrace.plusNanos(deadline - System.nanoTime()));
             });
-    assertThat(ended).isEqualTo(new Program.Ended(4, "bye\n", true, false, List.of(), ""));
+    assertThat(ended).isEqualTo(new Program.Result(4, "bye\n", true, false, List.of(), ""));
   }
 
   @Test
   void aChildThatLeavesItsSessionIsFoundAfterANormalEnd() throws Exception {
-    Program.Ended ended =
+    Program.Result ended =
         run(
             "setsid sh -c 'trap \"\" TERM HUP; echo $$ >"
                 + pidFile(1)
@@ -122,13 +122,13 @@ class ProgramIT {
   @Test
   void aChildThatLeavesItsSessionAndHangsIsFoundAtTheDeadline() throws Exception {
     String loop = "trap \"\" TERM HUP; echo $$ >" + pidFile(1) + "; while :; do sleep 1; done";
-    assertThat(runLate("(setsid sh -c '" + loop + "' &) ; sleep 60").late()).isTrue();
+    assertThat(runLate("(setsid sh -c '" + loop + "' &) ; sleep 60").timedOut()).isTrue();
     assertNoneLeft();
   }
 
   @Test
   void aGigabyteOfOutputIsReadAndDropped() throws Exception {
-    Program.Ended ended = run("head -c 1000000000 /dev/zero | tr '\\0' x; exit 5");
+    Program.Result ended = run("head -c 1000000000 /dev/zero | tr '\\0' x; exit 5");
     assertThat(ended.exit()).isEqualTo(5);
     assertThat(ended.output()).hasSize(Program.OUTPUT_BYTES_MAX);
   }
@@ -137,7 +137,7 @@ class ProgramIT {
   void theBeginningAndTheEndOfALongOutputAreKept() throws Exception {
     String row = "head -c 100000000 /dev/zero | tr '\\0' x; echo";
     String script = "echo 'first line | more=1'; " + row + "; echo last line";
-    Program.Ended ended = run(script);
+    Program.Result ended = run(script);
     assertThat(ended.output()).startsWith("first line | more=1\n").hasSize(65_536);
     assertThat(ended.lastLine()).isEqualTo("last line");
     String text = "é".repeat(30_000);
@@ -149,7 +149,7 @@ class ProgramIT {
   void aChildThatPrintsForEverEndsWithItsParent() throws Exception {
     // proc(5): wchar counts the bytes that a process has written; six digits are enough.
     String untilFull = "until grep -q 'wchar: ......' /proc/$!/io; do sleep 0.1; done";
-    Program.Ended ended = run("yes & echo $! >" + pidFile(1) + "; " + untilFull + "; exit 6");
+    Program.Result ended = run("yes & echo $! >" + pidFile(1) + "; " + untilFull + "; exit 6");
     assertThat(ended.exit()).isEqualTo(6);
     assertThat(ended.output()).hasSize(Program.OUTPUT_BYTES_MAX);
     assertNoneLeft();
@@ -157,9 +157,9 @@ class ProgramIT {
 
   @Test
   void aProcessThatClosesItsOutputAndKeepsRunningIsKilledAtTheDeadline() throws Exception {
-    Program.Ended ended =
+    Program.Result ended =
         runLate("echo first; exec >&- 2>&-; echo $$ >" + pidFile(1) + "; sleep 60");
-    assertThat(ended.late()).isTrue();
+    assertThat(ended.timedOut()).isTrue();
     assertThat(ended.output()).isEqualTo("first\n");
     assertNoneLeft();
   }
@@ -204,7 +204,7 @@ class ProgramIT {
   @Test
   void aServiceScriptThatHangsLeavesNothing() throws Exception {
     Path program = program("hang", "sleep 50 & echo $! >" + pidFile(1) + "; sleep 60");
-    assertThat(late(deadline -> Program.launch(List.of(program.toString()), deadline)).late())
+    assertThat(late(deadline -> Program.launch(List.of(program.toString()), deadline)).timedOut())
         .isTrue();
     assertNoneLeft();
   }
@@ -241,7 +241,7 @@ class ProgramIT {
         """
             .formatted(cleaned, pidFile(1));
     List<String> command = List.of(program("tidy", text).toString());
-    FutureTask<Program.Ended> run =
+    FutureTask<Program.Result> run =
         new FutureTask<>(() -> Program.runScript(command, Waits.ampleDeadlineNanos()));
     Thread thread = new Thread(run);
     thread.start();
@@ -253,7 +253,7 @@ class ProgramIT {
     assertThatThrownBy(run::get)
         .cause()
         .isInstanceOfSatisfying(
-            Program.Stopped.class,
+            Program.StoppedException.class,
             stopped -> assertThat(stopped.output()).contains("begun", "tidy"));
     assertThat(cleaned).exists();
     assertNoneLeft();
@@ -266,12 +266,12 @@ class ProgramIT {
     Process orphan = sleeper(Program.MARKER, gone.pid());
     Process ours = sleeper(Program.MARKER, ProcessHandle.current().pid());
     Process service = sleeper(Program.LAUNCH_MARKER, gone.pid());
-    List<String> words = new LimitMark(gone.pid(), 1).on(List.of("/usr/bin/sleep", "60"));
+    List<String> words = new LimitMark(gone.pid(), 1).wrap(List.of("/usr/bin/sleep", "60"));
     Process nameless = new ProcessBuilder(words).start();
     // Agents of other tests that start in this moment end such leftovers too.
     await().until(() -> LimitMark.of(nameless.pid()).isPresent() || !nameless.isAlive());
     try {
-      assertThat(Program.endLeftovers()).isLessThanOrEqualTo(2);
+      assertThat(Program.killLeftovers()).isLessThanOrEqualTo(2);
       assertThat(Waits.ends(orphan, Duration.ofSeconds(5))).isTrue();
       assertThat(Waits.ends(nameless, Duration.ofSeconds(5))).isTrue();
       assertThat(ours.isAlive()).isTrue();
@@ -291,17 +291,20 @@ class ProgramIT {
   void textReachesTheInput() throws Exception {
     Path mail = folder.resolve("mail");
     Path program = program("sendmail", "cat >" + mail);
-    Program.tell(List.of(program.toString()), "héllo", Waits.ampleDeadlineNanos());
+    Program.launchScriptWithInput(List.of(program.toString()), "héllo", Waits.ampleDeadlineNanos());
     assertThat(mail).hasContent("héllo");
-    assertThat(Program.tell(List.of("/bin/true"), "unread", Waits.ampleDeadlineNanos()).exit())
+    assertThat(
+            Program.launchScriptWithInput(
+                    List.of("/bin/true"), "unread", Waits.ampleDeadlineNanos())
+                .exit())
         .isZero();
   }
 
-  private Program.Ended run(String script) throws Exception {
+  private Program.Result run(String script) throws Exception {
     return Program.run(List.of(program("program", script).toString()), Waits.ampleDeadlineNanos());
   }
 
-  private Program.Ended runLate(String script) throws Exception {
+  private Program.Result runLate(String script) throws Exception {
     List<String> command = List.of(program("program", script).toString());
     return late(deadline -> Program.run(command, deadline));
   }
@@ -310,9 +313,9 @@ class ProgramIT {
    * Runs a program that hangs after it has written the first pid file. Doubles the timeout until
    * the program gets that far.
    */
-  private Program.Ended late(Attempt attempt) throws Exception {
+  private Program.Result late(Attempt attempt) throws Exception {
     for (long seconds = 1; seconds <= LATE_SECONDS_MAX; seconds *= 2) {
-      Program.Ended ended = attempt.until(System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
+      Program.Result ended = attempt.until(System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
       if (Files.exists(pidFile(1)) && Files.size(pidFile(1)) > 0) {
         return ended;
       }
@@ -321,7 +324,7 @@ class ProgramIT {
   }
 
   private interface Attempt {
-    Program.Ended until(long deadlineNanos) throws Exception;
+    Program.Result until(long deadlineNanos) throws Exception;
   }
 
   private Path program(String name, String script) throws IOException {

@@ -19,7 +19,7 @@ class InitScriptFactsTest {
   @Test
   void debiansScriptsAreUnderstood() {
     InitScriptFacts facts =
-        InitScriptFacts.read(
+        InitScriptFacts.parse(
             "mosquitto",
             """
             #!/bin/sh
@@ -38,14 +38,14 @@ class InitScriptFactsTest {
   void manyBlankLinesTakeNoTime() {
     String blank = "  \n\t\n".repeat(50_000);
     InitScriptFacts facts =
-        InitScriptFacts.read("a", "#!/bin/sh\n" + blank + "PIDFILE=/run/b.pid\n");
+        InitScriptFacts.parse("a", "#!/bin/sh\n" + blank + "PIDFILE=/run/b.pid\n");
     assertThat(facts.pidFiles().get(0)).isEqualTo(Path.of("/run/b.pid"));
   }
 
   @Test
   void variablesInVariablesAreFollowedAndLoopsEnd() {
     InitScriptFacts facts =
-        InitScriptFacts.read(
+        InitScriptFacts.parse(
             "monit",
             "NAME=monit\nA=$B\nB=$A\nPID=\"/run/$NAME.pid\"\nDAEMON=${BIN:-/usr/bin/monit}\necho $A\n");
     assertThat(facts.pidFiles().get(0)).isEqualTo(Path.of("/run/monit.pid"));
@@ -54,7 +54,7 @@ class InitScriptFactsTest {
 
   @Test
   void aScriptWithoutPathsGetsTheUsualLocations() {
-    InitScriptFacts facts = InitScriptFacts.read("app", "#!/bin/sh\n/opt/app/server &\n");
+    InitScriptFacts facts = InitScriptFacts.parse("app", "#!/bin/sh\n/opt/app/server &\n");
     assertThat(facts.namesPidFile()).isFalse();
     assertThat(facts.pidFiles())
         .containsExactly(Path.of("/run/app.pid"), Path.of("/run/app/app.pid"));
@@ -66,7 +66,7 @@ class InitScriptFactsTest {
     // Any binary with this name will do.
     String python = Files.copy(Path.of("/bin/sh"), folder.resolve("python3")).toString();
     InitScriptFacts facts =
-        InitScriptFacts.read(
+        InitScriptFacts.parse(
             "web",
             "start-stop-daemon -b -m -p /run/w.pid -x " + python + " -- -m http.server 8080\n");
     assertThat(holder(facts, python, "python3", "-m", "http.server")).isEqualTo(Holder.SERVICE);
@@ -86,14 +86,14 @@ class InitScriptFactsTest {
       })
   void aLauncherThatMayRunAnyProgramLeavesTheProcessUnknown(String program) {
     InitScriptFacts facts =
-        InitScriptFacts.read("web", "start-stop-daemon -p /run/w.pid -x " + program + "\n");
+        InitScriptFacts.parse("web", "start-stop-daemon -p /run/w.pid -x " + program + "\n");
     assertThat(holder(facts, "/bin/sleep", "sleep", "9")).isEqualTo(Holder.UNKNOWN);
   }
 
   @Test
   void quotedWordsAreOneArgument() {
     InitScriptFacts facts =
-        InitScriptFacts.read(
+        InitScriptFacts.parse(
             "log",
             "start-stop-daemon -b -m -p /run/l.pid -x /bin/sh -- -c 'while sleep 9; do :'\n");
     assertThat(holder(facts, "/bin/dash", "/bin/sh", "-c", "while sleep 9; do :"))
@@ -103,7 +103,7 @@ class InitScriptFactsTest {
   private static Holder holder(InitScriptFacts facts, String file, String... words) {
     String name = Path.of(file).getFileName().toString();
     ProcessTable.Stat process = new ProcessTable.Stat(7, name, 'S', 1, 7, 7, 0, 0);
-    return facts.holder(process, Optional.of(Path.of(file)), List.of(words));
+    return facts.identify(process, Optional.of(Path.of(file)), List.of(words));
   }
 
   @ParameterizedTest
@@ -159,7 +159,7 @@ class InitScriptFactsTest {
       })
   void aPidFileIsKnownByItsUse(String script) {
     String head = "#!/bin/sh\nNAME=ef-cam\nmkdir -p /var/log/cam\n";
-    InitScriptFacts facts = InitScriptFacts.read("ef-cam", head + script + "\n");
+    InitScriptFacts facts = InitScriptFacts.parse("ef-cam", head + script + "\n");
     assertThat(facts.namesPidFile()).isTrue();
     assertThat(facts.pidFiles().get(0)).isEqualTo(Path.of("/run/ef-cam.pid"));
   }
@@ -175,7 +175,8 @@ class InitScriptFactsTest {
         "echo $1 > /run/$1.pid"
       })
   void anotherFileIsNoPidFile(String script) {
-    assertThat(InitScriptFacts.read("app", "#!/bin/sh\n" + script + "\n").namesPidFile()).isFalse();
+    assertThat(InitScriptFacts.parse("app", "#!/bin/sh\n" + script + "\n").namesPidFile())
+        .isFalse();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -204,17 +205,17 @@ class InitScriptFactsTest {
         "INIT_D_SCRIPT_SOURCED=true . /lib/init/init-d-script => true"
       })
   void aScriptIsAskedForStatusIfItHandlesThatWord(String script, boolean isAsked) {
-    assertThat(InitScriptFacts.read("app", "#!/bin/sh\n" + script + "\n").hasStatus())
+    assertThat(InitScriptFacts.parse("app", "#!/bin/sh\n" + script + "\n").hasStatus())
         .isEqualTo(isAsked);
   }
 
   @Test
   void aMessageTextIsNotTakenForACommand() {
     String help = "cat <<EOF\nstop) ;;\nstatus) tells it ;;\nEOF\n";
-    assertThat(InitScriptFacts.read("app", "#!/bin/sh\n" + help + "/a/b &\n").hasStatus())
+    assertThat(InitScriptFacts.parse("app", "#!/bin/sh\n" + help + "/a/b &\n").hasStatus())
         .isFalse();
     String script = help + "case \"$1\" in\n  stop)\n  ;;\n  status)\n  pidof b\n  ;;\nesac\n";
-    assertThat(InitScriptFacts.read("app", "#!/bin/sh\n" + script).hasStatus()).isTrue();
+    assertThat(InitScriptFacts.parse("app", "#!/bin/sh\n" + script).hasStatus()).isTrue();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -224,17 +225,17 @@ class InitScriptFactsTest {
     "/usr/bin/python3, false"
   })
   void theInterpreterOfAScriptMayProvideTheStatusCommand(String program, boolean isAsked) {
-    assertThat(InitScriptFacts.read("app", "#!" + program + "\nDAEMON=/a/b\n").hasStatus())
+    assertThat(InitScriptFacts.parse("app", "#!" + program + "\nDAEMON=/a/b\n").hasStatus())
         .isEqualTo(isAsked);
   }
 
   @Test
   void aVariableThatIsNotSetHasItsDefault() {
-    assertThat(InitScriptFacts.read("app", "DAEMON=${BIN:-/usr/sbin/app}\n").program())
+    assertThat(InitScriptFacts.parse("app", "DAEMON=${BIN:-/usr/sbin/app}\n").program())
         .hasValue("/usr/sbin/app");
   }
 
   private static boolean leavesPidFile(String script) {
-    return InitScriptFacts.read("app", "PIDFILE=/run/app.pid\n" + script).leavesPidFile();
+    return InitScriptFacts.parse("app", "PIDFILE=/run/app.pid\n" + script).leavesPidFile();
   }
 }

@@ -37,18 +37,18 @@ class MachineTextFuzzTest {
             "a start script",
             List.of(SCRIPT),
             NoRefusal.class,
-            text -> InitScriptFacts.read("mosquitto", text)));
+            text -> InitScriptFacts.parse("mosquitto", text)));
     Fuzzer.test(
         Target.ofText(
             "a command line",
             List.of("/bin/mail -s \"{text} on {node}\" 'a b' x\\ y"),
             NoRefusal.class,
-            CommandLine::read));
+            CommandLine::parse));
   }
 
   @Test
   void aVariableThatContainsItselfDoesNotFillTheHeap() {
-    InitScriptFacts facts = InitScriptFacts.read("mosquitto", SCRIPT + "X=" + "$X".repeat(12));
+    InitScriptFacts facts = InitScriptFacts.parse("mosquitto", SCRIPT + "X=" + "$X".repeat(12));
 
     assertThat(facts.text()).hasSizeLessThan(10_000);
     assertThat(facts.program()).contains("/usr/sbin/mosquitto");
@@ -68,8 +68,8 @@ class MachineTextFuzzTest {
             text -> {
               Files.writeString(self, text);
               Files.writeString(fstab, text);
-              MountTable.now(folder).of(folder);
-              MountTable.planned(fstab).of(folder);
+              MountTable.current(folder).mountOf(folder);
+              MountTable.mountedAtBoot(fstab).mountOf(folder);
             });
     Fuzzer.test(target, Fuzzer.cases() / FILES_PART);
   }

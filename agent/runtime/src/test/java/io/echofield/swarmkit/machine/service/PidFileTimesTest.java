@@ -58,6 +58,6 @@ class PidFileTimesTest {
             (BOOT + 100_000) * 1_000,
             BOOT * 1_000,
             firstBoot * 1_000)
-        .holder();
+        .identify();
   }
 }

@@ -42,7 +42,7 @@ class UnitRestartsTest {
   @Test
   void aUnitThatEndsWellIsRestartedAsIntended() {
     seen(0, "running", 0);
-    assertThat(restarts.seen(unit("auto-restart", 9, "success"), seconds(10))).isEmpty();
+    assertThat(restarts.observe(unit("auto-restart", 9, "success"), seconds(10))).isEmpty();
     assertThat(seen(20, "running", 19)).isEmpty();
   }
 
@@ -50,11 +50,11 @@ class UnitRestartsTest {
   @Test
   void aRestartingUnitWithoutProofOfWorkIsReportedHoweverItEnds() {
     seen(0, "running", 0);
-    restarts.seen(unit("auto-restart", 2, "success"), seconds(10));
-    assertThat(restarts.unproven(seconds(10))).isEmpty();
-    restarts.seen(unit("auto-restart", 62, "success"), seconds(300));
-    assertThat(restarts.unproven(seconds(300))).contains("restarted 62 times in 5 min");
-    assertThat(restarts.unproven(seconds(9_000))).isEmpty();
+    restarts.observe(unit("auto-restart", 2, "success"), seconds(10));
+    assertThat(restarts.suspectedLoop(seconds(10))).isEmpty();
+    restarts.observe(unit("auto-restart", 62, "success"), seconds(300));
+    assertThat(restarts.suspectedLoop(seconds(300))).contains("restarted 62 times in 5 min");
+    assertThat(restarts.suspectedLoop(seconds(9_000))).isEmpty();
   }
 
   @Test
@@ -62,11 +62,11 @@ class UnitRestartsTest {
     for (int i = 0; i < 4; i++) {
       assertThat(seen(900 * i, "running", i)).isEmpty();
     }
-    assertThat(restarts.unproven(seconds(2_700))).contains("restarted 3 times in 45 min");
+    assertThat(restarts.suspectedLoop(seconds(2_700))).contains("restarted 3 times in 45 min");
   }
 
   private Optional<String> seen(int second, String state, int count) {
-    return restarts.seen(unit(state, count, "exit-code"), seconds(second));
+    return restarts.observe(unit(state, count, "exit-code"), seconds(second));
   }
 
   private static UnitReport unit(String state, int count, String result) {

@@ -241,7 +241,7 @@ public final class VirtualSwarm {
 
   /** Lets all nodes encrypt their frames from now on, and refuse plain ones. */
   public void encrypt() {
-    frameKeys = frameKeys.encrypting();
+    frameKeys = frameKeys.withEncryption();
   }
 
   /** Decodes a frame; caches recent results. */

@@ -311,12 +311,12 @@ public final class MapDbStore implements NodeStore {
   }
 
   @Override
-  public Compacted compact() throws StoreException {
+  public CompactionResult compact() throws StoreException {
     return compact(Progress.NONE);
   }
 
   /** Merges all runs into one and frees the rest of the space; see {@link NodeStore}. */
-  public Compacted compact(Progress progress) throws StoreException {
+  public CompactionResult compact(Progress progress) throws StoreException {
     if (!compacting.compareAndSet(false, true)) {
       throw new StoreException(
           StoreException.Reason.HELD, "the ledger in " + folder.root() + " is being compacted");
@@ -331,7 +331,7 @@ public final class MapDbStore implements NodeStore {
         whole = compactor.mergeAll(spans, () -> !isOpen(ledger), progress);
       }
       endCompacting(ledger, whole);
-      return new Compacted(before, sizeBytes());
+      return new CompactionResult(before, sizeBytes());
     } catch (IOException | DBException | InternalError e) {
       throw StoreFailures.working(
           folder.root(), "compacting the ledger", new IOException(e.getMessage(), e));

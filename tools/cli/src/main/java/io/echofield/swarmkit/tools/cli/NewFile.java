@@ -65,7 +65,7 @@ public final class NewFile implements AutoCloseable {
           FileChannel.open(
               path,
               Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-              UnixPermissions.forNew(path, "rw-------")));
+              UnixPermissions.creationAttributes(path, "rw-------")));
     } catch (FileAlreadyExistsException e) {
       throw new Failure(
           Exit.CANNOT_CREATE, path + " exists and was not changed", "choose another name", e);

@@ -115,7 +115,7 @@ public final class StoredConsent {
             .setOwner(
                 FileSystems.getDefault()
                     .getUserPrincipalLookupService()
-                    .lookupPrincipalByName(ThisUser.OF_SERVICE));
+                    .lookupPrincipalByName(ThisUser.SERVICE_USER));
       }
     } catch (IOException e) {
       HintPrinter.print(globals, List.of("Cannot create " + folder + ": " + FileErrors.of(e)));

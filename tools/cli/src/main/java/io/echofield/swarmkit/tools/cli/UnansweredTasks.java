@@ -70,7 +70,7 @@ final class UnansweredTasks {
       return false;
     }
     try {
-      PrivateText.folder(folder);
+      PrivateText.ensureFolder(folder);
       PrivateText.write(folder.resolve(hash(command) + "-" + request), "");
       return true;
     } catch (IOException e) {

@@ -57,9 +57,9 @@ public final class FolderDiagnoses {
    * it.
    */
   public static List<Diagnosis> of(Path folder) {
-    Optional<FolderDisk.Missing> disk = new FolderDisk(folder).missing();
+    Optional<FolderDisk.MissingDisk> disk = new FolderDisk(folder).findMissingDisk();
     if (disk.isPresent()) {
-      return List.of(Diagnosis.fix(FOLDER, disk.get().reason(), disk.get().next(), ""));
+      return List.of(Diagnosis.fix(FOLDER, disk.get().reason(), disk.get().advice(), ""));
     }
     if (Files.notExists(folder)) {
       Path above = FileErrors.nearestFolder(folder);
@@ -112,7 +112,7 @@ public final class FolderDiagnoses {
             FOLDER,
             "other users can access " + folder,
             "restrict it",
-            ThisUser.chmod("700", folder));
+            ThisUser.chmodCommand("700", folder));
       }
       // Like df: space reserved for root counts as neither used nor free.
       long used = store.getTotalSpace() - store.getUnallocatedSpace();
@@ -193,7 +193,7 @@ public final class FolderDiagnoses {
               KEYS,
               file + " may be read by others",
               "restrict it; anyone who has read it can write as this node",
-              ThisUser.chmod("600", file));
+              ThisUser.chmodCommand("600", file));
         } else if (!Files.isReadable(file)) {
           return Diagnosis.fix(
               KEYS,

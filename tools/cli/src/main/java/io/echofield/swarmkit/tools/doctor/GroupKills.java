@@ -37,7 +37,7 @@ final class GroupKills {
 
   /** Returns a line with the count of this process's group; an empty string if it has none. */
   String countLine() {
-    String own = KernelFiles.whole(root.resolve("proc/self/cgroup"));
+    String own = KernelFiles.readAll(root.resolve("proc/self/cgroup"));
     return ownCount(CGROUP_V1_MEMORY.matcher(own), "sys/fs/cgroup/memory", "memory.oom_control")
         .or(() -> ownCount(CGROUP_V2.matcher(own), "sys/fs/cgroup", "memory.events"))
         .map(now -> "group_kills " + now.kills() + " " + now.inode() + " " + now.file() + "\n")
@@ -72,7 +72,7 @@ final class GroupKills {
     try {
       Path file = Path.of(name);
       String inode = String.valueOf(Files.getAttribute(file, "unix:ino"));
-      Matcher kills = KILLS.matcher(KernelFiles.text(file).orElse(""));
+      Matcher kills = KILLS.matcher(KernelFiles.readText(file).orElse(""));
       return kills.find()
           ? Optional.of(new Count(Long.parseLong(kills.group(1)), inode, file))
           : Optional.empty();

@@ -91,7 +91,7 @@ public final class LastRun implements AutoCloseable {
    * Returns the number of OOM kills since boot, including those in cgroups; 0 if this is not Linux.
    */
   private static long kernelKills() {
-    return number(KernelFiles.whole(Path.of("/proc/vmstat")), "oom_kill", 0);
+    return number(KernelFiles.readAll(Path.of("/proc/vmstat")), "oom_kill", 0);
   }
 
   /**
@@ -99,7 +99,7 @@ public final class LastRun implements AutoCloseable {
    * running, or if the data folder does not exist yet.
    */
   public void begin(long nowMillis) {
-    String text = KernelFiles.text(file).orElse("");
+    String text = KernelFiles.readText(file).orElse("");
     if (openStream.isPresent() || process(text).filter(ProcessMark::isAlive).isPresent()) {
       return;
     }
@@ -152,7 +152,7 @@ public final class LastRun implements AutoCloseable {
 
   /** Returns the latest exit for lack of memory, unless the agent was started again long ago. */
   public Optional<Diagnosis> diagnosis(long nowMillis) {
-    String text = KernelFiles.text(file).orElse("");
+    String text = KernelFiles.readText(file).orElse("");
     return detectMemoryExit(text, nowMillis)
         .map(exit -> diagnosis(exit, Diagnosis.Verdict.FIX, ""))
         .or(
@@ -167,7 +167,7 @@ public final class LastRun implements AutoCloseable {
    * Checks the memory limit of the running or killed agent, or of this process if there is none.
    */
   public Optional<Diagnosis> limitDiagnosis() {
-    String text = KernelFiles.text(file).orElse("");
+    String text = KernelFiles.readText(file).orElse("");
     return process(text)
         .map(agent -> new MemoryLimit(number(text, "memory_mb", 0), number(text, "heap_mb", 0)))
         .orElse(limit)

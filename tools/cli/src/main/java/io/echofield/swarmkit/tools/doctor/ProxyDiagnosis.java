@@ -31,7 +31,7 @@ public final class ProxyDiagnosis {
     if (!agentHasNone || !down) {
       return Optional.empty();
     }
-    return Proxies.names("https").stream()
+    return Proxies.variableNames("https").stream()
         .filter(name -> !environment.getOrDefault(name, "").isBlank())
         .findFirst()
         .flatMap(

@@ -58,7 +58,7 @@ final class EchoFleet implements Fleet {
 
   @Override
   public void silence(String name) {
-    proxyByName.get(name).swallow();
+    proxyByName.get(name).blackhole();
   }
 
   @Override

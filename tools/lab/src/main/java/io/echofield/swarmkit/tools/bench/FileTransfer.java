@@ -223,7 +223,8 @@ final class FileTransfer implements Benchmark {
         throw new IOException("the copy differs from the original file");
       }
     }
-    return new Measurement(BYTES, (double) (proxy.bytesBack() + proxy.bytesThere()) / size(files));
+    return new Measurement(
+        BYTES, (double) (proxy.bytesFromTarget() + proxy.bytesToTarget()) / size(files));
   }
 
   /** Measures the same transfer with rsync, whose daemon neither encrypts nor signs. */
@@ -248,7 +249,7 @@ final class FileTransfer implements Benchmark {
             "--port=" + port,
             "--config=" + config);
     try (TcpProxy proxy = TcpProxy.to(port)) {
-      proxy.limit(rate);
+      proxy.limitRate(rate);
       String module = "rsync://127.0.0.1:" + proxy.port() + "/maps/";
       String names = files.size() == 1 ? file.getFileName().toString() : "*";
       long start = System.nanoTime();
@@ -310,7 +311,7 @@ final class FileTransfer implements Benchmark {
       double[] idle = pair.taskSeconds(0);
       String unused = pair.put(file);
       TimeUnit.SECONDS.sleep(3);
-      long before = pair.proxy.bytesBack();
+      long before = pair.proxy.bytesFromTarget();
       long start = System.nanoTime();
       double[] full = pair.taskSeconds(1_000);
       double seconds = (System.nanoTime() - start) / 1e9;
@@ -318,7 +319,7 @@ final class FileTransfer implements Benchmark {
           new Measurement(IDLE, idle[TASKS / 2]),
           new Measurement(DELAY, full[TASKS / 2]),
           new Measurement(WORST_DELAY, full[TASKS - 1]),
-          new Measurement(SPEED, (pair.proxy.bytesBack() - before) / 1e6 / seconds));
+          new Measurement(SPEED, (pair.proxy.bytesFromTarget() - before) / 1e6 / seconds));
     }
   }
 
@@ -372,7 +373,7 @@ final class FileTransfer implements Benchmark {
       this.swarm = swarm;
       targetFolder = swarm.filesFolder(VAN);
       proxy = TcpProxy.to(swarm.port());
-      proxy.limit(bytesPerSecond);
+      proxy.limitRate(bytesPerSecond);
       boolean ready = false;
       try {
         base = swarm.startBase();

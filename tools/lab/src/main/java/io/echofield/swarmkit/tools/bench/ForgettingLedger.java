@@ -198,7 +198,7 @@ final class ForgettingLedger implements Benchmark {
               "both nodes have converged",
               () -> FieldNode.haveSameEntries(joiner, base) && joiner.tasks().equals(base.tasks()));
           results.add(new Measurement(JOIN, joiner.cpuNanos() / GIGA));
-          results.add(new Measurement(RECEIVED, proxy.bytesBack() / MEGA));
+          results.add(new Measurement(RECEIVED, proxy.bytesFromTarget() / MEGA));
         }
       }
       long archive = folderBytes(ArchiveFolder.pathIn(swarm.dataDir(BASE)));

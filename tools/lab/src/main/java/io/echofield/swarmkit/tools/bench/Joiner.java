@@ -149,8 +149,8 @@ final class Joiner implements Benchmark {
           List<Measurement> readings =
               readings(
                   seconds,
-                  joinerProxy.bytesBack(),
-                  joinerProxy.bytesThere(),
+                  joinerProxy.bytesFromTarget(),
+                  joinerProxy.bytesToTarget(),
                   retained,
                   broker,
                   emptyBrokerBytes);
@@ -178,8 +178,8 @@ final class Joiner implements Benchmark {
       List<Measurement> readings =
           readings(
               seconds,
-              joinerProxy.bytesBack(),
-              joinerProxy.bytesThere(),
+              joinerProxy.bytesFromTarget(),
+              joinerProxy.bytesToTarget(),
               retained,
               broker,
               emptyBrokerBytes);

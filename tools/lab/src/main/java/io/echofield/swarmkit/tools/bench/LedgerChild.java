@@ -74,7 +74,7 @@ final class LedgerChild {
 
   private static void compact(MapDbStore store) throws StoreException {
     long start = System.nanoTime();
-    NodeStore.Compacted compacted = store.compact();
+    NodeStore.CompactionResult compacted = store.compact();
     report(SECONDS, (System.nanoTime() - start) / NANOS_PER_SECOND);
     report(DISK_BYTES_BEFORE, compacted.bytesBefore());
     report(DISK_BYTES, compacted.bytesAfter());

@@ -165,10 +165,10 @@ final class OutboxReplay implements Benchmark {
 
   /** Lets the proxy forward again, and returns the seconds until traffic resumes. */
   private static double heal(TcpProxy proxy) throws IOException, InterruptedException {
-    long before = proxy.bytesThere();
+    long before = proxy.bytesToTarget();
     long start = System.nanoTime();
     proxy.heal();
-    while (proxy.bytesThere() == before) {
+    while (proxy.bytesToTarget() == before) {
       if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(CONNECT_MILLIS_MAX)) {
         throw new IOException("timed out waiting for a client to reconnect");
       }

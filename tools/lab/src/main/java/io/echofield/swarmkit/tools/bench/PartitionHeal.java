@@ -99,8 +99,8 @@ final class PartitionHeal implements Benchmark {
       long before = a.history().entries();
       addTasks(a, tasks);
       addTasks(b, tasks);
-      long received = left.bytesBack() + right.bytesBack();
-      long sent = left.bytesThere() + right.bytesThere();
+      long received = left.bytesFromTarget() + right.bytesFromTarget();
+      long sent = left.bytesToTarget() + right.bytesToTarget();
       left.heal();
       right.heal();
       double up =
@@ -110,8 +110,8 @@ final class PartitionHeal implements Benchmark {
               "the histories are equal",
               CONVERGE_MILLIS_MAX,
               () -> FieldNode.haveSameEntries(a, b));
-      received = left.bytesBack() + right.bytesBack() - received;
-      sent = left.bytesThere() + right.bytesThere() - sent;
+      received = left.bytesFromTarget() + right.bytesFromTarget() - received;
+      sent = left.bytesToTarget() + right.bytesToTarget() - sent;
       FieldNode.Tasks reached = FieldNode.requireEqualTasks(a, b);
       long entries = a.history().entries();
       if (reached.count() != 2L * tasks || entries != before + 2L * tasks) {

@@ -111,7 +111,7 @@ final class StateSize implements Benchmark {
     BundleWriter writer =
         new BundleWriter(out, SampleEntries.HASH, SampleEntries.SWARM, signer, manifest);
     for (Entry entry : entries) {
-      writer.entry(entry);
+      writer.writeEntry(entry);
     }
     writer.end();
     return out.toByteArray();
@@ -127,7 +127,7 @@ final class StateSize implements Benchmark {
     BundleReader.End end =
         new BundleReader(new ByteArrayInputStream(bundle), SampleEntries.SWARM, SampleEntries.CODEC)
             .read(new EntryCollector(read));
-    if (!(end instanceof BundleReader.Whole) || !read.equals(entries)) {
+    if (!(end instanceof BundleReader.Intact) || !read.equals(entries)) {
       throw new IllegalStateException("the bundle differs from the entries written to it: " + end);
     }
   }

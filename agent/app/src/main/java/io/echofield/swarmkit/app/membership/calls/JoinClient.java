@@ -178,7 +178,7 @@ final class JoinClient {
           if (trySend(link, message)) {
             limitMillis = Math.max(limitMillis, timeoutMillis);
           }
-          if (roundTripMillis(link) >= LineSpeed.LATE_MILLIS) {
+          if (roundTripMillis(link) >= LineSpeed.LATE_ANSWER_MILLIS) {
             limitMillis = SLOW_LINK_TIMEOUT_MILLIS;
           }
         }

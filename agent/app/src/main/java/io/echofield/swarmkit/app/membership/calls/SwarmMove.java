@@ -56,7 +56,7 @@ public final class SwarmMove {
           Invitations.FILE_NAME,
           RecoveryMarker.FILE_NAME,
           TakeoverWindow.FILE_NAME,
-          ServerKeys.INHERITED_NAME,
+          ServerKeys.INHERITED_FILE_NAME,
           KnownAddresses.FILE_NAME);
 
   private static final String ARCHIVE_FOLDER = "past";
@@ -144,8 +144,8 @@ public final class SwarmMove {
             "free 16 MB there");
       }
       FolderRemoval.remove(draft);
-      PrivateText.folder(newFolders.keys());
-      PrivateText.folder(new NodeFolders(draft.resolve(ARCHIVE_FOLDER)).keys());
+      PrivateText.ensureFolder(newFolders.keys());
+      PrivateText.ensureFolder(new NodeFolders(draft.resolve(ARCHIVE_FOLDER)).keys());
       installer.write(newFolders);
       PrivateText.write(newFolders.joinTimeFile(), System.currentTimeMillis() + "\n");
       Files.move(draft, committedFolder(folders));
@@ -197,7 +197,7 @@ public final class SwarmMove {
         FolderSync.force(folders.root());
       }
       NodeFolders newFolders = new NodeFolders(committed);
-      PrivateText.folder(folders.keys());
+      PrivateText.ensureFolder(folders.keys());
       move(newFolders.storedSettings(), folders.storedSettings());
       move(newFolders.joinTimeFile(), folders.joinTimeFile());
       moveKeys(newFolders, folders);

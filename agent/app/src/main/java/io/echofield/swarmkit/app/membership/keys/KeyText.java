@@ -56,7 +56,8 @@ final class KeyText {
   static Optional<KeyText> read(Path file, String kind, List<String> names, String... optional)
       throws KeyException {
     Optional<String> text =
-        PrivateFiles.read(file, FILE_BYTES_MAX).map(content -> FileText.lenient(content.toArray()));
+        PrivateFiles.read(file, FILE_BYTES_MAX)
+            .map(content -> FileText.decodeLenient(content.toArray()));
     return text.isEmpty()
         ? Optional.empty()
         : Optional.of(parse(file, text.get(), kind, names, optional));

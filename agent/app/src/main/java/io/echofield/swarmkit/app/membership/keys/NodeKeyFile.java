@@ -33,7 +33,7 @@ public final class NodeKeyFile {
    */
   public static Ed25519Signer loadOrCreate(Path keysFolder, RandomGenerator random)
       throws KeyException {
-    PrivateFiles.folder(keysFolder);
+    PrivateFiles.ensureFolder(keysFolder);
     Path file = keysFolder.resolve(NAME);
     Optional<Ed25519Signer> existing = SignerFile.read(file, KIND);
     if (existing.isPresent()) {

@@ -85,7 +85,7 @@ public final class SwarmKeys implements FrameKeySource {
    */
   public synchronized void enableEncryption() {
     if (!credentials.open() && !frameKeys.encrypted()) {
-      frameKeys = frameKeys.encrypting();
+      frameKeys = frameKeys.withEncryption();
       LOG.info("encryption=on");
       onEncryption.run();
     }
@@ -104,7 +104,7 @@ public final class SwarmKeys implements FrameKeySource {
    * forwarded in plain text.
    */
   @Override
-  public void encryptedHeard() {
+  public void onEncryptedFrame() {
     enableEncryption();
   }
 
@@ -185,7 +185,7 @@ public final class SwarmKeys implements FrameKeySource {
    * can still read it. With encryption they can read only the roster, which others may still need.
    */
   @Override
-  public synchronized void acceptedHeard() {
+  public synchronized void onAcceptedKeyUsed() {
     if (!frameKeys.accepted().isEmpty() && !frameKeys.encrypted()) {
       switchOver();
       endOverlap(); // The next call of switchIfDue completes the switch.

@@ -31,7 +31,7 @@ public final class EnrolmentDispatcher implements Enrolment {
   }
 
   @Override
-  public boolean isAwaited() {
+  public boolean isAwaitingMessage() {
     return awaitConditions.stream().anyMatch(BooleanSupplier::getAsBoolean);
   }
 
@@ -46,7 +46,7 @@ public final class EnrolmentDispatcher implements Enrolment {
   }
 
   @Override
-  public void received(LinkName link, Bytes message) {
+  public void onMessage(LinkName link, Bytes message) {
     if (!(EnrolWire.decode(message) instanceof Decoded.Accepted<EnrolMessage> accepted)) {
       // Invalid messages are dropped silently: anyone can send them, and an operator cannot prevent
       // it.

@@ -63,7 +63,7 @@ public final class RosterMender implements AfterCommitHook {
   }
 
   @Override
-  public long attend(NodeDriver driver, SwarmNode node, Now now) {
+  public long afterCommit(NodeDriver driver, SwarmNode node, Now now) {
     return attend(RosterPort.of(driver), node, now);
   }
 

@@ -66,12 +66,12 @@ public interface RosterPort {
 
       @Override
       public void clearRetained(NodeId formerMember) {
-        driver.clear(formerMember);
+        driver.clearRetained(formerMember);
       }
 
       @Override
       public void resendRetained() {
-        driver.introduceAgain();
+        driver.reintroduce();
       }
 
       @Override

@@ -34,7 +34,7 @@ public final class RosterWatch implements AfterCommitHook {
   }
 
   @Override
-  public long attend(NodeDriver driver, SwarmNode node, Now now) {
+  public long afterCommit(NodeDriver driver, SwarmNode node, Now now) {
     return attend(RosterPort.of(driver), node, now);
   }
 

@@ -27,7 +27,7 @@ public final class ChecksReader {
 
   private static final Scale LOAD = new Scale(0, 1_000, "", 1);
   private static final Scale CELSIUS =
-      new Scale(-60, 126, ValueReader.BLANKS + "°?[\\s\\p{Zs}]*+C", 1);
+      new Scale(-60, 126, ValueReader.SPACES + "°?[\\s\\p{Zs}]*+C", 1);
   private static final List<String> UNSUPPORTED_CHECKS =
       List.of("clock", "link", "process", "unit", "systemd", "file_age");
 
@@ -107,7 +107,7 @@ public final class ChecksReader {
     layer.put(SettingKey.CHECK_TEMPERATURE, limit, check.origin());
     layer.put(
         SettingKey.CHECK_SENSORS_IGNORED,
-        check.valueList("ignore", Bounds.SENSORS_MAX, ValueReader::someText));
+        check.valueList("ignore", Bounds.SENSORS_MAX, ValueReader::nonBlank));
     check.finish();
   }
 

@@ -93,7 +93,7 @@ final class NamedChecksReader {
       return kind.missingValueAdvice()
           + cut.filter(list -> kind == SubjectForms.Kind.REACH).map(", but "::concat).orElse("");
     }
-    return cut.orElseGet(() -> "write a name before it: " + Wording.shown("NAME: " + entry.key()));
+    return cut.orElseGet(() -> "write a name before it: " + Wording.quote("NAME: " + entry.key()));
   }
 
   private Optional<String> nameError(SubjectForms.Kind kind, String key) {
@@ -178,9 +178,9 @@ final class NamedChecksReader {
           section.name(check.value().name())
               + ": after: "
               + (checks.containsKey(after)
-                  ? Wording.shown(after) + " waits for this one too; remove one of them"
+                  ? Wording.quote(after) + " waits for this one too; remove one of them"
                   : "there is no named check "
-                      + Wording.shown(after)
+                      + Wording.quote(after)
                       + "; use the name of a configured check"));
     }
     return ordered;

@@ -76,7 +76,7 @@ final class ServiceForms {
         ? new Decoded.Accepted<>(text)
         : new Decoded.Rejected<>(
             "must be the name of a unit, an init script or a container, not "
-                + Wording.shown(text)
+                + Wording.quote(text)
                 + "; write it without a path");
   }
 
@@ -112,7 +112,7 @@ final class ServiceForms {
     }
     return new Decoded.Rejected<>(
         "must be a liveness probe, not "
-            + Wording.shown(text)
+            + Wording.quote(text)
             + "; write running, http://HOST:PORT/PATH, tcp://HOST:PORT or FILE within 10m");
   }
 }

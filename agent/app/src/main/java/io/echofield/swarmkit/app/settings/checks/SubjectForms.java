@@ -39,7 +39,7 @@ final class SubjectForms {
                 ? paths.apply(text)
                 : new Decoded.Rejected<>(
                     "must be an absolute path, not "
-                        + Wording.shown(text)
+                        + Wording.quote(text)
                         + "; write it like /srv/video");
     this.services = new ServiceForms(this.paths);
     this.diskFree = diskFree;

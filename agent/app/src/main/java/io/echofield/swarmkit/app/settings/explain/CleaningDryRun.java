@@ -77,7 +77,8 @@ public final class CleaningDryRun {
     // up.
     boolean mayStopEarly = parameters.remove(UNTIL) != null;
     Path folder = Path.of(parameters.getOrDefault("path", "/"));
-    if (ThisUser.isBlindTo(folder) || (Files.isDirectory(folder) && !Files.isReadable(folder))) {
+    if (ThisUser.isExistenceUnknown(folder)
+        || (Files.isDirectory(folder) && !Files.isReadable(folder))) {
       return Optional.of(unknown(ThisUser.name() + " may not read " + folder));
     }
     if (!Files.isDirectory(folder)) {

@@ -45,7 +45,7 @@ public final class ClientKeyFaults {
     Path certificate = client.certificate().get();
     Path key = client.key().orElse(certificate);
     return Files.isReadable(certificate) && Files.isReadable(key)
-        ? Tls.clientFault(certificate, key)
+        ? Tls.validateClientFiles(certificate, key)
         : Optional.empty();
   }
 }

@@ -66,7 +66,7 @@ public final class CollectPreflight {
     } catch (InvalidPathException e) {
       return Optional.of("this locale cannot encode the name " + source.folder());
     }
-    if (!Files.isDirectory(folder) && !ThisUser.isBlindTo(folder)) {
+    if (!Files.isDirectory(folder) && !ThisUser.isExistenceUnknown(folder)) {
       return Optional.of("there is no folder " + folder + " on this machine");
     } else if (!Files.isReadable(folder) || !Files.isExecutable(folder)) {
       return Optional.of(ThisUser.name() + " cannot read the folder " + folder);

@@ -28,7 +28,7 @@ public final class DryRunSettings implements DryRuns {
   }
 
   @Override
-  public Optional<String> unconfirmed(Action action, SortedMap<String, String> parameters) {
+  public Optional<String> pendingConfirmation(Action action, SortedMap<String, String> parameters) {
     return action.handler().equals(CleanDirectoryHandler.NAME)
         ? CleanableFolder.dryRunReason(parameters, settings.dataDir())
         : Optional.empty();
@@ -46,7 +46,7 @@ public final class DryRunSettings implements DryRuns {
       for (Action action : settings.remediation().actions()) {
         if (rule.steps().contains(action.name())) {
           dryRuns
-              .unconfirmed(action, action.fixed())
+              .pendingConfirmation(action, action.fixed())
               .ifPresent(
                   why ->
                       problems.add(

@@ -33,7 +33,7 @@ public final class OrderSentences {
   static List<String> warnings(Settings settings) {
     Orders orders = OrderRegistry.read(settings);
     List<String> lines = new ArrayList<>();
-    orders.faults().values().forEach(fault -> lines.add("a script is not run: " + fault));
+    orders.errorByScript().values().forEach(fault -> lines.add("a script is not run: " + fault));
     for (Action order : orders.actions()) {
       RootActions.unavailableReason(order)
           .ifPresent(why -> lines.add("the order " + order.name() + " will fail: " + why));

@@ -161,7 +161,7 @@ public final class Preflight {
     }
     String path = action.fixed().get("path");
     String mayNot = " will fail: " + ThisUser.name() + " may not ";
-    if (ThisUser.isBlindTo(Path.of(path))) {
+    if (ThisUser.isExistenceUnknown(Path.of(path))) {
       return Optional.of(mayNot + "read " + Path.of(path) + "; write as: root");
     }
     try {

@@ -45,7 +45,7 @@ final class ProgramPreflight {
     for (NamedCheck check : settings.checks().named()) {
       if (check.subject() instanceof LocalService service
           && service.probe() instanceof ServiceProbe.WrittenFile written
-          && ThisUser.isBlindTo(written.file())) {
+          && ThisUser.isExistenceUnknown(written.file())) {
         lines.put(
             "health.checks.service." + check.name(),
             "the check "
@@ -78,13 +78,13 @@ final class ProgramPreflight {
 
   private static Optional<String> checkProgram(Action action) {
     if (ProgramHandler.isAsRoot(action.fixed())) {
-      return CommandLine.read(action.fixed().getOrDefault("command", ""))
+      return CommandLine.parse(action.fixed().getOrDefault("command", ""))
           .fold(ProgramPreflight::checkRootOwnership, reason -> Optional.empty());
     }
     return PROGRAM_PARAMETERS.stream()
         .flatMap(name -> Stream.ofNullable(action.fixed().get(name)))
         .flatMap(
-            text -> CommandLine.read(text).fold(Stream::of, reason -> Stream.<CommandLine>of()))
+            text -> CommandLine.parse(text).fold(Stream::of, reason -> Stream.<CommandLine>of()))
         .flatMap(
             line ->
                 checkExecutable(line.words().get(0))
@@ -140,6 +140,6 @@ final class ProgramPreflight {
   }
 
   private static boolean hasNoNewPrivs() {
-    return KernelFiles.whole(STATUS).lines().anyMatch(line -> line.matches("NoNewPrivs:\\s*1"));
+    return KernelFiles.readAll(STATUS).lines().anyMatch(line -> line.matches("NoNewPrivs:\\s*1"));
   }
 }

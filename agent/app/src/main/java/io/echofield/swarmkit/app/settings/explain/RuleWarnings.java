@@ -81,7 +81,7 @@ final class RuleWarnings {
       return "CPU usage is `cpu_pct`";
     }
     String nearest =
-        Wording.misspelt(name, readingNames)
+        Wording.correctionFor(name, readingNames)
             .map(near -> "the nearest is `" + near + "`")
             .orElse("");
     if (!name.endsWith(Term.UP)) {

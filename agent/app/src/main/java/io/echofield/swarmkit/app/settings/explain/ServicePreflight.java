@@ -44,7 +44,7 @@ final class ServicePreflight {
 
   ServicePreflight(Services services, Interfaces interfaces) {
     // Do not run init scripts: users expect that only the configuration is checked.
-    this.services = services.withoutAskingScripts();
+    this.services = services.withoutStatusCommands();
     this.interfaces = interfaces;
   }
 
@@ -56,11 +56,11 @@ final class ServicePreflight {
     for (Map.Entry<String, ServiceUse> use : uses(settings).entrySet()) {
       Optional<Optional<Service>> seen =
           System.nanoTime() - deadline < 0
-              ? tryQuery(() -> services.look(use.getKey(), deadline))
+              ? tryQuery(() -> services.status(use.getKey(), deadline))
               : Optional.empty();
       if (seen.isPresent() && seen.get().isEmpty()) {
         absent.put(use.getKey(), use.getValue());
-      } else if (seen.isPresent() && seen.get().get().life() == Service.Life.UNSEEN) {
+      } else if (seen.isPresent() && seen.get().get().state() == Service.State.UNREPORTED) {
         unseen.put(use.getKey(), use.getValue());
       }
     }
@@ -130,7 +130,7 @@ final class ServicePreflight {
     }
     for (Action action : settings.remediation().actions()) {
       for (String name : OwnServices.names(List.of(), List.of(action))) {
-        if (!interfaces.has(name)) {
+        if (!interfaces.exists(name)) {
           add(uses, name, "remediation.actions." + action.name(), action.name() + " will fail");
         }
       }
@@ -163,11 +163,11 @@ final class ServicePreflight {
 
   private boolean hidesStops(String name, long deadlineNanos) {
     return System.nanoTime() - deadlineNanos < 0
-        && tryQuery(() -> services.hidesStops(name, deadlineNanos)).orElse(false);
+        && tryQuery(() -> services.reportsStopAsFailure(name, deadlineNanos)).orElse(false);
   }
 
   private static String suggestName(String name, Collection<String> known) {
-    return Wording.misspelt(name, known)
+    return Wording.correctionFor(name, known)
         .or(() -> known.stream().filter(other -> other.startsWith(name)).findFirst())
         .map(near -> "; the nearest is " + near)
         .orElse("");

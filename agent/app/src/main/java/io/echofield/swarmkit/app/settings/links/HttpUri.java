@@ -41,7 +41,7 @@ record HttpUri(boolean tls, String host, int port, String path, UriOptions addre
     if (!form.matches()) {
       return new Decoded.Rejected<>(
           "must be the address of a node"
-              + (text.contains("@") ? "" : ", not " + Wording.shown(text))
+              + (text.contains("@") ? "" : ", not " + Wording.quote(text))
               + "; write it like https://192.0.2.7:8480");
     }
     boolean tls = !form.group(1).isEmpty();

@@ -31,7 +31,7 @@ record LinkOptions(Map<Option<?>, Object> valueByOption) {
 
   static final Option<LinkName> NAME = new Option<>("name", (text, paths) -> LinkTexts.name(text));
   static final Option<String> USER_NAME =
-      new Option<>("username", (text, paths) -> ValueReader.someText(text));
+      new Option<>("username", (text, paths) -> ValueReader.nonBlank(text));
   static final Option<Path> PASSWORD_FILE =
       declareWithPaths("password_file", (text, paths) -> paths.password().apply(text));
   static final Option<Boolean> SWARM = declare("swarm", ValueReader::flag);

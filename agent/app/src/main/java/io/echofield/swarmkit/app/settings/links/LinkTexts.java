@@ -59,13 +59,13 @@ public final class LinkTexts {
       case "radio" -> new Decoded.Accepted<>(Profile.RADIO);
       default ->
           new Decoded.Rejected<>(
-              "must be lan or radio, not " + Wording.shown(text) + "; write one of them");
+              "must be lan or radio, not " + Wording.quote(text) + "; write one of them");
     };
   }
 
   /** Parses the maximum payload size of a radio frame. */
   static Decoded<Integer> frameBytes(String text) {
-    return ValueReader.whole(text, LinkLimits.FRAME_BYTES_MIN, RADIO_FRAME_BYTES_MAX);
+    return ValueReader.integer(text, LinkLimits.FRAME_BYTES_MIN, RADIO_FRAME_BYTES_MAX);
   }
 
   /** Parses a radio channel's bit rate: {@code 1200bps}, {@code 5.5 kbps} or a bare number. */
@@ -79,7 +79,7 @@ public final class LinkTexts {
     }
     return new Decoded.Rejected<>(
         "must be the bits per second of the channel, from 50bps to 10000kbps, not "
-            + Wording.shown(text)
+            + Wording.quote(text)
             + "; write it like 1200bps");
   }
 
@@ -89,7 +89,7 @@ public final class LinkTexts {
   }
 
   static Decoded<Integer> airtime(String text, int percentMax) {
-    return ValueReader.whole(text.replaceFirst(ValueReader.PER_CENT + "$", ""), 1, percentMax);
+    return ValueReader.integer(text.replaceFirst(ValueReader.PER_CENT + "$", ""), 1, percentMax);
   }
 
   /**
@@ -116,7 +116,7 @@ public final class LinkTexts {
     }
     return new Decoded.Rejected<>(
         "must be true, false or a monthly budget, not "
-            + Wording.shown(text)
+            + Wording.quote(text)
             + "; write it like 50MB a month, 50MB/month or 1.5GB");
   }
 
@@ -178,7 +178,7 @@ public final class LinkTexts {
     if (path.startsWith("//") && PERCENT_ENCODED.matcher(path).find()) {
       return new Decoded.Rejected<>(
           "must be written without percent-encoding, not "
-              + Wording.shown(path)
+              + Wording.quote(path)
               + "; write file:/DIR");
     }
     return Decoding.map(

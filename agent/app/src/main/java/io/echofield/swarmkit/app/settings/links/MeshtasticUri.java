@@ -44,7 +44,8 @@ final class MeshtasticUri {
     int frameBytes =
         link.parse(
                 LinkOptions.FRAME_BYTES.name(),
-                text -> ValueReader.whole(text, LinkLimits.FRAME_BYTES_MIN, Modem.FRAME_BYTES_MAX))
+                text ->
+                    ValueReader.integer(text, LinkLimits.FRAME_BYTES_MIN, Modem.FRAME_BYTES_MAX))
             .orElse(MqttLinkSetting.Radio.FRAME_BYTES_DEFAULT);
     OptionalInt airtime =
         link.parse(LinkOptions.AIRTIME.name(), text -> LinkTexts.airtime(text, AIRTIME_PERCENT_MAX))
@@ -74,7 +75,7 @@ final class MeshtasticUri {
     }
     return new Decoded.Rejected<>(
         "must be usb, a serial port or the radio's address, not "
-            + Wording.shown(text)
+            + Wording.quote(text)
             + "; write it like usb, /dev/ttyACM0 or 192.0.2.30");
   }
 
@@ -84,7 +85,7 @@ final class MeshtasticUri {
         ? new Decoded.Accepted<>(text)
         : new Decoded.Rejected<>(
             "must be the name of a channel of the radio, at most 11 bytes, not "
-                + Wording.shown(text)
+                + Wording.quote(text)
                 + "; write it as the radio's app shows it");
   }
 }

@@ -126,7 +126,7 @@ record MqttUri(
   private static Decoded<MqttUri> invalidAddress(String text) {
     return new Decoded.Rejected<>(
         "must be an address of a broker"
-            + (text.contains("@") ? "" : ", not " + Wording.shown(text))
+            + (text.contains("@") ? "" : ", not " + Wording.quote(text))
             + "; write it like mqtt://192.0.2.7:1883");
   }
 }

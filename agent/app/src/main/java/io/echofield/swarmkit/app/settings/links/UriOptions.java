@@ -34,12 +34,12 @@ record UriOptions(
     Map<String, String> values = new TreeMap<>();
     Optional<String> userName;
     try {
-      userName = Optional.ofNullable(user).map(UrlOptions::decoded);
+      userName = Optional.ofNullable(user).map(UrlOptions::decode);
       for (String option : (query == null ? "" : query).split("&", -1)) {
         if (!option.isEmpty()) {
           String[] words = option.split("=", 2);
           values.put(
-              UrlOptions.decoded(words[0]), words.length == 1 ? "" : UrlOptions.decoded(words[1]));
+              UrlOptions.decode(words[0]), words.length == 1 ? "" : UrlOptions.decode(words[1]));
         }
       }
     } catch (IllegalArgumentException e) {
@@ -62,7 +62,7 @@ record UriOptions(
         .map(
             option ->
                 "unknown option "
-                    + Wording.shown(option)
+                    + Wording.quote(option)
                     + "; the nearest known one is `"
                     + Wording.nearest(option, known).orElseThrow()
                     + "`");

@@ -137,9 +137,10 @@ final class ActionReader {
   private boolean readPlaceholders() {
     Optional<CommandLine> command =
         Optional.ofNullable(fixed.get("command"))
-            .flatMap(text -> CommandLine.read(text).fold(Optional::of, reason -> Optional.empty()));
+            .flatMap(
+                text -> CommandLine.parse(text).fold(Optional::of, reason -> Optional.empty()));
     boolean valid = true;
-    for (String placeholder : command.map(CommandLine::places).orElse(new TreeSet<>())) {
+    for (String placeholder : command.map(CommandLine::placeholders).orElse(new TreeSet<>())) {
       if (section.entry(placeholder).isEmpty()) {
         section.reportError(
             section.origin(),
@@ -149,7 +150,7 @@ final class ActionReader {
                 + ": {one_of: [a, b]}");
         valid = false;
       } else {
-        boolean inPath = command.orElseThrow().placesInPaths().contains(placeholder);
+        boolean inPath = command.orElseThrow().placeholdersInPaths().contains(placeholder);
         valid &= readParameter(placeholder, placeholder, new HandlerForm.Placeholder(inPath));
       }
     }
@@ -160,16 +161,16 @@ final class ActionReader {
     return form.fault(text)
         .<Decoded<String>>map(
             fault ->
-                new Decoded.Rejected<>(fault + ", not " + Wording.shown(text) + "; correct it"))
+                new Decoded.Rejected<>(fault + ", not " + Wording.quote(text) + "; correct it"))
         .orElseGet(() -> new Decoded.Accepted<>(form.canonical(text)));
   }
 
   private Optional<Parameter> readVariable(
       String name, String key, HandlerForm.Form form, Section constraints) {
-    Optional<String> min = constraints.parse("min", ValueReader::someText);
-    Optional<String> max = constraints.parse("max", ValueReader::someText);
+    Optional<String> min = constraints.parse("min", ValueReader::nonBlank);
+    Optional<String> max = constraints.parse("max", ValueReader::nonBlank);
     Optional<SourcedValue<String>> defaultValue =
-        constraints.value("default", ValueReader::someText);
+        constraints.value("default", ValueReader::nonBlank);
     Optional<SourcedValue<List<Yaml>>> choices = constraints.items("one_of", CHOICES_MAX);
     constraints.requireValue("one_of");
     String help = help(constraints);

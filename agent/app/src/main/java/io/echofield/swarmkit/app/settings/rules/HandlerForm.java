@@ -45,10 +45,10 @@ record HandlerForm(
 
   /** The absolute path of a program, with arguments. */
   private static final Form PROGRAM =
-      new Choice(value -> CommandLine.read(value).fold(good -> Optional.empty(), Optional::of));
+      new Choice(value -> CommandLine.parse(value).fold(good -> Optional.empty(), Optional::of));
 
   /** An MQTT topic outside the swarm's own; {@code SettingsResolver} checks that. */
-  private static final Form TOPIC = new Choice(value -> AlertTopic.fault(value.strip()));
+  private static final Form TOPIC = new Choice(value -> AlertTopic.validate(value.strip()));
 
   private static final HandlerForm CLEAN_DIRECTORY =
       of(

@@ -105,7 +105,7 @@ public final class RemediationReader {
         section.reportError(
             entry.at(),
             "remediation.actions: a name must be 1 to 32 characters of a-z, 0-9 and - (not first), not "
-                + Wording.shown(name)
+                + Wording.quote(name)
                 + "; rename it");
       } else if (RESERVED_NAMES.contains(name)) {
         section.reportError(
@@ -136,6 +136,6 @@ public final class RemediationReader {
   }
 
   private static Decoded<String> handler(String text) {
-    return Decoding.map(ValueReader.word(text, HandlerForm.BY_HANDLER), form -> text);
+    return Decoding.map(ValueReader.keyword(text, HandlerForm.BY_HANDLER), form -> text);
   }
 }

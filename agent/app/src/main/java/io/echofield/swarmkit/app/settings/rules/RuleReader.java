@@ -36,7 +36,7 @@ import java.util.regex.Pattern;
 final class RuleReader {
   private static final Pattern LIMIT = Pattern.compile("([0-9]{1,3})\\s+(?:per|in|an?)\\s+(.+)");
   private static final Map<String, RemedyMode> MODES =
-      ValueReader.words(RemedyMode.class, RemedyMode::word);
+      ValueReader.keywords(RemedyMode.class, RemedyMode::word);
   private static final Map<String, String> DURATION_BY_WORD =
       Map.of("minute", "1m", "hour", "1h", "day", "1d", "week", "7d");
 
@@ -103,7 +103,7 @@ final class RuleReader {
       }
     }
     Optional<SourcedValue<RemedyMode>> mode =
-        section.value("mode", text -> ValueReader.word(text, MODES));
+        section.value("mode", text -> ValueReader.keyword(text, MODES));
     section.finish();
     if (terms.isEmpty() || steps.isEmpty()) {
       return Optional.empty();
@@ -179,7 +179,7 @@ final class RuleReader {
       return new Decoded.Accepted<>(new ActionName(text));
     } else if (action == null) {
       return new Decoded.Rejected<>(
-          "no action " + Wording.shown(text) + "; " + suggestAction(text));
+          "no action " + Wording.quote(text) + "; " + suggestAction(text));
     }
     Optional<Parameter> unbound = action.flatMap(InlineAction::withoutDefault);
     return unbound.isEmpty()
@@ -188,7 +188,7 @@ final class RuleReader {
             "a rule cannot pass `"
                 + unbound.get().name()
                 + "` to "
-                + Wording.shown(text)
+                + Wording.quote(text)
                 + "; define an action with handler "
                 + action.get().handler()
                 + " where it is fixed or has a default");
@@ -201,7 +201,7 @@ final class RuleReader {
     }
     Set<String> all = new TreeSet<>(actionByName.keySet());
     HandlerForm.BY_HANDLER.keySet().stream().filter(InlineAction::isBareAction).forEach(all::add);
-    return Wording.misspelt(text, all)
+    return Wording.correctionFor(text, all)
         .map(name -> "the nearest is `" + name + "`")
         .orElseGet(() -> "known actions: " + String.join(", ", all));
   }
@@ -250,6 +250,6 @@ final class RuleReader {
       }
     }
     return new Decoded.Rejected<>(
-        "not a limit: " + Wording.shown(text) + "; write `3 per hour` or `1 in 6h`");
+        "not a limit: " + Wording.quote(text) + "; write `3 per hour` or `1 in 6h`");
   }
 }

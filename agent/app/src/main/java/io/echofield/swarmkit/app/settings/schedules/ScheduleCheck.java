@@ -173,8 +173,8 @@ public final class ScheduleCheck {
     RemedyMode mode = settings.remediation().mode();
     if (action.isEmpty() && Orders.isBuiltIn(schedule.action().text())) {
       return refusal(schedule, List.of()).map("will fail: "::concat);
-    } else if (action.isEmpty() && catalog.orders().fault(schedule.action()).isPresent()) {
-      return catalog.orders().fault(schedule.action()).map("will fail: "::concat);
+    } else if (action.isEmpty() && catalog.orders().scriptError(schedule.action()).isPresent()) {
+      return catalog.orders().scriptError(schedule.action()).map("will fail: "::concat);
     } else if (action.isEmpty()) {
       List<String> known = catalog.actions().stream().map(each -> each.name().text()).toList();
       Path folder = settings.remediation().orders().scripts(settings.dataDir());
@@ -182,7 +182,7 @@ public final class ScheduleCheck {
           "will fail: this machine has no script or action "
               + schedule.action()
               + "; "
-              + Wording.misspelt(schedule.action().text(), known)
+              + Wording.correctionFor(schedule.action().text(), known)
                   .map(name -> "the nearest is " + name)
                   .orElse("put the script into " + folder));
     } else if (mode == RemedyMode.OFF) {

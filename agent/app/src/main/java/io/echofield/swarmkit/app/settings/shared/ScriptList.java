@@ -89,7 +89,7 @@ public final class ScriptList {
                 .anyMatch(action -> action.name().text().equals(name));
     if (!ActionName.isLegal(name)) {
       return new Decoded.Rejected<>(
-          Wording.shown(stem(path))
+          Wording.quote(stem(path))
               + " is not a valid action name: up to 32 letters a-z, digits, - and _; rename"
               + " the file");
     }

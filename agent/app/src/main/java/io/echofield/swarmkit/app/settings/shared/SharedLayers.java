@@ -441,7 +441,7 @@ public final class SharedLayers {
                       "it restarts "
                           + name
                           + "; "
-                          + ManagedUnits.danger(name, "")
+                          + ManagedUnits.dangerReason(name, "")
                               .orElseGet(() -> recordMissingGrant("repairs=" + name)));
       case CleanDirectoryHandler.NAME -> requireProgramConsent("deletes files");
       case PowerHandler.REBOOT, PowerHandler.POWEROFF ->
@@ -570,7 +570,7 @@ public final class SharedLayers {
     if (others.stream().allMatch(OwnServices::isPlainRestart)) {
       others.stream()
           .map(restart -> restart.fixed().get("service"))
-          .filter(service -> ManagedUnits.danger(service, "").isEmpty())
+          .filter(service -> ManagedUnits.dangerReason(service, "").isEmpty())
           .forEach(service -> missingGrants.add("repairs=" + service));
     }
     return !changes.isEmpty() && others.isEmpty();

@@ -122,9 +122,9 @@ public record StoredSettings(
   private static StoredSettings read(Section root) {
     Optional<NodeId> name = root.parse(NAME, ValueReader::nodeId);
     Optional<String> topicRoot =
-        root.parse(TOPIC_ROOT, text -> ValueReader.level(text, Bounds.TOPIC_ROOT_CHARACTERS));
+        root.parse(TOPIC_ROOT, text -> ValueReader.topicLevel(text, Bounds.TOPIC_ROOT_CHARACTERS));
     Optional<String> cell =
-        root.parse(CELL, text -> ValueReader.level(text, Bounds.CELL_CHARACTERS));
+        root.parse(CELL, text -> ValueReader.topicLevel(text, Bounds.CELL_CHARACTERS));
     Optional<HostPort> broker = root.parse(BROKER, HostPort::parse);
     List<String> links = readStrings(root, LINKS);
     List<String> inboxes = readStrings(root, INBOXES);
@@ -135,7 +135,7 @@ public record StoredSettings(
   private static List<String> readStrings(Section root, String key) {
     List<String> texts = new ArrayList<>();
     for (Yaml each : root.items(key, Bounds.LINKS_MAX).map(SourcedValue::value).orElse(List.of())) {
-      root.value(key, each, ValueReader::someText).ifPresent(text -> texts.add(text.value()));
+      root.value(key, each, ValueReader::nonBlank).ifPresent(text -> texts.add(text.value()));
     }
     return texts;
   }

@@ -19,7 +19,7 @@ public final class AddressReader {
   static Decoded<String> loopback(String text) {
     if (!HostPort.isLoopback(text)) {
       return ValueReader.refused(
-          "a loopback address in this version, not " + Wording.shown(text), "write 127.0.0.1");
+          "a loopback address in this version, not " + Wording.quote(text), "write 127.0.0.1");
     }
     return new Decoded.Accepted<>(text);
   }
@@ -31,7 +31,7 @@ public final class AddressReader {
   static Decoded<String> ownAddress(String text) {
     if (!HostPort.isLoopback(text) && !IP_LITERAL.matcher(text).matches()) {
       return ValueReader.refused(
-          "an address of this machine, not " + Wording.shown(text),
+          "an address of this machine, not " + Wording.quote(text),
           "write 127.0.0.1, or 0.0.0.0 to let other machines in");
     }
     return new Decoded.Accepted<>(text);

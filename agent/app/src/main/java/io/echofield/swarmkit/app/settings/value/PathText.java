@@ -125,6 +125,6 @@ public final class PathText {
 
   private static Decoded<Path> reject(String expected, String text, String advice) {
     return new Decoded.Rejected<>(
-        "must be " + expected + ", not " + Wording.shown(text) + "; " + advice);
+        "must be " + expected + ", not " + Wording.quote(text) + "; " + advice);
   }
 }

@@ -68,9 +68,12 @@ public class SettingKey<T> {
       text(
           "topic_root",
           Settings.TOPIC_ROOT_DEFAULT,
-          text -> ValueReader.level(text, Bounds.TOPIC_ROOT_CHARACTERS));
+          text -> ValueReader.topicLevel(text, Bounds.TOPIC_ROOT_CHARACTERS));
   public static final Value<String> CELL =
-      text("cell", Settings.CELL_DEFAULT, text -> ValueReader.level(text, Bounds.CELL_CHARACTERS));
+      text(
+          "cell",
+          Settings.CELL_DEFAULT,
+          text -> ValueReader.topicLevel(text, Bounds.CELL_CHARACTERS));
   public static final Value<Boolean> BROKER_ENABLED = bool("broker.enabled", false);
   public static final Value<String> BROKER_BIND =
       text("broker.bind", "127.0.0.1", AddressReader::ownAddress);
@@ -352,7 +355,7 @@ public class SettingKey<T> {
   /** Declares a port setting whose default, 0, means any free port. */
   private static Value<Integer> port(String name) {
     return withDefault(
-        name, 0, text -> ValueReader.whole(text, 0, HostPort.PORT_MAX), String::valueOf);
+        name, 0, text -> ValueReader.integer(text, 0, HostPort.PORT_MAX), String::valueOf);
   }
 
   private static Value<Long> interval(String name, long defaultMillis) {
@@ -368,14 +371,15 @@ public class SettingKey<T> {
   /** Declares a setting whose value is the keyword of an enum constant. */
   private static <E extends Enum<E>> Value<E> keyword(
       String name, E defaultValue, Function<E, String> wordOf) {
-    Map<String, E> words = ValueReader.words(defaultValue.getDeclaringClass(), wordOf);
-    return withDefault(name, defaultValue, text -> ValueReader.word(text, words), wordOf);
+    Map<String, E> words = ValueReader.keywords(defaultValue.getDeclaringClass(), wordOf);
+    return withDefault(name, defaultValue, text -> ValueReader.keyword(text, words), wordOf);
   }
 
   /** Parses a log level, ignoring case. Accepts {@code warning} as an alias of {@code warn}. */
   private static Decoded<LogLevel> logLevel(String text) {
     String word = text.toLowerCase(Locale.ROOT);
-    return ValueReader.word(
-        word.equals("warning") ? "warn" : word, ValueReader.words(LogLevel.class, LogLevel::word));
+    return ValueReader.keyword(
+        word.equals("warning") ? "warn" : word,
+        ValueReader.keywords(LogLevel.class, LogLevel::word));
   }
 }

@@ -61,7 +61,7 @@ public final class UrlReader {
 
   private static Decoded<String> validateProxy(ProxyServer proxy, String text) {
     if (!WITH_PORT.matcher(text).matches()) {
-      return new Decoded.Rejected<>("must have the port of the proxy; " + ProxyServer.FORMS);
+      return new Decoded.Rejected<>("must have the port of the proxy; " + ProxyServer.SYNTAX_HINT);
     }
     return proxy.password().isEmpty()
         ? new Decoded.Accepted<>(proxy.toString())

@@ -67,7 +67,7 @@ final class KeyAdvice {
   record MissingSpace(String key, String value) {
     /** Returns advice that shows the corrected text. */
     String advice() {
-      return "add a space after the colon: " + Wording.shown(key + ": " + value);
+      return "add a space after the colon: " + Wording.quote(key + ": " + value);
     }
   }
 
@@ -106,7 +106,7 @@ final class KeyAdvice {
     String key = entry.key();
     return findMissingSpace(key)
         .map(MissingSpace::advice)
-        .or(() -> Wording.misspelt(key, known).map(other -> suggestKey(path, key, other)))
+        .or(() -> Wording.correctionFor(key, known).map(other -> suggestKey(path, key, other)))
         .or(() -> splitValueAdvice(mapping, entry, known, isList))
         .or(() -> wrongSectionAdvice(path, key))
         .or(() -> indentAdvice(path, mapping, entry))
@@ -152,9 +152,9 @@ final class KeyAdvice {
     return Optional.of(
         isList.test(before.key())
             ? "a list needs brackets: "
-                + Wording.shown(before.key() + ": [" + String.join(", ", pieces) + "]")
+                + Wording.quote(before.key() + ": [" + String.join(", ", pieces) + "]")
             : "a value with a comma needs quotes: "
-                + Wording.shown(before.key() + ": \"" + value.text() + ",...\""));
+                + Wording.quote(before.key() + ": \"" + value.text() + ",...\""));
   }
 
   private static boolean hasNoValue(Yaml.Entry entry) {

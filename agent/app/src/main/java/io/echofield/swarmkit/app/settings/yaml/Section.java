@@ -219,7 +219,7 @@ public final class Section {
             isLarge()
                 ? "remove it"
                 : KeyAdvice.forUnknownKey(path, mapping, entry, knownKeys, listKeys::contains);
-        reportError(entry.at(), "unknown key " + Wording.shown(path + entry.key()) + "; " + advice);
+        reportError(entry.at(), "unknown key " + Wording.quote(path + entry.key()) + "; " + advice);
       }
     }
   }

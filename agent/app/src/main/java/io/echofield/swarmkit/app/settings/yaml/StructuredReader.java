@@ -53,7 +53,7 @@ public final class StructuredReader implements SettingItem {
     value
         .map(setting.itemName())
         .filter(earlier.stream().map(setting.itemName()).toList()::contains)
-        .ifPresent(name -> fault(Wording.shown(name) + " appears twice; remove one"));
+        .ifPresent(name -> reportError(Wording.quote(name) + " appears twice; remove one"));
     return value;
   }
 
@@ -76,7 +76,7 @@ public final class StructuredReader implements SettingItem {
   }
 
   @Override
-  public Optional<List<String>> keysBelow(String key) {
+  public Optional<List<String>> childKeys(String key) {
     return item.entry(key).map(Yaml.Entry::value).orElse(null) instanceof Yaml.Mapping below
         ? Optional.of(below.entries().stream().map(Yaml.Entry::key).toList())
         : Optional.empty();
@@ -91,7 +91,7 @@ public final class StructuredReader implements SettingItem {
     SortedMap<String, T> pairs = new TreeMap<>();
     List<Yaml.Entry> entries = item.section(key).map(Section::entries).orElse(List.of());
     if (entries.size() > itemsMax) {
-      fault(key, "more than " + itemsMax + "; remove some");
+      reportError(key, "more than " + itemsMax + "; remove some");
     }
     for (Yaml.Entry each : entries) {
       if (names.apply(each.key()) instanceof Decoded.Rejected<String> rejected) {
@@ -104,12 +104,12 @@ public final class StructuredReader implements SettingItem {
   }
 
   @Override
-  public void fault(String reason) {
+  public void reportError(String reason) {
     item.reportError(item.origin(), item.name() + ": " + reason);
   }
 
   @Override
-  public void fault(String key, String reason) {
+  public void reportError(String key, String reason) {
     item.reportError(
         item.entry(key).map(entry -> entry.value().at()).orElse(item.origin()),
         item.name(key) + ": " + reason);

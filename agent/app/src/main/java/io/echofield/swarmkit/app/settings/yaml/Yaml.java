@@ -15,7 +15,7 @@ public sealed interface Yaml {
   record Scalar(Origin at, String text) implements Yaml {
     @Override
     public String describe() {
-      return Wording.shown(text);
+      return Wording.quote(text);
     }
   }
 

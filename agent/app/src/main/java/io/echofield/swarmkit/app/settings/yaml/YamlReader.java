@@ -140,7 +140,7 @@ public final class YamlReader {
       if (missingSpace.isPresent()) {
         Origin position = Origin.file(errorOrigin.source(), line, begin + 1);
         faults.add(
-            position, Wording.shown(content) + " has no value; " + missingSpace.get().advice());
+            position, Wording.quote(content) + " has no value; " + missingSpace.get().advice());
         reported = true;
       } else if (!content.isEmpty() && line != errorOrigin.line()) {
         break;
@@ -197,7 +197,7 @@ public final class YamlReader {
     Yaml target = nodeByAnchor.get(name);
     if (target == null) {
       faults.add(
-          originOf(alias), "no anchor " + Wording.shown(name) + " before this alias; write it out");
+          originOf(alias), "no anchor " + Wording.quote(name) + " before this alias; write it out");
       return new Yaml.Nothing(originOf(alias));
     }
     return target;
@@ -212,7 +212,7 @@ public final class YamlReader {
       faults.markExplained(originOf(event));
       faults.tolerate(
           originOf(event),
-          Wording.shown(text)
+          Wording.quote(text)
               + " begins with a typographic quote, which YAML does not treat as a quote;"
               + " write a straight one");
     }
@@ -266,7 +266,7 @@ public final class YamlReader {
         } else {
           faults.add(
               position,
-              Wording.shown(name.text())
+              Wording.quote(name.text())
                   + " appears twice, first in line "
                   + first.line()
                   + (value instanceof Yaml.Mapping
@@ -294,7 +294,7 @@ public final class YamlReader {
         text ->
             faults.add(
                 originOf(event),
-                "tags like " + Wording.shown(text) + " are not supported; remove it"));
+                "tags like " + Wording.quote(text) + " are not supported; remove it"));
   }
 
   private Origin originOf(Event event) {

@@ -44,7 +44,7 @@ final class JoinClientTest {
       })
   void aRefusedCodeIsNoFaultOfTheNetwork(String denial, String said) {
     LinkStatusRecorder base = new LinkStatusRecorder(new LinkName("inviter"), "mqtt", "base");
-    base.enter(State.DOWN, "no answer in time", "");
+    base.setState(State.DOWN, "no answer in time", "");
     Map<String, String> denials = denial == null ? Map.of() : Map.of("base", denial);
 
     assertThat(JoinClient.noAnswerError(List.of(base.status()), denials, false, 90_000))
@@ -54,7 +54,7 @@ final class JoinClientTest {
   @Test
   void silenceOnAWorkingLinkSuggestsThatTheInviterLacksThatLink() {
     LinkStatusRecorder hub = new LinkStatusRecorder(new LinkName("hub"), "mqtt", "mqtt://hub:1883");
-    hub.enter(State.UP, "", "");
+    hub.setState(State.UP, "", "");
     AgentException silence =
         JoinClient.noAnswerError(List.of(hub.status()), Map.of(), true, 90_000);
     assertThat(silence)
@@ -104,7 +104,7 @@ final class JoinClientTest {
     @Override
     public void start(LinkHello hello, LinkEvents listener) {
       events = listener;
-      recorder.enter(State.UP, "", "");
+      recorder.setState(State.UP, "", "");
       events.up();
     }
 
@@ -119,13 +119,13 @@ final class JoinClientTest {
               joiner,
               EnrolMessage.Grant.refused("any answer", ""),
               new SecureRandom());
-      recorder.enter(State.DOWN, "closed by the broker", "");
+      recorder.setState(State.DOWN, "closed by the broker", "");
       return events.received(new Incoming(Channel.SYNC, Optional.empty(), false, answer));
     }
 
     @Override
     public void stop(long graceMillis) {
-      recorder.stopped();
+      recorder.markStopped();
     }
   }
 }

@@ -28,7 +28,7 @@ class SwarmMoveTest {
   @BeforeEach
   void aMember() throws IOException {
     folders = new NodeFolders(root.resolve("node"));
-    PrivateText.folder(folders.keys());
+    PrivateText.ensureFolder(folders.keys());
     write("keys/node.key", "mine");
     write("keys/swarm.key", "old");
     write("keys/authority.key", "old");
@@ -104,7 +104,7 @@ class SwarmMoveTest {
       Path node = root.resolve("crash-" + done);
       copy(folders.root(), node);
       fresh(new NodeFolders(node.resolve("entering")));
-      PrivateText.folder(node.resolve("entering/past/keys"));
+      PrivateText.ensureFolder(node.resolve("entering/past/keys"));
       for (String[] move : java.util.Arrays.copyOf(MOVES, done)) {
         Files.move(node.resolve(move[0]), node.resolve(move[1]));
       }
@@ -134,7 +134,7 @@ class SwarmMoveTest {
 
   private static void fresh(NodeFolders fresh) {
     try {
-      PrivateText.folder(fresh.keys());
+      PrivateText.ensureFolder(fresh.keys());
       Files.writeString(fresh.keys().resolve("swarm.key"), "new");
       Files.writeString(fresh.storedSettings(), "new");
       Files.writeString(fresh.joinTimeFile(), "1");
@@ -168,7 +168,7 @@ class SwarmMoveTest {
   }
 
   private static void copy(Path from, Path to) throws IOException {
-    PrivateText.folder(to.resolve("keys"));
+    PrivateText.ensureFolder(to.resolve("keys"));
     for (Map.Entry<String, String> file : files(from).entrySet()) {
       Path copy = to.resolve(file.getKey());
       Files.createDirectories(copy.getParent());

@@ -97,7 +97,7 @@ class NodeKeyFileTest {
 
   @Test
   void aHalfWrittenFileOfAKilledRunIsNoObstacle() throws Exception {
-    PrivateFiles.folder(folder);
+    PrivateFiles.ensureFolder(folder);
     Files.writeString(folder.resolve(NodeKeyFile.NAME + ".new"), "half");
     NodeKeyFile.loadOrCreate(folder, new Random(1));
     assertThat(folder.resolve(NodeKeyFile.NAME + ".new")).doesNotExist();

@@ -54,7 +54,7 @@ class SwarmKeysTest {
     codec = new EntryWire(hash);
     book = book(base);
     merge(swarm.roster());
-    PrivateFiles.folder(temporary.resolve("keys"));
+    PrivateFiles.ensureFolder(temporary.resolve("keys"));
     swarm.saveAuthorityKey(temporary.resolve("keys"));
     authority = NewSwarm.authority(temporary.resolve("keys")).orElseThrow();
   }
@@ -89,13 +89,13 @@ class SwarmKeysTest {
   @Shows("K-5")
   void theOldKeyIsNotUsedOnceAnyNodeSendsWithTheNewOne() throws Exception {
     SwarmKeys keys = keys(base);
-    keys.acceptedHeard();
+    keys.onAcceptedKeyUsed();
     Bytes old = keys.get().current();
     assertThat(keys.switchIfDue(0)).isFalse();
     merge(composer(5).compose(start(keys), RosterChange.rotate(), NOW));
     assertThat(keys.updateFrom(book, 10_000)).isTrue();
     Bytes next = keys.get().accepted().get(0);
-    keys.acceptedHeard();
+    keys.onAcceptedKeyUsed();
     assertThat(keys.get()).isEqualTo(new FrameKeys(next, List.of(), List.of(old)));
     assertThat(keys.switchIfDue(10_001)).isTrue();
     assertThat(keys.get()).isEqualTo(new FrameKeys(next, List.of(), List.of(old)));
@@ -108,7 +108,7 @@ class SwarmKeysTest {
     Bytes first = swarm.credentials().frameKey();
     assertThat(keys(van).get().encrypted()).isFalse();
     change(RosterChange.encryption());
-    assertThat(keys(van).get()).as("the key stays").isEqualTo(FrameKeys.of(first).encrypting());
+    assertThat(keys(van).get()).as("the key stays").isEqualTo(FrameKeys.of(first).withEncryption());
     change(RosterChange.rotate());
     Bytes second = keys(base).get().current();
     change(RosterChange.remove(List.of(new RosterItem.Revoke(van.author(), List.of()))));

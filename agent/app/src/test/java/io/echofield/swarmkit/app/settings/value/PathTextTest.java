@@ -80,6 +80,6 @@ class PathTextTest {
       })
   void unexpandedOrForeignPathsAreRefused(String text, String cause) {
     String reason = PathText.read(text, BASE, HOME).fold(Path::toString, why -> why);
-    assertThat(reason).startsWith("must be ").contains(cause, Wording.shown(text) + "; ");
+    assertThat(reason).startsWith("must be ").contains(cause, Wording.quote(text) + "; ");
   }
 }

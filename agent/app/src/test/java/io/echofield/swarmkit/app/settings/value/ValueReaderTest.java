@@ -162,17 +162,19 @@ class ValueReaderTest {
     Map<String, String> modes = new LinkedHashMap<>();
     List.of("off", "dry-run", "auto").forEach(word -> modes.put(word, word));
     String read =
-        ValueReader.word(text, modes).fold(word -> word, reason -> reason.replaceAll(".*; ", ""));
+        ValueReader.keyword(text, modes)
+            .fold(word -> word, reason -> reason.replaceAll(".*; ", ""));
     assertThat(read).isEqualTo(meant);
   }
 
   @Test
   void theWordNoMeansNoneWhereNoneIsAllowed() {
     Map<String, Integer> words = Map.of("health", 1, "none", 0);
-    assertThat(ValueReader.word("False", words).<Object>fold(good -> good, reason -> reason))
+    assertThat(ValueReader.keyword("False", words).<Object>fold(good -> good, reason -> reason))
         .isEqualTo(0);
     assertThat(
-            ValueReader.word("no", Map.of("note", 1)).<Object>fold(good -> good, reason -> reason))
+            ValueReader.keyword("no", Map.of("note", 1))
+                .<Object>fold(good -> good, reason -> reason))
         .isEqualTo("must be one of note, not `no`; write one of these words");
   }
 
@@ -184,7 +186,7 @@ class ValueReaderTest {
 
   @Test
   void aTextOfTheUserIsShownInOneShortLine() {
-    assertThat(Wording.shown("a\nb\u001b[31m")).isEqualTo("`a?b?[31m`");
-    assertThat(Wording.shown("x".repeat(100))).isEqualTo("`" + "x".repeat(60) + "...`");
+    assertThat(Wording.quote("a\nb\u001b[31m")).isEqualTo("`a?b?[31m`");
+    assertThat(Wording.quote("x".repeat(100))).isEqualTo("`" + "x".repeat(60) + "...`");
   }
 }

@@ -23,8 +23,8 @@ class StructuredReaderTest {
   private final Faults faults = new Faults();
 
   private static Optional<Tank> tank(SettingItem item, List<Tank> earlier) {
-    List<Integer> marks = item.values("marks", 3, text -> ValueReader.whole(text, 0, 9));
-    return item.required("name", ValueReader::someText, "write name: north")
+    List<Integer> marks = item.values("marks", 3, text -> ValueReader.integer(text, 0, 9));
+    return item.required("name", ValueReader::nonBlank, "write name: north")
         .map(name -> new Tank(name, marks));
   }
 

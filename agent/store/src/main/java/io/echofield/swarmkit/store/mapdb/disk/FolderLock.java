@@ -97,12 +97,12 @@ public final class FolderLock implements AutoCloseable {
    * @throws StoreException with the mount point
    */
   public static void requireDisk(Path folder) throws StoreException {
-    Optional<FolderDisk.Missing> missing = new FolderDisk(folder).missing();
+    Optional<FolderDisk.MissingDisk> missing = new FolderDisk(folder).findMissingDisk();
     if (missing.isPresent()) {
       throw new StoreException(
           StoreException.Reason.NOT_WRITABLE,
           "cannot use the data folder %s: %s; %s"
-              .formatted(folder, missing.get().reason(), missing.get().next()));
+              .formatted(folder, missing.get().reason(), missing.get().advice()));
     }
   }
 

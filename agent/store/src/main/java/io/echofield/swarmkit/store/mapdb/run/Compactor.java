@@ -211,7 +211,7 @@ public final class Compactor {
       protected Cell computeNext() {
         while (cells.hasNext()) {
           Cell cell = cells.next();
-          progress.at("merging runs", ++taken, total);
+          progress.report("merging runs", ++taken, total);
           if (!withoutRemoved || !cell.removed()) {
             return cell;
           }

@@ -51,7 +51,7 @@ final class EntriesCheck {
         checkIndexed(stored);
       }
       after = page.get(page.size() - 1).arrival();
-      progress.at("checking entries", after, lastArrival);
+      progress.report("checking entries", after, lastArrival);
       page = page(after);
     }
     return ofTasks;

@@ -60,7 +60,7 @@ final class LiveCheck {
                   sum = sum.plus(id);
                   count++;
                 }
-                progress.at("checking tasks", Math.min(seen, all), all);
+                progress.report("checking tasks", Math.min(seen, all), all);
               }
               return new LiveDigest(count, sum);
             });

@@ -91,7 +91,7 @@ final class LogsCheck {
           check(state.log(), proof.get(), chain);
         }
       }
-      progress.at("checking logs", entries, all);
+      progress.report("checking logs", entries, all);
       next = page.get(page.size() - 1).entry().seq() + 1;
       page = page(state.log(), next);
     }

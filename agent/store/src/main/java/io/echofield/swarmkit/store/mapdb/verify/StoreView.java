@@ -208,7 +208,7 @@ public final class StoreView implements AutoCloseable {
       List<BatchRange> sealed = files.sealed();
       for (int i = 0; i < sealed.size(); i++) {
         BatchRange span = sealed.get(i);
-        progress.at("checking runs", i, sealed.size());
+        progress.report("checking runs", i, sealed.size());
         if (span.first() < next) {
           continue; // This run is covered by a merged one.
         }
@@ -260,7 +260,7 @@ public final class StoreView implements AutoCloseable {
         Path segment = segments.get(i);
         boolean last = i == segments.size() - 1;
         long end = last ? Long.MAX_VALUE : Journal.firstBatchOf(segments.get(i + 1));
-        progress.at("reading the journal", i, segments.size());
+        progress.report("reading the journal", i, segments.size());
         segment(segment, end, tables);
       }
     }

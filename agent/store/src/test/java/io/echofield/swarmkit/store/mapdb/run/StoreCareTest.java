@@ -322,7 +322,7 @@ final class StoreCareTest {
       writeUntilRuns(store, 2);
       write(store, 3);
       assertThat(store.bufferBytes()).isPositive();
-      NodeStore.Compacted unused = store.compact();
+      NodeStore.CompactionResult unused = store.compact();
       assertThat(store.bufferBytes()).isZero();
     }
   }
@@ -333,7 +333,7 @@ final class StoreCareTest {
       store.open();
       writeUntilRuns(store, Tiers.WIDTH - 1);
       Restored before = store.restored();
-      NodeStore.Compacted compacted = store.compact();
+      NodeStore.CompactionResult compacted = store.compact();
       assertThat(compacted.bytesAfter()).isLessThan(compacted.bytesBefore() / 2);
       assertThat(Disk.real().list(root.resolve("store/runs"), ".db")).hasSize(1);
       NodeStoreContract.assertSame(store.restored(), before);

@@ -128,7 +128,7 @@ final class AgentProcess {
     // Record the run before opening the store, which may need the most heap. Never write below an
     // unmounted mount point.
     Path data = loaded.settings().dataDir();
-    boolean mounted = new FolderDisk(data).missing().isEmpty();
+    boolean mounted = new FolderDisk(data).findMissingDisk().isEmpty();
     if (mounted && Files.isDirectory(new NodeFolders(data).store())) {
       lastRun.begin(System.currentTimeMillis());
     }

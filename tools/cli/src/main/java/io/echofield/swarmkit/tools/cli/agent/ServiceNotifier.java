@@ -63,7 +63,7 @@ final class ServiceNotifier implements AutoCloseable {
   private final Optional<Long> keepAliveMicros;
   private final ScheduledExecutorService executor =
       new ScheduledThreadPoolExecutor(
-          1, Daemons.named("service-manager"), new ThreadPoolExecutor.DiscardPolicy());
+          1, Daemons.threadFactory("service-manager"), new ThreadPoolExecutor.DiscardPolicy());
 
   // Confined to the executor's thread.
   private boolean lastSendFailed;
@@ -121,7 +121,7 @@ final class ServiceNotifier implements AutoCloseable {
   /** Waits for pending messages and sends no more. */
   @Override
   public void close() {
-    Daemons.end(executor, MESSAGE_MILLIS_MAX);
+    Daemons.shutDown(executor, MESSAGE_MILLIS_MAX);
   }
 
   /** Queues a message. Has no effect after {@link #close}. */

@@ -173,7 +173,9 @@ final class FileImport {
     long number = MissingVolumes.volume(checked);
     String name = checked.file().getFileName().toString();
     String own = number == 1 ? "" : "." + number;
-    return checked.extent().more() && name.endsWith(own) && !BundleFiles.isInboxFile(checked.file())
+    return checked.extent().hasNextFile()
+            && name.endsWith(own)
+            && !BundleFiles.isInboxFile(checked.file())
         ? Optional.of(
             BundleFiles.volume(
                 checked.file().resolveSibling(name.substring(0, name.length() - own.length())),
@@ -208,14 +210,14 @@ final class FileImport {
     long made = checked.head().manifest().time().wallMillis();
     row.put("made", Instant.ofEpochMilli(made / 1_000 * 1_000).toString());
     row.put("volume", MissingVolumes.volume(checked));
-    row.put("good", checked.extent().whole());
+    row.put("good", checked.extent().isIntact());
     checked
         .error()
         .ifPresent(
             fault -> {
               row.put("fault", fault.reason());
               row.put("fault_byte", fault.offset());
-              row.put("good_bytes", checked.extent().goodBytes());
+              row.put("good_bytes", checked.extent().validBytes());
             });
     if (shouldImport) {
       BundleImporter.ImportResult taken = importer.take(checked);
@@ -224,7 +226,7 @@ final class FileImport {
     } else {
       row.put("entries", importer.entries(checked));
     }
-    int exit = checked.extent().whole() ? Exit.OK : Exit.FAILED;
+    int exit = checked.extent().isIntact() ? Exit.OK : Exit.FAILED;
     return new Row(exit, Optional.of(checked), row);
   }
 

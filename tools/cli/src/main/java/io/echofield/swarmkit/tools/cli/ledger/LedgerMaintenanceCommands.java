@@ -179,7 +179,7 @@ public final class LedgerMaintenanceCommands {
     private ApiAnswer compactOffline() {
       Settings settings = AgentChoice.settingsToWrite(globals);
 
-      NodeStore.Compacted compacted =
+      NodeStore.CompactionResult compacted =
           LedgerOpener.runOffline(
               globals, settings, (maintenance, line) -> maintenance.compact(line::update));
       return Documents.of("ledger.compact").with(compacted).ok();

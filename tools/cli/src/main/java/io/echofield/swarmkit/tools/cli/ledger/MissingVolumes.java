@@ -82,10 +82,13 @@ final class MissingVolumes {
         gaps.add(new Gap(export, last + 1, volume - 1, checked.get().authorName()));
       }
       last = volume;
-      ended = checked.filter(file -> file.extent().whole() && !file.extent().more()).isPresent();
+      ended =
+          checked
+              .filter(file -> file.extent().isIntact() && !file.extent().hasNextFile())
+              .isPresent();
     }
     Optional<BundleImporter.CheckedFile> end = volumes.get(last);
-    if (end.filter(file -> file.extent().more()).isPresent()) {
+    if (end.filter(file -> file.extent().hasNextFile()).isPresent()) {
       gaps.add(new Gap(export, last + 1, last + 1, end.get().authorName()));
     }
     return gaps;

@@ -26,7 +26,7 @@ public record ChecksOnce(Findings findings, SortedMap<String, String> errorByChe
   /** Runs all checks at the same time, each on its own thread, as an agent does. */
   public static ChecksOnce run(SortedMap<String, HealthCheck> checks, int timeoutMillis) {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("check"));
+    ExecutorService threads = Executors.newCachedThreadPool(Daemons.threadFactory("check"));
     SortedMap<String, Future<Findings>> running = new TreeMap<>();
     checks.forEach((name, check) -> running.put(name, threads.submit(() -> check.look(deadline))));
     Findings findings = Findings.of(List.of());

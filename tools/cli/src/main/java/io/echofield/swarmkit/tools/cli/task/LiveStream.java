@@ -47,16 +47,17 @@ final class LiveStream {
    * truncated output are stored without invalid UTF-8 bytes.
    */
   private static String remainingText(String printed, String finalOutput) {
-    int gap = finalOutput.indexOf(CommandOutput.GAP);
+    int gap = finalOutput.indexOf(CommandOutput.TRUNCATION_MARKER);
     if (finalOutput.startsWith(printed)) {
       return finalOutput.substring(printed.length());
     } else if (gap < 0) {
       return finalOutput.isEmpty() || printed.endsWith("\n") ? finalOutput : "\n" + finalOutput;
     }
-    String end = finalOutput.substring(gap + CommandOutput.GAP.length());
+    String end = finalOutput.substring(gap + CommandOutput.TRUNCATION_MARKER.length());
     String last = printed.substring(Math.max(0, printed.length() - OVERLAP_CHARS));
     int overlap = end.indexOf(last);
-    return CommandOutput.GAP + (overlap < 0 ? end : end.substring(overlap + last.length()));
+    return CommandOutput.TRUNCATION_MARKER
+        + (overlap < 0 ? end : end.substring(overlap + last.length()));
   }
 
   private static String text(Bytes bytes) {

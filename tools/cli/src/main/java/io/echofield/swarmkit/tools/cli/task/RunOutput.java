@@ -157,7 +157,7 @@ final class RunOutput {
 
   private CommandOutput collected() {
     if (latestOutput.stored()) {
-      return CommandOutput.read(latestOutput.text());
+      return CommandOutput.parse(latestOutput.text());
     }
     return lacksResult()
         ? CommandOutput.plain("", false)

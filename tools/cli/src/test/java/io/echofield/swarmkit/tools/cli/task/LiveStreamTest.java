@@ -39,11 +39,13 @@ class LiveStreamTest {
   @Test
   void cutOutputRepeatsNothing() {
     String whole = IntStream.range(0, 3_000).mapToObj(i -> i + "\n").collect(Collectors.joining());
-    String cut = whole.substring(0, 100) + CommandOutput.GAP + whole.substring(5_000);
+    String cut = whole.substring(0, 100) + CommandOutput.TRUNCATION_MARKER + whole.substring(5_000);
     for (int end : List.of(2_000, 9_000)) {
       assertThat(printed(whole.substring(0, end), cut, false))
           .isEqualTo(
-              whole.substring(0, end) + CommandOutput.GAP + whole.substring(Math.max(5_000, end)));
+              whole.substring(0, end)
+                  + CommandOutput.TRUNCATION_MARKER
+                  + whole.substring(Math.max(5_000, end)));
     }
   }
 

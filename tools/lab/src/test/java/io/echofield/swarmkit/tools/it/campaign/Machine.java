@@ -176,7 +176,7 @@ final class Machine {
     Files.move(image, disk());
     // The same record with the new inodes, or the node would take the kill for a restore.
     ContinuityFile continuity = ContinuityFile.of(data().resolve("continuity"), id, true);
-    continuity.keep(continuity.look().savedRecord().orElseThrow());
+    continuity.save(continuity.load().savedRecord().orElseThrow());
   }
 
   private Path freeze(Path image) {
@@ -191,7 +191,7 @@ final class Machine {
 
   /** Lets the cable lose all data. It keeps its port, which another test could take otherwise. */
   void cut() {
-    cable.orElseThrow().swallow();
+    cable.orElseThrow().blackhole();
     isCut = true;
   }
 

@@ -64,7 +64,7 @@ final class TrialFleet implements AutoCloseable {
     van.stop();
     van.backUp();
     TcpProxy cable = TcpProxy.to(port);
-    cable.limit(CABLE_BYTES_PER_SECOND);
+    cable.limitRate(CABLE_BYTES_PER_SECOND);
     van.plugIn(cable);
     van.start();
   }

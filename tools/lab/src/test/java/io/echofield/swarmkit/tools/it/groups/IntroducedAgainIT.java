@@ -33,7 +33,7 @@ class IntroducedAgainIT {
   }
 
   private static IntSupplier introduceAndCount(NodeDriver driver) {
-    driver.introduceAgain();
+    driver.reintroduce();
     return driver.query(node -> node.board().presentPeers(node.now().wallMillis()).size())::join;
   }
 }

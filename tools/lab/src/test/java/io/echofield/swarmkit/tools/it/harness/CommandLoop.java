@@ -34,7 +34,7 @@ public final class CommandLoop {
 
   /** The first argument is the port on which the test listens. */
   public static void main(String[] arguments) throws IOException, ClassNotFoundException {
-    MachineZone.follow();
+    MachineZone.followSystemZone();
     LogLines.install();
     System.setProperty("slf4j.provider", LogOfCurrentCommand.class.getName());
     // A process keeps no connection for the next command.

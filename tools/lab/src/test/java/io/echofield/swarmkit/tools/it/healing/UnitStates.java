@@ -34,7 +34,7 @@ final class UnitStates {
     int polls = 0;
     Service loop = look("loop");
     while (polls++ < POLLS_MAX
-        && (loop.life() != Service.Life.FAILING || look("late").life() != Service.Life.DOWN)) {
+        && (loop.state() != Service.State.FAILING || look("late").state() != Service.State.DOWN)) {
       // It is restarted as often.
       look("turns");
       TimeUnit.MILLISECONDS.sleep(50);
@@ -81,7 +81,7 @@ final class UnitStates {
     }
     StringBuilder line = new StringBuilder(title + ": " + said);
     for (String unit : List.of("app", "app\\x2dlog", "wall")) {
-      line.append(' ').append(look(unit).life());
+      line.append(' ').append(look(unit).state());
     }
     System.out.println(line + ", spare " + look("spare").reason());
   }
@@ -92,17 +92,17 @@ final class UnitStates {
     Process other = new ProcessBuilder("/bin/sleep", "1000").start();
     Files.writeString(OLD, other.pid() + "\n");
     print("killed", look("old"));
-    Services.Restarted restarted = services.restart("old", deadline());
+    Services.RestartResult restarted = services.restart("old", deadline());
     print("restarted", restarted.service());
     System.out.println("remark: " + restarted.remark() + ", other lives: " + other.isAlive());
   }
 
   private Service look(String name) throws IOException, InterruptedException {
-    return services.look(name, deadline()).orElseThrow();
+    return services.status(name, deadline()).orElseThrow();
   }
 
   private static void print(String name, Service service) {
-    System.out.println(name + ": " + service.life() + " " + service.reason());
+    System.out.println(name + ": " + service.state() + " " + service.reason());
   }
 
   /** Prints what a check finds that would connect to the service, and the state afterwards. */

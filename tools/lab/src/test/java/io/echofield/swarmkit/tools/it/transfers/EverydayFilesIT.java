@@ -250,7 +250,7 @@ class EverydayFilesIT {
       byte[] bytes = new byte[size];
       new SplittableRandom(size).nextBytes(bytes);
       Path file = Files.write(there.resolve("latest"), bytes);
-      cable.limit(100_000);
+      cable.limitRate(100_000);
       String id = fleet.add("task add file-get --on van --param path=" + file + " --unchecked");
       await(PATIENCE).until(this::newest, row -> row.number("bytes") > 0);
       if (size == 2_000_000) {
@@ -259,7 +259,7 @@ class EverydayFilesIT {
         Files.move(
             Files.writeString(there.resolve("next"), "new"), file, StandardCopyOption.ATOMIC_MOVE);
       }
-      cable.limit(0);
+      cable.limitRate(0);
       ok("task output " + id + " --wait --yes --to " + here);
       assertThat(Files.mismatch(here.resolve("latest"), Files.write(file, bytes))).isEqualTo(-1);
       await(PATIENCE).until(() -> filesIn(fleet.file("van", "data/transfers")).isEmpty());

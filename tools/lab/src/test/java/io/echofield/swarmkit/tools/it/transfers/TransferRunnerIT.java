@@ -94,12 +94,12 @@ class TransferRunnerIT {
     ok("task cancel " + cancelled);
     String earlier = put(10_000_000, "--on v*");
     String last = put(200_000, "--on van");
-    cable.limit(500_000);
+    cable.limitRate(500_000);
     fleet.start("van");
     awaitText(last, "done");
     awaitText(earlier, "replaced");
     assertThat(ok("task show " + earlier)).contains("replaced by the later put");
-    assertThat(cable.bytesBack()).isLessThan(1_000_000);
+    assertThat(cable.bytesFromTarget()).isLessThan(1_000_000);
 
     fleet.stop("van");
     ok("task reopen " + cancelled);
@@ -126,7 +126,7 @@ class TransferRunnerIT {
       files.add(random(i + ".png", 20_000).toString());
     }
     ok("file put " + files + " --on van --to " + maps);
-    cable.limit(200_000);
+    cable.limitRate(200_000);
     fleet.start("van");
     await(PATIENCE)
         .until(
@@ -136,7 +136,7 @@ class TransferRunnerIT {
               return transfers().stream().filter(one -> one.text("text").equals("done")).count();
             },
             done -> done == 50);
-    assertThat(cable.bytesBack() + cable.bytesThere()).isLessThan(1_300_000);
+    assertThat(cable.bytesFromTarget() + cable.bytesToTarget()).isLessThan(1_300_000);
     assertThat(maps.resolve("49.png")).hasSameBinaryContentAs(folder.resolve("49.png"));
   }
 }

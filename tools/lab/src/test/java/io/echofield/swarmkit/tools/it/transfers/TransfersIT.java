@@ -183,7 +183,7 @@ class TransfersIT {
     try (TcpProxy cable = TcpProxy.to(fleet.port())) {
       fleet.join("van-1", accepting(), http(cable.port(), ""));
       fleet.awaitAll();
-      cable.limit(100_000);
+      cable.limitRate(100_000);
       Path file = random(folder.resolve("maps.tar"), 20_000_000);
       ok("file put " + file + " --on van-1 --to " + maps);
       await(PATIENCE).until(this::newest, row -> row.number("bytes") > 300_000);
@@ -198,16 +198,16 @@ class TransfersIT {
       byte[] bytes = Files.readAllBytes(file);
       bytes[19_000_000] ^= 1;
       Files.write(part, bytes);
-      long before = cable.bytesBack();
-      cable.limit(0);
+      long before = cable.bytesFromTarget();
+      cable.limitRate(0);
       fleet.start(BASE);
       assertThat(newest().text("status")).isEqualTo("running");
       fleet.start("van-1");
       awaitNewest("status", "done");
       assertThat(maps.resolve("maps.tar")).hasSameBinaryContentAs(file);
-      assertThat(cable.bytesBack() - before).isLessThan(5_000_000);
+      assertThat(cable.bytesFromTarget() - before).isLessThan(5_000_000);
 
-      cable.limit(100_000);
+      cable.limitRate(100_000);
       ok("file put " + random(file, 19_000_000) + " --on van-1 --to " + maps);
       await(PATIENCE).until(() -> namesIn(maps).size() == 2);
       ok("task cancel " + newest().text("id"));
@@ -222,7 +222,7 @@ class TransfersIT {
     try (TcpProxy cable = TcpProxy.to(fleet.port())) {
       fleet.join("van-1", accepting(), http(cable.port(), ""));
       fleet.awaitAll();
-      cable.limit(100_000);
+      cable.limitRate(100_000);
       Path file = random(maps.resolve("rover.csv"), 20_000_000);
       String id = fleet.add("task add file-get --on van-1 --param path=" + file + " --unchecked");
       await(PATIENCE).until(this::newest, row -> row.number("bytes") > 0);
@@ -230,7 +230,7 @@ class TransfersIT {
           .until(() -> fleet.type("task show " + id).out().contains("running: transfer: "));
       assertThat(fleet.type("why task " + id).out()).containsPattern("Now: Transfer: [0-9]+ %");
       Files.write(file, new byte[20_000_000], StandardOpenOption.WRITE);
-      cable.limit(0);
+      cable.limitRate(0);
       assertThat(fleet.type("task output " + id + " --wait").err())
           .contains("changed while it was sent");
       await(PATIENCE).until(() -> namesIn(fleet.file(BASE, "data/transfers")).isEmpty());
