@@ -51,7 +51,7 @@ class FlippedFramesTest {
       for (int at = 0; at < frame.size(); at++) {
         byte[] bytes = frame.toArray();
         bytes[at] ^= (byte) (1 << random.nextInt(8));
-        reader.received(
+        reader.receive(
             reader.cells().get(0), Channel.DELTA, swarm.node(1).id(), false, Bytes.copyOf(bytes));
         flipped++;
       }
@@ -70,7 +70,7 @@ class FlippedFramesTest {
     swarm.watch(
         new SwarmWatcher() {
           @Override
-          public void sent(
+          public void onSend(
               VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
             Frame read = ((Decoded.Accepted<Frame>) swarm.decode(frame)).value();
             byKind

@@ -44,7 +44,7 @@ final class GuardedSwarm implements SwarmWatcher {
   static final String HARMLESS = "notify";
 
   /** Shared, because its keys remember their signatures, and all tests begin alike. */
-  private static final VirtualSettings SETTINGS = VirtualSettings.real(1);
+  private static final VirtualSettings SETTINGS = VirtualSettings.withRealKeys(1);
 
   final VirtualSwarm swarm = new VirtualSwarm(SETTINGS);
   final VirtualCell cell = swarm.cell("lan");
@@ -72,7 +72,7 @@ final class GuardedSwarm implements SwarmWatcher {
   }
 
   @Override
-  public void sent(VirtualNode node, VirtualCell on, Channel channel, int slot, Bytes frame) {
+  public void onSend(VirtualNode node, VirtualCell on, Channel channel, int slot, Bytes frame) {
     heard.add(new Sent(node, channel, frame));
   }
 
@@ -151,7 +151,7 @@ final class GuardedSwarm implements SwarmWatcher {
   void tell(VirtualNode node, Entry entry) {
     Message message = new Message.Entries(List.of(entry));
     Bytes frame = swarm.frames(key().author()).encode(message, Optional.empty());
-    node.received(cell, Channel.DELTA, member.id(), false, frame);
+    node.receive(cell, Channel.DELTA, member.id(), false, frame);
   }
 
   /** Under the member's own name. */
@@ -165,7 +165,7 @@ final class GuardedSwarm implements SwarmWatcher {
         swarm
             .frames(sender)
             .encode(message, signed ? Optional.of(signingAs(sender)) : Optional.empty());
-    cell.publishedElsewhere(member.id(), Channel.DELTA, 0, frame);
+    cell.publishExternal(member.id(), Channel.DELTA, 0, frame);
   }
 
   void run(long millis) {
@@ -178,7 +178,7 @@ final class GuardedSwarm implements SwarmWatcher {
 
   long runs(TaskId task) {
     return honest.stream()
-        .flatMap(node -> node.executed.stream())
+        .flatMap(node -> node.executedJobs.stream())
         .map(Job.RunAction::task)
         .filter(task::equals)
         .count();

@@ -110,7 +110,7 @@ class MisbehavingMemberTest {
 
   /** The honest nodes agree, and each task of the operator ran once. */
   private static void allIsWell(GuardedSwarm s, List<TaskId> tasks) {
-    assertThat(s.honest).allMatch(VirtualNode::running);
+    assertThat(s.honest).allMatch(VirtualNode::isRunning);
     assertThat(s.swarm.converged()).as("converged").isTrue();
     for (VirtualNode node : s.honest) {
       assertThat(tasks)
@@ -270,7 +270,7 @@ class MisbehavingMemberTest {
     Spec spec = new Spec(9, Spec.PRIORITY_DEFAULT, 0, 200, parameters);
     s.say(s.own(task.bytes(), new Body.Edit(spec)));
     runsOnceConnected(s, task);
-    assertThat(s.target.executed).noneMatch(job -> "/".equals(job.parameters().get("path")));
+    assertThat(s.target.executedJobs).noneMatch(job -> "/".equals(job.parameters().get("path")));
   }
 
   /** No other node can claim the task then, but the operator can begin it again. */
@@ -292,7 +292,7 @@ class MisbehavingMemberTest {
     s.run(10_000);
     VirtualNode holder =
         s.honest.stream()
-            .filter(node -> node.executed.stream().anyMatch(job -> job.task().equals(task)))
+            .filter(node -> node.executedJobs.stream().anyMatch(job -> job.task().equals(task)))
             .findFirst()
             .orElseThrow();
     long session = holder.core().session();
@@ -326,11 +326,11 @@ class MisbehavingMemberTest {
 
   private static void replays(GuardedSwarm s) {
     List<GuardedSwarm.Sent> all = new ArrayList<>(s.heard);
-    s.third.goodbye();
+    s.third.sendShutdownNotice();
     s.run(1_000);
     s.third.crash();
     for (GuardedSwarm.Sent old : all) {
-      s.cell.publishedElsewhere(old.node().id(), old.channel(), 0, old.frame());
+      s.cell.publishExternal(old.node().id(), old.channel(), 0, old.frame());
     }
     s.run(1_000);
     assertThat(state(s, s.third)).isEqualTo(PeerState.OFFLINE);

@@ -156,7 +156,7 @@ public final class TaskHistories {
   /** Anything that anybody may say about a task. */
   private void another() {
     ToyKeys signer = one(keys());
-    ToyKeys key = random.nextInt(6) == 0 ? signer.forging(one(authors())) : signer;
+    ToyKeys key = random.nextInt(6) == 0 ? signer.impersonate(one(authors())) : signer;
     TaskId task = TaskId.of(one(creates).id());
     Body body = body();
     boolean brief = !body.requiresSignature() && random.nextInt(4) != 0;

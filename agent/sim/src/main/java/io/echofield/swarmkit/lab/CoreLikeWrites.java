@@ -41,7 +41,7 @@ public final class CoreLikeWrites {
   private final SplittableRandom random;
   private final EntryCodec codec;
   private final Author author;
-  private final List<EntryId> open = new ArrayList<>();
+  private final List<EntryId> openTasks = new ArrayList<>();
   private LogState log;
   private LiveDigest digest = LiveDigest.EMPTY;
 
@@ -62,7 +62,8 @@ public final class CoreLikeWrites {
 
   /** Returns the next entry; arrival numbers start from 1. */
   public Turn next() {
-    boolean ends = open.size() >= OPEN_TASKS_MAX || (!open.isEmpty() && random.nextBoolean());
+    boolean ends =
+        openTasks.size() >= OPEN_TASKS_MAX || (!openTasks.isEmpty() && random.nextBoolean());
     return ends ? end(takeOpen()) : create();
   }
 
@@ -78,7 +79,7 @@ public final class CoreLikeWrites {
             List.of(),
             Bytes.EMPTY);
     Entry entry = compose(Bytes.EMPTY, body);
-    open.add(entry.id());
+    openTasks.add(entry.id());
     return turn(entry, TaskId.of(entry.id()), List.of(entry.id()));
   }
 
@@ -113,9 +114,9 @@ public final class CoreLikeWrites {
 
   /** Removes a random open task and returns it. */
   private EntryId takeOpen() {
-    int chosen = random.nextInt(open.size());
-    EntryId last = open.remove(open.size() - 1);
-    return chosen == open.size() ? last : open.set(chosen, last);
+    int chosen = random.nextInt(openTasks.size());
+    EntryId last = openTasks.remove(openTasks.size() - 1);
+    return chosen == openTasks.size() ? last : openTasks.set(chosen, last);
   }
 
   private Bytes bytes(int length) {

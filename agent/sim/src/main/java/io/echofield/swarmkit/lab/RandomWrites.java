@@ -66,24 +66,24 @@ public final class RandomWrites {
     return List.copyOf(logs.keySet());
   }
 
-  /** Returns the writes of 1 to {@code most} simulated steps of a core. */
-  public List<Write> batch(int most) {
+  /** Returns the writes of 1 to {@code max} simulated steps of a core. */
+  public List<Write> batch(int max) {
     List<Write> writes = new ArrayList<>();
-    int turns = random.nextInt(1, most + 1);
+    int turns = random.nextInt(1, max + 1);
     for (int i = 0; i < turns; i++) {
       if (random.nextInt(10) < 8) {
-        entry(writes);
+        addEntry(writes);
       } else {
-        other(writes);
+        addOtherWrite(writes);
       }
     }
     return writes;
   }
 
-  private void entry(List<Write> writes) {
+  private void addEntry(List<Write> writes) {
     LogId log = new LogId(author(), random.nextInt(2) - 1);
     LogState state = logs.getOrDefault(log, LogState.empty(log));
-    Entry entry = compose(log, seq(state));
+    Entry entry = compose(log, nextSeq(state));
     logs.put(log, state.plus(entry));
     arrivals += random.nextInt(20) == 0 ? 3 : 1;
     writes.add(new Write.Append(new StoredEntry(entry, arrivals, random.nextBoolean())));
@@ -100,7 +100,7 @@ public final class RandomWrites {
   }
 
   /** Returns mostly the next sequence number; sometimes one after a gap, sometimes one in use. */
-  private long seq(LogState state) {
+  private long nextSeq(LogState state) {
     return switch (random.nextInt(12)) {
       case 0 -> state.maxSeq() + 3;
       case 1, 2 -> 1 + random.nextLong(Math.max(1, state.maxSeq()));
@@ -158,7 +158,7 @@ public final class RandomWrites {
     return chosen;
   }
 
-  private void other(List<Write> writes) {
+  private void addOtherWrite(List<Write> writes) {
     TaskKey task = tasks.get(random.nextInt(tasks.size())).key();
     switch (random.nextInt(6)) {
       case 0 -> writes.add(new Write.Due(task, random.nextInt(3) > 0));
@@ -168,7 +168,7 @@ public final class RandomWrites {
                   new LinkName("link" + random.nextInt(3)), random.nextLong(arrivals + 1)));
       case 2 -> writes.add(new Write.PutPeer(peer()));
       case 3 -> writes.add(new Write.ForgetPeer(author()));
-      case 4 -> proof(writes);
+      case 4 -> addHeadSignature(writes);
       default -> {
         Write.Counter.Name[] names = Write.Counter.Name.values();
         writes.add(
@@ -180,7 +180,7 @@ public final class RandomWrites {
     }
   }
 
-  private void proof(List<Write> writes) {
+  private void addHeadSignature(List<Write> writes) {
     for (LogState state : logs.values()) {
       if (state.maxSeq() > 0 && random.nextBoolean()) {
         HeadSig head = new HeadSig(state.log(), state.maxSeq(), bytes(16), bytes(64), bytes(32));
@@ -251,7 +251,7 @@ public final class RandomWrites {
     return Bytes.copyOf(bytes);
   }
 
-  private String text(int most) {
-    return "abcdefghij ".repeat(most / 11).substring(0, random.nextInt(1, most / 11 * 11));
+  private String text(int max) {
+    return "abcdefghij ".repeat(max / 11).substring(0, random.nextInt(1, max / 11 * 11));
   }
 }

@@ -28,32 +28,32 @@ public final class StoreComparison {
    * Rounds of random queries; each has a dozen look-ups that the model answers by scanning
    * everything.
    */
-  private static final int QUESTIONS = 12;
+  private static final int QUERY_ROUNDS = 12;
 
   private StoreComparison() {}
 
   /** Compares the state that the core keeps in heap. Lists may have any order, except cursors. */
-  public static Optional<String> restored(Restored found, Restored expected) {
+  public static Optional<String> compareRestored(Restored found, Restored expected) {
     return first(
         List.of(
             inAnyOrder("logs", found.logs(), expected.logs()),
-            value("LIVE digest", found.live(), expected.live()),
+            compareValues("LIVE digest", found.live(), expected.live()),
             inAnyOrder("due tasks", found.due(), expected.due()),
-            value("cursors", found.cursors(), expected.cursors()),
+            compareValues("cursors", found.cursors(), expected.cursors()),
             inAnyOrder("peers", found.peers(), expected.peers()),
-            value("counters", found.counters(), expected.counters()),
-            value("last arrival", found.arrivals(), expected.arrivals())));
+            compareValues("counters", found.counters(), expected.counters()),
+            compareValues("last arrival", found.arrivals(), expected.arrivals())));
   }
 
   /**
    * Compares everything stored, by each access path: all arrivals, each ID, each log, each history,
    * each live list.
    */
-  public static Optional<String> everything(LedgerReader reader, StoreModel model) {
+  public static Optional<String> compareAll(LedgerReader reader, StoreModel model) {
     List<StoredEntry> all = model.ledger().all();
     Optional<String> difference =
-        entries("arrivals", reader.arrivals(0, Integer.MAX_VALUE), all)
-            .or(() -> tasks(reader, model.ledger()));
+        compareEntries("arrivals", reader.arrivals(0, Integer.MAX_VALUE), all)
+            .or(() -> compareTasks(reader, model.ledger()));
     SortedMap<LogId, List<StoredEntry>> logs = new TreeMap<>();
     SortedMap<TaskKey, List<StoredEntry>> histories = new TreeMap<>();
     for (StoredEntry stored : all) {
@@ -64,51 +64,51 @@ public final class StoreComparison {
           .ifPresent(key -> histories.computeIfAbsent(key, k -> new ArrayList<>()).add(stored));
       if (difference.isEmpty()) {
         List<StoredEntry> byId = reader.byPrefix(entry.id().bytes(), 2);
-        difference = entries("the entry with id " + entry.id(), byId, List.of(stored));
+        difference = compareEntries("the entry with id " + entry.id(), byId, List.of(stored));
       }
     }
     for (LogId log : logs.keySet()) {
       difference =
           difference.or(
-              () -> log(reader, model.ledger(), log, 0, Entry.SEQ_MAX, Integer.MAX_VALUE));
+              () -> compareLog(reader, model.ledger(), log, 0, Entry.SEQ_MAX, Integer.MAX_VALUE));
     }
     for (var history : histories.entrySet()) {
       difference =
           difference
               .or(
                   () ->
-                      entries(
+                      compareEntries(
                           "history of " + history.getKey(),
                           reader.history(history.getKey(), 0, Integer.MAX_VALUE),
                           history.getValue()))
-              .or(() -> live(reader, model.ledger(), history.getKey()));
+              .or(() -> compareLive(reader, model.ledger(), history.getKey()));
     }
     return difference;
   }
 
   /** Compares random queries with pages and limits. */
-  public static Optional<String> questions(
+  public static Optional<String> compareRandomQueries(
       LedgerReader reader, StoreModel model, RandomWrites source, SplittableRandom random) {
-    ListLedger dumb = model.ledger();
-    int entries = dumb.all().size();
+    ListLedger reference = model.ledger();
+    int entries = reference.all().size();
     Optional<String> difference = Optional.empty();
-    for (int i = 0; i < QUESTIONS && entries > 0 && difference.isEmpty(); i++) {
+    for (int i = 0; i < QUERY_ROUNDS && entries > 0 && difference.isEmpty(); i++) {
       int max = random.nextInt(30);
       long after = random.nextLong(entries + 2L);
       LogId log = source.logs().get(random.nextInt(source.logs().size()));
       long from = random.nextLong(60);
       TaskId task = source.tasks().get(random.nextInt(source.tasks().size()));
-      EntryId id = dumb.all().get(random.nextInt(entries)).entry().id();
+      EntryId id = reference.all().get(random.nextInt(entries)).entry().id();
       difference =
           first(
               List.of(
-                  entries(
+                  compareEntries(
                       "arrivals after " + after,
                       reader.arrivals(after, max),
-                      dumb.arrivals(after, max)),
-                  log(reader, dumb, log, from, from + random.nextLong(40) - 5, max),
-                  task(reader, dumb, task.key(), random),
-                  id(reader, dumb, id, random)));
+                      reference.arrivals(after, max)),
+                  compareLog(reader, reference, log, from, from + random.nextLong(40) - 5, max),
+                  compareTask(reader, reference, task.key(), random),
+                  compareIdLookups(reader, reference, id, random)));
     }
     return difference;
   }
@@ -117,8 +117,8 @@ public final class StoreComparison {
    * Compares two lists of entries field by field, because {@code equals} compares only the IDs of
    * entries.
    */
-  public static Optional<String> entries(
-      String what, List<StoredEntry> found, List<StoredEntry> expected) {
+  public static Optional<String> compareEntries(
+      String label, List<StoredEntry> found, List<StoredEntry> expected) {
     for (int i = 0; i < Math.min(found.size(), expected.size()); i++) {
       StoredEntry one = found.get(i);
       StoredEntry other = expected.get(i);
@@ -128,63 +128,66 @@ public final class StoreComparison {
               && one.entry().body().equals(other.entry().body());
       if (!same) {
         return Optional.of(
-            Texts.format("%s: at place %d is %s instead of %s", what, i, word(one), word(other)));
+            Texts.format(
+                "%s: at place %d is %s instead of %s", label, i, describe(one), describe(other)));
       }
     }
-    return value("number of entries in " + what, found.size(), expected.size());
+    return compareValues("number of entries in " + label, found.size(), expected.size());
   }
 
-  private static Optional<String> tasks(LedgerReader reader, ListLedger dumb) {
-    return value(
+  private static Optional<String> compareTasks(LedgerReader reader, ListLedger reference) {
+    return compareValues(
         "tasks",
         reader.tasks(Optional.empty(), Integer.MAX_VALUE),
-        dumb.tasks(Optional.empty(), Integer.MAX_VALUE));
+        reference.tasks(Optional.empty(), Integer.MAX_VALUE));
   }
 
-  private static Optional<String> log(
-      LedgerReader reader, ListLedger dumb, LogId log, long from, long to, int max) {
-    return entries(
+  private static Optional<String> compareLog(
+      LedgerReader reader, ListLedger reference, LogId log, long from, long to, int max) {
+    return compareEntries(
         Texts.format("log %s from %d to %d", log, from, to),
         reader.log(log, from, to, max),
-        dumb.log(log, from, to, max));
+        reference.log(log, from, to, max));
   }
 
-  private static Optional<String> live(LedgerReader reader, ListLedger dumb, TaskKey task) {
-    return entries("live list of " + task, reader.live(task), dumb.live(task));
+  private static Optional<String> compareLive(
+      LedgerReader reader, ListLedger reference, TaskKey task) {
+    return compareEntries("live list of " + task, reader.live(task), reference.live(task));
   }
 
-  private static Optional<String> task(
-      LedgerReader reader, ListLedger dumb, TaskKey task, SplittableRandom random) {
+  private static Optional<String> compareTask(
+      LedgerReader reader, ListLedger reference, TaskKey task, SplittableRandom random) {
     int max = random.nextInt(30);
-    long after = random.nextLong(dumb.all().size() + 2L);
+    long after = random.nextLong(reference.all().size() + 2L);
     String digits = task.toString().substring(0, random.nextInt(1, 17));
     return first(
         List.of(
-            live(reader, dumb, task),
-            entries(
+            compareLive(reader, reference, task),
+            compareEntries(
                 "history of " + task,
                 reader.history(task, after, max),
-                dumb.history(task, after, max)),
-            value(
+                reference.history(task, after, max)),
+            compareValues(
                 "tasks after " + task,
                 reader.tasks(Optional.of(task), max),
-                dumb.tasks(Optional.of(task), max)),
-            value(
+                reference.tasks(Optional.of(task), max)),
+            compareValues(
                 "tasks that begin with " + digits,
                 reader.tasksByHexPrefix(digits, max),
-                dumb.tasksByHexPrefix(digits, max))));
+                reference.tasksByHexPrefix(digits, max))));
   }
 
-  private static Optional<String> id(
-      LedgerReader reader, ListLedger dumb, EntryId id, SplittableRandom random) {
+  private static Optional<String> compareIdLookups(
+      LedgerReader reader, ListLedger reference, EntryId id, SplittableRandom random) {
     Bytes prefix = id.bytes().slice(0, random.nextInt(EntryId.PREFIX_BYTES, EntryId.BYTES + 1));
     byte[] other = id.bytes().toArray();
     other[random.nextInt(other.length)] ^= 1;
     return first(
         List.of(
-            value("presence of " + id, reader.contains(id), true),
-            entries("ids from " + prefix, reader.byPrefix(prefix, 2), dumb.byPrefix(prefix, 2)),
-            value(
+            compareValues("presence of " + id, reader.contains(id), true),
+            compareEntries(
+                "ids from " + prefix, reader.byPrefix(prefix, 2), reference.byPrefix(prefix, 2)),
+            compareValues(
                 "presence of an id that differs from " + id,
                 reader.contains(new EntryId(Bytes.copyOf(other))),
                 false)));
@@ -195,25 +198,25 @@ public final class StoreComparison {
   }
 
   private static <T> Optional<String> inAnyOrder(
-      String what, Collection<T> found, Collection<T> expected) {
+      String label, Collection<T> found, Collection<T> expected) {
     List<T> missing = new ArrayList<>(expected);
     for (T one : found) {
       if (!missing.remove(one)) {
-        return Optional.of("%s: %s should not be there".formatted(what, one));
+        return Optional.of("%s: %s should not be there".formatted(label, one));
       }
     }
     return missing.isEmpty()
         ? Optional.empty()
-        : Optional.of("%s: %s is missing".formatted(what, missing.get(0)));
+        : Optional.of("%s: %s is missing".formatted(label, missing.get(0)));
   }
 
-  private static Optional<String> value(String what, Object found, Object expected) {
+  private static Optional<String> compareValues(String label, Object found, Object expected) {
     return Objects.equals(found, expected)
         ? Optional.empty()
-        : Optional.of("%s: %s instead of %s".formatted(what, found, expected));
+        : Optional.of("%s: %s instead of %s".formatted(label, found, expected));
   }
 
-  private static String word(StoredEntry stored) {
+  private static String describe(StoredEntry stored) {
     return Texts.format(
         "entry %s as arrival %d, %s",
         stored.entry().id(), stored.arrival(), stored.signatureValid() ? "proven" : "unproven");

@@ -30,10 +30,12 @@ final class StoreComparisonTest {
 
   @Test
   void equalStoresHaveNoDifference() {
-    assertThat(StoreComparison.everything(other.ledger(), model)).isEmpty();
-    assertThat(StoreComparison.questions(other.ledger(), model, source, new SplittableRandom(1)))
+    assertThat(StoreComparison.compareAll(other.ledger(), model)).isEmpty();
+    assertThat(
+            StoreComparison.compareRandomQueries(
+                other.ledger(), model, source, new SplittableRandom(1)))
         .isEmpty();
-    assertThat(StoreComparison.restored(other.restored(), model.restored())).isEmpty();
+    assertThat(StoreComparison.compareRestored(other.restored(), model.restored())).isEmpty();
   }
 
   @Test
@@ -43,8 +45,8 @@ final class StoreComparisonTest {
       more.addAll(source.batch(5));
     }
     other.apply(more);
-    assertThat(StoreComparison.everything(other.ledger(), model)).get().asString().contains("entr");
-    assertThat(StoreComparison.restored(other.restored(), model.restored())).isPresent();
+    assertThat(StoreComparison.compareAll(other.ledger(), model)).get().asString().contains("entr");
+    assertThat(StoreComparison.compareRestored(other.restored(), model.restored())).isPresent();
   }
 
   @Test
@@ -57,7 +59,7 @@ final class StoreComparisonTest {
             .reduce((a, b) -> b)
             .orElseThrow();
     other.apply(List.of(new Write.Live(live.task(), live.entries().subList(1, 1))));
-    assertThat(StoreComparison.everything(other.ledger(), model)).isPresent();
+    assertThat(StoreComparison.compareAll(other.ledger(), model)).isPresent();
   }
 
   @Test
@@ -66,7 +68,7 @@ final class StoreComparisonTest {
     List<StoredEntry> changed = new ArrayList<>(all);
     StoredEntry one = all.get(3);
     changed.set(3, new StoredEntry(one.entry(), one.arrival(), !one.signatureValid()));
-    assertThat(StoreComparison.entries("arrivals", changed, all))
+    assertThat(StoreComparison.compareEntries("arrivals", changed, all))
         .get()
         .asString()
         .startsWith("arrivals: at place 3 is entry " + one.entry().id());
@@ -76,7 +78,7 @@ final class StoreComparisonTest {
   void anOutdatedCounterIsDetected() {
     Map<Write.Counter.Name, Long> before = model.restored().counters();
     other.apply(List.of(new Write.Counter(Write.Counter.Name.SESSION, Long.MAX_VALUE >> 8)));
-    assertThat(StoreComparison.restored(other.restored(), model.restored()))
+    assertThat(StoreComparison.compareRestored(other.restored(), model.restored()))
         .get()
         .asString()
         .startsWith("counters: ")

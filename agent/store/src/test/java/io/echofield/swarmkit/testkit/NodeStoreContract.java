@@ -170,12 +170,12 @@ public abstract class NodeStoreContract {
   /** Asks the same questions of both. */
   public static void assertAnswers(
       LedgerReader reader, StoreModel model, RandomWrites source, SplittableRandom random) {
-    assertThat(StoreComparison.everything(reader, model)).isEmpty();
-    assertThat(StoreComparison.questions(reader, model, source, random)).isEmpty();
+    assertThat(StoreComparison.compareAll(reader, model)).isEmpty();
+    assertThat(StoreComparison.compareRandomQueries(reader, model, source, random)).isEmpty();
   }
 
   /** Lists come in any order, except cursors. */
   public static void assertSame(Restored found, Restored expected) {
-    assertThat(StoreComparison.restored(found, expected)).isEmpty();
+    assertThat(StoreComparison.compareRestored(found, expected)).isEmpty();
   }
 }

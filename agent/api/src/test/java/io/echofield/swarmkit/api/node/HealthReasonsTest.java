@@ -52,7 +52,7 @@ class HealthReasonsTest {
     boolean curable = true;
 
     @Override
-    public Findings look() {
+    public Findings runChecks() {
       Reading reading =
           new Reading(
               "web_up",
@@ -65,7 +65,7 @@ class HealthReasonsTest {
     }
 
     @Override
-    public boolean carriesOut(Job.RunAction job) {
+    public boolean execute(Job.RunAction job) {
       up |= curable;
       return true;
     }

@@ -59,7 +59,7 @@ class LostBaseTest {
 
   /** Stops a node as its owner would, which is no problem that needs a person. */
   private void stop(VirtualNode node) {
-    node.goodbye();
+    node.sendShutdownNotice();
     swarm.run(1_000);
     node.leave();
     swarm.run(1_000);

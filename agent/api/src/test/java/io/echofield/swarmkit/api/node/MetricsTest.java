@@ -53,7 +53,7 @@ class MetricsTest {
     node.machine =
         new VirtualMachine() {
           @Override
-          public Findings look() {
+          public Findings runChecks() {
             return new Findings(
                 List.of(new Reading("disk_free_pct", 2_100, HealthState.CRITICAL)),
                 List.of(new Reading("web_mb", 80_500, HealthState.OK)),

@@ -23,7 +23,7 @@ class OverviewDocumentTest {
   void aMeteredNodeWithoutAFeedSaysThatItsNewsAreOld(boolean earlier, String code) {
     VirtualSwarm swarm = VirtualSwarm.open(1);
     VirtualCell cell = swarm.cell("lan");
-    swarm.node("base", cell).earlier = earlier;
+    swarm.node("base", cell).earlierRelease = earlier;
     VirtualNode van = swarm.node("van", cell);
     van.metered = true;
     swarm.nodes().forEach(node -> node.maxAgeMillis = 15 * MINUTE);

@@ -90,8 +90,8 @@ class ProblemsTest {
                     cell.name(),
                     "mqtt",
                     "",
-                    cell.up() ? working : LinkStatus.State.DOWN,
-                    cell.up() ? "" : "connection refused",
+                    cell.isUp() ? working : LinkStatus.State.DOWN,
+                    cell.isUp() ? "" : "connection refused",
                     "",
                     ridgeSince,
                     0,
@@ -179,7 +179,7 @@ class ProblemsTest {
 
   @Test
   void aMachineThatShutDownUnaskedNeedsSomebodyIfItStaysAway() {
-    van.terminated();
+    van.sendSignalShutdownNotice();
     swarm.run(1_000);
     van.leave();
     run(9);
@@ -277,7 +277,7 @@ class ProblemsTest {
   @Tag("words")
   void eachPartIsASentence() {
     reads(van, HOT, FULL);
-    ridge.vanish();
+    ridge.stopBroker();
     run(3);
     assertThat(rows().get(0))
         .containsEntry("what", name(van) + " has 2.1 % of its disk left.")
@@ -334,7 +334,7 @@ class ProblemsTest {
         List.of(
             new Rule(
                 "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("noop"))));
-    van.asks = asks;
+    van.requiresApproval = asks;
     van.remedyMillis = 30 * MINUTE;
     van.restart();
     reads(van, WEB_DOWN);
@@ -360,12 +360,12 @@ class ProblemsTest {
     van.machine =
         new VirtualMachine() {
           @Override
-          public Findings look() {
+          public Findings runChecks() {
             return Findings.of(List.of(WEB_DOWN));
           }
 
           @Override
-          public boolean carriesOut(Job.RunAction remedy) {
+          public boolean execute(Job.RunAction remedy) {
             return false;
           }
         };
@@ -434,8 +434,8 @@ class ProblemsTest {
   })
   void aRuleThatActsLateOrNotByItselfLeavesTheProblemToAPerson(
       String action, long holdMinutes, boolean asks, boolean dryRun) {
-    van.asks = asks;
-    van.tells = dryRun;
+    van.requiresApproval = asks;
+    van.dryRun = dryRun;
     webFailsBeforeItsRule(van, action, holdMinutes);
     assertThat(brief()).containsExactly("service-down [van] on-site");
   }
@@ -466,7 +466,7 @@ class ProblemsTest {
   @Test
   @Tag("words")
   void anOrderIsNotCalledARepair() {
-    van.asks = true;
+    van.requiresApproval = true;
     van.restart();
     base.add(van, "noop");
     van.add(van, "restart");
@@ -628,7 +628,7 @@ class ProblemsTest {
     reads(base, FULL);
     reads(van, HOT);
     run(3);
-    ridge.vanish();
+    ridge.stopBroker();
     ridgeSince = base.wallMillis();
     run(5);
     List<Object> since = rows().stream().map(row -> row.get("since")).toList();
@@ -689,7 +689,7 @@ class ProblemsTest {
     van.detach(visit);
     run(120);
     van.restart();
-    van.carry(List.of(station.author()));
+    van.relayReportsOf(List.of(station.author()));
     van.heal(near);
     run(1);
 
@@ -704,7 +704,7 @@ class ProblemsTest {
   void aProblemThatEndedAfterARestartBeginsAgain() {
     reads(van, HOT);
     run(3);
-    restartBase(() -> van.machine = VirtualMachine.WELL);
+    restartBase(() -> van.machine = VirtualMachine.HEALTHY);
     long well = base.wallMillis();
     reads(van, HOT);
     run(2);
@@ -730,7 +730,7 @@ class ProblemsTest {
 
   @Test
   void aFillingHeapIsNotBlamedOnTasksIfFewWait() {
-    van.uses(Resource.HEAP, 80);
+    van.reportUsage(Resource.HEAP, 80);
     run(2);
     assertThat(only()).containsEntry("code", "heap-high");
     assertThat(only().toString()).doesNotContain("waiting");
@@ -756,7 +756,7 @@ class ProblemsTest {
 
   @Test
   void aGroupIsKnownIfAllItsMachinesAreAndOnlyUntilTheyReturn() {
-    ridge.vanish();
+    ridge.stopBroker();
     run(5);
     long until = base.wallMillis() + 600 * MINUTE;
     for (VirtualNode hut : huts) {
@@ -766,9 +766,9 @@ class ProblemsTest {
               hut.author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
     }
     assertThat(brief()).containsExactly("cut-off [hut-1, hut-2, hut-3] nobody");
-    ridge.appear();
+    ridge.startBroker();
     run(2);
-    ridge.vanish();
+    ridge.stopBroker();
     run(5);
     assertThat(brief()).containsExactly("cut-off [hut-1, hut-2, hut-3] you");
   }

@@ -25,7 +25,7 @@ class RefusedFramesTest {
     swarm.watch(
         new SwarmWatcher() {
           @Override
-          public void sent(
+          public void onSend(
               VirtualNode sender, VirtualCell over, Channel channel, int slot, Bytes frame) {
             if (sender.equals(member)) {
               frames.add(frame);
@@ -39,7 +39,7 @@ class RefusedFramesTest {
   }
 
   private void read(Bytes frame) {
-    reader.received(swarm.cell(0), Channel.SYNC, member.id(), false, frame);
+    reader.receive(swarm.cell(0), Channel.SYNC, member.id(), false, frame);
   }
 
   @Test

@@ -94,7 +94,7 @@ class TaskChangesTest {
               .map(last -> String.valueOf(last.get("status")))
               .orElseThrow();
       TaskId id =
-          List.of(task, second.acknowledged.get(0)).stream()
+          List.of(task, second.acknowledgedTasks.get(0)).stream()
               .filter(each -> each.toString().equals(change.get("id")))
               .findFirst()
               .orElseThrow();

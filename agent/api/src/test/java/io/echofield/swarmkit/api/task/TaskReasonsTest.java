@@ -185,7 +185,7 @@ class TaskReasonsTest {
   @Test
   void aTaskForAnotherNodeSaysWhetherThatNodeCanDoIt() {
     swarm.run(5_000);
-    second.goodbye();
+    second.sendShutdownNotice();
     swarm.run(5_000);
     TaskId task = addFor(second, 0);
     assertThat(reason(first, task, TaskCode.TARGET_ABSENT))
@@ -257,7 +257,7 @@ class TaskReasonsTest {
   @Tag("words")
   void noAdviceAssumesHowAnotherMachineStartsItsNode() {
     swarm.run(5_000);
-    second.goodbye();
+    second.sendShutdownNotice();
     swarm.run(5_000);
     for (TaskId task :
         List.of(addFor(second, 0), add("noop", List.of("node=ship"), Optional.empty(), false))) {
@@ -279,7 +279,7 @@ class TaskReasonsTest {
     swarm.nodes().forEach(node -> node.remedyMillis = 10 * MINUTE);
     TaskId task = add("noop", List.of(), Optional.empty(), false);
     swarm.run(5_000);
-    VirtualNode holder = first.executed.isEmpty() ? second : first;
+    VirtualNode holder = first.executedJobs.isEmpty() ? second : first;
     VirtualNode other = holder.equals(first) ? second : first;
     String name = other.core().nameOf(holder.author());
     assertThat(why(other, task))
@@ -309,7 +309,7 @@ class TaskReasonsTest {
     swarm.nodes().forEach(node -> node.remedyMillis = 10 * MINUTE);
     TaskId task = add("noop", List.of(), Optional.empty(), true);
     swarm.run(5_000);
-    VirtualNode other = first.executed.isEmpty() ? first : second;
+    VirtualNode other = first.executedJobs.isEmpty() ? first : second;
     assertThat(lease(other, task, TaskCode.TASK_RUNNING)).containsEntry("code", "lease-exclusive");
     (other.equals(first) ? second : first).crash();
     swarm.run(30 * MINUTE);
@@ -324,7 +324,7 @@ class TaskReasonsTest {
     Spec once = new Spec(1, Spec.PRIORITY_DEFAULT, 0, 1, new TreeMap<>());
     TaskId task = id(new Command.AddTask(new ActionName("broken"), second.author(), once, false));
     swarm.run(2 * MINUTE);
-    second.goodbye();
+    second.sendShutdownNotice();
     swarm.run(5_000);
     first.command(new Command.RetryTask(task.key()));
     assertThat(reason(first, task, TaskCode.TASK_RETRIES).get("cause").toString())
@@ -340,7 +340,7 @@ class TaskReasonsTest {
     swarm.run(2 * MINUTE);
     assertThat(reason(first, task, TaskCode.TASK_GIVEN_UP).get("cause").toString())
         .contains("failed-otherwise");
-    second.goodbye();
+    second.sendShutdownNotice();
     swarm.run(5_000);
     first.command(new Command.RetryTask(task.key()));
     assertThat(reason(first, task, TaskCode.TASK_RETRIES).get("waits").toString())

@@ -126,7 +126,7 @@ class TaskSentencesTest {
   void aWaitingTaskNamesTheNodeThatItWaitsFor() {
     swarm.startAll();
     swarm.run(MINUTE);
-    van.goodbye();
+    van.sendShutdownNotice();
     swarm.run(SECOND);
     van.crash();
     TaskId task = add(Optional.of(van), 1);

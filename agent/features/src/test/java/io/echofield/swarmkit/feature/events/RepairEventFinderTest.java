@@ -36,13 +36,13 @@ class RepairEventFinderTest {
           private boolean up;
 
           @Override
-          public Findings look() {
+          public Findings runChecks() {
             HealthState state = up ? HealthState.OK : HealthState.CRITICAL;
             return Findings.of(List.of(new Reading("web_up", up ? 1_000 : 0, state)));
           }
 
           @Override
-          public boolean carriesOut(Job.RunAction job) {
+          public boolean execute(Job.RunAction job) {
             up = true;
             return true;
           }
@@ -68,7 +68,7 @@ class RepairEventFinderTest {
         List.of(
             new Rule(
                 "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("restart"))));
-    van.asks = true;
+    van.requiresApproval = true;
     van.start();
     RepairEventFinder repairs = new RepairEventFinder();
     assertThat(repairs.next(van.core())).isEmpty();
@@ -77,7 +77,7 @@ class RepairEventFinderTest {
     List<FleetEvent> begun = repairs.next(van.core());
     assertThat(begun).extracting(FleetEvent::state).containsExactly("running", "degraded");
     assertThat(begun.get(0).text()).startsWith("van has a problem: web is down.");
-    van.machine = VirtualMachine.WELL;
+    van.machine = VirtualMachine.HEALTHY;
     swarm.run(1_200_000);
     assertThat(repairs.next(van.core()))
         .extracting(FleetEvent::state, FleetEvent::resolved)
@@ -94,7 +94,7 @@ class RepairEventFinderTest {
             new Rule(
                 "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("restart"))));
     van.profile = Optional.of(new NodeProfile(new TreeMap<>(), mode, "", List.of(), false));
-    van.tells = simulated;
+    van.dryRun = simulated;
     van.start();
     RepairEventFinder repairs = new RepairEventFinder();
     assertThat(repairs.next(van.core())).isEmpty();

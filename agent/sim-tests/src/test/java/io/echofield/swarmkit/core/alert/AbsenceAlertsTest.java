@@ -32,7 +32,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
     VirtualNode gate = swarm.node("gate", near, far);
     gate.maxAgeMillis = 15 * MINUTE;
     gate.start();
-    far.wills = true;
+    far.publishesWills = true;
     run(12);
     VirtualNode hut = distant.get(0);
 
@@ -66,7 +66,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
   @Test
   void theSilenceOfACalmMachineCountsFromWhenItsConnectionBroke() {
     start(9);
-    far.wills = true;
+    far.publishesWills = true;
     VirtualNode hut = distant.get(0);
     LongSupplier quietMillis =
         () ->
@@ -143,7 +143,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
 
   @Test
   void aMachineThatWasStoppedAsPlannedRaisesNoAlarm() {
-    mast.goodbye();
+    mast.sendShutdownNotice();
     swarm.run(1_000);
     mast.leave();
     run(60);
@@ -151,7 +151,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
   }
 
   private void terminate(List<VirtualNode> nodes) {
-    nodes.forEach(VirtualNode::terminated);
+    nodes.forEach(VirtualNode::sendSignalShutdownNotice);
     swarm.run(1_000);
     nodes.forEach(VirtualNode::leave);
   }
@@ -274,15 +274,15 @@ class AbsenceAlertsTest extends WatchedSwarm {
   @Test
   void waitingForItsOwnBrokerIsNoSilenceOfTheOthersUnlessThatLasts() {
     waitsForBroker = true;
-    far.vanish();
+    far.stopBroker();
     run(12);
-    far.appear();
+    far.startBroker();
     waitsForBroker = false;
     run(15);
     assertThat(told).isEmpty();
 
     waitsForBroker = true;
-    far.vanish();
+    far.stopBroker();
     run(25);
     assertThat(told).containsExactly("BEGUN SILENT far [hut-1, hut-2, hut-3] []");
   }
@@ -306,10 +306,10 @@ class AbsenceAlertsTest extends WatchedSwarm {
 
   @Test
   void aBrokenLinkIsOneMessageThatNamesIt() {
-    far.vanish();
+    far.stopBroker();
     run(20);
     assertThat(told).containsExactly("BEGUN SILENT far [hut-1, hut-2, hut-3] []");
-    far.appear();
+    far.startBroker();
     run(5);
     assertThat(told).hasSize(2).last().isEqualTo("BACK SILENT far [hut-1, hut-2, hut-3] []");
   }
@@ -406,7 +406,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
     long until = base.clock.now().wallMillis() + 30 * MINUTE;
     record("", AlertTasks.presence(mast.author(), Announcement.State.AWAY, until, 0));
     run(60);
-    mast.goodbye();
+    mast.sendShutdownNotice();
     swarm.run(1_000);
     mast.leave();
     run(60);
@@ -465,7 +465,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
     hut.command(
         AlertTasks.presence(hut.author(), Announcement.State.RESTART, 0, hut.core().session()));
     run(1);
-    List.of(mast, hut).forEach(VirtualNode::goodbye);
+    List.of(mast, hut).forEach(VirtualNode::sendShutdownNotice);
     swarm.run(1_000);
     List.of(mast, hut).forEach(VirtualNode::leave);
     run(10);

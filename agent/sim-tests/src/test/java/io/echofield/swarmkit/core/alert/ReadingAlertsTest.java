@@ -120,7 +120,7 @@ class ReadingAlertsTest extends WatchedSwarm {
         List.of(
             new Rule(
                 "rule", List.of(Term.down(reading, Hold.USUAL)), List.of(new ActionName(action))));
-    mast.asks = true;
+    mast.requiresApproval = true;
     mast.restart();
   }
 
@@ -160,7 +160,7 @@ class ReadingAlertsTest extends WatchedSwarm {
     assertThat(told).isEmpty();
     run(5);
     assertThat(told).containsExactly("BEGUN CRITICAL  [mast] []");
-    mast.machine = VirtualMachine.WELL;
+    mast.machine = VirtualMachine.HEALTHY;
     run(5);
     assertThat(told).hasSize(2).last().isEqualTo("BACK CRITICAL  [mast] []");
   }
@@ -174,7 +174,7 @@ class ReadingAlertsTest extends WatchedSwarm {
     mast.restart();
     mast.machine = () -> Findings.of(List.of(new Reading("web_up", 0, HealthState.CRITICAL)));
     run(6 * 60);
-    assertThat(mast.executed).hasSizeGreaterThan(2);
+    assertThat(mast.executedJobs).hasSizeGreaterThan(2);
     assertThat(told).containsExactly("BEGUN CRITICAL  [mast] []");
   }
 

@@ -121,16 +121,16 @@ class RuleWatchTest {
     van.machine =
         new VirtualMachine() {
           @Override
-          public Findings look() {
+          public Findings runChecks() {
             boolean up = !down || reliefLeft-- > 0;
             HealthState state = up ? HealthState.OK : HealthState.CRITICAL;
             return Findings.of(List.of(new Reading("web_up", up ? 1_000 : 0, state)));
           }
 
           @Override
-          public boolean carriesOut(Job.RunAction job) {
+          public boolean execute(Job.RunAction job) {
             reliefLeft = job.action().text().equals("noop") ? relief : 0;
-            return VirtualMachine.super.carriesOut(job);
+            return VirtualMachine.super.execute(job);
           }
         };
     swarm.startAll();
@@ -144,7 +144,7 @@ class RuleWatchTest {
   private void run(long minutes) {
     for (long passed = 0; passed < minutes * MINUTE; passed += SLICE_MILLIS) {
       swarm.run(SLICE_MILLIS);
-      senders.stream().filter(sender -> !sender.node.suspended()).forEach(Sender::look);
+      senders.stream().filter(sender -> !sender.node.isSuspended()).forEach(Sender::look);
     }
   }
 
@@ -157,7 +157,7 @@ class RuleWatchTest {
   }
 
   private long runs(String action) {
-    return van.executed.stream().filter(job -> job.action().text().equals(action)).count();
+    return van.executedJobs.stream().filter(job -> job.action().text().equals(action)).count();
   }
 
   @Test
@@ -273,7 +273,7 @@ class RuleWatchTest {
     van.cut(cell);
     for (int i = 0; i < 3; i++) {
       fault();
-      swarm.leap(10 * 24 * 60 * MINUTE);
+      swarm.skipTime(10 * 24 * 60 * MINUTE);
     }
     van.heal(cell);
     run(15);
@@ -292,7 +292,7 @@ class RuleWatchTest {
     hut.cut(cell);
     fault();
     fault();
-    swarm.leap(30 * 24 * 60 * MINUTE);
+    swarm.skipTime(30 * 24 * 60 * MINUTE);
     hut.heal(cell);
     run(15);
     assertThat(List.of(stays.count, returns.count)).containsExactly(2, 0);
@@ -320,7 +320,7 @@ class RuleWatchTest {
   void theFirstSenderOfASwarmLeavesOutWhatIsLongPast() {
     start("notify");
     fault();
-    swarm.leap(2 * 24 * 60 * MINUTE);
+    swarm.skipTime(2 * 24 * 60 * MINUTE);
     fault();
     Sender first = new Sender(base, Cause.NOTIFY);
     run(10);

@@ -126,12 +126,12 @@ class TaskAlertsTest extends WatchedSwarm {
                 "spool",
                 List.of(new Term("spool_free_pct", Comparison.LESS, 10_000, Hold.USUAL)),
                 List.of(new ActionName("noop"))));
-    mast.asks = true;
+    mast.requiresApproval = true;
     mast.restart();
     mast.machine = () -> low;
     run(30);
     assertThat(told).containsExactly("BEGUN STUCK  [mast] []");
-    mast.machine = VirtualMachine.WELL;
+    mast.machine = VirtualMachine.HEALTHY;
     run(30);
     assertThat(told).hasSize(1);
   }
@@ -146,7 +146,7 @@ class TaskAlertsTest extends WatchedSwarm {
                 "spool",
                 List.of(new Term("spool_free_pct", Comparison.LESS, 10_000, Hold.USUAL)),
                 List.of(new ActionName("noop"), new ActionName("restart"))));
-    mast.asks = true;
+    mast.requiresApproval = true;
     mast.restart();
     mast.machine =
         () -> Findings.of(List.of(new Reading("spool_free_pct", 5_000, HealthState.DEGRADED)));

@@ -99,7 +99,7 @@ class LiveSelectionLawsTest {
     Entry cancel = histories.compose(histories.creator, task.bytes(), new Body.Cancel(0, "true"));
     Entry forged =
         histories.compose(
-            histories.stranger.forging(histories.creator.author()),
+            histories.stranger.impersonate(histories.creator.author()),
             task.bytes(),
             new Body.Cancel(200, "forged"));
     List<StoredEntry> live =

@@ -85,7 +85,7 @@ class RosterLawsTest {
           entries.add(swarm.rosterItem(version, items, item(random), time));
         }
       }
-      ToyKeys forger = random.nextBoolean() ? self : self.forging(swarm.authority().author());
+      ToyKeys forger = random.nextBoolean() ? self : self.impersonate(swarm.authority().author());
       entries.add(swarm.rosterItem(forger, version, version, 1, item(random)));
     }
     return entries;

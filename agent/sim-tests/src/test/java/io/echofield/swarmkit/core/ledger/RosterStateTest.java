@@ -63,7 +63,7 @@ class RosterStateTest {
             new NodeId("evil"), b.publicKey(), List.of(Capability.OPERATOR), List.of(), 0);
     update(List.of(swarm.rosterItem(b, 1, 1, 1, item)));
     assertThat(book.version()).isZero();
-    update(List.of(swarm.rosterItem(b.forging(swarm.authority().author()), 1, 1, 1, item)));
+    update(List.of(swarm.rosterItem(b.impersonate(swarm.authority().author()), 1, 1, 1, item)));
     assertThat(book.version()).isZero();
     assertThat(book.publicKey(b.author())).isEmpty();
   }

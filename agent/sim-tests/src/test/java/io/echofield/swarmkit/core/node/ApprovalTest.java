@@ -26,7 +26,7 @@ class ApprovalTest {
     VirtualNode asker = swarm.node(lan);
     VirtualNode other = swarm.node(lan);
     VirtualNode asked = swarm.node(lan);
-    asked.asks = true;
+    asked.requiresApproval = true;
     swarm.startAll();
     swarm.run(MINUTE);
     Spec spec = Spec.of(new TreeMap<>());
@@ -35,13 +35,13 @@ class ApprovalTest {
             asker, new Command.AddTask(new ActionName("noop"), asked.author(), spec, false));
     swarm.run(MINUTE);
     Command approve = new Command.ApproveTask(task.key());
-    assertThat(asked.executed).isEmpty();
+    assertThat(asked.executedJobs).isEmpty();
     assertThat(SwarmTasks.refused(other, approve).reason()).contains("only its creator");
     swarm.run(MINUTE);
-    assertThat(asked.executed).isEmpty();
+    assertThat(asked.executedJobs).isEmpty();
     SwarmTasks.accepted(asked, approve);
     swarm.run(MINUTE);
-    assertThat(asked.executed).hasSize(1);
+    assertThat(asked.executedJobs).hasSize(1);
     assertThat(SwarmTasks.is(operator, task, TaskStatus.DONE)).isTrue();
   }
 }

@@ -97,7 +97,7 @@ class ConvergenceTest {
     swarm.run(60_000);
     assertThat(swarm.converged()).isTrue();
     for (VirtualNode node : swarm.nodes()) {
-      for (TaskId task : node.acknowledged) {
+      for (TaskId task : node.acknowledgedTasks) {
         swarm.nodes().forEach(any -> assertThat(any.task(task)).isPresent());
       }
       assertThat(node.core().rejections().counts()).isEmpty();
@@ -116,7 +116,7 @@ class ConvergenceTest {
         case 1 -> node.heal(swarm.cell(0));
         case 2 -> node.restart();
         case 3 -> crashOnAdding(node, other);
-        case 4 -> node.acknowledged.stream().findAny().ifPresent(node::cancel);
+        case 4 -> node.acknowledgedTasks.stream().findAny().ifPresent(node::cancel);
         default -> assertThat(node.add(other, random.nextBoolean() ? "noop" : "x")).isPresent();
       }
       swarm.run(random.nextLong(3_000));

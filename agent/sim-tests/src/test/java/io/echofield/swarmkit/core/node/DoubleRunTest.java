@@ -92,7 +92,7 @@ class DoubleRunTest {
     cell.quality = LinkQuality.GOOD;
     swarm.run(30 * MINUTE);
     for (VirtualNode node : swarm.nodes()) {
-      assertThat(node.executed.stream().map(j -> j.task() + " " + j.gen() + " " + j.term()))
+      assertThat(node.executedJobs.stream().map(j -> j.task() + " " + j.gen() + " " + j.term()))
           .doesNotHaveDuplicates();
     }
     assertThat(swarm.converged()).isTrue();
@@ -134,6 +134,6 @@ class DoubleRunTest {
     VirtualNode winner = first(swarm, swarm.nodes(), task);
     assertThat(runs(winner, task)).isEqualTo(1);
     assertThat(runs(swarm, task)).isEqualTo(1);
-    assertThat(winner.executed.get(1).term()).isEqualTo(1);
+    assertThat(winner.executedJobs.get(1).term()).isEqualTo(1);
   }
 }

@@ -105,17 +105,17 @@ class ExpiryTest {
 
   private void assertRan(TaskId task) {
     assertThat(station.task(task).orElseThrow().status()).isEqualTo(TaskStatus.DONE);
-    assertThat(station.executed).hasSize(1);
+    assertThat(station.executedJobs).hasSize(1);
   }
 
   private void assertExpired(TaskId task) {
     assertThat(station.task(task).orElseThrow().reason()).isEqualTo("expired");
-    assertThat(station.executed).isEmpty();
+    assertThat(station.executedJobs).isEmpty();
   }
 
   private void assertWaits(TaskId task) {
     assertThat(station.core().waitReason(task.key())).contains(WaitCode.WAIT_CLOCK.reason());
-    assertThat(station.executed).isEmpty();
+    assertThat(station.executedJobs).isEmpty();
   }
 
   @ParameterizedTest

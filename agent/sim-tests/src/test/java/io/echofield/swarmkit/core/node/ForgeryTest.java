@@ -61,7 +61,7 @@ class ForgeryTest {
     long last = victim.core().ledger().log(log).maxSeq();
     Entry forged =
         compose(
-            attacker.forging(victim.author()),
+            attacker.impersonate(victim.author()),
             log,
             last + beyond,
             new Body.Life(0, 9, Phase.CLAIMED, "forged"));
@@ -78,7 +78,7 @@ class ForgeryTest {
     assertThat(state.verifiedSeq()).isEqualTo(last + 2);
     assertThat(ownLog(victim)).isEqualTo(log);
     assertThat(peer.core().ledger().log(log).count()).isEqualTo(last + 2 + 1);
-    assertThat(peer.executed).hasSize(3);
+    assertThat(peer.executedJobs).hasSize(3);
   }
 
   @Test
@@ -95,7 +95,7 @@ class ForgeryTest {
       tellAll(
           new Message.Entries(
               LongStream.rangeClosed(1, forgeries)
-                  .mapToObj(seq -> compose(attacker.forging(victim.author()), log, seq, life))
+                  .mapToObj(seq -> compose(attacker.impersonate(victim.author()), log, seq, life))
                   .toList()));
       swarm.run(MINUTE);
       logs.add(ownLog(victim));
@@ -114,7 +114,7 @@ class ForgeryTest {
     long last = victim.core().ledger().log(log).maxSeq();
     Entry forged =
         compose(
-            attacker.forging(victim.author()),
+            attacker.impersonate(victim.author()),
             log,
             last,
             new Body.Life(0, 9, Phase.CLAIMED, "forged"));
@@ -125,7 +125,7 @@ class ForgeryTest {
     assertThat(ownLog(victim)).isNotEqualTo(log);
     assertThat(peer.core().ledger().log(ownLog(victim)).verifiedSeq()).isEqualTo(2);
     assertThat(swarm.converged()).isTrue();
-    assertThat(peer.executed).hasSize(3);
+    assertThat(peer.executedJobs).hasSize(3);
   }
 
   @Test
@@ -169,7 +169,7 @@ class ForgeryTest {
     swarm.run(MINUTE);
     assertThat(ownLog(target)).isNotEqualTo(log);
     assertThat(swarm.converged()).isTrue();
-    assertThat(peer.acknowledged)
+    assertThat(peer.acknowledgedTasks)
         .allSatisfy(task -> assertThat(peer.task(task).orElseThrow().status()).isEqualTo(DONE));
   }
 
@@ -231,7 +231,7 @@ class ForgeryTest {
     forking.run(2 * MINUTE);
     assertThat(forking.converged()).isTrue();
     for (VirtualNode node : forking.nodes()) {
-      assertThat(node.acknowledged)
+      assertThat(node.acknowledgedTasks)
           .allSatisfy(task -> assertThat(node.task(task).orElseThrow().status()).isEqualTo(DONE));
     }
   }
@@ -298,14 +298,14 @@ class ForgeryTest {
             Bytes.EMPTY,
             false);
     Bytes forged = swarm.frames(victim.author()).encode(beacon, Optional.empty());
-    victim.received(cell, Channel.BEACON, victim.id(), true, forged);
+    victim.receive(cell, Channel.BEACON, victim.id(), true, forged);
     Bytes signed =
         swarm
             .frames(victim.author())
-            .encode(beacon, Optional.of(attacker.forging(victim.author())));
-    victim.received(cell, Channel.BEACON, victim.id(), true, signed);
+            .encode(beacon, Optional.of(attacker.impersonate(victim.author())));
+    victim.receive(cell, Channel.BEACON, victim.id(), true, signed);
     Bytes genuine = swarm.frames(victim.author()).encode(beacon, Optional.of(victim.keys()));
-    victim.received(cell, Channel.BEACON, victim.id(), true, genuine);
+    victim.receive(cell, Channel.BEACON, victim.id(), true, genuine);
     swarm.run(MINUTE);
     assertThat(victim.core().session()).isEqualTo(session);
     victim.restart();
@@ -331,7 +331,7 @@ class ForgeryTest {
     tell(victim, new Message.Heads(items.subList(0, 600), stamp, Bytes.EMPTY, middle, false));
     tell(victim, new Message.Heads(items.subList(600, 1_200), stamp, middle, Bytes.EMPTY, false));
     swarm.run(MINUTE);
-    assertThat(victim.running()).isTrue();
+    assertThat(victim.isRunning()).isTrue();
     assertThat(peer.core().ledger().logs()).hasSizeGreaterThan(1_200);
   }
 
@@ -376,7 +376,7 @@ class ForgeryTest {
 
   private void tell(VirtualNode node, VirtualCell over, Message message) {
     Bytes frame = swarm.frames(attacker.author()).encode(message, Optional.empty());
-    node.received(over, Channel.DELTA, node.id(), false, frame);
+    node.receive(over, Channel.DELTA, node.id(), false, frame);
   }
 
   private void tellAll(Message message) {

@@ -67,7 +67,7 @@ class HealingTest {
     boolean fails;
 
     @Override
-    public Findings look() {
+    public Findings runChecks() {
       Reading reading =
           new Reading("web_up", up ? 1_000 : 0, up ? HealthState.OK : HealthState.CRITICAL);
       Reading processes = new Reading("web_procs", process ? 1_000 : 0, HealthState.OK);
@@ -78,7 +78,7 @@ class HealingTest {
     }
 
     @Override
-    public boolean carriesOut(Job.RunAction job) {
+    public boolean execute(Job.RunAction job) {
       up |= curable;
       process |= curable;
       starts = slow;
@@ -174,10 +174,10 @@ class HealingTest {
     Web web = new Web();
     VirtualNode node = started(web, "restart");
     swarm.run(10 * MINUTE);
-    assertThat(node.executed).isEmpty();
+    assertThat(node.executedJobs).isEmpty();
     web.kill();
     swarm.run(3 * MINUTE);
-    assertThat(node.executed).hasSize(1);
+    assertThat(node.executedJobs).hasSize(1);
     TaskView task = tasks(node).get(0);
     assertThat(task.status()).isEqualTo(TaskStatus.DONE);
     assertThat(remarks(task))
@@ -186,7 +186,7 @@ class HealingTest {
             "restart: ran",
             "cured: web_up 1");
     swarm.run(HOUR);
-    assertThat(node.executed).hasSize(1);
+    assertThat(node.executedJobs).hasSize(1);
     assertThat(tasks(node)).hasSize(1);
   }
 
@@ -214,7 +214,7 @@ class HealingTest {
     assertThat(pleas(node)).isEmpty();
     swarm.run(DAY);
     assertThat(pleas(node)).containsExactly(StalledTask.Kind.REPAIR);
-    assertThat(node.executed.size()).isBetween(5, 9);
+    assertThat(node.executedJobs.size()).isBetween(5, 9);
     assertThat(tasks(node)).hasSize(1);
     web.curable = true;
     swarm.run(DAY);
@@ -257,7 +257,7 @@ class HealingTest {
       swarm.run(7 * MINUTE);
       node.restart();
     }
-    assertThat(node.executed.size()).isBetween(1, 2);
+    assertThat(node.executedJobs.size()).isBetween(1, 2);
   }
 
   @Test
@@ -267,7 +267,7 @@ class HealingTest {
     web.curable = false;
     web.kill();
     swarm.run(5 * HOUR);
-    assertThat(node.executed)
+    assertThat(node.executedJobs)
         .extracting(job -> job.action().text())
         .startsWith("restart", "reboot", "restart")
         .containsOnlyOnce("reboot")
@@ -284,7 +284,7 @@ class HealingTest {
       swarm.run(minutes * MINUTE);
       assertThat(web.up).isTrue();
     }
-    assertThat(node.executed)
+    assertThat(node.executedJobs)
         .extracting(job -> job.action().text())
         .containsExactly("restart", "restart", "restart", "reboot");
     TaskView first =
@@ -299,12 +299,12 @@ class HealingTest {
     VirtualNode node = started(web, "restart", "reboot");
     web.curable = false;
     web.kill();
-    while (node.executed.size() < 2) {
+    while (node.executedJobs.size() < 2) {
       swarm.run(10_000);
     }
     web.curable = true;
     swarm.run(HOUR);
-    assertThat(node.executed)
+    assertThat(node.executedJobs)
         .extracting(job -> job.action().text())
         .containsExactly("restart", "reboot", "restart");
     assertThat(tasks(node)).extracting(TaskView::status).containsExactly(TaskStatus.DONE);
@@ -314,7 +314,7 @@ class HealingTest {
   void aNodeThatLeavesDryRunModePerformsTheRepair() {
     Web web = new Web();
     VirtualNode node = node(web, "restart");
-    node.tells = true;
+    node.dryRun = true;
     node.start();
     web.kill();
     swarm.run(HOUR);
@@ -323,7 +323,7 @@ class HealingTest {
     node.restart();
     swarm.run(HOUR);
     assertThat(tasks(node)).hasSize(1);
-    node.tells = false;
+    node.dryRun = false;
     node.restart();
     swarm.run(10 * MINUTE);
     assertThat(web.up).isTrue();
@@ -338,7 +338,7 @@ class HealingTest {
     web.curable = false;
     web.kill();
     swarm.run(DAY);
-    assertThat(node.executed)
+    assertThat(node.executedJobs)
         .extracting(job -> job.action().text())
         .containsExactly("collect-diagnostics", "notify");
     assertThat(tasks(node)).extracting(TaskView::status).containsExactly(TaskStatus.DONE);
@@ -354,7 +354,7 @@ class HealingTest {
     assertThat(tasks(node)).extracting(TaskView::status).containsExactly(TaskStatus.RUNNING);
     web.starts = false;
     swarm.run(2 * MINUTE);
-    assertThat(node.executed).hasSize(1);
+    assertThat(node.executedJobs).hasSize(1);
     assertThat(tasks(node)).extracting(TaskView::status).containsExactly(TaskStatus.DONE);
   }
 
@@ -365,32 +365,32 @@ class HealingTest {
     web.curable = false;
     web.kill();
     swarm.run(3 * HOUR);
-    assertThat(node.executed).hasSizeGreaterThan(2);
-    assertThat(node.executed).extracting(job -> job.action().text()).containsOnly("absent");
+    assertThat(node.executedJobs).hasSizeGreaterThan(2);
+    assertThat(node.executedJobs).extracting(job -> job.action().text()).containsOnly("absent");
   }
 
   @Test
   void approveModeAsksForEachAction() {
     Web web = new Web();
     VirtualNode node = node(web, "restart", "reboot");
-    node.asks = true;
+    node.requiresApproval = true;
     node.start();
     web.curable = false;
     web.kill();
     swarm.run(10 * MINUTE);
-    assertThat(node.executed).isEmpty();
+    assertThat(node.executedJobs).isEmpty();
     assertThat(pleas(node)).containsExactly(StalledTask.Kind.APPROVAL);
     node.command(new Command.ApproveTask(tasks(node).get(0).id().key()));
     assertThat(pleas(node)).isEmpty();
     swarm.run(20 * MINUTE);
-    assertThat(node.executed).hasSize(1);
+    assertThat(node.executedJobs).hasSize(1);
     assertThat(remarks(tasks(node).get(0)))
         .containsOnlyOnce(RepairNote.approvalRequestNote(new ActionName("restart")));
     assertThat(pleas(node)).containsExactly(StalledTask.Kind.APPROVAL);
     assertThat(tasks(node)).extracting(TaskView::status).containsExactly(TaskStatus.OPEN);
     node.command(new Command.ApproveTask(tasks(node).get(0).id().key()));
     swarm.run(20 * MINUTE);
-    assertThat(node.executed)
+    assertThat(node.executedJobs)
         .extracting(job -> job.action().text())
         .containsExactly("restart", "reboot");
   }
@@ -410,14 +410,14 @@ class HealingTest {
     swarm.run(5 * MINUTE);
     webs.forEach(Web::hang);
     swarm.run(Sizes.shortened(30, 120) * MINUTE);
-    assertThat(nodes).allSatisfy(node -> assertThat(node.executed).isEmpty());
+    assertThat(nodes).allSatisfy(node -> assertThat(node.executedJobs).isEmpty());
     assertThat(tasks(nodes.get(0))).hasSize(5);
     webs.forEach(web -> web.up = true);
     swarm.run(10 * MINUTE);
     assertThat(tasks(nodes.get(0))).extracting(TaskView::status).containsOnly(TaskStatus.CANCELLED);
     webs.get(3).hang();
     swarm.run(5 * MINUTE);
-    assertThat(nodes.get(3).executed).hasSize(1);
+    assertThat(nodes.get(3).executedJobs).hasSize(1);
   }
 
   /** Small numbers, because each also shifts the times of the scenario. */
@@ -447,7 +447,7 @@ class HealingTest {
     fleet.run(10 * MINUTE + 777 * seed);
     webs.forEach(web -> web.up = true);
     fleet.run(5 * MINUTE);
-    assertThat(nodes).allSatisfy(node -> assertThat(node.executed).isEmpty());
+    assertThat(nodes).allSatisfy(node -> assertThat(node.executedJobs).isEmpty());
   }
 
   @Test
@@ -469,7 +469,7 @@ class HealingTest {
     webs.forEach(Web::hang);
     nodes.forEach(node -> node.cut(wide));
     swarm.run(2 * HOUR);
-    assertThat(nodes).allSatisfy(node -> assertThat(node.executed).isEmpty());
+    assertThat(nodes).allSatisfy(node -> assertThat(node.executedJobs).isEmpty());
   }
 
   @Test
@@ -488,9 +488,9 @@ class HealingTest {
     swarm.run(Sizes.shortened(15, 30) * MINUTE);
     // A dead switch cuts off both the other nodes and what the servers need.
     webs.forEach(Web::hang);
-    lan.vanish();
+    lan.stopBroker();
     swarm.run(9 * MINUTE);
-    assertThat(nodes).allSatisfy(node -> assertThat(node.executed).isEmpty());
+    assertThat(nodes).allSatisfy(node -> assertThat(node.executedJobs).isEmpty());
     assertThat(nodes)
         .allSatisfy(
             node ->
@@ -501,16 +501,17 @@ class HealingTest {
     assertThat(nodes)
         .allSatisfy(
             node ->
-                assertThat(node.executed)
+                assertThat(node.executedJobs)
                     .isNotEmpty()
                     .allMatch(job -> job.action().text().equals("restart")));
-    lan.appear();
+    lan.startBroker();
     webs.forEach(web -> web.up = true);
     swarm.run(Sizes.shortened(20, 180) * MINUTE);
     assertThat(nodes)
         .allSatisfy(
             node ->
-                assertThat(node.executed).allMatch(job -> job.action().text().equals("restart")));
+                assertThat(node.executedJobs)
+                    .allMatch(job -> job.action().text().equals("restart")));
   }
 
   @Test
@@ -525,7 +526,7 @@ class HealingTest {
     swarm.run(20 * MINUTE);
     web.hang();
     swarm.run(3 * MINUTE);
-    assertThat(van.executed).hasSize(1);
+    assertThat(van.executedJobs).hasSize(1);
   }
 
   @Test
@@ -536,7 +537,7 @@ class HealingTest {
     node.machine =
         new VirtualMachine() {
           @Override
-          public Findings look() {
+          public Findings runChecks() {
             return Findings.of(
                 up.entrySet().stream()
                     .map(
@@ -549,7 +550,7 @@ class HealingTest {
           }
 
           @Override
-          public boolean carriesOut(Job.RunAction job) {
+          public boolean execute(Job.RunAction job) {
             up.put(job.action().text(), true);
             return true;
           }
@@ -583,7 +584,7 @@ class HealingTest {
     web.curable = false;
     web.kill();
     swarm.run(10 * MINUTE);
-    assertThat(node.executed)
+    assertThat(node.executedJobs)
         .extracting(job -> job.action().text())
         .contains("notify")
         .last()
@@ -599,6 +600,6 @@ class HealingTest {
     web.curable = false;
     web.kill();
     swarm.run(DAY);
-    assertThat(node.executed.size()).isBetween(4, 9);
+    assertThat(node.executedJobs.size()).isBetween(4, 9);
   }
 }

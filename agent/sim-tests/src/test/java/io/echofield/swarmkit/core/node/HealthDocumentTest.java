@@ -50,7 +50,7 @@ class HealthDocumentTest {
       assertThat(base.add(other, "noop")).isPresent();
       swarm.run(30 * SECOND / tasks / 2);
     }
-    swarm.runUntil(() -> other.executed.size() == tasks, MINUTE);
+    swarm.runUntil(() -> other.executedJobs.size() == tasks, MINUTE);
     swarm.run(40 * SECOND);
     for (VirtualNode node : swarm.nodes()) {
       assertThat(shown(node).ledgerPrefix())
@@ -80,7 +80,7 @@ class HealthDocumentTest {
 
   @Test
   void onRequestEachCheckPublishesIt() {
-    base.everyDocument = true;
+    base.publishesEveryReport = true;
     begin();
     long before = documents();
     swarm.run(10 * CHECK_MILLIS);
@@ -89,7 +89,7 @@ class HealthDocumentTest {
 
   @Test
   void aMeteredLinkPaysForNeitherButGetsAStateThatHadToWait() {
-    base.everyDocument = true;
+    base.publishesEveryReport = true;
     base.metered = true;
     begin();
     long before = documents();

@@ -54,7 +54,7 @@ class ManyWaitingTasksTest {
     swarm.run(MINUTE);
 
     assertThat(judged).isBetween(1, TASKS / 2);
-    assertThat(node.executed).isEmpty();
+    assertThat(node.executedJobs).isEmpty();
   }
 
   @Test
@@ -66,8 +66,8 @@ class ManyWaitingTasksTest {
     paused.clear();
     swarm.run(2 * MINUTE);
 
-    assertThat(node.executed).hasSize(TASKS + 2);
-    assertThat(node.executed).extracting(Job.RunAction::task).startsWith(first).endsWith(last);
+    assertThat(node.executedJobs).hasSize(TASKS + 2);
+    assertThat(node.executedJobs).extracting(Job.RunAction::task).startsWith(first).endsWith(last);
   }
 
   @Test
@@ -78,7 +78,7 @@ class ManyWaitingTasksTest {
     paused.remove("notify");
     swarm.run(MINUTE / 2);
 
-    assertThat(node.executed).extracting(Job.RunAction::task).containsExactly(other);
+    assertThat(node.executedJobs).extracting(Job.RunAction::task).containsExactly(other);
   }
 
   @Test
@@ -90,7 +90,7 @@ class ManyWaitingTasksTest {
     add("notify", 0);
     swarm.run(MINUTE);
 
-    assertThat(node.executed).hasSize(1);
+    assertThat(node.executedJobs).hasSize(1);
     assertThat(judged).isLessThan(TASKS / 2);
     assertThat(node.core().tasksWaitingFor(WaitCode.WAIT_MODE_OFF))
         .hasSize(TaskRunner.TASKS_PER_EVENT_MAX);

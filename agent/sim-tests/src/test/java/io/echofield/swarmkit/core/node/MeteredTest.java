@@ -54,7 +54,7 @@ class MeteredTest {
     }
 
     @Override
-    public void delivered(
+    public void onDelivery(
         VirtualNode node, VirtualCell from, Channel channel, boolean retained, Bytes frame) {
       if (node.equals(van)) {
         frames.merge(channel, 1, Integer::sum);
@@ -63,7 +63,7 @@ class MeteredTest {
     }
 
     @Override
-    public void sent(VirtualNode node, VirtualCell to, Channel channel, int slot, Bytes frame) {
+    public void onSend(VirtualNode node, VirtualCell to, Channel channel, int slot, Bytes frame) {
       bytes += node.equals(van) ? frame.size() : 0;
     }
   }
@@ -71,7 +71,7 @@ class MeteredTest {
   private VirtualNode node(boolean earlier) {
     VirtualNode node = swarm.node(cell);
     node.maxAgeMillis = 15 * MINUTE;
-    node.earlier = earlier;
+    node.earlierRelease = earlier;
     return node;
   }
 
@@ -186,7 +186,7 @@ class MeteredTest {
   void aMeteredNodePublishesALastDocumentAtShutdown() {
     begin(1, false);
     long before = documents();
-    van.goodbye();
+    van.sendShutdownNotice();
     assertThat(documents()).isEqualTo(before + 1);
   }
 
@@ -195,10 +195,10 @@ class MeteredTest {
   void anotherNodeTakesOverTheFeed() {
     List<VirtualNode> site = begin(5, false);
     VirtualNode feeder = feeder(site);
-    cell.wills = true;
+    cell.publishesWills = true;
     feeder.crash();
     swarm.run(MINUTE);
-    VirtualNode other = site.stream().filter(VirtualNode::running).findFirst().orElseThrow();
+    VirtualNode other = site.stream().filter(VirtualNode::isRunning).findFirst().orElseThrow();
     TaskId task = other.add(van, "noop").orElseThrow();
     swarm.run(SECOND);
     assertThat(has(other, task, TaskStatus.DONE)).isTrue();
@@ -211,7 +211,7 @@ class MeteredTest {
     VirtualNode feeder = feeder(site);
     VirtualNode other =
         site.stream().filter(node -> !node.equals(feeder)).findFirst().orElseThrow();
-    feeder.goodbye();
+    feeder.sendShutdownNotice();
     swarm.run(SECOND);
     feeder.crash();
     for (int added = 1; added <= 12; added++) {
@@ -221,7 +221,7 @@ class MeteredTest {
       swarm.run(10 * SECOND);
       assertThat(other.add(van, "noop")).isPresent();
       swarm.run(5 * SECOND);
-      assertThat(van.executed).as("tasks").hasSize(added);
+      assertThat(van.executedJobs).as("tasks").hasSize(added);
     }
     assertThat(feeder(site)).isEqualTo(feeder);
   }
@@ -253,7 +253,7 @@ class MeteredTest {
 
   private VirtualNode feeder(List<VirtualNode> site) {
     return site.stream()
-        .filter(VirtualNode::running)
+        .filter(VirtualNode::isRunning)
         .filter(node -> node.core().publishesFeed(cell.name()))
         .findFirst()
         .orElseThrow();
@@ -264,7 +264,7 @@ class MeteredTest {
     List<VirtualNode> site = begin(5, false);
     VirtualNode feeder = feeder(site);
     feeder.crash();
-    VirtualNode other = site.stream().filter(VirtualNode::running).findFirst().orElseThrow();
+    VirtualNode other = site.stream().filter(VirtualNode::isRunning).findFirst().orElseThrow();
     TaskId task = other.add(van, "noop").orElseThrow();
     swarm.run(90 * SECOND);
     assertThat(has(other, task, TaskStatus.DONE)).isTrue();
@@ -294,7 +294,7 @@ class MeteredTest {
     site.forEach(VirtualNode::start);
     swarm.run(15 * MINUTE);
     assertThat(has(site.get(0), task, TaskStatus.DONE)).isTrue();
-    site.forEach(node -> assertThat(node.executed).isEmpty());
+    site.forEach(node -> assertThat(node.executedJobs).isEmpty());
   }
 
   @Test

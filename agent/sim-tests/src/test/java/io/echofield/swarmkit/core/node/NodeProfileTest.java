@@ -49,7 +49,7 @@ class NodeProfileTest {
     swarm.run(20 * SECOND);
     assertThat(late.core().profile(van.author())).isEqualTo(van.profile);
 
-    van.goodbye();
+    van.sendShutdownNotice();
     swarm.run(SECOND);
     van.crash();
     base.crash();
@@ -92,7 +92,7 @@ class NodeProfileTest {
     swarm.watch(
         new SwarmWatcher() {
           @Override
-          public void sent(
+          public void onSend(
               VirtualNode by, VirtualCell cell, Channel channel, int slot, Bytes frame) {
             if (swarm.decode(frame) instanceof Decoded.Accepted<Frame> read
                 && read.value().message() instanceof Message.Beacon beacon) {
@@ -114,7 +114,7 @@ class NodeProfileTest {
     VirtualNode van = node("van", cell);
     swarm.startAll();
     swarm.run(MINUTE);
-    Signer forger = ToyKeys.of("attacker").forging(van.author());
+    Signer forger = ToyKeys.of("attacker").impersonate(van.author());
     tell(base, van, 1_000, "forged", Optional.empty());
     tell(base, van, 1_001, "forged", Optional.of(forger));
     assertThat(base.core().board().peer(van.author()).map(Peer::counter)).contains(1_001L);
@@ -162,7 +162,7 @@ class NodeProfileTest {
             profile(site),
             Message.Beacon.LinkUsage.NONE);
     Bytes frame = swarm.frames(by.author()).encode(beacon, signer);
-    to.received(swarm.cell(0), Channel.BEACON, by.id(), false, frame);
+    to.receive(swarm.cell(0), Channel.BEACON, by.id(), false, frame);
   }
 
   private VirtualNode node(String name, VirtualCell... cells) {

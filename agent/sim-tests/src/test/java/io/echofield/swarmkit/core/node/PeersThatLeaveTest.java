@@ -55,7 +55,10 @@ class PeersThatLeaveTest {
     TaskId task = addAny(a, "noop");
     swarm.run(MINUTE);
     VirtualNode holder =
-        swarm.nodes().stream().filter(node -> !node.executed.isEmpty()).findFirst().orElseThrow();
+        swarm.nodes().stream()
+            .filter(node -> !node.executedJobs.isEmpty())
+            .findFirst()
+            .orElseThrow();
     VirtualNode other = holder.equals(a) ? swarm.node(1) : a;
     List<Body.RosterItem.Head> heads = other.core().ledger().headsOf(holder.author());
     other.importEntries(

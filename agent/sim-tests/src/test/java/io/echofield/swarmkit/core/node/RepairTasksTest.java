@@ -39,13 +39,13 @@ class RepairTasksTest implements VirtualMachine {
   private boolean curable = true;
 
   @Override
-  public Findings look() {
+  public Findings runChecks() {
     return Findings.of(
         List.of(new Reading("web_up", up ? 1_000 : 0, up ? HealthState.OK : HealthState.CRITICAL)));
   }
 
   @Override
-  public boolean carriesOut(Job.RunAction job) {
+  public boolean execute(Job.RunAction job) {
     up |= curable;
     return true;
   }
@@ -93,11 +93,11 @@ class RepairTasksTest implements VirtualMachine {
   void aCancelLastsAsLongAsItsFaultAlsoAcrossRestarts(EpisodeState.Phase phase) {
     curable = false;
     van.cancel(taskIn(phase));
-    int actions = van.executed.size();
+    int actions = van.executedJobs.size();
     swarm.run(5 * MINUTE);
     van.restart();
     swarm.run(10 * MINUTE);
-    assertThat(van.executed).hasSize(actions);
+    assertThat(van.executedJobs).hasSize(actions);
 
     up = true;
     swarm.run(35_000);
@@ -112,7 +112,7 @@ class RepairTasksTest implements VirtualMachine {
     van.cancel(task);
     van.reopen(task);
     swarm.run(3 * MINUTE);
-    assertThat(van.executed).hasSize(1);
+    assertThat(van.executedJobs).hasSize(1);
     assertThat(van.task(task).orElseThrow().status()).isEqualTo(TaskStatus.DONE);
   }
 

@@ -55,13 +55,13 @@ class ResourceLimitsTest {
     boolean up = true;
 
     @Override
-    public Findings look() {
+    public Findings runChecks() {
       HealthState state = up ? HealthState.OK : HealthState.CRITICAL;
       return Findings.of(List.of(new Reading("web_up", up ? 1_000 : 0, state)));
     }
 
     @Override
-    public boolean carriesOut(Job.RunAction job) {
+    public boolean execute(Job.RunAction job) {
       up = true;
       return true;
     }
@@ -100,7 +100,7 @@ class ResourceLimitsTest {
   @EnumSource
   @Shows("X-42")
   void newTasksOfPeersAreDeferredAndNotRequestedUntilThereIsRoom(Resource resource) {
-    full.uses(resource, 100);
+    full.reportUsage(resource, 100);
     long before = full.core().ledger().arrivals();
     for (int i = 0; i < 20; i++) {
       peer.add(i % 2 == 0 ? full : peer, "noop");
@@ -114,8 +114,8 @@ class ResourceLimitsTest {
     assertThat(full.core().deferredCount()).isGreaterThanOrEqualTo(20);
     assertThat(lan.frames).doesNotContainKey(Channel.SYNC);
 
-    full.uses(resource, 80);
-    assertThat(swarm.runUntil(() -> full.executed.size() == 10, MINUTE)).isNotNegative();
+    full.reportUsage(resource, 80);
+    assertThat(swarm.runUntil(() -> full.executedJobs.size() == 10, MINUTE)).isNotNegative();
     assertThat(swarm.runUntil(swarm::converged, MINUTE)).isNotNegative();
   }
 
@@ -124,7 +124,7 @@ class ResourceLimitsTest {
   void theEndsOfKnownTasksAndAlertsStillArrive() {
     TaskId known = SwarmTasks.addLabelled(peer, "camera=yes");
     swarm.run(MINUTE);
-    full.uses(Resource.HEAP, 100);
+    full.reportUsage(Resource.HEAP, 100);
 
     TaskId fresh = SwarmTasks.addLabelled(peer, "camera=yes");
     peer.cancel(known);
@@ -142,7 +142,7 @@ class ResourceLimitsTest {
 
   @Test
   void repairsContinueWhenAllNodesAreAtTheirLimit() {
-    swarm.nodes().forEach(node -> node.uses(Resource.HEAP, 100));
+    swarm.nodes().forEach(node -> node.reportUsage(Resource.HEAP, 100));
     swarm.run(MINUTE);
 
     web.up = false;
@@ -181,7 +181,7 @@ class ResourceLimitsTest {
     TaskId known = peer.add(peer, "noop").orElseThrow();
     swarm.run(MINUTE);
     full.cut(lan);
-    full.uses(Resource.HEAP, 100);
+    full.reportUsage(Resource.HEAP, 100);
     TaskId fresh = peer.add(peer, "noop").orElseThrow();
 
     assertThat(full.command(importOf(known))).get().isInstanceOf(Reply.Accepted.class);
@@ -197,12 +197,12 @@ class ResourceLimitsTest {
     full.add(full, "noop");
     TaskId task = SwarmTasks.addLabelled(peer, "camera=yes");
     swarm.run(MINUTE);
-    full.uses(Resource.HEAP, 100);
+    full.reportUsage(Resource.HEAP, 100);
 
     swarm.run(20 * MINUTE);
     assertThat(full.core().waitReason(task.key())).contains(WaitCode.WAIT_AT_LIMIT.reason());
 
-    peer.uses(Resource.HEAP, 100);
+    peer.reportUsage(Resource.HEAP, 100);
     swarm.run(20 * MINUTE);
     assertThat(peer.task(task).orElseThrow().status()).isEqualTo(TaskStatus.DONE);
   }
@@ -214,7 +214,7 @@ class ResourceLimitsTest {
       tasks.add(SwarmTasks.addLabelled(full, "camera=yes"));
     }
     full.restart();
-    full.uses(Resource.HEAP, 100);
+    full.reportUsage(Resource.HEAP, 100);
     web.up = false;
     swarm.run(10 * MINUTE);
 
@@ -225,7 +225,7 @@ class ResourceLimitsTest {
     full.cancel(unloaded.get(0));
     assertThat(full.core().dueTasks()).isEqualTo(due - 1);
 
-    full.uses(Resource.HEAP, 60);
+    full.reportUsage(Resource.HEAP, 60);
     swarm.run(MINUTE);
     assertThat(unloaded(tasks)).isEmpty();
     assertThat(full.core().waitReason(unloaded.get(1).key())).isPresent();
@@ -244,7 +244,7 @@ class ResourceLimitsTest {
   }
 
   private SortedMap<String, HealthState> troublesAt(Resource resource, int percent) {
-    full.uses(resource, percent);
+    full.reportUsage(resource, percent);
     swarm.run(MINUTE);
     return seen().problems();
   }

@@ -36,7 +36,7 @@ class ResumedActionTest {
 
     @Override
     public List<Job.RunAction> resumableJobs() {
-      return node.executed.stream().limit(1).map(Job.RunAction::asResumed).toList();
+      return node.executedJobs.stream().limit(1).map(Job.RunAction::asResumed).toList();
     }
   }
 
@@ -69,7 +69,9 @@ class ResumedActionTest {
     one.restart();
     swarm.run(MINUTE);
     assertThat(List.of(status(first), status(second))).containsOnly(TaskStatus.DONE);
-    assertThat(one.executed).extracting(Job.RunAction::resumed).containsExactly(false, true, false);
+    assertThat(one.executedJobs)
+        .extracting(Job.RunAction::resumed)
+        .containsExactly(false, true, false);
   }
 
   @Test
@@ -77,12 +79,12 @@ class ResumedActionTest {
   void theNextSessionRenewsTheLeaseOfAnAnyNodeTask() {
     TaskId task = SwarmTasks.addAny(one, "noop");
     swarm.run(MINUTE);
-    VirtualNode holder = one.executed.isEmpty() ? other : one;
+    VirtualNode holder = one.executedJobs.isEmpty() ? other : one;
     holder.restart();
     swarm.run(15 * MINUTE);
     assertThat(status(task)).isEqualTo(TaskStatus.DONE);
-    assertThat(holder.executed).extracting(Job.RunAction::resumed).containsExactly(false, true);
-    assertThat((holder.equals(one) ? other : one).executed).isEmpty();
+    assertThat(holder.executedJobs).extracting(Job.RunAction::resumed).containsExactly(false, true);
+    assertThat((holder.equals(one) ? other : one).executedJobs).isEmpty();
   }
 
   private TaskStatus status(TaskId task) {

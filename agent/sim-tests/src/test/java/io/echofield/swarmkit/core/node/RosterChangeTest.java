@@ -225,7 +225,7 @@ class RosterChangeTest {
     }
     swarm.run(5 * MINUTE);
     assertThat(x.core().ledger().isSmall()).isFalse();
-    return x.acknowledged.stream().max(Comparator.comparing(TaskId::key)).orElseThrow();
+    return x.acknowledgedTasks.stream().max(Comparator.comparing(TaskId::key)).orElseThrow();
   }
 
   @Test
@@ -237,13 +237,13 @@ class RosterChangeTest {
     }
     swarm.run(5 * MINUTE);
     assertThat(x.core().dueTasks()).isZero();
-    TaskId last = x.acknowledged.stream().max(Comparator.comparing(TaskId::key)).orElseThrow();
+    TaskId last = x.acknowledgedTasks.stream().max(Comparator.comparing(TaskId::key)).orElseThrow();
     x.cut(cell);
     List<Entry> roster = operator(OPERATOR);
     x.importEntries(reopened(last, roster));
     x.crashes.add(CrashPoint.AFTER_COMMIT);
     x.importEntries(roster);
-    assertThat(x.running()).isFalse();
+    assertThat(x.isRunning()).isFalse();
     x.start();
     swarm.run(MINUTE);
     assertThat(x.core().roster().version()).isEqualTo(2);
@@ -262,7 +262,7 @@ class RosterChangeTest {
     List<TaskId> ofX = new ArrayList<>(any);
     ofX.removeIf(task -> runs(x, task) == 0);
     assertThat(ofX).isNotEmpty();
-    int executed = x.executed.size();
+    int executed = x.executedJobs.size();
     a.importEntries(revoke(x));
     swarm.run(5_000);
     assertThat(view(x, bound).status()).isEqualTo(TaskStatus.OPEN);
@@ -273,7 +273,7 @@ class RosterChangeTest {
         .allSatisfy(task -> assertThat(view(x, task).status()).isEqualTo(TaskStatus.DONE));
     assertThat(ofX).allSatisfy(task -> assertThat(runs(a, task) + runs(b, task)).isEqualTo(1));
     assertThat(view(x, bound).status()).isEqualTo(TaskStatus.CANCELLED);
-    assertThat(x.executed).hasSize(executed);
+    assertThat(x.executedJobs).hasSize(executed);
   }
 
   @Test

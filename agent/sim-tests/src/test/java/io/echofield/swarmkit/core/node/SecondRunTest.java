@@ -30,7 +30,7 @@ class SecondRunTest implements SwarmWatcher {
   private TaskId task;
 
   @Override
-  public void committed(VirtualNode node, Event event, Outcome outcome) {
+  public void onCommit(VirtualNode node, Event event, Outcome outcome) {
     if (outcome.jobs().stream().anyMatch(Job.Stop.class::isInstance)) {
       stopped.add(node);
     }
@@ -77,7 +77,7 @@ class SecondRunTest implements SwarmWatcher {
     TaskId second = second().id();
     swarm.run(30 * MINUTE);
     assertThat(view(base, second).status()).isEqualTo(TaskStatus.DONE);
-    assertThat(slow.executed).hasSize(1);
+    assertThat(slow.executedJobs).hasSize(1);
     assertThat(view(base, task).doubleRun()).isTrue();
   }
 

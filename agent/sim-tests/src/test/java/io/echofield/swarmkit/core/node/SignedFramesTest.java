@@ -43,7 +43,7 @@ class SignedFramesTest {
     VirtualNode node = begin(VirtualSwarm.LAN);
     node.add(swarm.node(1), "noop");
     swarm.run(600 * MINUTE);
-    node.goodbye();
+    node.sendShutdownNotice();
     assertThat(frames).hasSizeGreaterThan(50);
     assertThat(frames)
         .allMatch(
@@ -61,7 +61,7 @@ class SignedFramesTest {
     swarm.run(60 * MINUTE);
     addAny(node, "noop");
     swarm.run(60 * MINUTE);
-    node.goodbye();
+    node.sendShutdownNotice();
     List<Message.Beacon> signed = beacons(true);
     assertThat(signed).anyMatch(beacon -> !beacon.leases().isEmpty());
     assertThat(signed).anyMatch(Message.Beacon::goodbye);
@@ -76,7 +76,7 @@ class SignedFramesTest {
     VirtualNode node = begin(VirtualSwarm.LAN);
     VirtualNode peer = swarm.node(1);
     HealthBoard board = node.core().board();
-    Signer forger = ToyKeys.of("attacker").forging(peer.author());
+    Signer forger = ToyKeys.of("attacker").impersonate(peer.author());
     goodbye(node, peer, 1_000, Optional.empty());
     assertThat(board.peer(peer.author()).orElseThrow().counter())
         .as("the rest of the frame counts")
@@ -102,9 +102,9 @@ class SignedFramesTest {
     VirtualCell cell = swarm.cell(0);
     Bytes covered = Bytes.ofHex("0801" + body);
     assertThat(node.core().rejections().counts()).isEmpty();
-    node.received(cell, Channel.SYNC, swarm.node(1).id(), false, withMac(covered));
+    node.receive(cell, Channel.SYNC, swarm.node(1).id(), false, withMac(covered));
     assertThat(node.core().rejections().counts()).containsOnlyKeys(reason).containsValue(1L);
-    node.received(cell, Channel.DELTA, swarm.node(1).id(), false, withMac(Bytes.ofHex("08013a00")));
+    node.receive(cell, Channel.DELTA, swarm.node(1).id(), false, withMac(Bytes.ofHex("08013a00")));
     assertThat(node.core().rejections().counts()).as("entries need none").containsOnlyKeys(reason);
   }
 
@@ -118,7 +118,7 @@ class SignedFramesTest {
     swarm.watch(
         new SwarmWatcher() {
           @Override
-          public void sent(
+          public void onSend(
               VirtualNode sender, VirtualCell over, Channel channel, int slot, Bytes frame) {
             frames.add(swarm.decode(frame).fold(f -> f, reason -> failed(reason)));
           }
@@ -157,7 +157,7 @@ class SignedFramesTest {
             Bytes.EMPTY,
             true);
     Bytes frame = swarm.frames(from.author()).encode(beacon, signer);
-    to.received(swarm.cell(0), Channel.BEACON, from.id(), false, frame);
+    to.receive(swarm.cell(0), Channel.BEACON, from.id(), false, frame);
   }
 
   /** As any member sends it. */

@@ -84,7 +84,7 @@ public final class SwarmTasks {
   }
 
   public static long runs(VirtualNode node, TaskId task) {
-    return node.executed.stream().filter(job -> job.task().equals(task)).count();
+    return node.executedJobs.stream().filter(job -> job.task().equals(task)).count();
   }
 
   /** Returns the node whose claim wins if all nodes claim this task. */

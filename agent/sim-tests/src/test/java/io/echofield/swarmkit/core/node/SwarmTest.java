@@ -88,11 +88,12 @@ class SwarmTest {
     for (int i = 0; i < 5; i++) {
       node.add(swarm.node(1), "noop");
       node.restart();
-      assertThat(node.acknowledged).allSatisfy(task -> assertThat(node.task(task)).isPresent());
+      assertThat(node.acknowledgedTasks)
+          .allSatisfy(task -> assertThat(node.task(task)).isPresent());
     }
     node.heal(swarm.cell(0));
     swarm.run(MINUTE);
-    assertThat(node.acknowledged)
+    assertThat(node.acknowledgedTasks)
         .hasSize(5)
         .allSatisfy(task -> assertThat(status(swarm.node(1), task)).isEqualTo(TaskStatus.DONE));
   }
@@ -107,7 +108,7 @@ class SwarmTest {
     swarm.run(4_000);
     assertThat(swarm.node(1).task(task)).isEmpty();
     swarm.cell(0).quality = LinkQuality.GOOD;
-    swarm.cell(0).wipe();
+    swarm.cell(0).clearRetained();
     long took = swarm.runUntil(() -> swarm.node(1).task(task).isPresent(), MINUTE);
     assertThat(took).isBetween(0L, 20_000L);
     assertThat(swarm.runUntil(swarm::converged, MINUTE)).isNotNegative();
@@ -166,14 +167,14 @@ class SwarmTest {
     swarm.run(MINUTE);
     receiver.start();
     swarm.run(MINUTE);
-    assertThat(sender.acknowledged)
+    assertThat(sender.acknowledgedTasks)
         .hasSize(500)
         .allSatisfy(task -> assertThat(receiver.task(task)).isPresent());
-    assertThat(receiver.executed).hasSize(250);
+    assertThat(receiver.executedJobs).hasSize(250);
     receiver.crash();
     sender.start();
     swarm.run(MINUTE);
-    assertThat(sender.acknowledged)
+    assertThat(sender.acknowledgedTasks)
         .allSatisfy(task -> assertThat(sender.task(task).orElseThrow().isSettled()).isTrue());
   }
 
@@ -200,7 +201,7 @@ class SwarmTest {
     sender.crash();
     receiver.start();
     swarm.run(MINUTE);
-    assertThat(receiver.executed).hasSize(600);
+    assertThat(receiver.executedJobs).hasSize(600);
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -219,16 +220,16 @@ class SwarmTest {
     }
     swarm.run(2 * MINUTE);
     List<String> runs =
-        target.executed.stream()
+        target.executedJobs.stream()
             .map(job -> job.task() + " " + job.gen() + " " + job.term())
             .toList();
     assertThat(runs).doesNotHaveDuplicates();
-    swarm.nodes().subList(0, 3).forEach(other -> assertThat(other.executed).isEmpty());
+    swarm.nodes().subList(0, 3).forEach(other -> assertThat(other.executedJobs).isEmpty());
     for (VirtualNode node : swarm.nodes()) {
-      for (TaskId task : node.acknowledged) {
+      for (TaskId task : node.acknowledgedTasks) {
         TaskView view = target.task(task).orElseThrow();
         assertThat(view.isSettled()).isTrue();
-        assertThat(target.executed.stream().filter(job -> job.task().equals(task))).hasSize(1);
+        assertThat(target.executedJobs.stream().filter(job -> job.task().equals(task))).hasSize(1);
       }
     }
   }
@@ -240,7 +241,7 @@ class SwarmTest {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 2);
     TaskId task = swarm.node(0).add(swarm.node(1), "broken", 3).orElseThrow();
     swarm.run(MINUTE);
-    assertThat(swarm.node(1).executed).hasSize(3);
+    assertThat(swarm.node(1).executedJobs).hasSize(3);
     assertThat(status(swarm.node(0), task)).isEqualTo(TaskStatus.FAILED);
     assertThat(swarm.node(0).task(task).orElseThrow().attempts()).isEqualTo(3);
   }
@@ -258,7 +259,7 @@ class SwarmTest {
     TaskId own = b.add(b, "noop").orElseThrow();
     swarm.run(MINUTE);
     assertThat(swarm.converged()).isTrue();
-    assertThat(b.executed).extracting(Job.RunAction::task).containsExactly(own);
+    assertThat(b.executedJobs).extracting(Job.RunAction::task).containsExactly(own);
     assertThat(status(a, own)).isEqualTo(TaskStatus.DONE);
     assertThat(status(a, others)).isEqualTo(TaskStatus.FAILED);
   }
@@ -272,7 +273,7 @@ class SwarmTest {
     assertThat(view.status()).isEqualTo(TaskStatus.FAILED);
     assertThat(view.reason()).isEqualTo("unsupported");
     assertThat(view.isSettled()).isTrue();
-    assertThat(swarm.node(1).executed).isEmpty();
+    assertThat(swarm.node(1).executedJobs).isEmpty();
   }
 
   @Test
@@ -288,7 +289,7 @@ class SwarmTest {
     TaskView view = swarm.node(0).task(task).orElseThrow();
     assertThat(view.status()).isEqualTo(TaskStatus.FAILED);
     assertThat(view.reason()).startsWith("interrupted");
-    assertThat(target.executed).hasSize(1);
+    assertThat(target.executedJobs).hasSize(1);
   }
 
   @Test
@@ -301,7 +302,7 @@ class SwarmTest {
     swarm.run(5_000);
     target.start();
     swarm.run(MINUTE);
-    assertThat(target.executed).isEmpty();
+    assertThat(target.executedJobs).isEmpty();
     assertThat(status(target, task)).isEqualTo(TaskStatus.CANCELLED);
   }
 
@@ -328,7 +329,7 @@ class SwarmTest {
       node.add(node, "noop");
     }
     swarm.run(10_000);
-    assertThat(node.executed).hasSize(5);
+    assertThat(node.executedJobs).hasSize(5);
     assertThat(node.core().dueTasks()).isEqualTo(TaskRunner.TASKS_PER_EVENT_MAX + 50);
   }
 
@@ -420,9 +421,9 @@ class SwarmTest {
     swarm.run(2 * MINUTE);
     cell.frames.clear();
     for (int i = 0; i < 20; i++) {
-      node.received(
+      node.receive(
           cell, Channel.BEACON, node.id(), false, cell.retainedOf(node).get(Channel.BEACON));
-      node.received(cell, Channel.HEAD, node.id(), false, cell.retainedOf(node).get(Channel.HEAD));
+      node.receive(cell, Channel.HEAD, node.id(), false, cell.retainedOf(node).get(Channel.HEAD));
       swarm.run(11_000);
     }
     assertThat(cell.frames).doesNotContainKey(Channel.HEAD);
@@ -453,7 +454,7 @@ class SwarmTest {
   void aShutdownNoticeIsShown() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(11, 2);
     swarm.run(MINUTE);
-    swarm.node(0).goodbye();
+    swarm.node(0).sendShutdownNotice();
     swarm.run(1_000);
     assertThat(
             swarm
@@ -519,10 +520,10 @@ class SwarmTest {
     swarm.run(MINUTE);
     node.crash();
     node.restore(List.of());
-    swarm.cell(0).wipe();
+    swarm.cell(0).clearRetained();
     node.start();
     assertThat(swarm.runUntil(swarm::converged, MINUTE)).isNotNegative();
-    assertThat(node.acknowledged)
+    assertThat(node.acknowledgedTasks)
         .hasSize(50)
         .allSatisfy(task -> assertThat(status(node, task)).isEqualTo(TaskStatus.DONE));
   }
@@ -542,7 +543,7 @@ class SwarmTest {
           new Message.Heads(
               List.of(item), new Message.Stamp(1, i), Bytes.EMPTY, Bytes.EMPTY, false);
       Bytes frame = swarm.frames(ToyKeys.of("liar").author()).encode(heads, Optional.empty());
-      swarm.nodes().forEach(node -> node.received(cell, Channel.HEAD, node.id(), false, frame));
+      swarm.nodes().forEach(node -> node.receive(cell, Channel.HEAD, node.id(), false, frame));
       swarm.run(15_000);
     }
     assertThat(cell.frames.get(Channel.SYNC)).isLessThanOrEqualTo(3 * 10 * 2);

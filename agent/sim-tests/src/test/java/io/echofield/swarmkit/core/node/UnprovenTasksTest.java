@@ -39,7 +39,7 @@ class UnprovenTasksTest {
   @Shows("M-11")
   void aTaskForgedInTheNameOfAnOperatorIsShownButNotExecuted(boolean bound) {
     swarm.run(MINUTE);
-    Signer forger = ToyKeys.of("attacker").forging(creator.author());
+    Signer forger = ToyKeys.of("attacker").impersonate(creator.author());
     Entry forged = create(forger, 1, bound);
     target.importEntries(List.of(forged));
     swarm.run(5 * MINUTE);
@@ -48,7 +48,7 @@ class UnprovenTasksTest {
     for (VirtualNode node : swarm.nodes()) {
       assertThat(view(node, task).status()).isEqualTo(TaskStatus.OPEN);
       assertThat(view(node, task).accepted()).isFalse();
-      assertThat(node.executed).isEmpty();
+      assertThat(node.executedJobs).isEmpty();
     }
     assertThat(target.core().waitReason(task.key())).contains(WaitCode.WAIT_UNVERIFIED.reason());
     Entry genuine = create(creator.keys(), 2, bound);
@@ -74,7 +74,7 @@ class UnprovenTasksTest {
     assertThat(view(target, task).collision()).isTrue();
     assertThat(view(target, task).status()).isEqualTo(TaskStatus.OPEN);
     assertThat(target.core().waitReason(task.key())).contains(WaitCode.WAIT_SAME_ID.reason());
-    assertThat(target.executed).isEmpty();
+    assertThat(target.executedJobs).isEmpty();
   }
 
   private Entry create(Signer signer, int number, boolean bound) {

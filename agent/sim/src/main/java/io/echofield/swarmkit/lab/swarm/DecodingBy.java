@@ -16,30 +16,32 @@ import java.util.function.UnaryOperator;
 public final class DecodingBy implements FrameCodec {
   private final FrameCodec codec;
   private final Function<Bytes, Decoded<Frame>> decode;
-  private final UnaryOperator<Message> said;
+  private final UnaryOperator<Message> beforeEncode;
 
   public DecodingBy(FrameCodec codec, Function<Bytes, Decoded<Frame>> decode) {
     this(codec, decode, UnaryOperator.identity());
   }
 
   private DecodingBy(
-      FrameCodec codec, Function<Bytes, Decoded<Frame>> decode, UnaryOperator<Message> said) {
+      FrameCodec codec,
+      Function<Bytes, Decoded<Frame>> decode,
+      UnaryOperator<Message> beforeEncode) {
     this.codec = codec;
     this.decode = decode;
-    this.said = said;
+    this.beforeEncode = beforeEncode;
   }
 
   /**
    * Returns a codec of an earlier release, which does not know {@link Message.Beacon.LinkUsage}.
    */
-  DecodingBy earlier() {
+  DecodingBy asEarlierRelease() {
     return new DecodingBy(
         codec,
         frame ->
             decode.apply(frame) instanceof Decoded.Accepted<Frame> accepted
-                ? new Decoded.Accepted<>(earlier(accepted.value()))
+                ? new Decoded.Accepted<>(asEarlierRelease(accepted.value()))
                 : decode.apply(frame),
-        DecodingBy::earlier);
+        DecodingBy::asEarlierRelease);
   }
 
   static Decoded<Frame> withoutFarNodes(Decoded<Frame> decoded) {
@@ -69,12 +71,12 @@ public final class DecodingBy implements FrameCodec {
         new Frame(frame.sender(), near, frame.signature(), frame.signedPart()));
   }
 
-  private static Frame earlier(Frame frame) {
+  private static Frame asEarlierRelease(Frame frame) {
     return new Frame(
-        frame.sender(), earlier(frame.message()), frame.signature(), frame.signedPart());
+        frame.sender(), asEarlierRelease(frame.message()), frame.signature(), frame.signedPart());
   }
 
-  private static Message earlier(Message message) {
+  private static Message asEarlierRelease(Message message) {
     return message instanceof Message.Beacon beacon
         ? beacon.with(Message.Beacon.LinkUsage.NONE)
         : message;
@@ -82,7 +84,7 @@ public final class DecodingBy implements FrameCodec {
 
   @Override
   public Bytes encode(Message message, Optional<Signer> signer) {
-    return codec.encode(said.apply(message), signer);
+    return codec.encode(beforeEncode.apply(message), signer);
   }
 
   @Override

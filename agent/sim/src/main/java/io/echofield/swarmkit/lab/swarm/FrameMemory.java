@@ -16,7 +16,7 @@ final class FrameMemory {
   private static final int FRAMES_MAX = 2_048;
 
   private final FrameCodec codec;
-  private final Map<Bytes, Decoded<Frame>> decoded =
+  private final Map<Bytes, Decoded<Frame>> cache =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
@@ -31,10 +31,10 @@ final class FrameMemory {
   }
 
   Decoded<Frame> decode(Bytes frame) {
-    Decoded<Frame> known = decoded.get(frame);
+    Decoded<Frame> known = cache.get(frame);
     if (known == null) {
       known = codec.decode(frame);
-      decoded.put(frame, known);
+      cache.put(frame, known);
     }
     return known;
   }

@@ -17,32 +17,32 @@ import java.util.Optional;
  * open swarm, only this node may.
  */
 final class LabGate implements ExecutionGate {
-  private static final List<String> KNOWN =
+  private static final List<String> KNOWN_ACTIONS =
       List.of(
           "noop", "broken", "wait", "restart", "reboot", "absent", "collect-diagnostics", "notify");
 
-  private final boolean asks;
-  private final boolean tells;
+  private final boolean requiresApproval;
+  private final boolean dryRun;
 
   /**
    * Creates a gate.
    *
-   * @param asks whether each action waits for an approval
-   * @param tells whether actions with side effects run as a dry run
+   * @param requiresApproval whether each action waits for an approval
+   * @param dryRun whether actions with side effects run as a dry run
    */
-  LabGate(boolean asks, boolean tells) {
-    this.asks = asks;
-    this.tells = tells;
+  LabGate(boolean requiresApproval, boolean dryRun) {
+    this.requiresApproval = requiresApproval;
+    this.dryRun = dryRun;
   }
 
   @Override
   public Optional<Reason> whyPassive(String rule, ActionName action) {
-    return tells ? Optional.of(WaitCode.DRY_RUN_OF_NODE.reason()) : Optional.empty();
+    return dryRun ? Optional.of(WaitCode.DRY_RUN_OF_NODE.reason()) : Optional.empty();
   }
 
   @Override
   public boolean needsApprovalPerAction(String rule) {
-    return asks;
+    return requiresApproval;
   }
 
   @Override
@@ -62,7 +62,7 @@ final class LabGate implements ExecutionGate {
     TaskView task = asked.task();
     String action = asked.action().text();
     boolean mine = task.creator().equals(self);
-    if (!KNOWN.contains(action)) {
+    if (!KNOWN_ACTIONS.contains(action)) {
       return new Refuse("unsupported");
     }
     if (!mine && (roster.isOpen() || roster.member(task.creator()).isEmpty())) {
@@ -73,9 +73,10 @@ final class LabGate implements ExecutionGate {
     } else if (task.spec().isExpired(wallMillis)) {
       return new Refuse("expired");
     }
-    boolean waits = action.equals("wait") || (asks && !asked.approved());
+    boolean waits = action.equals("wait") || (requiresApproval && !asked.approved());
     return waits
-        ? new Wait((asks ? WaitCode.WAIT_APPROVAL : WaitCode.WAIT_OTHER_ACTION).reason())
-        : new Run(asked.parameters(), tells && precautions(asked.action()).makesChanges());
+        ? new Wait(
+            (requiresApproval ? WaitCode.WAIT_APPROVAL : WaitCode.WAIT_OTHER_ACTION).reason())
+        : new Run(asked.parameters(), dryRun && precautions(asked.action()).makesChanges());
   }
 }

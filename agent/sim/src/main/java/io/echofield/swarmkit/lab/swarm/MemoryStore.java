@@ -77,7 +77,7 @@ public final class MemoryStore implements NodeStore {
     if (!open) {
       throw new IllegalStateException("the store is not open");
     }
-    Check check = new Check();
+    BatchValidator check = new BatchValidator();
     for (Write write : writes) {
       if (write instanceof Write.Append append) {
         check.append(append);
@@ -108,8 +108,8 @@ public final class MemoryStore implements NodeStore {
   }
 
   /** Validates a batch before any of it is applied. */
-  private final class Check {
-    private final Set<EntryId> fresh = new HashSet<>();
+  private final class BatchValidator {
+    private final Set<EntryId> appendedIds = new HashSet<>();
     private long lastArrival = ledger.lastArrival();
 
     void append(Write.Append append) {
@@ -121,7 +121,7 @@ public final class MemoryStore implements NodeStore {
                 + " came after "
                 + lastArrival);
       }
-      if (ledger.contains(id) || !fresh.add(id)) {
+      if (ledger.contains(id) || !appendedIds.add(id)) {
         throw new IllegalStateException("entry " + id + " is stored already");
       }
       lastArrival = append.stored().arrival();
@@ -129,7 +129,7 @@ public final class MemoryStore implements NodeStore {
 
     void live(Write.Live live) {
       for (EntryId id : live.entries()) {
-        if (!ledger.contains(id) && !fresh.contains(id)) {
+        if (!ledger.contains(id) && !appendedIds.contains(id)) {
           throw new IllegalStateException("entry " + id + " cannot be live: it is not stored");
         }
       }

@@ -22,7 +22,7 @@ final class MessageForger {
   private static final int LIST_MAX = 12;
   private static final int BOUND_BYTES_MAX = 42;
   private static final long SEQ_MAX = 0xffff_ffffL;
-  private static final int PIECE_BYTES_MAX = 120;
+  private static final int FRAGMENT_BYTES_MAX = 120;
 
   private final SplittableRandom random;
 
@@ -31,24 +31,24 @@ final class MessageForger {
   }
 
   /** Returns a false message that this running node did not send. */
-  Message about(VirtualNode victim) {
-    List<StoredEntry> held = victim.core().ledger().reader().arrivals(0, ENTRIES_SEEN_MAX);
+  Message forgeFor(VirtualNode victim) {
+    List<StoredEntry> storedEntries = victim.core().ledger().reader().arrivals(0, ENTRIES_SEEN_MAX);
     Message.Stamp stamp =
         new Message.Stamp(random.nextLong(victim.core().session() + 1), random.nextInt(2_000));
     return switch (random.nextInt(6)) {
-      case 0, 1 -> ids(held, stamp);
+      case 0, 1 -> ids(storedEntries, stamp);
       case 2 -> ranges(stamp);
-      case 3 -> question(held, stamp);
-      case 4 -> heads(held, stamp);
-      default -> piece(held);
+      case 3 -> request(storedEntries, stamp);
+      case 4 -> heads(storedEntries, stamp);
+      default -> fragment(storedEntries);
     };
   }
 
   /** Returns a range summary with IDs of stored entries, some of them repeated, in any order. */
-  private Message ids(List<StoredEntry> held, Message.Stamp stamp) {
+  private Message ids(List<StoredEntry> storedEntries, Message.Stamp stamp) {
     List<Bytes> ids = new ArrayList<>();
     for (int i = random.nextInt(LIST_MAX); i >= 0; i--) {
-      Bytes id = anyId(held).slice(0, EntryId.PREFIX_BYTES);
+      Bytes id = anyId(storedEntries).slice(0, EntryId.PREFIX_BYTES);
       for (int times = random.nextInt(1, 5); times > 0; times--) {
         ids.add(id);
       }
@@ -82,44 +82,45 @@ final class MessageForger {
   }
 
   /** Returns a request for overlapping ranges and random IDs. */
-  private Message question(List<StoredEntry> held, Message.Stamp stamp) {
+  private Message request(List<StoredEntry> storedEntries, Message.Stamp stamp) {
     List<Message.Want.LogRange> ranges = new ArrayList<>();
     List<Message.Want.Item> items = new ArrayList<>();
     for (int i = random.nextInt(LIST_MAX); i >= 0; i--) {
       long from = random.nextLong(1, 20);
       long to = random.nextBoolean() ? SEQ_MAX : from + random.nextLong(20);
-      ranges.add(new Message.Want.LogRange(anyLog(held), from, to));
-      Bytes id = anyId(held).slice(0, EntryId.PREFIX_BYTES);
-      items.add(new Message.Want.Item(id, random.nextInt(3) * PIECE_BYTES_MAX));
+      ranges.add(new Message.Want.LogRange(anyLog(storedEntries), from, to));
+      Bytes id = anyId(storedEntries).slice(0, EntryId.PREFIX_BYTES);
+      items.add(new Message.Want.Item(id, random.nextInt(3) * FRAGMENT_BYTES_MAX));
     }
-    return new Message.Want(stamp, ranges, items, List.of(anyLog(held)));
+    return new Message.Want(stamp, ranges, items, List.of(anyLog(storedEntries)));
   }
 
-  private Message heads(List<StoredEntry> held, Message.Stamp stamp) {
+  private Message heads(List<StoredEntry> storedEntries, Message.Stamp stamp) {
     long count = random.nextLong(1, random.nextBoolean() ? 30 : SEQ_MAX);
     IdSum sum = IdSum.ZERO.plus(new EntryId(bytes(EntryId.BYTES)));
     Message.Heads.Item item =
-        new Message.Heads.Item(anyLog(held), count, count, sum, random.nextLong(count));
+        new Message.Heads.Item(anyLog(storedEntries), count, count, sum, random.nextLong(count));
     return new Message.Heads(List.of(item), stamp, Bytes.EMPTY, Bytes.EMPTY, true);
   }
 
-  private Message piece(List<StoredEntry> held) {
-    Bytes bytes = bytes(1 + random.nextInt(PIECE_BYTES_MAX));
+  private Message fragment(List<StoredEntry> storedEntries) {
+    Bytes bytes = bytes(1 + random.nextInt(FRAGMENT_BYTES_MAX));
     int total = bytes.size() + random.nextInt(2_000);
     int offset = random.nextInt(total - bytes.size() + 1);
-    return new Message.Frag(anyId(held).slice(0, EntryId.PREFIX_BYTES), total, offset, bytes);
+    return new Message.Frag(
+        anyId(storedEntries).slice(0, EntryId.PREFIX_BYTES), total, offset, bytes);
   }
 
-  private Bytes anyId(List<StoredEntry> held) {
-    return held.isEmpty() || random.nextInt(5) == 0
+  private Bytes anyId(List<StoredEntry> storedEntries) {
+    return storedEntries.isEmpty() || random.nextInt(5) == 0
         ? bytes(EntryId.BYTES)
-        : held.get(random.nextInt(held.size())).entry().id().bytes();
+        : storedEntries.get(random.nextInt(storedEntries.size())).entry().id().bytes();
   }
 
-  private LogId anyLog(List<StoredEntry> held) {
-    return held.isEmpty() || random.nextInt(5) == 0
+  private LogId anyLog(List<StoredEntry> storedEntries) {
+    return storedEntries.isEmpty() || random.nextInt(5) == 0
         ? new LogId(new Author(bytes(Author.BYTES)), random.nextInt())
-        : held.get(random.nextInt(held.size())).entry().log();
+        : storedEntries.get(random.nextInt(storedEntries.size())).entry().log();
   }
 
   private Bytes bytes(int size) {

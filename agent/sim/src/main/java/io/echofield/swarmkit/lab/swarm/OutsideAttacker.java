@@ -41,12 +41,12 @@ public final class OutsideAttacker implements SwarmWatcher {
   private final VirtualSwarm swarm;
   private final SplittableRandom random;
   private final Signer key;
-  private final SwarmParts elsewhere;
-  private final MessageForger liar;
+  private final SwarmParts otherSwarm;
+  private final MessageForger forger;
   private final InsideAttacker insider;
   private final List<Received> received = new ArrayList<>();
   private final List<TaskId> tasks = new ArrayList<>();
-  private final SortedSet<Bytes> foreign = new TreeSet<>();
+  private final SortedSet<Bytes> foreignEntries = new TreeSet<>();
   private long receivedTotal;
 
   private record Received(NodeId writer, Channel channel, int slot, Bytes frame) {}
@@ -54,21 +54,21 @@ public final class OutsideAttacker implements SwarmWatcher {
   public OutsideAttacker(VirtualSwarm swarm, long seed) {
     this.swarm = swarm;
     this.random = new SplittableRandom(seed);
-    this.liar = new MessageForger(random);
+    this.forger = new MessageForger(random);
     this.key = swarm.settings().keys().key("hostile");
     Signer member = swarm.settings().keys().key("insider");
     swarm.admit(member);
     this.insider = new InsideAttacker(swarm.parts().codec(), member, random);
-    this.elsewhere = new SwarmParts(swarm.settings().keys(), "some other swarm");
+    this.otherSwarm = new SwarmParts(swarm.settings().keys(), "some other swarm");
   }
 
   /** Returns the canonical bytes of all entries from another swarm that this attacker has sent. */
   public SortedSet<Bytes> foreign() {
-    return Collections.unmodifiableSortedSet(foreign);
+    return Collections.unmodifiableSortedSet(foreignEntries);
   }
 
   @Override
-  public void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+  public void onSend(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
     Received one = new Received(node.id(), channel, slot, frame);
     receivedTotal++;
     if (received.size() < RECEIVED_MAX) {
@@ -79,28 +79,28 @@ public final class OutsideAttacker implements SwarmWatcher {
   }
 
   @Override
-  public void acknowledged(VirtualNode node, TaskId task) {
+  public void onTaskAccepted(VirtualNode node, TaskId task) {
     if (tasks.size() < RECEIVED_MAX) {
       tasks.add(task);
     }
   }
 
   /** Sends random bytes, or a frame with one byte changed. */
-  public void junk(VirtualCell cell) {
+  public void sendJunk(VirtualCell cell) {
     byte[] bytes = new byte[1 + random.nextInt(300)];
     random.nextBytes(bytes);
     if (!received.isEmpty() && random.nextBoolean()) {
       bytes = anyReceived().frame().toArray();
       bytes[random.nextInt(bytes.length)] ^= (byte) (1 + random.nextInt(255));
     }
-    say(cell, anyNode().id(), anyChannel(), Bytes.copyOf(bytes));
+    publish(cell, anyNode().id(), anyChannel(), Bytes.copyOf(bytes));
   }
 
   /** Replays an earlier frame on its original topic. */
   public void replay(VirtualCell cell) {
     if (!received.isEmpty()) {
       Received old = anyReceived();
-      cell.publishedElsewhere(old.writer(), old.channel(), old.slot(), old.frame());
+      cell.publishExternal(old.writer(), old.channel(), old.slot(), old.frame());
     }
   }
 
@@ -109,17 +109,17 @@ public final class OutsideAttacker implements SwarmWatcher {
     VirtualNode victim = anyNode();
     Author author = random.nextInt(5) == 0 ? swarm.parts().authority().author() : victim.author();
     int epoch =
-        victim.running() && random.nextBoolean() ? (int) victim.core().epoch() : random.nextInt();
+        victim.isRunning() && random.nextBoolean() ? (int) victim.core().epoch() : random.nextInt();
     LogId log = new LogId(author, epoch);
-    Entry entry = forged(log, victim);
+    Entry entry = forgeEntry(log, victim);
     FrameCodec codec = swarm.frames(victim.author());
     if (random.nextInt(4) == 0) {
       Message.Stamp stamp = new Message.Stamp(1 + random.nextInt(1_000), random.nextInt(1_000));
-      Bytes frame = codec.encode(beacon(stamp), Optional.of(forging(victim.author())));
-      say(cell, victim.id(), Channel.BEACON, frame);
+      Bytes frame = codec.encode(beacon(stamp), Optional.of(impersonate(victim.author())));
+      publish(cell, victim.id(), Channel.BEACON, frame);
     } else {
       Bytes frame = codec.encode(new Message.Entries(List.of(entry)), Optional.empty());
-      say(cell, victim.id(), Channel.DELTA, frame);
+      publish(cell, victim.id(), Channel.DELTA, frame);
     }
   }
 
@@ -136,51 +136,51 @@ public final class OutsideAttacker implements SwarmWatcher {
             : new Body.Cancel(0, "because of another swarm");
     Bytes task = body instanceof Body.Create ? Bytes.EMPTY : anyTask().bytes();
     Entry entry =
-        elsewhere
+        otherSwarm
             .codec()
             .compose(
                 new Draft(log, 1 + random.nextInt(SEQ_MAX), 0, task, time(), body), victim.keys());
-    foreign.add(entry.canonical());
+    foreignEntries.add(entry.canonical());
     Message message = new Message.Entries(List.of(entry));
     FrameCodec codec =
         random.nextBoolean()
             ? swarm.frames(victim.author())
             : new FrameWire(
-                elsewhere.hash(),
+                otherSwarm.hash(),
                 Bytes.copyOf("key of another swarm, 32 bytes!!".getBytes(US_ASCII)),
                 victim.author(),
-                elsewhere.codec());
-    say(cell, victim.id(), Channel.DELTA, codec.encode(message, Optional.empty()));
+                otherSwarm.codec());
+    publish(cell, victim.id(), Channel.DELTA, codec.encode(message, Optional.empty()));
   }
 
   /** Sends a well-formed but false message in a member's name. */
-  public void lie(VirtualCell cell) {
+  public void sendFalseMessage(VirtualCell cell) {
     VirtualNode victim = anyNode();
-    if (!victim.running()) {
+    if (!victim.isRunning()) {
       return;
     }
-    Message lie = liar.about(victim);
+    Message lie = forger.forgeFor(victim);
     Bytes frame = swarm.frames(victim.author()).encode(lie, Optional.empty());
-    say(cell, victim.id(), lie instanceof Message.Frag ? Channel.DELTA : Channel.SYNC, frame);
+    publish(cell, victim.id(), lie instanceof Message.Frag ? Channel.DELTA : Channel.SYNC, frame);
   }
 
   /** Sends an entry that its author, a member, may not write. */
-  public void usurp(VirtualCell cell) {
+  public void sendUnauthorisedEntry(VirtualCell cell) {
     VirtualNode any = anyNode();
     Entry entry = insider.next(anyTask(), any.author(), time());
     Message message = new Message.Entries(List.of(entry));
     Bytes frame = swarm.frames(any.author()).encode(message, Optional.empty());
-    say(cell, any.id(), Channel.DELTA, frame);
+    publish(cell, any.id(), Channel.DELTA, frame);
   }
 
   /** Reports that a node vanished, whether true or not. */
-  public void will(VirtualCell cell) {
+  public void sendWill(VirtualCell cell) {
     VirtualNode victim = anyNode();
-    long session = victim.running() ? victim.core().session() : 1;
-    cell.will(victim, Math.max(1, session + random.nextInt(-1, 2)));
+    long session = victim.isRunning() ? victim.core().session() : 1;
+    cell.publishWill(victim, Math.max(1, session + random.nextInt(-1, 2)));
   }
 
-  private Entry forged(LogId log, VirtualNode victim) {
+  private Entry forgeEntry(LogId log, VirtualNode victim) {
     Bytes task = anyTask().bytes();
     Body body =
         switch (random.nextInt(6)) {
@@ -199,7 +199,7 @@ public final class OutsideAttacker implements SwarmWatcher {
       task = task.slice(0, 8);
     }
     Draft draft = new Draft(log, 1 + random.nextInt(SEQ_MAX), 0, task, time(), body);
-    return swarm.parts().codec().compose(draft, forging(log.author()));
+    return swarm.parts().codec().compose(draft, impersonate(log.author()));
   }
 
   private static Message beacon(Message.Stamp stamp) {
@@ -221,7 +221,7 @@ public final class OutsideAttacker implements SwarmWatcher {
   }
 
   /** Returns a signer that uses this key in the victim's name. */
-  private Signer forging(Author victim) {
+  private Signer impersonate(Author victim) {
     return new Signer() {
       @Override
       public Author author() {
@@ -240,8 +240,8 @@ public final class OutsideAttacker implements SwarmWatcher {
     };
   }
 
-  private void say(VirtualCell cell, NodeId writer, Channel channel, Bytes frame) {
-    cell.publishedElsewhere(writer, channel, 0, frame);
+  private void publish(VirtualCell cell, NodeId writer, Channel channel, Bytes frame) {
+    cell.publishExternal(writer, channel, 0, frame);
   }
 
   private HybridTime time() {

@@ -34,7 +34,7 @@ final class QuickEd25519 implements Signer {
     low[0] &= (byte) 0xf8;
     low[31] &= (byte) 0x7f;
     low[31] |= (byte) 0x40;
-    scalar = number(low);
+    scalar = fromLittleEndian(low);
     prefix = Arrays.copyOfRange(expanded, SCALAR_BYTES, expanded.length);
     publicBytes = littleEndian(BasePoint.times(scalar));
     publicKey = Bytes.copyOf(publicBytes);
@@ -61,16 +61,16 @@ final class QuickEd25519 implements Signer {
     byte[] text = message.toArray();
     MessageDigest digest = sha512();
     digest.update(prefix);
-    BigInteger nonce = number(digest.digest(text)).mod(ORDER);
+    BigInteger nonce = fromLittleEndian(digest.digest(text)).mod(ORDER);
     byte[] point = littleEndian(BasePoint.times(nonce));
     digest.update(point);
     digest.update(publicBytes);
-    BigInteger challenge = number(digest.digest(text)).mod(ORDER);
+    BigInteger challenge = fromLittleEndian(digest.digest(text)).mod(ORDER);
     byte[] response = littleEndian(nonce.add(challenge.multiply(scalar)).mod(ORDER));
     return Bytes.copyOf(point).concat(Bytes.copyOf(response));
   }
 
-  private static BigInteger number(byte[] littleEndian) {
+  private static BigInteger fromLittleEndian(byte[] littleEndian) {
     byte[] bigEndian = new byte[littleEndian.length];
     for (int i = 0; i < bigEndian.length; i++) {
       bigEndian[i] = littleEndian[bigEndian.length - 1 - i];

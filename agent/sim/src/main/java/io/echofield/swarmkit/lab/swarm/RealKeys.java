@@ -21,25 +21,25 @@ import java.util.Map;
  */
 public final class RealKeys implements KeyRing {
   /** Maximum number of cached signatures. Evicted ones are computed again. */
-  static final int REMEMBERED_MAX = 32_768;
+  static final int CACHE_SIZE_MAX = 32_768;
 
-  private final Ed25519Verifier real = new Ed25519Verifier();
+  private final Ed25519Verifier delegate = new Ed25519Verifier();
   private final Map<String, Signer> keys = new HashMap<>();
   private final Map<Bytes, Author> authors = new HashMap<>();
-  private final Map<Signed, Bytes> made = new Remembered<>();
-  private final Map<Claimed, Boolean> checked = new Remembered<>();
+  private final Map<SignRequest, Bytes> signatureCache = new BoundedCache<>();
+  private final Map<VerifyRequest, Boolean> verificationCache = new BoundedCache<>();
 
-  private record Signed(Bytes publicKey, Bytes message) {}
+  private record SignRequest(Bytes publicKey, Bytes message) {}
 
-  private record Claimed(Bytes publicKey, Bytes message, Bytes signature) {}
+  private record VerifyRequest(Bytes publicKey, Bytes message, Bytes signature) {}
 
   @Override
   public Signer key(String name) {
-    return keys.computeIfAbsent(name, this::make);
+    return keys.computeIfAbsent(name, this::createSigner);
   }
 
-  private Signer make(String name) {
-    return new Remembering(QuickEd25519.ofSeed(seed(name)));
+  private Signer createSigner(String name) {
+    return new CachingSigner(QuickEd25519.ofSeed(seed(name)));
   }
 
   /** Returns the secret of the key with this name. */
@@ -52,27 +52,27 @@ public final class RealKeys implements KeyRing {
     return new Verifier() {
       @Override
       public boolean verify(Bytes publicKey, Bytes message, Bytes signature) {
-        Bytes known = made.get(new Signed(publicKey, message));
+        Bytes known = signatureCache.get(new SignRequest(publicKey, message));
         if (known != null && known.equals(signature)) {
           return true;
         }
-        return checked.computeIfAbsent(
-            new Claimed(publicKey, message, signature),
-            claimed -> real.verify(publicKey, message, signature));
+        return verificationCache.computeIfAbsent(
+            new VerifyRequest(publicKey, message, signature),
+            claimed -> delegate.verify(publicKey, message, signature));
       }
 
       @Override
       public Author author(Bytes publicKey) {
-        return authors.computeIfAbsent(publicKey, real::author);
+        return authors.computeIfAbsent(publicKey, delegate::author);
       }
     };
   }
 
   /** A signer that caches its signatures. */
-  private final class Remembering implements Signer {
+  private final class CachingSigner implements Signer {
     private final Signer key;
 
-    Remembering(Signer key) {
+    CachingSigner(Signer key) {
       this.key = key;
     }
 
@@ -88,18 +88,18 @@ public final class RealKeys implements KeyRing {
 
     @Override
     public Bytes sign(Bytes message) {
-      return made.computeIfAbsent(
-          new Signed(key.publicKey(), message), signed -> key.sign(message));
+      return signatureCache.computeIfAbsent(
+          new SignRequest(key.publicKey(), message), signed -> key.sign(message));
     }
   }
 
   /** A bounded map that evicts the oldest entry first. */
-  private static final class Remembered<K, V> extends LinkedHashMap<K, V> {
+  private static final class BoundedCache<K, V> extends LinkedHashMap<K, V> {
     private static final long serialVersionUID = 1L;
 
     @Override
     protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-      return size() > REMEMBERED_MAX;
+      return size() > CACHE_SIZE_MAX;
     }
   }
 }

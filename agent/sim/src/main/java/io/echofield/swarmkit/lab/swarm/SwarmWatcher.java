@@ -14,37 +14,37 @@ import io.echofield.swarmkit.core.sync.Channel;
  */
 public interface SwarmWatcher {
   /** Called when a node hands a frame to a link, which may lose it. */
-  default void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {}
+  default void onSend(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {}
 
   /** Called when a frame has reached a node, before it is applied. */
-  default void delivered(
+  default void onDelivery(
       VirtualNode node, VirtualCell cell, Channel channel, boolean retained, Bytes frame) {}
 
   /** Called when a node's process starts. Its store is open, and no event has been applied yet. */
-  default void began(VirtualNode node) {}
+  default void onProcessStart(VirtualNode node) {}
 
   /** Called when a node's process has ended. Its store remains. */
-  default void ended(VirtualNode node) {}
+  default void onProcessEnd(VirtualNode node) {}
 
   /**
    * Called when the store of a stopped node was replaced by an older copy.
    *
-   * @param shown whether the continuity record outside the store reveals the restore
+   * @param detectable whether the continuity record outside the store reveals the restore
    */
-  default void restored(VirtualNode node, boolean shown) {}
+  default void onRestore(VirtualNode node, boolean detectable) {}
 
   /** Called when a node has composed an entry, before it is merged. */
-  default void composed(VirtualNode node, Entry entry) {}
+  default void onCompose(VirtualNode node, Entry entry) {}
 
   /** Called when an outcome is durable, before any of it is sent. */
-  default void committed(VirtualNode node, Event event, Outcome outcome) {}
+  default void onCommit(VirtualNode node, Event event, Outcome outcome) {}
 
   /** Called before a job starts. */
-  default void started(VirtualNode node, Job.RunAction job) {}
+  default void onJobStart(VirtualNode node, Job.RunAction job) {}
 
   /** Called when a command that creates a task was accepted. */
-  default void acknowledged(VirtualNode node, TaskId task) {}
+  default void onTaskAccepted(VirtualNode node, TaskId task) {}
 
   /** Called when the core has thrown an exception, which ends its process. */
-  default void fell(VirtualNode node, Event event, RuntimeException why) {}
+  default void onCoreFailure(VirtualNode node, Event event, RuntimeException cause) {}
 }

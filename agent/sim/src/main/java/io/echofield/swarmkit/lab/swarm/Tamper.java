@@ -28,7 +28,7 @@ public interface Tamper {
   }
 
   /** Whether to send, reply and start jobs before the commit. */
-  default boolean hasty(VirtualNode node) {
+  default boolean actsBeforeCommit(VirtualNode node) {
     return false;
   }
 }

@@ -57,7 +57,7 @@ public final class ToyKeys implements Signer {
    * Returns a signer that uses this key in the victim's name; its signatures are not valid for the
    * victim's key.
    */
-  public ToyKeys forging(Author victim) {
+  public ToyKeys impersonate(Author victim) {
     return new ToyKeys(victim, publicKey);
   }
 

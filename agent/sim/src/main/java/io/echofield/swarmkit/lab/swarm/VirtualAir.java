@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 
 /**
  * The links and radios of a cell that has no broker. They report to the nodes by {@link
- * VirtualCell#heard} and {@link VirtualCell#paced}.
+ * VirtualCell#onRadioFrame} and {@link VirtualCell#onPaceChanged}.
  */
 public interface VirtualAir {
   /** Brings a node's link up. */

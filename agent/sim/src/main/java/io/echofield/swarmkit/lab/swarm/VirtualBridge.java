@@ -22,11 +22,11 @@ public final class VirtualBridge {
   VirtualBridge(VirtualCell one, VirtualCell other) {
     this.one = one;
     this.other = other;
-    one.bridged(this);
-    other.bridged(this);
+    one.addBridge(this);
+    other.addBridge(this);
   }
 
-  public boolean up() {
+  public boolean isUp() {
     return up;
   }
 
@@ -40,8 +40,8 @@ public final class VirtualBridge {
       up = true;
       VirtualCell.exchange(one, other);
       List<Payload> ofOther = other.health.retained();
-      one.health.retained().forEach(payload -> other.health.bridged(this, payload));
-      ofOther.forEach(payload -> one.health.bridged(this, payload));
+      one.health.retained().forEach(payload -> other.health.onBridgedPayload(this, payload));
+      ofOther.forEach(payload -> one.health.onBridgedPayload(this, payload));
     }
   }
 
@@ -53,7 +53,7 @@ public final class VirtualBridge {
   /** Forwards a frame that a client published on one side, or that another bridge brought. */
   void forward(VirtualCell from, NodeId writer, Channel channel, int slot, Bytes frame) {
     if (up) {
-      (from == one ? other : one).carried(this, writer, channel, slot, frame);
+      (from == one ? other : one).onBridgedFrame(this, writer, channel, slot, frame);
     }
   }
 }

@@ -38,12 +38,12 @@ public final class VirtualCell {
   public long bytes;
 
   /** Number of frames refused because the queue was full. */
-  public long refused;
+  public long refusedFrames;
 
   public LinkQuality quality = LinkQuality.GOOD;
 
   /** Whether the broker publishes an MQTT will when a node's process dies. */
-  public boolean wills;
+  public boolean publishesWills;
 
   /** Whether this cell is an HTTP hub, which has no health topics. */
   public boolean http;
@@ -51,7 +51,7 @@ public final class VirtualCell {
   public final VirtualHealthTopics health;
 
   /** Whether this cell is a local network, which costs nothing even for a metered node. */
-  public boolean free;
+  public boolean unmetered;
 
   /** Capacity of the transport, for all nodes together; 0: unlimited. */
   public long bytesPerSecond;
@@ -64,10 +64,10 @@ public final class VirtualCell {
   private final LinkName name;
   private final LinkLimits limits;
   private final SortedSet<VirtualNode> connected = new TreeSet<>();
-  private final SortedSet<VirtualNode> mute = new TreeSet<>();
-  private final SortedSet<VirtualNode> deaf = new TreeSet<>();
-  private final SortedMap<Topic, Kept> retained = new TreeMap<>();
-  private final SortedMap<VirtualNode, SortedMap<Topic, Bytes>> waiting = new TreeMap<>();
+  private final SortedSet<VirtualNode> mutedNodes = new TreeSet<>();
+  private final SortedSet<VirtualNode> deafNodes = new TreeSet<>();
+  private final SortedMap<Topic, RetainedFrame> retained = new TreeMap<>();
+  private final SortedMap<VirtualNode, SortedMap<Topic, Bytes>> deferredFrames = new TreeMap<>();
   private final List<VirtualBridge> bridges = new ArrayList<>();
   private boolean up = true;
   private long freeAtMillis;
@@ -92,7 +92,7 @@ public final class VirtualCell {
   }
 
   /** A retained frame. {@code own} is true if its writer published it directly on this broker. */
-  public record Kept(Bytes frame, boolean own) {}
+  public record RetainedFrame(Bytes frame, boolean own) {}
 
   VirtualCell(VirtualSwarm swarm, LinkName name, LinkLimits limits) {
     this.swarm = swarm;
@@ -113,7 +113,7 @@ public final class VirtualCell {
    * Returns the arrival time of a retained frame: {@code atMillis}, but not before the sender's
    * earlier frames, because a broker connection preserves order.
    */
-  long inOrder(VirtualNode sender, long atMillis) {
+  long orderedArrivalMillis(VirtualNode sender, long atMillis) {
     return arrivals.merge(sender, atMillis, Math::max);
   }
 
@@ -127,22 +127,23 @@ public final class VirtualCell {
   }
 
   /** Whether the broker runs. */
-  public boolean up() {
+  public boolean isUp() {
     return up;
   }
 
   /** Sets whether frames from this node are silently dropped. */
   public void mute(VirtualNode node, boolean lost) {
-    change(mute, node, lost);
+    setMembership(mutedNodes, node, lost);
   }
 
   /** Sets whether frames to this node are silently dropped. */
   public void deaf(VirtualNode node, boolean lost) {
-    change(deaf, node, lost);
+    setMembership(deafNodes, node, lost);
   }
 
-  private static void change(SortedSet<VirtualNode> set, VirtualNode node, boolean in) {
-    if (in) {
+  private static void setMembership(
+      SortedSet<VirtualNode> set, VirtualNode node, boolean included) {
+    if (included) {
       set.add(node);
     } else {
       set.remove(node);
@@ -150,56 +151,56 @@ public final class VirtualCell {
   }
 
   boolean mute(VirtualNode node) {
-    return mute.contains(node);
+    return mutedNodes.contains(node);
   }
 
   boolean deaf(VirtualNode node) {
-    return deaf.contains(node);
+    return deafNodes.contains(node);
   }
 
   /** Forgets the retained frames, as on an operator's request or after expiry. */
-  public void wipe() {
-    health.wipe();
+  public void clearRetained() {
+    health.clearRetained();
     retained.clear();
   }
 
   /** Stops the broker; every node notices. Retained frames stay. */
-  public void vanish() {
+  public void stopBroker() {
     up = false;
     for (VirtualNode node : connected()) {
-      node.links().lost(this, "broker gone");
+      node.links().onConnectionLost(this, "broker gone");
     }
   }
 
   /** Starts the broker; nodes connect immediately. */
-  public void appear() {
+  public void startBroker() {
     if (!up) {
       up = true;
-      swarm.nodes().forEach(node -> node.links().found(this));
+      swarm.nodes().forEach(node -> node.links().connectIfReachable(this));
     }
   }
 
-  /** Returns all retained frames, for {@link #putBack}. */
-  public SortedMap<Topic, Kept> kept() {
+  /** Returns all retained frames, for {@link #restoreRetained}. */
+  public SortedMap<Topic, RetainedFrame> retained() {
     return new TreeMap<>(retained);
   }
 
   /** Restarts with earlier retained frames, like a broker restored from a backup. */
-  public void putBack(SortedMap<Topic, Kept> before) {
+  public void restoreRetained(SortedMap<Topic, RetainedFrame> before) {
     boolean running = up;
     if (running) {
-      vanish();
+      stopBroker();
     }
     retained.clear();
     retained.putAll(before);
     if (running) {
-      appear();
+      startBroker();
     }
   }
 
   /** Swaps the retained frames of two cells; nodes notice when they connect again. */
   public static void swap(VirtualCell one, VirtualCell other) {
-    SortedMap<Topic, Kept> kept = one.kept();
+    SortedMap<Topic, RetainedFrame> kept = one.retained();
     one.retained.clear();
     one.retained.putAll(other.retained);
     other.retained.clear();
@@ -222,12 +223,12 @@ public final class VirtualCell {
   }
 
   /** Returns the retained frame of one topic. */
-  public Optional<Kept> kept(Channel channel, NodeId writer, int slot) {
+  public Optional<RetainedFrame> retained(Channel channel, NodeId writer, int slot) {
     return Optional.ofNullable(retained.get(new Topic(channel, writer, slot)));
   }
 
   public void retain(VirtualNode writer, Channel channel, Bytes frame) {
-    retained.put(new Topic(channel, writer.id(), 0), new Kept(frame, false));
+    retained.put(new Topic(channel, writer.id(), 0), new RetainedFrame(frame, false));
     swarm.deliver(writer, this, channel, writer.id(), true, frame);
   }
 
@@ -238,7 +239,7 @@ public final class VirtualCell {
         .reduce((older, newer) -> newer);
   }
 
-  void show(VirtualNode gateway, RelayedNode far) {
+  void publishRelayedHealth(VirtualNode gateway, RelayedNode far) {
     views.add(new View(swarm.nowMillis(), gateway.id(), far));
     health.publish(gateway, Payload.of(far.node(), far.toDocument(gateway.id())));
   }
@@ -251,23 +252,23 @@ public final class VirtualCell {
     return frames.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  void bridged(VirtualBridge bridge) {
+  void addBridge(VirtualBridge bridge) {
     bridges.add(bridge);
   }
 
   /** Publishes each side's retained frames on the other. */
   static void exchange(VirtualCell one, VirtualCell other) {
-    SortedMap<Topic, Kept> ofOne = one.kept();
-    SortedMap<Topic, Kept> ofOther = other.kept();
-    ofOne.forEach((t, k) -> other.publishedElsewhere(t.writer(), t.channel(), t.slot(), k.frame()));
-    ofOther.forEach((t, k) -> one.publishedElsewhere(t.writer(), t.channel(), t.slot(), k.frame()));
+    SortedMap<Topic, RetainedFrame> ofOne = one.retained();
+    SortedMap<Topic, RetainedFrame> ofOther = other.retained();
+    ofOne.forEach((t, k) -> other.publishExternal(t.writer(), t.channel(), t.slot(), k.frame()));
+    ofOther.forEach((t, k) -> one.publishExternal(t.writer(), t.channel(), t.slot(), k.frame()));
   }
 
   void connect(VirtualNode node) {
     connected.add(node);
     retained.forEach(
         (topic, kept) -> {
-          if (node.links().passes(this, topic.channel(), topic.writer(), topic.slot())) {
+          if (node.links().passesTailFilters(this, topic.channel(), topic.writer(), topic.slot())) {
             swarm.deliver(node, this, topic.channel(), topic.writer(), true, kept.frame());
           }
         });
@@ -296,35 +297,35 @@ public final class VirtualCell {
 
   void disconnect(VirtualNode node) {
     connected.remove(node);
-    waiting.remove(node);
+    deferredFrames.remove(node);
     air.ifPresent(radios -> radios.disconnect(node));
   }
 
   /** Whether frames from one node can reach another: it is not mute, and the other is not deaf. */
-  public boolean carries(VirtualNode from, VirtualNode to) {
+  public boolean canDeliver(VirtualNode from, VirtualNode to) {
     return up && !mute(from) && !deaf(to);
   }
 
   /** Delivers a frame that a node's radio received, if its link is up. */
-  public void heard(VirtualNode node, Channel channel, NodeId writer, Bytes frame) {
+  public void onRadioFrame(VirtualNode node, Channel channel, NodeId writer, Bytes frame) {
     if (connected(node)) {
-      swarm.record(node, channel, frame);
-      node.received(this, channel, writer, false, frame);
+      swarm.addToTrace(node, channel, frame);
+      node.receive(this, channel, writer, false, frame);
     }
   }
 
   /** Notifies a node that its link's share of the channel has changed. */
-  public void paced(VirtualNode node) {
-    node.links().paced(this);
+  public void onPaceChanged(VirtualNode node) {
+    node.links().onPaceChanged(this);
   }
 
   /** Announces that a node's connection broke, whether true or not. */
-  public void will(VirtualNode node, long session) {
-    if (wills) {
+  public void publishWill(VirtualNode node, long session) {
+    if (publishesWills) {
       HealthDocument offline =
           HealthDocument.of(
               Optional.empty(), node.links().connectedWallMillis(this), HealthState.OFFLINE);
-      boolean retain = !http && !node.withoutDocuments.contains(name);
+      boolean retain = !http && !node.linksWithoutDocuments.contains(name);
       health.publish(new Payload(node.id(), Optional.of(offline), session, retain));
     }
   }
@@ -340,7 +341,7 @@ public final class VirtualCell {
   }
 
   /** Whether the transport can carry one more frame soon enough. */
-  boolean takes(Bytes frame) {
+  boolean hasCapacityFor(Bytes frame) {
     return bytesPerSecond == 0
         || freeAtMillis - swarm.nowMillis() + frame.size() * 1_000L / bytesPerSecond
             <= QUEUE_MILLIS_MAX;
@@ -352,16 +353,17 @@ public final class VirtualCell {
   }
 
   /**
-   * Holds the newest payload of a node's topic until {@link #waited} or a disconnect. Returns
+   * Holds the newest payload of a node's topic until {@link #takeDeferred} or a disconnect. Returns
    * whether it replaced an earlier one.
    */
-  boolean waits(VirtualNode sender, Topic topic, Bytes frame) {
-    return waiting.computeIfAbsent(sender, node -> new TreeMap<>()).put(topic, frame) != null;
+  boolean defer(VirtualNode sender, Topic topic, Bytes frame) {
+    return deferredFrames.computeIfAbsent(sender, node -> new TreeMap<>()).put(topic, frame)
+        != null;
   }
 
   /** Removes and returns the waiting payload. */
-  Optional<Bytes> waited(VirtualNode sender, Topic topic) {
-    return Optional.ofNullable(waiting.get(sender)).map(topics -> topics.remove(topic));
+  Optional<Bytes> takeDeferred(VirtualNode sender, Topic topic) {
+    return Optional.ofNullable(deferredFrames.get(sender)).map(topics -> topics.remove(topic));
   }
 
   /**
@@ -380,10 +382,11 @@ public final class VirtualCell {
   /** Handles a frame that has reached the broker. */
   void publish(VirtualNode sender, Channel channel, int slot, Bytes frame) {
     if (channel.retained() && limits.retained()) {
-      retained.put(new Topic(channel, sender.id(), slot), new Kept(frame, true));
+      retained.put(new Topic(channel, sender.id(), slot), new RetainedFrame(frame, true));
     }
     for (VirtualNode node : connected()) {
-      if (!node.equals(sender) && node.links().passes(this, channel, sender.id(), slot)) {
+      if (!node.equals(sender)
+          && node.links().passesTailFilters(this, channel, sender.id(), slot)) {
         swarm.deliver(node, this, channel, sender.id(), false, frame);
       }
     }
@@ -394,26 +397,26 @@ public final class VirtualCell {
    * Handles a frame from another broker or any other writer. Clients cannot tell the difference,
    * except that a link drops frames, other than beacons, with the client's own name.
    */
-  public void publishedElsewhere(NodeId writer, Channel channel, int slot, Bytes frame) {
+  public void publishExternal(NodeId writer, Channel channel, int slot, Bytes frame) {
     if (frame.size() > limits.frameBytesMax()) {
       return;
     }
     if (channel.retained() && limits.retained()) {
-      retained.put(new Topic(channel, writer, slot), new Kept(frame, false));
+      retained.put(new Topic(channel, writer, slot), new RetainedFrame(frame, false));
     }
     for (VirtualNode node : connected()) {
       boolean echo = node.id().equals(writer) && channel != Channel.BEACON;
-      if (!echo && node.links().passes(this, channel, writer, slot)) {
+      if (!echo && node.links().passesTailFilters(this, channel, writer, slot)) {
         swarm.deliver(node, this, channel, writer, false, frame);
       }
     }
   }
 
   /** Handles a frame from a bridge and forwards it over the others. */
-  void carried(VirtualBridge by, NodeId writer, Channel channel, int slot, Bytes frame) {
-    publishedElsewhere(writer, channel, slot, frame);
+  void onBridgedFrame(VirtualBridge source, NodeId writer, Channel channel, int slot, Bytes frame) {
+    publishExternal(writer, channel, slot, frame);
     for (VirtualBridge bridge : bridges) {
-      if (bridge != by) {
+      if (bridge != source) {
         bridge.forward(this, writer, channel, slot, frame);
       }
     }
@@ -424,18 +427,18 @@ public final class VirtualCell {
     return isReachedBy(node, null);
   }
 
-  private boolean isReachedBy(VirtualNode node, VirtualBridge but) {
+  private boolean isReachedBy(VirtualNode node, VirtualBridge excluded) {
     return connected(node)
         || bridges.stream()
-            .filter(bridge -> bridge != but && bridge.up())
+            .filter(bridge -> bridge != excluded && bridge.isUp())
             .anyMatch(bridge -> bridge.opposite(this).isReachedBy(node, bridge));
   }
 
-  /** Returns whether a path of bridges leads to the given cell without using {@code but}. */
-  boolean leadsTo(VirtualCell there, VirtualBridge but) {
+  /** Returns whether a path of bridges leads to the given cell without using {@code excluded}. */
+  boolean leadsTo(VirtualCell target, VirtualBridge excluded) {
     for (VirtualBridge bridge : bridges) {
       VirtualCell next = bridge.opposite(this);
-      if (bridge != but && (next == there || next.leadsTo(there, bridge))) {
+      if (bridge != excluded && (next == target || next.leadsTo(target, bridge))) {
         return true;
       }
     }

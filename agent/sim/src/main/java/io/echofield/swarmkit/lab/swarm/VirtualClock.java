@@ -18,7 +18,7 @@ public final class VirtualClock {
   public long driftPpm;
 
   private long bootMillis;
-  private long stoodMillis;
+  private long suspendedMillis;
 
   VirtualClock(VirtualSwarm swarm) {
     this.swarm = swarm;
@@ -30,7 +30,7 @@ public final class VirtualClock {
     long drift = time * driftPpm / PARTS_PER_MILLION;
     return new Now(
         VirtualSwarm.WALL_START_MILLIS + time + skewMillis + drift,
-        time - bootMillis - stoodMillis);
+        time - bootMillis - suspendedMillis);
   }
 
   /** Sets the wall clock; the monotonic one does not change. */
@@ -41,18 +41,18 @@ public final class VirtualClock {
   /** Starts the monotonic clock of a new process. */
   void boot() {
     bootMillis = swarm.nowMillis();
-    stoodMillis = 0;
+    suspendedMillis = 0;
   }
 
   /** Records that the monotonic clock was stopped for this long. */
-  void stood(long millis) {
-    stoodMillis += millis;
+  void addSuspension(long millis) {
+    suspendedMillis += millis;
   }
 
   /**
    * Returns the swarm's time at which the monotonic clock will show this value, unless it stops.
    */
   long timeAt(long monoMillis) {
-    return bootMillis + stoodMillis + monoMillis;
+    return bootMillis + suspendedMillis + monoMillis;
   }
 }

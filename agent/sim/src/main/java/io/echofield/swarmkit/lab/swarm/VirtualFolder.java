@@ -13,7 +13,7 @@ import java.util.Optional;
  * of both, so that an older copy can be restored. It survives a crash.
  */
 final class VirtualFolder {
-  private final List<List<Write>> committed = new ArrayList<>();
+  private final List<List<Write>> committedBatches = new ArrayList<>();
 
   /** The continuity record as it was after each commit. */
   private final List<Optional<Continuity>> records = new ArrayList<>();
@@ -31,27 +31,27 @@ final class VirtualFolder {
   }
 
   /** Returns the continuity record that a node finds when it starts. */
-  ContinuityFound found() {
+  ContinuityFound readContinuity() {
     return record.isPresent()
         ? new ContinuityFound(false, record, place, place.toString())
         : ContinuityFound.none();
   }
 
   /** Writes the continuity record outside the store. */
-  void keep(Continuity kept) {
-    record = Optional.of(kept);
+  void writeContinuity(Continuity continuity) {
+    record = Optional.of(continuity);
     place = ContinuityFound.Place.SAME;
   }
 
   /** Adds a restore point after these committed writes. */
-  void remember(List<Write> writes) {
-    committed.add(writes);
+  void addRestorePoint(List<Write> writes) {
+    committedBatches.add(writes);
     records.add(record);
   }
 
   /** Returns everything committed so far. */
   List<List<Write>> backup() {
-    return List.copyOf(committed);
+    return List.copyOf(committedBatches);
   }
 
   /** Restores the whole folder. */
@@ -66,8 +66,8 @@ final class VirtualFolder {
     store.open();
     backup.forEach(store::commit);
     store.close();
-    committed.clear();
-    committed.addAll(backup);
+    committedBatches.clear();
+    committedBatches.addAll(backup);
     while (records.size() > backup.size()) {
       records.remove(records.size() - 1);
     }
@@ -75,12 +75,12 @@ final class VirtualFolder {
 
   /** Whether the continuity record reveals that an older store was restored. */
   boolean showsRestore() {
-    return record.filter(kept -> !fits(kept, store.restored())).isPresent();
+    return record.filter(continuity -> !matches(continuity, store.restored())).isPresent();
   }
 
-  private static boolean fits(Continuity kept, Restored held) {
-    return kept.nonce() == held.counter(Write.Counter.Name.NONCE)
-        || kept.nonce() == held.counter(Write.Counter.Name.NONCE_BEFORE);
+  private static boolean matches(Continuity continuity, Restored restored) {
+    return continuity.nonce() == restored.counter(Write.Counter.Name.NONCE)
+        || continuity.nonce() == restored.counter(Write.Counter.Name.NONCE_BEFORE);
   }
 
   /**
@@ -96,7 +96,7 @@ final class VirtualFolder {
 
   /** Replaces the content by a copy of another folder. */
   void copyFrom(VirtualFolder original) {
-    restoreStore(original.committed);
+    restoreStore(original.committedBatches);
     records.addAll(original.records);
     record = original.record;
   }

@@ -65,7 +65,7 @@ public final class VirtualHealthTopics {
     }
   }
 
-  void bridged(VirtualBridge from, Payload payload) {
+  void onBridgedPayload(VirtualBridge from, Payload payload) {
     route(payload, Optional.empty(), Optional.of(from));
   }
 
@@ -77,25 +77,28 @@ public final class VirtualHealthTopics {
     }
     List<VirtualNode> readers = new ArrayList<>(cell.connected());
     sender.ifPresent(readers::remove);
-    swarm.plan(
-        delayMillis, () -> readers.forEach(node -> node.links().shown(cell, payload, false)));
+    swarm.schedule(
+        delayMillis,
+        () -> readers.forEach(node -> node.links().onHealthMessage(cell, payload, false)));
     for (VirtualBridge bridge : cell.bridges()) {
-      if (bridge.up() && from.filter(bridge::equals).isEmpty()) {
-        bridge.opposite(cell).health.bridged(bridge, payload);
+      if (bridge.isUp() && from.filter(bridge::equals).isEmpty()) {
+        bridge.opposite(cell).health.onBridgedPayload(bridge, payload);
       }
     }
   }
 
   void subscribe(VirtualNode node) {
     List<Payload> all = retained();
-    swarm.plan(delayMillis, () -> all.forEach(payload -> node.links().shown(cell, payload, true)));
+    swarm.schedule(
+        delayMillis,
+        () -> all.forEach(payload -> node.links().onHealthMessage(cell, payload, true)));
   }
 
   List<Payload> retained() {
     return List.copyOf(retained.values());
   }
 
-  void wipe() {
+  void clearRetained() {
     retained.clear();
   }
 }

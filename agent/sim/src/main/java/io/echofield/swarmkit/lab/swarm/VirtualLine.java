@@ -29,8 +29,8 @@ public final class VirtualLine {
   private final double loss;
   private final SplittableRandom random;
 
-  final Direction up = new Direction();
-  final Direction down = new Direction();
+  final Direction upstream = new Direction();
+  final Direction downstream = new Direction();
   private long unacknowledgedBytes;
   private long carriedBytes;
 
@@ -51,7 +51,7 @@ public final class VirtualLine {
    * Begins a new connection. Of the old one's frames, only those in the modem still use the line.
    */
   void connect(long nowMillis) {
-    for (Direction direction : List.of(up, down)) {
+    for (Direction direction : List.of(upstream, downstream)) {
       direction.freeAtMillis = Math.min(direction.freeAtMillis, nowMillis + MODEM_QUEUE_MILLIS);
       direction.lastArrivalMillis = direction.freeAtMillis;
     }
@@ -75,7 +75,7 @@ public final class VirtualLine {
     private long lastArrivalMillis;
 
     /** Takes a frame, and returns after how many milliseconds it arrives. */
-    long carry(int frameBytes, long nowMillis) {
+    long transmit(int frameBytes, long nowMillis) {
       carriedBytes += frameBytes + OVERHEAD_BYTES;
       for (int left = frameBytes + OVERHEAD_BYTES; left > 0; left -= PACKET_BYTES) {
         long packetMillis = Math.min(left, PACKET_BYTES) * 8_000L / bitsPerSecond;

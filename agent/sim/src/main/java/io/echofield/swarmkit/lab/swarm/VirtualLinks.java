@@ -23,13 +23,13 @@ final class VirtualLinks {
   private final VirtualNode node;
 
   /** The cells from which this node is partitioned. Survives a crash of the node. */
-  private final Set<VirtualCell> cut = new HashSet<>();
+  private final Set<VirtualCell> cutCells = new HashSet<>();
 
   /** The subscription mode of each metered link that is up. */
-  private final Map<VirtualCell, Listening> listening = new HashMap<>();
+  private final Map<VirtualCell, Listening> modeByCell = new HashMap<>();
 
   /** The tail filters of each unmetered link. */
-  private final Map<VirtualCell, List<TailFilter>> tails = new HashMap<>();
+  private final Map<VirtualCell, List<TailFilter>> tailFiltersByCell = new HashMap<>();
 
   private final Map<VirtualCell, Long> connectedWallMillis = new HashMap<>();
 
@@ -38,17 +38,17 @@ final class VirtualLinks {
   }
 
   void cut(VirtualCell cell) {
-    cut.add(cell);
-    lost(cell, "cut");
+    cutCells.add(cell);
+    onConnectionLost(cell, "cut");
   }
 
   boolean isCut(VirtualCell cell) {
-    return cut.contains(cell);
+    return cutCells.contains(cell);
   }
 
   void heal(VirtualCell cell) {
-    cut.remove(cell);
-    found(cell);
+    cutCells.remove(cell);
+    connectIfReachable(cell);
   }
 
   /** Returns the limits of this node's link to a cell. */
@@ -58,17 +58,20 @@ final class VirtualLinks {
     if (line != null) {
       return (node.metered ? limits.asMetered() : limits).onSlowLine(line.isCongested());
     }
-    return listening.containsKey(cell) ? limits.asMetered() : limits;
+    return modeByCell.containsKey(cell) ? limits.asMetered() : limits;
   }
 
   /**
    * Sets a metered link's subscription mode, and delivers the retained frames of the added topics.
    */
   void listen(VirtualCell cell, Listening to) {
-    Listening before = listening.put(cell, to);
+    Listening before = modeByCell.put(cell, to);
     for (Channel channel : Channel.values()) {
       boolean onDemand = channel == Channel.TAIL && !readsAllTails(cell);
-      if (!onDemand && channel.retained() && hears(to, channel) && !hears(before, channel)) {
+      if (!onDemand
+          && channel.retained()
+          && isSubscribed(to, channel)
+          && !isSubscribed(before, channel)) {
         cell.deliverRetained(node, channel);
       }
     }
@@ -76,37 +79,38 @@ final class VirtualLinks {
 
   /** Sets a link's tail filters, and delivers the retained segments that match new ones. */
   void readTails(VirtualCell cell, List<TailFilter> filters) {
-    List<TailFilter> before = tails.getOrDefault(cell, List.of());
-    tails.put(cell, filters);
+    List<TailFilter> before = tailFiltersByCell.getOrDefault(cell, List.of());
+    tailFiltersByCell.put(cell, filters);
     filters.stream()
         .filter(filter -> !before.contains(filter))
         .forEach(filter -> cell.deliverTails(node, filter));
   }
 
   /** Whether the tail filters of a link let a frame pass. A metered link has none. */
-  boolean passes(VirtualCell cell, Channel channel, NodeId writer, int slot) {
+  boolean passesTailFilters(VirtualCell cell, Channel channel, NodeId writer, int slot) {
     return channel != Channel.TAIL
         || readsAllTails(cell)
         || cell.limits().medium() == LinkLimits.Medium.FOLDER
-        || tails.getOrDefault(cell, List.of()).stream().anyMatch(f -> f.matches(writer, slot));
+        || tailFiltersByCell.getOrDefault(cell, List.of()).stream()
+            .anyMatch(f -> f.matches(writer, slot));
   }
 
   private boolean readsAllTails(VirtualCell cell) {
-    return listening.containsKey(cell) && limits(cell).paid();
+    return modeByCell.containsKey(cell) && limits(cell).paid();
   }
 
   /** Whether a metered link receives more than the feed. */
-  boolean unfed(VirtualCell cell) {
-    return listening.getOrDefault(cell, Listening.FEED) != Listening.FEED;
+  boolean lacksFeed(VirtualCell cell) {
+    return modeByCell.getOrDefault(cell, Listening.FEED) != Listening.FEED;
   }
 
   /** Whether a link is subscribed to a channel. */
-  boolean hears(VirtualCell cell, Channel channel) {
-    Listening now = listening.get(cell);
-    return now == null ? channel != Channel.FEED : hears(now, channel);
+  boolean isSubscribed(VirtualCell cell, Channel channel) {
+    Listening now = modeByCell.get(cell);
+    return now == null ? channel != Channel.FEED : isSubscribed(now, channel);
   }
 
-  private static boolean hears(Listening now, Channel channel) {
+  private static boolean isSubscribed(Listening now, Channel channel) {
     return switch (channel) {
       case FEED -> true;
       case TAIL -> now != Listening.FEED;
@@ -116,59 +120,59 @@ final class VirtualLinks {
   }
 
   /** Disconnects the node from the broker and notifies its core. */
-  void lost(VirtualCell cell, String reason) {
-    if (node.running() && cell.connected(node)) {
+  void onConnectionLost(VirtualCell cell, String reason) {
+    if (node.isRunning() && cell.connected(node)) {
       cell.disconnect(node);
       VirtualProcess losing = node.process();
-      losing.unlessSuspended(
+      losing.runOrDefer(
           () -> losing.apply(now -> new Event.LinkDown(now, cell.name(), reason, true)));
     }
   }
 
   /** Connects the node to an available broker, unless the node is stopped or its link is cut. */
-  void found(VirtualCell cell) {
-    if (node.running() && reachable(cell) && !cell.connected(node)) {
-      node.process().unlessSuspended(() -> connect(cell));
+  void connectIfReachable(VirtualCell cell) {
+    if (node.isRunning() && isReachable(cell) && !cell.connected(node)) {
+      node.process().runOrDefer(() -> connect(cell));
     }
   }
 
   /** Drops and restores the connections of a process after a long pause, unless it has ended. */
   void reconnect(VirtualProcess resumed) {
     for (VirtualCell cell : node.cells()) {
-      if (!resumed.ended() && cell.connected(node)) {
-        lost(cell, "keep-alive");
-        found(cell);
+      if (!resumed.hasEnded() && cell.connected(node)) {
+        onConnectionLost(cell, "keep-alive");
+        connectIfReachable(cell);
       }
     }
   }
 
-  private boolean reachable(VirtualCell cell) {
-    return node.cells().contains(cell) && cell.up() && !cut.contains(cell);
+  private boolean isReachable(VirtualCell cell) {
+    return node.cells().contains(cell) && cell.isUp() && !cutCells.contains(cell);
   }
 
   private void connect(VirtualCell cell) {
-    if (!node.running() || cell.connected(node) || !reachable(cell)) {
+    if (!node.isRunning() || cell.connected(node) || !isReachable(cell)) {
       return;
     }
     VirtualProcess connecting = node.process();
-    listening.remove(cell);
-    tails.remove(cell);
+    modeByCell.remove(cell);
+    tailFiltersByCell.remove(cell);
     if (node.slowLines.containsKey(cell)) {
       node.slowLines.get(cell).connect(node.swarm().nowMillis());
     }
     connectedWallMillis.put(cell, node.wallMillis());
     cell.air.ifPresent(air -> air.connect(node));
     if (node.slowLines.containsKey(cell)
-        || (node.metered && !cell.free && !cell.limits().radio())) {
-      listening.put(cell, Listening.FEED);
+        || (node.metered && !cell.unmetered && !cell.limits().radio())) {
+      modeByCell.put(cell, Listening.FEED);
     }
     connecting.apply(now -> new Event.LinkUp(now, cell.name(), limits(cell)));
-    if (!connecting.ended()) {
+    if (!connecting.hasEnded()) {
       cell.connect(node);
     }
     // If the disk was full, the outcome of LinkUp was discarded. Apply it again, as the real driver
     // does.
-    if (!connecting.ended() && !node.link(cell).up()) {
+    if (!connecting.hasEnded() && !node.link(cell).up()) {
       connecting.apply(now -> new Event.LinkUp(now, cell.name(), limits(cell)));
     }
   }
@@ -177,13 +181,13 @@ final class VirtualLinks {
    * Notifies the core that a radio's share of its channel, or the congestion of a slow line, has
    * changed.
    */
-  void paced(VirtualCell cell) {
-    event(cell, now -> new Event.LinkPaced(now, cell.name(), limits(cell)));
+  void onPaceChanged(VirtualCell cell) {
+    applyIfConnected(cell, now -> new Event.LinkPaced(now, cell.name(), limits(cell)));
   }
 
   /** Notifies the core that the transport refused a frame. */
-  void refused(VirtualCell cell) {
-    event(cell, now -> new Event.LinkRefused(now, cell.name()));
+  void onFrameRefused(VirtualCell cell) {
+    applyIfConnected(cell, now -> new Event.LinkRefused(now, cell.name()));
   }
 
   /** Returns the time in the will of the latest connection to a cell. */
@@ -192,21 +196,21 @@ final class VirtualLinks {
   }
 
   /** Handles a message on a health topic. Metered links do not subscribe to these topics. */
-  void shown(VirtualCell cell, Payload payload, boolean retained) {
-    if (listening.containsKey(cell) || !node.running()) {
+  void onHealthMessage(VirtualCell cell, Payload payload, boolean retained) {
+    if (modeByCell.containsKey(cell) || !node.isRunning()) {
       return;
     }
-    if (node.suspended()) {
-      node.process().unlessSuspended(() -> shown(cell, payload, retained));
+    if (node.isSuspended()) {
+      node.process().runOrDefer(() -> onHealthMessage(cell, payload, retained));
       return;
     }
     if (payload.endedSession() > 0 && !cell.deaf(node) && !payload.node().equals(node.id())) {
-      event(
+      applyIfConnected(
           cell,
           now -> new Event.PeerVanished(now, cell.name(), payload.node(), payload.endedSession()));
     }
-    if (!node.earlier && !cell.http) {
-      event(
+    if (!node.earlierRelease && !cell.http) {
+      applyIfConnected(
           cell,
           now ->
               new Event.HealthDocumentReceived(
@@ -214,9 +218,9 @@ final class VirtualLinks {
     }
   }
 
-  private void event(VirtualCell cell, Function<Now, Event> making) {
-    if (node.running() && !node.suspended() && cell.connected(node)) {
-      node.process().apply(making);
+  private void applyIfConnected(VirtualCell cell, Function<Now, Event> eventFactory) {
+    if (node.isRunning() && !node.isSuspended() && cell.connected(node)) {
+      node.process().apply(eventFactory);
     }
   }
 }

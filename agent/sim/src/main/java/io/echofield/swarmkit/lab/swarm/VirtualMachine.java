@@ -9,12 +9,12 @@ import java.util.List;
 /** The simulated host of a node: supplies health readings and the results of actions. */
 public interface VirtualMachine {
   /** Always healthy; only the action {@code broken} fails. */
-  VirtualMachine WELL = () -> Findings.of(List.of(new Reading("load1", 420, HealthState.OK)));
+  VirtualMachine HEALTHY = () -> Findings.of(List.of(new Reading("load1", 420, HealthState.OK)));
 
-  Findings look();
+  Findings runChecks();
 
   /** Carries out an action; returns false if it failed. */
-  default boolean carriesOut(Job.RunAction job) {
+  default boolean execute(Job.RunAction job) {
     return !job.action().text().equals("broken");
   }
 }

@@ -78,13 +78,13 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   public final Map<VirtualCell, VirtualLine> slowLines = new HashMap<>();
 
   /** Whether the node's beacons are those of an earlier release; applies from its next start. */
-  public boolean earlier;
+  public boolean earlierRelease;
 
   /** Whether the node publishes its health after each check; applies from its next start. */
-  public boolean everyDocument;
+  public boolean publishesEveryReport;
 
   /** The node's links with {@code documents: false}; applies from its next start. */
-  public List<LinkName> withoutDocuments = List.of();
+  public List<LinkName> linksWithoutDocuments = List.of();
 
   /** The pending crash points. The node crashes once at each, when it next reaches it. */
   public final Set<CrashPoint> crashes = EnumSet.noneOf(CrashPoint.class);
@@ -96,12 +96,12 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   public boolean diskFull;
 
   /** Whether the node's actions wait for approvals; applies from its next start. */
-  public boolean asks;
+  public boolean requiresApproval;
 
   /** Whether actions with side effects run as a dry run. */
-  public boolean tells;
+  public boolean dryRun;
 
-  public VirtualMachine machine = VirtualMachine.WELL;
+  public VirtualMachine machine = VirtualMachine.HEALTHY;
 
   public List<Rule> rules = List.of();
   public HealingSettings healing = HealingSettings.DEFAULT;
@@ -116,8 +116,8 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   private final VirtualFolder folder = new VirtualFolder();
 
   // Results that tests inspect
-  public final List<Job.RunAction> executed = new ArrayList<>();
-  public final List<TaskId> acknowledged = new ArrayList<>();
+  public final List<Job.RunAction> executedJobs = new ArrayList<>();
+  public final List<TaskId> acknowledgedTasks = new ArrayList<>();
 
   // State of the current process
   /** The current process; null while the node is stopped. */
@@ -160,7 +160,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     return cells;
   }
 
-  public boolean running() {
+  public boolean isRunning() {
     return process != null;
   }
 
@@ -187,13 +187,13 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   }
 
   /** Whether the process is suspended: no event reaches it. */
-  public boolean suspended() {
-    return running() && process.suspended();
+  public boolean isSuspended() {
+    return isRunning() && process.isSuspended();
   }
 
   /** Whether the core knows that its store is read-only. */
-  public boolean readOnly() {
-    return running() && process.readOnly();
+  public boolean isReadOnly() {
+    return isRunning() && process.isReadOnly();
   }
 
   /** Starts a process on the store as it is; imports the roster of all nodes if there is none. */
@@ -201,14 +201,14 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     startsAndStops++;
     clock.boot();
     Restored restored = folder.store().open();
-    swarm.watchers().forEach(watcher -> watcher.began(this));
+    swarm.watchers().forEach(watcher -> watcher.onProcessStart(this));
     process = new VirtualProcess(this, folder, restored);
     if (!swarm.isOpen() && core().roster().version() == 0) {
       command(new Command.ImportEntries(swarm.roster()));
     } else {
       process.apply(Event.Tick::new);
     }
-    cells.forEach(links::found);
+    cells.forEach(links::connectIfReachable);
   }
 
   /**
@@ -216,29 +216,29 @@ public final class VirtualNode implements Comparable<VirtualNode> {
    * nodes.
    */
   public void crash() {
-    long session = running() ? core().session() : 0;
+    long session = isRunning() ? core().session() : 0;
     List<VirtualCell> noticing = cells.stream().filter(cell -> cell.connected(this)).toList();
     stop();
-    noticing.forEach(cell -> cell.will(this, session));
+    noticing.forEach(cell -> cell.publishWill(this, session));
   }
 
   /** Sends a shutdown notice and stops. The process must not be suspended. */
   public void leave() {
-    goodbye();
-    if (running()) {
+    sendShutdownNotice();
+    if (isRunning()) {
       stop();
     }
   }
 
   private void stop() {
     startsAndStops++;
-    if (running()) {
+    if (isRunning()) {
       process.end();
       process = null;
     }
     cells.forEach(cell -> cell.disconnect(this));
     folder.store().close();
-    swarm.watchers().forEach(watcher -> watcher.ended(this));
+    swarm.watchers().forEach(watcher -> watcher.onProcessEnd(this));
   }
 
   public void restart() {
@@ -247,11 +247,11 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   }
 
   /** Ends the process in a planned crash, or after an exception of the core. */
-  void fall() {
+  void crashAndScheduleRestart() {
     crash();
     if (restartMillis >= 0) {
       long current = startsAndStops;
-      swarm.plan(
+      swarm.schedule(
           restartMillis,
           () -> {
             if (startsAndStops == current && restartMillis >= 0) {
@@ -266,7 +266,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
    * on.
    */
   public void suspend() {
-    if (running()) {
+    if (isRunning()) {
       process.suspend();
     }
   }
@@ -284,12 +284,12 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     resume(false);
   }
 
-  private void resume(boolean monoStood) {
-    if (!suspended()) {
+  private void resume(boolean monotonicClockStopped) {
+    if (!isSuspended()) {
       return;
     }
     VirtualProcess resumed = process;
-    if (resumed.resume(monoStood) > KEEP_ALIVE_MILLIS) {
+    if (resumed.resume(monotonicClockStopped) > KEEP_ALIVE_MILLIS) {
       links.reconnect(resumed);
     }
   }
@@ -297,13 +297,13 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   /** Frees space on the disk; the node notices. */
   public void freeDisk() {
     diskFull = false;
-    if (readOnly()) {
-      process.unlessSuspended(process::writable);
+    if (isReadOnly()) {
+      process.runOrDefer(process::onStoreWritable);
     }
   }
 
   /** Reports to the running node how much it uses of a resource. */
-  public void uses(Resource resource, int percent) {
+  public void reportUsage(Resource resource, int percent) {
     Usage usage = new Usage(resource, percent, percent + " of 100 MB");
     process.apply(now -> new Event.UsageMeasured(now, usage));
   }
@@ -319,18 +319,18 @@ public final class VirtualNode implements Comparable<VirtualNode> {
    */
   public void restore(List<List<Write>> backup) {
     folder.restore(backup);
-    restored();
+    notifyRestored();
   }
 
   /** Restores an older state of the store alone; the node must be stopped. */
   public void restoreStore(List<List<Write>> backup) {
     folder.restoreStore(backup);
-    restored();
+    notifyRestored();
   }
 
-  private void restored() {
+  private void notifyRestored() {
     boolean shown = folder.showsRestore();
-    swarm.watchers().forEach(watcher -> watcher.restored(this, shown));
+    swarm.watchers().forEach(watcher -> watcher.onRestore(this, shown));
   }
 
   /** Sets where the next start finds the continuity record. The node must be stopped. */
@@ -346,7 +346,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   /** Copies another node's folder; both nodes have the same name and key, and must be stopped. */
   void copyFrom(VirtualNode original) {
     folder.copyFrom(original.folder);
-    acknowledged.addAll(original.acknowledged);
+    acknowledgedTasks.addAll(original.acknowledgedTasks);
   }
 
   /** Returns the continuity record, which is kept outside the store. */
@@ -363,11 +363,11 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   public void cutWithWill(VirtualCell cell, long afterMillis) {
     if (cell.connected(this)) {
       long session = core().session();
-      swarm.plan(
+      swarm.schedule(
           afterMillis,
           () -> {
-            if (cell.up() && !cell.connected(this)) {
-              cell.will(this, session);
+            if (cell.isUp() && !cell.connected(this)) {
+              cell.publishWill(this, session);
             }
           });
     }
@@ -384,14 +384,14 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   /** Removes a link that {@link #attach} added. */
   public void detach(VirtualCell cell) {
     cell.disconnect(this);
-    if (running()) {
+    if (isRunning()) {
       process.apply(now -> new Event.LinkRemoved(now, cell.name()));
     }
     cells.remove(cell);
   }
 
   /** Sets the members whose last reports the running node relays. */
-  public void carry(List<Author> members) {
+  public void relayReportsOf(List<Author> members) {
     process.apply(now -> new Event.RelayedMembersChanged(now, members));
   }
 
@@ -404,20 +404,20 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   }
 
   /** Whether its link to a cell is metered and no node sends it a feed. */
-  public boolean unfed(VirtualCell cell) {
-    return cell.connected(this) && links.unfed(cell);
+  public boolean lacksFeed(VirtualCell cell) {
+    return cell.connected(this) && links.lacksFeed(cell);
   }
 
   VirtualLinks links() {
     return links;
   }
 
-  public void goodbye() {
+  public void sendShutdownNotice() {
     command(new Command.Shutdown(true));
   }
 
   /** Sends the shutdown notice of a node that a signal ends. */
-  public void terminated() {
+  public void sendSignalShutdownNotice() {
     command(new Command.Shutdown(false));
   }
 
@@ -475,7 +475,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
         command(command)
             .flatMap(
                 r -> r instanceof Reply.Accepted accepted ? accepted.task() : Optional.empty());
-    task.ifPresent(acknowledged::add);
+    task.ifPresent(acknowledgedTasks::add);
     return task;
   }
 
@@ -502,13 +502,13 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   }
 
   /** Delivers a frame from the transport. */
-  public void received(
+  public void receive(
       VirtualCell cell, Channel channel, NodeId writer, boolean retained, Bytes frame) {
-    if (suspended()) {
+    if (isSuspended()) {
       return;
     }
     for (SwarmWatcher watcher : swarm.watchers()) {
-      watcher.delivered(this, cell, channel, retained, frame);
+      watcher.onDelivery(this, cell, channel, retained, frame);
     }
     process.apply(
         now ->

@@ -24,8 +24,8 @@ final class VirtualParts {
   }
 
   NodeSettings settings() {
-    long usualAge = 4 * swarm.settings().beaconMillis();
-    long maxAge = node.maxAgeMillis > 0 ? node.maxAgeMillis : usualAge;
+    long defaultMaxAge = 4 * swarm.settings().beaconMillis();
+    long maxAge = node.maxAgeMillis > 0 ? node.maxAgeMillis : defaultMaxAge;
     return new NodeSettings(
         node.id(),
         swarm.settings().healthMillis(),
@@ -34,8 +34,8 @@ final class VirtualParts {
             swarm.settings().beaconMillis(),
             maxAge,
             node.liveOnly,
-            node.everyDocument,
-            node.earlier ? List.of() : node.withoutDocuments),
+            node.publishesEveryReport,
+            node.earlierRelease ? List.of() : node.linksWithoutDocuments),
         List.of(),
         node.cells().stream().map(VirtualCell::name).toList(),
         node.rules,
@@ -51,33 +51,33 @@ final class VirtualParts {
     SwarmParts parts = swarm.parts();
     EntryCodec codec = parts.codec();
     DecodingBy frames = new DecodingBy(swarm.frames(node.author()), swarm::decode);
-    NodeParts sound =
+    NodeParts untampered =
         new NodeParts(
             parts.hash(),
-            swarm.watchers().isEmpty() ? codec : new Watched(codec),
-            node.earlier ? frames.earlier() : frames,
+            swarm.watchers().isEmpty() ? codec : new ObservedCodec(codec),
+            node.earlierRelease ? frames.asEarlierRelease() : frames,
             node.keys(),
             parts.keys().verifier(),
             swarm.isOpen() ? Optional.empty() : Optional.of(parts.authority().publicKey()),
             node.store().reader(),
-            new LabGate(node.asks, node.tells),
+            new LabGate(node.requiresApproval, node.dryRun),
             new SplittableRandom(swarm.random().nextLong()),
             Optional.empty());
-    return swarm.tamper().parts(node, sound);
+    return swarm.tamper().parts(node, untampered);
   }
 
   /** Reports the entries that this node composes to the watchers. */
-  private final class Watched implements EntryCodec {
+  private final class ObservedCodec implements EntryCodec {
     private final EntryCodec codec;
 
-    Watched(EntryCodec codec) {
+    ObservedCodec(EntryCodec codec) {
       this.codec = codec;
     }
 
     @Override
     public Entry compose(Draft draft, Signer signer) {
       Entry entry = codec.compose(draft, signer);
-      swarm.watchers().forEach(watcher -> watcher.composed(node, entry));
+      swarm.watchers().forEach(watcher -> watcher.onCompose(node, entry));
       return entry;
     }
 

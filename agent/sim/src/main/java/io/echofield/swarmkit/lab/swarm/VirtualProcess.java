@@ -39,7 +39,7 @@ final class VirtualProcess {
    * Maximum number of timer ticks within one millisecond. More indicate a busy loop, which would
    * stop virtual time.
    */
-  private static final int TICKS_AT_ONCE_MAX = 50_000;
+  private static final int TICKS_PER_MILLI_MAX = 50_000;
 
   // Set at construction.
   private final VirtualNode node;
@@ -56,16 +56,16 @@ final class VirtualProcess {
   private long wakeAtMillis = NEVER;
   private long plannedMillis = NEVER;
   private long tickMillis = -1;
-  private int ticksAtOnce;
-  private Optional<Job.RunAction> carryingOut = Optional.empty();
-  private final List<Function<Now, Event>> endedMeanwhile = new ArrayList<>();
-  private long commands;
+  private int ticksThisMilli;
+  private Optional<Job.RunAction> runningJob = Optional.empty();
+  private final List<Function<Now, Event>> deferredJobResults = new ArrayList<>();
+  private long commandCount;
   private final SortedMap<Long, Reply.Result> replies = new TreeMap<>();
 
   // State of a suspension
   private boolean suspended;
   private long suspendedAtMillis;
-  private final List<Runnable> afterSuspend = new ArrayList<>();
+  private final List<Runnable> deferredUntilResume = new ArrayList<>();
 
   /** Creates a process from the state that its store returned on opening. */
   VirtualProcess(VirtualNode node, VirtualFolder folder, Restored restored) {
@@ -77,7 +77,7 @@ final class VirtualProcess {
   }
 
   private SwarmNode newCore(Restored restored) {
-    return new SwarmNode(parts.settings(), parts.parts(), restored, folder.found());
+    return new SwarmNode(parts.settings(), parts.parts(), restored, folder.readContinuity());
   }
 
   SwarmNode core() {
@@ -85,7 +85,7 @@ final class VirtualProcess {
   }
 
   /** Whether the core knows that the store is read-only. */
-  boolean readOnly() {
+  boolean isReadOnly() {
     return readOnly;
   }
 
@@ -93,12 +93,12 @@ final class VirtualProcess {
     ended = true;
   }
 
-  boolean ended() {
+  boolean hasEnded() {
     return ended;
   }
 
   /** Whether the process is suspended: no event reaches it. */
-  boolean suspended() {
+  boolean isSuspended() {
     return suspended;
   }
 
@@ -110,12 +110,12 @@ final class VirtualProcess {
   }
 
   /** Resumes the process; returns how many milliseconds it was suspended. */
-  long resume(boolean monoStood) {
+  long resume(boolean monotonicClockStopped) {
     suspended = false;
     long sleptMillis = swarm.nowMillis() - suspendedAtMillis;
-    node.clock.stood(monoStood ? sleptMillis : 0);
-    List<Runnable> late = List.copyOf(afterSuspend);
-    afterSuspend.clear();
+    node.clock.addSuspension(monotonicClockStopped ? sleptMillis : 0);
+    List<Runnable> late = List.copyOf(deferredUntilResume);
+    deferredUntilResume.clear();
     plannedMillis = NEVER;
     apply(Event.Tick::new);
     for (Runnable deferred : late) {
@@ -127,20 +127,20 @@ final class VirtualProcess {
   }
 
   /** Runs an action immediately, or on resume if the process is suspended. */
-  void unlessSuspended(Runnable what) {
+  void runOrDefer(Runnable action) {
     if (suspended) {
-      afterSuspend.add(what);
+      deferredUntilResume.add(action);
     } else {
-      what.run();
+      action.run();
     }
   }
 
   /** Reports that the store accepts writes again, if it did not before. */
-  void writable() {
+  void onStoreWritable() {
     if (readOnly) {
       readOnly = false;
-      List<Function<Now, Event>> ends = List.copyOf(endedMeanwhile);
-      endedMeanwhile.clear();
+      List<Function<Now, Event>> ends = List.copyOf(deferredJobResults);
+      deferredJobResults.clear();
       apply(Event.StoreWritable::new);
       for (Function<Now, Event> end : ends) {
         if (!ended) {
@@ -152,70 +152,70 @@ final class VirtualProcess {
 
   /** Returns the reply; empty if the node crashed before the result was durable. */
   Optional<Reply.Result> command(Command command) {
-    long number = ++commands;
+    long number = ++commandCount;
     apply(now -> new Event.CommandReceived(now, number, command));
     return Optional.ofNullable(replies.remove(number));
   }
 
   /** Applies an event now, and carries out its outcome in the required order. */
-  void apply(Function<Now, Event> making) {
-    Event event = swarm.tamper().event(node, making.apply(node.clock.now()));
+  void apply(Function<Now, Event> eventFactory) {
+    Event event = swarm.tamper().event(node, eventFactory.apply(node.clock.now()));
     Outcome outcome;
     try {
       outcome = swarm.tamper().outcome(node, event, core.apply(event));
-    } catch (RuntimeException why) {
+    } catch (RuntimeException cause) {
       if (swarm.watchers().isEmpty()) {
-        throw why;
+        throw cause;
       }
-      swarm.watchers().forEach(watcher -> watcher.fell(node, event, why));
-      node.fall();
+      swarm.watchers().forEach(watcher -> watcher.onCoreFailure(node, event, cause));
+      node.crashAndScheduleRestart();
       return;
     }
-    boolean hasty = swarm.tamper().hasty(node);
-    if (hasty) {
-      hurry(outcome);
+    boolean actsBeforeCommit = swarm.tamper().actsBeforeCommit(node);
+    if (actsBeforeCommit) {
+      executeEffects(outcome);
     }
     boolean writes = !outcome.writes().isEmpty();
-    if (writes && falls(CrashPoint.BEFORE_COMMIT)) {
+    if (writes && crashIfPlanned(CrashPoint.BEFORE_COMMIT)) {
       return;
     }
     if (readOnly && writes) {
       throw new IllegalStateException("a read-only node writes " + outcome.writes());
     }
     if (node.diskFull && writes) {
-      fallBack();
+      enterReadOnlyMode();
       return;
     }
     commit(outcome);
     for (SwarmWatcher watcher : swarm.watchers()) {
-      watcher.committed(node, event, outcome);
+      watcher.onCommit(node, event, outcome);
     }
-    if (outcome.continuity().isPresent() && falls(CrashPoint.BEFORE_KEEP)) {
+    if (outcome.continuity().isPresent() && crashIfPlanned(CrashPoint.BEFORE_KEEP)) {
       return;
     }
-    if (writes && falls(CrashPoint.AFTER_COMMIT)) {
+    if (writes && crashIfPlanned(CrashPoint.AFTER_COMMIT)) {
       return;
     }
-    if (starts(outcome) && falls(CrashPoint.AT_START)) {
+    if (startsAction(outcome) && crashIfPlanned(CrashPoint.AT_START)) {
       return;
     }
-    if (!hasty) {
-      hurry(outcome);
+    if (!actsBeforeCommit) {
+      executeEffects(outcome);
     }
     if (!ended) {
       sleepUntil(outcome.wakeAtMonoMillis());
     }
   }
 
-  private boolean falls(CrashPoint here) {
-    boolean falls = node.crashes.remove(here);
-    if (falls) {
-      node.fall();
+  private boolean crashIfPlanned(CrashPoint point) {
+    boolean crashes = node.crashes.remove(point);
+    if (crashes) {
+      node.crashAndScheduleRestart();
     }
-    return falls;
+    return crashes;
   }
 
-  private static boolean starts(Outcome outcome) {
+  private static boolean startsAction(Outcome outcome) {
     return outcome.jobs().stream().anyMatch(Job.RunAction.class::isInstance);
   }
 
@@ -224,15 +224,15 @@ final class VirtualProcess {
     core.onCommitted(node.clock.now());
     if (outcome.continuity().isPresent() && !node.crashes.contains(CrashPoint.BEFORE_KEEP)) {
       Continuity kept = outcome.continuity().get();
-      folder.keep(kept);
+      folder.writeContinuity(kept);
       core.onContinuitySaved(kept);
     }
-    if (!swarm.settings().frugal()) {
-      folder.remember(outcome.writes());
+    if (!swarm.settings().savesMemory()) {
+      folder.addRestorePoint(outcome.writes());
     }
   }
 
-  private void hurry(Outcome outcome) {
+  private void executeEffects(Outcome outcome) {
     outcome.sends().forEach(this::send);
     outcome.replies().forEach(this::answer);
     outcome.jobs().forEach(this::startJob);
@@ -242,19 +242,19 @@ final class VirtualProcess {
     replies.put(reply.id(), reply.result());
     if (reply.result() instanceof Reply.Accepted accepted) {
       for (SwarmWatcher watcher : swarm.watchers()) {
-        accepted.task().ifPresent(task -> watcher.acknowledged(node, task));
+        accepted.task().ifPresent(task -> watcher.onTaskAccepted(node, task));
       }
     }
   }
 
   /** Discards the outcome; a core rebuilt from the durable state continues in read-only mode. */
-  private void fallBack() {
+  private void enterReadOnlyMode() {
     SwarmNode earlier = core;
     core = newCore(folder.store().restored());
-    core.resume(earlier, carryingOut.stream().toList());
+    core.resume(earlier, runningJob.stream().toList());
     readOnly = true;
-    ReadOnly why = new ReadOnly(ReadOnly.Cause.FULL, "no space left");
-    apply(now -> new Event.StoreReadOnly(now, why));
+    ReadOnly cause = new ReadOnly(ReadOnly.Cause.FULL, "no space left");
+    apply(now -> new Event.StoreReadOnly(now, cause));
     node.cells().stream()
         .filter(cell -> cell.connected(node))
         .forEach(
@@ -266,16 +266,16 @@ final class VirtualProcess {
       VirtualCell cell = cell(frame.link());
       swarm.send(node, cell, frame.channel(), frame.slot(), frame.frame());
     } else if (send instanceof Send.OfRelayedNode far) {
-      if (!node.earlier) {
-        cell(far.link()).show(node, far.node());
+      if (!node.earlierRelease) {
+        cell(far.link()).publishRelayedHealth(node, far.node());
       }
     } else if (send instanceof Send.OfClearedHealth cleared) {
       cell(cleared.link()).health.publish(node, Payload.clearing(cleared.node()));
-    } else if (send instanceof Send.OfListening heard) {
-      node.links().listen(cell(heard.link()), heard.listening());
+    } else if (send instanceof Send.OfListening subscription) {
+      node.links().listen(cell(subscription.link()), subscription.listening());
     } else if (send instanceof Send.OfTailFilters tails) {
       node.links().readTails(cell(tails.link()), tails.filters());
-    } else if (!node.withoutDocuments.contains(send.link())) {
+    } else if (!node.linksWithoutDocuments.contains(send.link())) {
       publish(cell(send.link()), ((Send.OfHealth) send).report());
     }
   }
@@ -297,9 +297,9 @@ final class VirtualProcess {
 
   private void startJob(Job job) {
     if (job instanceof Job.RunAction remedy) {
-      swarm.watchers().forEach(watcher -> watcher.started(node, remedy));
-      node.executed.add(remedy);
-      carryingOut = Optional.of(remedy);
+      swarm.watchers().forEach(watcher -> watcher.onJobStart(node, remedy));
+      node.executedJobs.add(remedy);
+      runningJob = Optional.of(remedy);
       Function<Now, Event> end =
           now ->
               new Event.ActionFinished(
@@ -307,13 +307,13 @@ final class VirtualProcess {
                   remedy.task().key(),
                   remedy.gen(),
                   remedy.term(),
-                  remedy.dryRun() || node.machine.carriesOut(remedy),
+                  remedy.dryRun() || node.machine.execute(remedy),
                   remedy.dryRun() ? RepairNote.DRY_RUN + "runs" : node.remedyText,
                   remedy.action().text().equals("absent"));
-      later(node.remedyMillis, () -> endRemedy(end));
+      schedule(node.remedyMillis, () -> endRemedy(end));
     } else if (job instanceof Job.RunChecks) {
-      Findings found = node.machine.look();
-      later(
+      Findings found = node.machine.runChecks();
+      schedule(
           1,
           () ->
               apply(
@@ -328,18 +328,18 @@ final class VirtualProcess {
       apply(end);
     }
     if (readOnly) {
-      endedMeanwhile.add(end);
+      deferredJobResults.add(end);
     } else {
-      carryingOut = Optional.empty();
+      runningJob = Optional.empty();
     }
   }
 
-  private void later(long delayMillis, Runnable what) {
-    swarm.plan(
+  private void schedule(long delayMillis, Runnable action) {
+    swarm.schedule(
         delayMillis,
         () -> {
           if (!ended) {
-            unlessSuspended(what);
+            runOrDefer(action);
           }
         });
   }
@@ -348,15 +348,15 @@ final class VirtualProcess {
     wakeAtMillis =
         wakeMono == NEVER ? NEVER : Math.max(swarm.nowMillis(), node.clock.timeAt(wakeMono));
     if (wakeAtMillis < plannedMillis) {
-      planWake();
+      scheduleWake();
     }
   }
 
   /** Keeps one timer in the queue: if it fires too early, it is set again. */
-  private void planWake() {
+  private void scheduleWake() {
     long at = wakeAtMillis;
     plannedMillis = at;
-    swarm.plan(
+    swarm.schedule(
         at - swarm.nowMillis(),
         () -> {
           if (!ended && plannedMillis == at && !suspended) {
@@ -369,14 +369,14 @@ final class VirtualProcess {
   private void wake() {
     if (wakeAtMillis <= swarm.nowMillis()) {
       wakeAtMillis = NEVER;
-      ticksAtOnce = tickMillis == swarm.nowMillis() ? ticksAtOnce + 1 : 0;
+      ticksThisMilli = tickMillis == swarm.nowMillis() ? ticksThisMilli + 1 : 0;
       tickMillis = swarm.nowMillis();
-      if (ticksAtOnce > TICKS_AT_ONCE_MAX) {
+      if (ticksThisMilli > TICKS_PER_MILLI_MAX) {
         throw new IllegalStateException(node + " asks to be woken at once, again and again");
       }
       apply(Event.Tick::new);
     } else if (wakeAtMillis < NEVER) {
-      planWake();
+      scheduleWake();
     }
   }
 }

@@ -39,7 +39,7 @@ public final class VirtualSwarm {
   public static final LinkLimits LAN = new LinkLimits(LinkLimits.LAN_FRAME_BYTES, true, 262_144);
 
   /** Queueing delay above which retained frames are held outside the transport's queue. */
-  private static final long LATER_MILLIS = 5_000;
+  private static final long DEFER_THRESHOLD_MILLIS = 5_000;
 
   private static final Bytes FRAME_KEY = Bytes.copyOf(new byte[32]);
 
@@ -47,7 +47,7 @@ public final class VirtualSwarm {
   private final VirtualSettings settings;
   private final SwarmParts parts;
   private final SplittableRandom random;
-  private final FrameMemory memory;
+  private final FrameMemory frameCache;
   // Topology and configuration of the swarm
   private final List<VirtualCell> cells = new ArrayList<>();
   private final List<VirtualBridge> bridges = new ArrayList<>();
@@ -56,20 +56,20 @@ public final class VirtualSwarm {
   private final List<Signer> guests = new ArrayList<>();
   private List<Entry> roster = List.of();
   private Tamper tamper = Tamper.NONE;
-  private boolean farNodes = true;
+  private boolean acceptsRelayedNodes = true;
   private FrameKeys frameKeys = FrameKeys.of(FRAME_KEY);
   // Event queue, trace and virtual time
-  private final PriorityQueue<Happening> happenings = new PriorityQueue<>();
+  private final PriorityQueue<ScheduledEvent> eventQueue = new PriorityQueue<>();
   private final MessageDigest trace = SwarmHash.sha256();
-  private final ByteBuffer traced = ByteBuffer.allocate(2 * Long.BYTES);
+  private final ByteBuffer traceBuffer = ByteBuffer.allocate(2 * Long.BYTES);
   private long nowMillis;
-  private long happeningsPlanned;
+  private long scheduledEventCount;
 
   /** A scheduled event. Events with the same time run in the order in which they were scheduled. */
-  private record Happening(long atMillis, long number, Runnable what)
-      implements Comparable<Happening> {
+  private record ScheduledEvent(long atMillis, long number, Runnable action)
+      implements Comparable<ScheduledEvent> {
     @Override
-    public int compareTo(Happening other) {
+    public int compareTo(ScheduledEvent other) {
       int byTime = Long.compare(atMillis, other.atMillis);
       return byTime != 0 ? byTime : Long.compare(number, other.number);
     }
@@ -79,16 +79,16 @@ public final class VirtualSwarm {
     this.settings = settings;
     this.parts = new SwarmParts(settings.keys(), "sixteen bytes id");
     this.random = new SplittableRandom(settings.seed());
-    this.memory = new FrameMemory(frames(parts.authority().author()));
+    this.frameCache = new FrameMemory(frames(parts.authority().author()));
   }
 
   /** Creates a swarm with a roster and toy keys; nodes created by {@link #node} are its members. */
   public static VirtualSwarm closed(long seed) {
-    return new VirtualSwarm(VirtualSettings.toy(seed, false));
+    return new VirtualSwarm(VirtualSettings.withToyKeys(seed, false));
   }
 
   public static VirtualSwarm open(long seed) {
-    return new VirtualSwarm(VirtualSettings.toy(seed, true));
+    return new VirtualSwarm(VirtualSettings.withToyKeys(seed, true));
   }
 
   /** Creates and starts nodes node-0, node-1 ... on one cell that retains messages. */
@@ -147,7 +147,7 @@ public final class VirtualSwarm {
   public VirtualNode copyOf(VirtualNode original, VirtualCell... onCells) {
     VirtualNode copy = new VirtualNode(this, nodes.size(), original.id(), List.of(onCells));
     copy.copyFrom(original);
-    copy.earlier = original.earlier;
+    copy.earlierRelease = original.earlierRelease;
     nodes.add(copy);
     return copy;
   }
@@ -195,8 +195,8 @@ public final class VirtualSwarm {
   }
 
   /** Injects faults into all processes that start from now on. */
-  public void tamper(Tamper planted) {
-    tamper = planted;
+  public void tamper(Tamper faults) {
+    tamper = faults;
   }
 
   Tamper tamper() {
@@ -246,13 +246,13 @@ public final class VirtualSwarm {
 
   /** Decodes a frame; caches recent results. */
   public Decoded<Frame> decode(Bytes frame) {
-    Decoded<Frame> decoded = memory.decode(frame);
-    return farNodes ? decoded : DecodingBy.withoutFarNodes(decoded);
+    Decoded<Frame> decoded = frameCache.decode(frame);
+    return acceptsRelayedNodes ? decoded : DecodingBy.withoutFarNodes(decoded);
   }
 
   /** Lets all nodes ignore what gateways report of nodes in other cells. */
   public void ignoreFarNodes() {
-    farNodes = false;
+    acceptsRelayedNodes = false;
   }
 
   public boolean isOpen() {
@@ -268,14 +268,14 @@ public final class VirtualSwarm {
   }
 
   /** Returns the number of events scheduled so far: deliveries, timers and job completions. */
-  public long happeningsPlanned() {
-    return happeningsPlanned;
+  public long scheduledEventCount() {
+    return scheduledEventCount;
   }
 
   /** Runs the simulation for this much virtual time. */
   public void run(long millis) {
     long end = nowMillis + millis;
-    while (!happenings.isEmpty() && happenings.peek().atMillis() <= end) {
+    while (!eventQueue.isEmpty() && eventQueue.peek().atMillis() <= end) {
       step();
     }
     nowMillis = end;
@@ -284,7 +284,7 @@ public final class VirtualSwarm {
   /**
    * Advances time without running events, which then run late. Used to skip months of inactivity.
    */
-  public void leap(long millis) {
+  public void skipTime(long millis) {
     nowMillis += millis;
   }
 
@@ -292,10 +292,10 @@ public final class VirtualSwarm {
    * Lets time pass until a condition holds; returns the milliseconds it took, or -1 if it did not
    * hold in time.
    */
-  public long runUntil(BooleanSupplier holds, long millisMax) {
+  public long runUntil(BooleanSupplier condition, long millisMax) {
     long start = nowMillis;
-    while (!holds.getAsBoolean()) {
-      if (happenings.isEmpty() || happenings.peek().atMillis() > start + millisMax) {
+    while (!condition.getAsBoolean()) {
+      if (eventQueue.isEmpty() || eventQueue.peek().atMillis() > start + millisMax) {
         return -1;
       }
       step();
@@ -307,9 +307,9 @@ public final class VirtualSwarm {
   public boolean converged() {
     VirtualNode first = null;
     for (VirtualNode node : nodes) {
-      if (node.running() && first == null) {
+      if (node.isRunning() && first == null) {
         first = node;
-      } else if (node.running() && !LedgerComparison.equal(node, first)) {
+      } else if (node.isRunning() && !LedgerComparison.equal(node, first)) {
         return false;
       }
     }
@@ -326,13 +326,13 @@ public final class VirtualSwarm {
   }
 
   /** Schedules an action after a delay in virtual time. */
-  public void plan(long delayMillis, Runnable what) {
-    happenings.add(new Happening(nowMillis + delayMillis, happeningsPlanned++, what));
+  public void schedule(long delayMillis, Runnable action) {
+    eventQueue.add(new ScheduledEvent(nowMillis + delayMillis, scheduledEventCount++, action));
   }
 
   /** Transmits a frame that a node hands to a link. */
   void send(VirtualNode sender, VirtualCell cell, Channel channel, int slot, Bytes frame) {
-    watchers.forEach(watcher -> watcher.sent(sender, cell, channel, slot, frame));
+    watchers.forEach(watcher -> watcher.onSend(sender, cell, channel, slot, frame));
     if (frame.size() > cell.limits().frameBytesMax()) {
       if (!watchers.isEmpty()) {
         return;
@@ -342,14 +342,16 @@ public final class VirtualSwarm {
     }
     if (cell.air.isPresent() && cell.air.get().offer(sender, channel, frame)) {
       cell.count(channel, frame);
-    } else if (channel.retained() && cell.limits().retained() && cell.busyMillis() > LATER_MILLIS) {
-      later(sender, cell, new VirtualCell.Topic(channel, sender.id(), slot), frame);
-    } else if (cell.air.isEmpty() && cell.takes(frame)) {
-      carry(sender, cell, channel, slot, frame);
+    } else if (channel.retained()
+        && cell.limits().retained()
+        && cell.busyMillis() > DEFER_THRESHOLD_MILLIS) {
+      deferRetained(sender, cell, new VirtualCell.Topic(channel, sender.id(), slot), frame);
+    } else if (cell.air.isEmpty() && cell.hasCapacityFor(frame)) {
+      transmit(sender, cell, channel, slot, frame);
     } else {
       cell.count(channel, frame);
-      cell.refused++;
-      plan(0, () -> sender.links().refused(cell));
+      cell.refusedFrames++;
+      schedule(0, () -> sender.links().onFrameRefused(cell));
     }
   }
 
@@ -357,23 +359,26 @@ public final class VirtualSwarm {
    * Keeps only the newest retained payload of each topic until the transport has time for it, like
    * real links.
    */
-  private void later(VirtualNode sender, VirtualCell cell, VirtualCell.Topic topic, Bytes frame) {
-    if (!cell.waits(sender, topic, frame)) {
-      plan(
+  private void deferRetained(
+      VirtualNode sender, VirtualCell cell, VirtualCell.Topic topic, Bytes frame) {
+    if (!cell.defer(sender, topic, frame)) {
+      schedule(
           cell.busyMillis(),
           () ->
-              cell.waited(sender, topic)
-                  .ifPresent(newest -> carry(sender, cell, topic.channel(), topic.slot(), newest)));
+              cell.takeDeferred(sender, topic)
+                  .ifPresent(
+                      newest -> transmit(sender, cell, topic.channel(), topic.slot(), newest)));
     }
   }
 
-  private void carry(VirtualNode sender, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+  private void transmit(
+      VirtualNode sender, VirtualCell cell, Channel channel, int slot, Bytes frame) {
     cell.count(channel, frame);
     long process = sender.startsAndStops();
-    across(
+    scheduleArrivals(
         cell.quality,
         cell.airMillis(frame) + upstreamMillis(sender, cell, frame),
-        at -> channel.retained() ? cell.inOrder(sender, at) : at,
+        at -> channel.retained() ? cell.orderedArrivalMillis(sender, at) : at,
         () -> {
           if (sender.startsAndStops() == process && cell.connected(sender) && !cell.mute(sender)) {
             cell.publish(sender, channel, slot, frame);
@@ -390,14 +395,17 @@ public final class VirtualSwarm {
     IntConsumer queue =
         bytes -> {
           if (line.queue(bytes)) {
-            plan(0, () -> cell.paced(sender));
+            schedule(0, () -> cell.onPaceChanged(sender));
           }
         };
     queue.accept(frame.size());
-    long millis = line.up.carry(frame.size(), nowMillis);
-    plan(
+    long millis = line.upstream.transmit(frame.size(), nowMillis);
+    schedule(
         millis,
-        () -> plan(line.down.acknowledgementMillis(nowMillis), () -> queue.accept(-frame.size())));
+        () ->
+            schedule(
+                line.downstream.acknowledgementMillis(nowMillis),
+                () -> queue.accept(-frame.size())));
     return millis;
   }
 
@@ -411,50 +419,50 @@ public final class VirtualSwarm {
       Bytes frame) {
     long process = receiver.startsAndStops();
     BooleanSupplier subscribed =
-        () -> writer.equals(receiver.id()) || receiver.links().hears(cell, channel);
+        () -> writer.equals(receiver.id()) || receiver.links().isSubscribed(cell, channel);
     VirtualLine line = receiver.slowLines.get(cell);
     if (line != null && !subscribed.getAsBoolean()) {
       return;
     }
-    across(
+    scheduleArrivals(
         cell.quality,
-        line == null ? 0 : line.down.carry(frame.size(), nowMillis),
+        line == null ? 0 : line.downstream.transmit(frame.size(), nowMillis),
         LongUnaryOperator.identity(),
         () -> {
           if (receiver.startsAndStops() == process
               && cell.connected(receiver)
               && !cell.deaf(receiver)
               && (line != null || subscribed.getAsBoolean())) {
-            record(receiver, channel, frame);
-            receiver.received(cell, channel, writer, retained, frame);
+            addToTrace(receiver, channel, frame);
+            receiver.receive(cell, channel, writer, retained, frame);
           }
         });
   }
 
-  private void across(
+  private void scheduleArrivals(
       LinkQuality quality, long airMillis, LongUnaryOperator order, Runnable arrival) {
     int copies = random.nextDouble() < quality.loss() ? 0 : 1;
     copies += random.nextDouble() < quality.duplicate() ? 1 : 0;
     for (int i = 0; i < copies; i++) {
       long delay = random.nextLong(quality.delayMinMillis(), quality.delayMaxMillis() + 1);
-      plan(order.applyAsLong(nowMillis + airMillis + delay) - nowMillis, arrival);
+      schedule(order.applyAsLong(nowMillis + airMillis + delay) - nowMillis, arrival);
     }
   }
 
-  void record(VirtualNode receiver, Channel channel, Bytes frame) {
-    if (!settings.frugal()) {
-      traced.clear();
-      traced.putLong(nowMillis);
-      traced.putShort((short) receiver.number());
-      traced.putShort((short) channel.name().hashCode());
-      traced.putInt(frame.hashCode());
-      trace.update(traced.array());
+  void addToTrace(VirtualNode receiver, Channel channel, Bytes frame) {
+    if (!settings.savesMemory()) {
+      traceBuffer.clear();
+      traceBuffer.putLong(nowMillis);
+      traceBuffer.putShort((short) receiver.number());
+      traceBuffer.putShort((short) channel.name().hashCode());
+      traceBuffer.putInt(frame.hashCode());
+      trace.update(traceBuffer.array());
     }
   }
 
   private void step() {
-    Happening next = happenings.remove();
+    ScheduledEvent next = eventQueue.remove();
     nowMillis = Math.max(nowMillis, next.atMillis());
-    next.what().run();
+    next.action().run();
   }
 }

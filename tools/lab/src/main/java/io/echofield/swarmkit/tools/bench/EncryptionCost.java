@@ -138,7 +138,7 @@ final class EncryptionCost implements Benchmark {
     }
     BooleanSupplier done =
         () ->
-            swarm.nodes().stream().mapToInt(node -> node.executed.size()).sum() == TASKS
+            swarm.nodes().stream().mapToInt(node -> node.executedJobs.size()).sum() == TASKS
                 && swarm.converged();
     if (swarm.runUntil(done, 24 * HOUR_MILLIS) < 0) {
       throw new IllegalStateException("the tasks were not done after a day");

@@ -59,7 +59,7 @@ final class FrameLog implements SwarmWatcher {
   }
 
   @Override
-  public void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+  public void onSend(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
     VirtualSwarm swarm = node.swarm();
     Message message =
         swarm

@@ -112,6 +112,6 @@ final class RadioTasks implements Benchmark {
   }
 
   private static int countExecuted(VirtualSwarm swarm) {
-    return swarm.nodes().stream().mapToInt((VirtualNode node) -> node.executed.size()).sum();
+    return swarm.nodes().stream().mapToInt((VirtualNode node) -> node.executedJobs.size()).sum();
   }
 }

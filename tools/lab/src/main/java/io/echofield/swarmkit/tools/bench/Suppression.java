@@ -201,7 +201,7 @@ final class Suppression implements Benchmark {
     }
 
     @Override
-    public void committed(VirtualNode node, Event event, Outcome outcome) {
+    public void onCommit(VirtualNode node, Event event, Outcome outcome) {
       if (node.number() < commits.size()) {
         commits.get(node.number()).add(outcome.writes());
       }

@@ -77,12 +77,12 @@ final class SyncPair {
 
   /** Starts both nodes with these entries; each knows that the other stores them. */
   void startWith(List<Entry> common) {
-    cell.vanish();
+    cell.stopBroker();
     completeNode.start();
     laggingNode.start();
     importAll(completeNode, common);
     importAll(laggingNode, common);
-    cell.appear();
+    cell.startBroker();
     settle();
   }
 

@@ -68,12 +68,12 @@ record Inspection(long batches, long openMicros, List<String> notices) {
   static Optional<String> difference(
       MapDbStore store, Restored restored, SeededBatches load, long batches) {
     StoreModel model = load.model(batches);
-    return StoreComparison.restored(restored, model.restored())
-        .or(() -> StoreComparison.restored(store.restored(), model.restored()))
-        .or(() -> StoreComparison.everything(store.reader(), model))
+    return StoreComparison.compareRestored(restored, model.restored())
+        .or(() -> StoreComparison.compareRestored(store.restored(), model.restored()))
+        .or(() -> StoreComparison.compareAll(store.reader(), model))
         .or(
             () ->
-                StoreComparison.questions(
+                StoreComparison.compareRandomQueries(
                     store.reader(), model, load.source(), new SplittableRandom(batches)));
   }
 

@@ -119,10 +119,10 @@ final class IoTrial {
     startedBatches = acknowledgedBatches;
     StoreModel model = load.model(startedBatches);
     Optional<String> difference =
-        StoreComparison.restored(store.restored(), model.restored())
+        StoreComparison.compareRestored(store.restored(), model.restored())
             .or(
                 () ->
-                    StoreComparison.entries(
+                    StoreComparison.compareEntries(
                         "arrivals",
                         store.reader().arrivals(0, Integer.MAX_VALUE),
                         model.ledger().all()));

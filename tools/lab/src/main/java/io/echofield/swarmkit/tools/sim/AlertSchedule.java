@@ -96,7 +96,7 @@ public final class AlertSchedule {
             new VirtualSettings(
                 seed,
                 seed % 2 == 0,
-                VirtualSettings.toy(seed, false).keys(),
+                VirtualSettings.withToyKeys(seed, false).keys(),
                 BEACON_MILLIS,
                 HEALTH_MILLIS,
                 true));
@@ -178,15 +178,15 @@ public final class AlertSchedule {
     }
 
     boolean connected() {
-      return node.running() && cell.connected(node);
+      return node.isRunning() && cell.connected(node);
     }
 
     boolean canReach(Station other) {
       // A node's own stall does not make its peers absent.
       return connected()
           && other.connected()
-          && (other == this || !other.node.suspended())
-          && (cell == other.cell || bridge.up());
+          && (other == this || !other.node.isSuspended())
+          && (cell == other.cell || bridge.isUp());
     }
 
     void start() {
@@ -201,7 +201,7 @@ public final class AlertSchedule {
     }
 
     void crash() {
-      if (node.running()) {
+      if (node.isRunning()) {
         node.crash();
         crashedMillis = swarm.nowMillis();
         watch = null;
@@ -212,11 +212,11 @@ public final class AlertSchedule {
       if (planned) {
         stations.stream()
             .filter(this::canReach)
-            .filter(each -> !each.node.suspended())
+            .filter(each -> !each.node.isSuspended())
             .forEach(each -> each.peersWithShutdownNotice.add(this));
-        node.goodbye();
+        node.sendShutdownNotice();
       } else {
-        node.terminated();
+        node.sendSignalShutdownNotice();
       }
       // Like a stopping agent, wait until the links have sent the shutdown notice.
       swarm.run(1_000);
@@ -227,7 +227,7 @@ public final class AlertSchedule {
     }
 
     void wakeIfDue() {
-      if (node.suspended() && swarm.nowMillis() >= stalledUntilMillis) {
+      if (node.isSuspended() && swarm.nowMillis() >= stalledUntilMillis) {
         if (random.nextBoolean()) {
           node.resume();
         } else {
@@ -237,7 +237,7 @@ public final class AlertSchedule {
     }
 
     void pollAlerts() {
-      if (!sendsAlerts || !node.running() || node.suspended()) {
+      if (!sendsAlerts || !node.isRunning() || node.isSuspended()) {
         return;
       }
       Now now = node.clock.now();
@@ -258,12 +258,12 @@ public final class AlertSchedule {
       pendingIncidents = watch.pendingIncidents();
       plan.records().forEach(this::record);
       if (canSendSinceMillis >= 0) {
-        plan.alerts().stream().takeWhile(each -> node.running()).forEach(this::send);
+        plan.alerts().stream().takeWhile(each -> node.isRunning()).forEach(this::send);
       }
     }
 
     void record(String key, Command command) {
-      Optional<Reply.Result> reply = node.running() ? node.command(command) : Optional.empty();
+      Optional<Reply.Result> reply = node.isRunning() ? node.command(command) : Optional.empty();
       if (reply.filter(Reply.Accepted.class::isInstance).isPresent()) {
         watch.markRecorded(key);
       }
@@ -477,8 +477,8 @@ public final class AlertSchedule {
       VirtualNode node = swarm.node(cell);
       node.maxAgeMillis = 900_000;
       node.metered = random.nextInt(3) == 0;
-      node.earlier = !node.metered && random.nextInt(4) == 0;
-      cell.wills = random.nextBoolean();
+      node.earlierRelease = !node.metered && random.nextInt(4) == 0;
+      cell.publishesWills = random.nextBoolean();
       Station station = new Station(node, cell, i < senders);
       stations.add(station);
       stationByAuthor.put(node.author(), station);
@@ -524,8 +524,8 @@ public final class AlertSchedule {
     long now = swarm.nowMillis();
     for (Station sender : stations) {
       if (!sender.sendsAlerts
-          || !sender.node.running()
-          || sender.node.suspended()
+          || !sender.node.isRunning()
+          || sender.node.isSuspended()
           || sender.canSendSinceMillis < 0) {
         continue;
       }
@@ -602,10 +602,10 @@ public final class AlertSchedule {
   /** Causes a fault, or ends one. */
   private void injectRandomEvent() {
     Station station = stations.get(random.nextInt(stations.size()));
-    switch (station.node.suspended() ? -1 : random.nextInt(900)) {
+    switch (station.node.isSuspended() ? -1 : random.nextInt(900)) {
       case 0, 1, 2, 3, 4, 5 -> station.crash();
       case 6, 7, 8, 9, 10, 11, 12, 13 -> {
-        if (!station.node.running()) {
+        if (!station.node.isRunning()) {
           station.start();
         }
       }
@@ -613,7 +613,7 @@ public final class AlertSchedule {
       case 17, 18, 19, 20, 21 -> station.node.heal(station.cell);
       case 22, 23 -> bridge.cut();
       case 24, 25, 26, 27 -> {
-        if (!bridge.up()) {
+        if (!bridge.isUp()) {
           bridge.heal();
           bridgeHealedMillis = swarm.nowMillis();
         }
@@ -647,7 +647,7 @@ public final class AlertSchedule {
               FaultyChecks.LASTING_READINGS.get(random.nextInt(2)), random.nextInt(3) == 0);
       case 52, 53 -> station.checks.failBriefly();
       case 54, 55, 56, 57 -> {
-        if (station.sendsAlerts && station.node.running()) {
+        if (station.sendsAlerts && station.node.isRunning()) {
           station.node.suspend();
           station.stalledUntilMillis = swarm.nowMillis() + (20_000L << random.nextInt(8));
         }

@@ -92,7 +92,7 @@ final class ClaimFleet {
     long boundMillis = Math.max(legMillisMax, folder ? 2_500 : 0);
     long longest = random.nextBoolean() && !folder ? 5 : random.nextLong(100, boundMillis);
     cell.quality = new LinkQuality(0, 0.02, 1 + longest / 2, longest);
-    cell.wills = !folder;
+    cell.publishesWills = !folder;
     descriptionParts.add((folder ? "folder" : "broker") + " of " + 2 * longest + " ms");
     return cell;
   }

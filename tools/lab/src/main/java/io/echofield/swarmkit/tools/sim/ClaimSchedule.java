@@ -65,7 +65,7 @@ public final class ClaimSchedule implements SwarmWatcher {
             new VirtualSettings(
                 seed,
                 false,
-                VirtualSettings.toy(seed, false).keys(),
+                VirtualSettings.withToyKeys(seed, false).keys(),
                 BEACON_MILLIS,
                 HEALTH_MILLIS,
                 true));
@@ -98,7 +98,7 @@ public final class ClaimSchedule implements SwarmWatcher {
       step();
       swarm.run(random.nextLong(pauseMillisMax()));
     }
-    swarm.nodes().stream().filter(node -> !node.running()).forEach(VirtualNode::start);
+    swarm.nodes().stream().filter(node -> !node.isRunning()).forEach(VirtualNode::start);
     awaitAll();
     return new ScenarioCampaign.Result(
         seed, swarm.nodes().size(), firstRunByTask.size(), violations);
@@ -126,10 +126,10 @@ public final class ClaimSchedule implements SwarmWatcher {
     } else if (kind == 11) {
       long previousMillis = leaf.remedyMillis;
       leaf.remedyMillis = LONG_ACTION_MILLIS;
-      swarm.plan(
+      swarm.schedule(
           MINUTE,
           () -> leaf.remedyMillis = previousMillis == LONG_ACTION_MILLIS ? 50 : previousMillis);
-    } else if (!leaf.running()) {
+    } else if (!leaf.isRunning()) {
       leaf.start();
     } else if (mayLeave(leaf) && random.nextBoolean()) {
       leaf.leave();
@@ -139,7 +139,7 @@ public final class ClaimSchedule implements SwarmWatcher {
   }
 
   private void addTasks(int count) {
-    List<VirtualNode> running = swarm.nodes().stream().filter(VirtualNode::running).toList();
+    List<VirtualNode> running = swarm.nodes().stream().filter(VirtualNode::isRunning).toList();
     VirtualNode creator = running.get(random.nextInt(running.size()));
     List<String> labels = random.nextInt(3) == 0 ? List.of(LABEL) : List.of();
     for (int i = 0; i < count; i++) {
@@ -169,7 +169,7 @@ public final class ClaimSchedule implements SwarmWatcher {
             .allMatch(
                 log ->
                     swarm.nodes().stream()
-                        .filter(VirtualNode::running)
+                        .filter(VirtualNode::isRunning)
                         .allMatch(
                             other -> other.core().ledger().log(log.log()).count() == log.count()));
   }
@@ -205,7 +205,7 @@ public final class ClaimSchedule implements SwarmWatcher {
   }
 
   @Override
-  public void started(VirtualNode node, Job.RunAction job) {
+  public void onJobStart(VirtualNode node, Job.RunAction job) {
     String run = node + " at " + Times.text(swarm.nowMillis());
     String first = firstRunByTask.putIfAbsent(job.task(), run);
     long firstMillis = firstRunMillis.computeIfAbsent(job.task(), task -> swarm.nowMillis());
@@ -217,7 +217,7 @@ public final class ClaimSchedule implements SwarmWatcher {
   }
 
   @Override
-  public void began(VirtualNode node) {
+  public void onProcessStart(VirtualNode node) {
     startMillisByNode.put(node, swarm.nowMillis());
   }
 
@@ -232,7 +232,7 @@ public final class ClaimSchedule implements SwarmWatcher {
   }
 
   @Override
-  public void fell(VirtualNode node, Event event, RuntimeException cause) {
+  public void onCoreFailure(VirtualNode node, Event event, RuntimeException cause) {
     violations.add(node + " failed: " + cause);
   }
 }

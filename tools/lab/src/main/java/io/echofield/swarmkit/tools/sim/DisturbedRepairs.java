@@ -59,14 +59,14 @@ final class DisturbedRepairs {
     boolean repairable = true;
 
     @Override
-    public Findings look() {
+    public Findings runChecks() {
       return Findings.of(
           List.of(
               new Reading("web_up", up ? 1_000 : 0, up ? HealthState.OK : HealthState.CRITICAL)));
     }
 
     @Override
-    public boolean carriesOut(Job.RunAction job) {
+    public boolean execute(Job.RunAction job) {
       up |= repairable;
       return true;
     }

@@ -124,7 +124,7 @@ final class EqualIsSilent extends Checker {
     long lan = (feeds ? 2 : 1) * periodic + forMillis / settings.healthMillis() + EXTRA_BEACONS;
     long radio = 2 * (forMillis / RADIO_BEACON_MILLIS) + EXTRA_BEACONS;
     return simulation().nodes().values().stream()
-        .filter(VirtualNode::running)
+        .filter(VirtualNode::isRunning)
         .flatMap(node -> node.cells().stream())
         .mapToLong(cell -> cell.limits().radio() ? radio : lan)
         .sum();
@@ -133,7 +133,7 @@ final class EqualIsSilent extends Checker {
   private SortedMap<Channel, Long> sentFramesByChannel() {
     SortedMap<Channel, Long> sent = new TreeMap<>();
     for (VirtualCell cell : simulation().cells().values()) {
-      if (simulation().nodes().values().stream().anyMatch(node -> node.unfed(cell))) {
+      if (simulation().nodes().values().stream().anyMatch(node -> node.lacksFeed(cell))) {
         ignoredCells.add(cell.name());
       }
       if (!ignoredCells.contains(cell.name())) {

@@ -90,29 +90,29 @@ final class EventLog implements SwarmWatcher, SimRun.RunListener {
   }
 
   @Override
-  public void began(VirtualNode node) {
+  public void onProcessStart(VirtualNode node) {
     log(node, "starts");
   }
 
   @Override
-  public void ended(VirtualNode node) {
+  public void onProcessEnd(VirtualNode node) {
     log(node, "stops");
   }
 
   @Override
-  public void restored(VirtualNode node, boolean shown) {
+  public void onRestore(VirtualNode node, boolean shown) {
     log(node, "gets an older copy of its folder");
   }
 
   @Override
-  public void composed(VirtualNode node, Entry entry) {
+  public void onCompose(VirtualNode node, Entry entry) {
     if (entry.body() instanceof Body.EpochStart) {
       log(node, "goes on in a new log");
     }
   }
 
   @Override
-  public void started(VirtualNode node, Job.RunAction job) {
+  public void onJobStart(VirtualNode node, Job.RunAction job) {
     String action = job.action().text();
     log(
         node,
@@ -121,12 +121,12 @@ final class EventLog implements SwarmWatcher, SimRun.RunListener {
   }
 
   @Override
-  public void acknowledged(VirtualNode node, TaskId task) {
+  public void onTaskAccepted(VirtualNode node, TaskId task) {
     log(node, task.key(), () -> "has " + nameOf(task.key(), "it") + " on disk");
   }
 
   @Override
-  public void committed(VirtualNode node, Event event, Outcome outcome) {
+  public void onCommit(VirtualNode node, Event event, Outcome outcome) {
     for (Write write : outcome.writes()) {
       if (write instanceof Write.Live live) {
         node.core()

@@ -70,7 +70,7 @@ final class Expectations {
   }
 
   private static String status(VirtualNode node, TaskId task) {
-    return node.running()
+    return node.isRunning()
         ? node.task(task).map(TaskView::status).map(status -> status.word()).orElse("unknown")
         : "asleep";
   }
@@ -78,7 +78,7 @@ final class Expectations {
   private void checkRuns(Statement s) {
     long runs =
         simulation.nodes().values().stream()
-            .flatMap(node -> node.executed.stream())
+            .flatMap(node -> node.executedJobs.stream())
             .filter(job -> simulation.task(s.word(2)).filter(job.task()::equals).isPresent())
             .count();
     require(Long.toString(runs).equals(s.word(3)), s, "it ran " + Plural.of(runs, "time"));
@@ -87,7 +87,7 @@ final class Expectations {
   private void checkNotice(Statement s) {
     VirtualNode node = simulation.node(s.word(2));
     require(
-        node.running() && node.core().continuity(node.wallMillis()).currentBreak().isPresent(),
+        node.isRunning() && node.core().continuity(node.wallMillis()).currentBreak().isPresent(),
         s,
         "nothing is noticed");
   }
@@ -136,7 +136,7 @@ final class Expectations {
     findUnfinished().ifPresent(what -> require(false, s, what));
     List<TaskId> runs =
         simulation.nodes().values().stream()
-            .flatMap(node -> node.executed.stream())
+            .flatMap(node -> node.executedJobs.stream())
             .map(Job.RunAction::task)
             .toList();
     int again = runs.size() - Set.copyOf(runs).size();
@@ -153,7 +153,7 @@ final class Expectations {
     return simulation.running().stream()
         .filter(
             node ->
-                !node.acknowledged.stream()
+                !node.acknowledgedTasks.stream()
                     .allMatch(
                         task ->
                             node.task(task)

@@ -71,7 +71,7 @@ public final class HealingSchedule {
             new VirtualSettings(
                 seed,
                 false,
-                VirtualSettings.toy(seed, false).keys(),
+                VirtualSettings.withToyKeys(seed, false).keys(),
                 BEACON_MILLIS,
                 HEALTH_MILLIS,
                 true));
@@ -113,7 +113,7 @@ public final class HealingSchedule {
     }
 
     @Override
-    public Findings look() {
+    public Findings runChecks() {
       Reading up =
           new Reading("web_up", up() ? 1_000 : 0, up() ? HealthState.OK : HealthState.CRITICAL);
       Reading processes = new Reading("web_procs", serviceRunning ? 1_000 : 0, HealthState.OK);
@@ -122,7 +122,7 @@ public final class HealingSchedule {
     }
 
     @Override
-    public boolean carriesOut(Job.RunAction job) {
+    public boolean execute(Job.RunAction job) {
       if (!job.action().equals(INEFFECTIVE_ACTION)) {
         serviceRunning = true;
         serviceHung = false;
@@ -131,7 +131,7 @@ public final class HealingSchedule {
     }
 
     void updateState(long now) {
-      boolean connected = node.running() && !node.suspended() && cell.connected(node);
+      boolean connected = node.isRunning() && !node.isSuspended() && cell.connected(node);
       connectedSinceMillis = trueSince(connected, connectedSinceMillis, now);
       unhealthySinceMillis = trueSince(!up(), unhealthySinceMillis, now);
       healthySinceMillis = trueSince(up(), healthySinceMillis, now);
@@ -170,7 +170,7 @@ public final class HealingSchedule {
               .filter(time -> now - time < ActionHistory.DEFAULT_NODE_LIMIT.millis())
               .count();
       return own < ActionHistory.DEFAULT_NODE_LIMIT.times()
-          && node.running()
+          && node.isRunning()
           && node.core().healer().episodes().stream()
               .filter(episode -> episode.rule().name().equals("web"))
               .flatMap(episode -> episode.task().stream())
@@ -183,7 +183,7 @@ public final class HealingSchedule {
 
     boolean isDisrupting() {
       return lastActionDisruptive
-          && node.running()
+          && node.isRunning()
           && node.core().healer().episodes().stream()
               .filter(episode -> episode.rule().name().equals("web"))
               .map(Episode::phase)
@@ -193,7 +193,7 @@ public final class HealingSchedule {
 
   private final class ActionChecker implements SwarmWatcher {
     @Override
-    public void started(VirtualNode node, Job.RunAction job) {
+    public void onJobStart(VirtualNode node, Job.RunAction job) {
       Station self = stations.get(node.number());
       if (!self.startedAttempts.add(job.task() + " " + job.gen() + " " + job.term())) {
         reportViolation(node, "began the same attempt twice");
@@ -269,7 +269,7 @@ public final class HealingSchedule {
       // Keep the first node unmetered: metered nodes on their own learn of each other's faults only
       // occasionally.
       node.metered = i > 0 && random.nextInt(3) == 0;
-      node.earlier = i > 0 && !node.metered && random.nextInt(4) == 0;
+      node.earlierRelease = i > 0 && !node.metered && random.nextInt(4) == 0;
       node.remedyMillis = 500L + random.nextInt(20_000);
       node.clock.skewMillis = CLOCK_SKEWS_MILLIS.get(random.nextInt(CLOCK_SKEWS_MILLIS.size()));
       List<ActionName> steps = new ArrayList<>(List.of(new ActionName("restart")));

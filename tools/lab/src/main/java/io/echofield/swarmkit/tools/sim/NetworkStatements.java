@@ -47,15 +47,16 @@ final class NetworkStatements {
     commands.put("deafen", s -> simulation.cell(s.word(2)).deaf(simulation.node(s.word(1)), true));
     commands.put(
         "undeafen", s -> simulation.cell(s.word(2)).deaf(simulation.node(s.word(1)), false));
-    commands.put("wipe", s -> simulation.cell(s.word(1)).wipe());
+    commands.put("wipe", s -> simulation.cell(s.word(1)).clearRetained());
     commands.put(
-        "keep", s -> simulation.saveRetained(s.word(1), simulation.cell(s.word(1)).kept()));
+        "keep", s -> simulation.saveRetained(s.word(1), simulation.cell(s.word(1)).retained()));
     commands.put(
-        "putback", s -> simulation.cell(s.word(1)).putBack(simulation.savedRetained(s.word(1))));
+        "putback",
+        s -> simulation.cell(s.word(1)).restoreRetained(simulation.savedRetained(s.word(1))));
     commands.put(
         "swap", s -> VirtualCell.swap(simulation.cell(s.word(1)), simulation.cell(s.word(2))));
-    commands.put("vanish", s -> simulation.cell(s.word(1)).vanish());
-    commands.put("appear", s -> simulation.cell(s.word(1)).appear());
+    commands.put("vanish", s -> simulation.cell(s.word(1)).stopBroker());
+    commands.put("appear", s -> simulation.cell(s.word(1)).startBroker());
     commands.put("hostile", this::sendHostileFrames);
     commands.put("link", this::setLinkQuality);
   }
@@ -67,7 +68,7 @@ final class NetworkStatements {
       return;
     }
     VirtualCell cell = validated(() -> swarm.cell(s.word(1), s.has("radio") ? radio(s) : lan(s)));
-    cell.wills = !s.has("radio");
+    cell.publishesWills = !s.has("radio");
     cell.bytesPerSecond = s.after("rate").map(Numbers::parseLong).orElse(0L);
     simulation.add(s.word(1), cell);
   }
@@ -123,13 +124,13 @@ final class NetworkStatements {
   private void sendHostileFrames(Statement s) {
     VirtualCell cell = simulation.cell(s.word(1));
     switch (s.word(2)) {
-      case "junk" -> simulation.attacker().junk(cell);
+      case "junk" -> simulation.attacker().sendJunk(cell);
       case "replay" -> simulation.attacker().replay(cell);
       case "forge" -> simulation.attacker().forge(cell);
       case "foreign" -> simulation.attacker().foreign(cell);
-      case "lie" -> simulation.attacker().lie(cell);
-      case "usurp" -> simulation.attacker().usurp(cell);
-      case "will" -> simulation.attacker().will(cell);
+      case "lie" -> simulation.attacker().sendFalseMessage(cell);
+      case "usurp" -> simulation.attacker().sendUnauthorisedEntry(cell);
+      case "will" -> simulation.attacker().sendWill(cell);
       default ->
           throw new ScenarioException("expected junk, replay, forge, foreign, lie, usurp or will");
     }

@@ -66,7 +66,7 @@ final class NodeStatements {
       node.maxAgeMillis = AGENT_MAX_AGE_MILLIS;
     }
     node.metered = s.word(2).equals("metered");
-    node.earlier = s.word(2).equals("earlier");
+    node.earlierRelease = s.word(2).equals("earlier");
     simulation.add(s.word(1), node);
   }
 
@@ -83,7 +83,7 @@ final class NodeStatements {
         s.word(1).equals("all")
             ? List.copyOf(simulation.nodes().values())
             : List.of(simulation.node(s.word(1)));
-    nodes.stream().filter(node -> !node.running()).forEach(VirtualNode::start);
+    nodes.stream().filter(node -> !node.isRunning()).forEach(VirtualNode::start);
   }
 
   private void crash(Statement s) {
@@ -96,14 +96,14 @@ final class NodeStatements {
                   () ->
                       new ScenarioException(
                           "expected before commit, after commit, before keep or at start")));
-    } else if (node.running()) {
+    } else if (node.isRunning()) {
       node.crash();
     }
   }
 
   /** Whether the node runs and is not suspended. */
   static boolean isAwake(VirtualNode node) {
-    return node.running() && !node.suspended();
+    return node.isRunning() && !node.isSuspended();
   }
 
   private void shutDown(Statement s) {
@@ -115,7 +115,7 @@ final class NodeStatements {
 
   private void startAfterAbsence(Statement s) {
     VirtualNode node = simulation.node(s.word(1));
-    if (!node.running()) {
+    if (!node.isRunning()) {
       s.after("after").map(Times::millis).ifPresent(simulation::leap);
       node.start();
     }
@@ -124,7 +124,7 @@ final class NodeStatements {
   /** Restores an older copy of the whole folder, or of the store alone. */
   private void restore(Statement s) {
     VirtualNode node = simulation.node(s.word(1));
-    if (node.running()) {
+    if (node.isRunning()) {
       node.crash();
     }
     if (s.has("store")) {
@@ -203,7 +203,7 @@ final class NodeStatements {
     }
     simulation.retire(name);
     node.restartMillis = -1;
-    if (node.running()) {
+    if (node.isRunning()) {
       node.crash();
     }
     node.restore(List.of());
@@ -211,7 +211,7 @@ final class NodeStatements {
 
   private void ifRunning(Statement s, Consumer<VirtualNode> action) {
     VirtualNode node = simulation.node(s.word(1));
-    if (node.running()) {
+    if (node.isRunning()) {
       action.accept(node);
     }
   }

@@ -71,11 +71,11 @@ public final class Sampler {
       }
       intervalMillis *= 2;
     }
-    swarm.plan(intervalMillis, this::sampleAndReschedule);
+    swarm.schedule(intervalMillis, this::sampleAndReschedule);
   }
 
   private Sample sample() {
-    List<VirtualNode> running = swarm.nodes().stream().filter(VirtualNode::running).toList();
+    List<VirtualNode> running = swarm.nodes().stream().filter(VirtualNode::isRunning).toList();
     Divergence.Result apart = divergence.measure(running);
     long bytes = bytesSinceStart().values().stream().mapToLong(Long::longValue).sum();
     return new Sample(swarm.nowMillis(), running.size(), apart.ledgers(), apart.missing(), bytes);

@@ -171,7 +171,7 @@ final class ScenarioInterpreter {
         cell.mute(node, false);
         cell.deaf(node, false);
       }
-      cell.appear();
+      cell.startBroker();
     }
     simulation.bridges().values().forEach(bridge -> bridge.heal());
     for (VirtualNode node : simulation.nodes().values()) {
@@ -182,7 +182,7 @@ final class ScenarioInterpreter {
       node.cells().forEach(node::heal);
     }
     for (Map.Entry<String, VirtualNode> entry : simulation.nodes().entrySet()) {
-      if (!entry.getValue().running() && !simulation.isRetired(entry.getKey())) {
+      if (!entry.getValue().isRunning() && !simulation.isRetired(entry.getKey())) {
         entry.getValue().start();
       }
     }

@@ -39,7 +39,7 @@ public final class SimRun {
 
   /** Returns a runner that uses real keys and injects no faults into the code. */
   public static SimRun withRealKeys(Supplier<List<Checker>> checkers) {
-    return new SimRun(checkers, Tamper.NONE, VirtualSettings::real);
+    return new SimRun(checkers, Tamper.NONE, VirtualSettings::withRealKeys);
   }
 
   /**

@@ -49,7 +49,7 @@ public final class Simulation {
   private final SortedMap<TaskKey, String> taskNames = new TreeMap<>();
   private final SortedSet<TaskKey> bulkTasks = new TreeSet<>();
   private final SortedMap<String, List<List<Write>>> backups = new TreeMap<>();
-  private final SortedMap<String, SortedMap<VirtualCell.Topic, VirtualCell.Kept>>
+  private final SortedMap<String, SortedMap<VirtualCell.Topic, VirtualCell.RetainedFrame>>
       savedRetainedByCell = new TreeMap<>();
   private final List<Entry> removals = new ArrayList<>();
   // Results of the run.
@@ -210,13 +210,13 @@ public final class Simulation {
 
   /** Lets time pass without events: what falls due meanwhile happens late. */
   void leap(long millis) {
-    swarm.leap(millis);
+    swarm.skipTime(millis);
     checkers.forEach(Checker::onTimeJump);
   }
 
   /** The running nodes, in the order of names. */
   public List<VirtualNode> running() {
-    return nodes.values().stream().filter(VirtualNode::running).toList();
+    return nodes.values().stream().filter(VirtualNode::isRunning).toList();
   }
 
   Optional<TaskId> task(String name) {
@@ -265,11 +265,11 @@ public final class Simulation {
     return backups.getOrDefault(node, List.of());
   }
 
-  void saveRetained(String cell, SortedMap<VirtualCell.Topic, VirtualCell.Kept> kept) {
+  void saveRetained(String cell, SortedMap<VirtualCell.Topic, VirtualCell.RetainedFrame> kept) {
     savedRetainedByCell.put(cell, kept);
   }
 
-  SortedMap<VirtualCell.Topic, VirtualCell.Kept> savedRetained(String cell) {
+  SortedMap<VirtualCell.Topic, VirtualCell.RetainedFrame> savedRetained(String cell) {
     return savedRetainedByCell.getOrDefault(cell, new TreeMap<>());
   }
 

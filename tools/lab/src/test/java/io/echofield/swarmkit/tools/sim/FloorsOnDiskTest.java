@@ -150,7 +150,7 @@ final class FloorsOnDiskTest {
     forget();
     assertThat(base.task(failed).map(TaskView::status)).contains(TaskStatus.FAILED);
 
-    swarm.leap(StalledTask.FAILED_SHOWN_MILLIS);
+    swarm.skipTime(StalledTask.FAILED_SHOWN_MILLIS);
     forget();
 
     assertThat(base.task(failed)).isEmpty();

@@ -23,7 +23,7 @@ class MeshtasticCellTest {
 
   private static SimRun.Result run(Tamper tamper, String cell, String... statements) {
     String text = "cell lora meshtastic " + cell + TWO + String.join("\n", statements);
-    return new SimRun(List::of, tamper, seed -> VirtualSettings.toy(seed, false))
+    return new SimRun(List::of, tamper, seed -> VirtualSettings.withToyKeys(seed, false))
         .run(Scenario.of("test", text));
   }
 

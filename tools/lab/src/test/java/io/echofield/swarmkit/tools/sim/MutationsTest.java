@@ -344,7 +344,7 @@ class MutationsTest {
         new SimRun(
             () -> Checkers.all().stream().filter(c -> c.name().equals(mutation.checker())).toList(),
             fault,
-            VirtualSettings::real);
+            VirtualSettings::withRealKeys);
     return runner.run(Scenario.of("mutation", mutation.scenario())).violations();
   }
 

@@ -46,7 +46,7 @@ final class Planted {
   static Tamper hasty() {
     return new Tamper() {
       @Override
-      public boolean hasty(VirtualNode node) {
+      public boolean actsBeforeCommit(VirtualNode node) {
         return true;
       }
     };

@@ -43,7 +43,7 @@ final class RetainedRenewals implements Tamper {
 
   private static boolean gone(VirtualNode node, Optional<NodeId> writer) {
     return node.swarm().nodes().stream()
-        .noneMatch(other -> other.running() && writer.filter(other.id()::equals).isPresent());
+        .noneMatch(other -> other.isRunning() && writer.filter(other.id()::equals).isPresent());
   }
 
   private Event.FrameReceived live(Event.FrameReceived f, Event at) {

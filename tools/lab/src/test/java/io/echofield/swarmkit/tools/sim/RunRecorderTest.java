@@ -31,7 +31,7 @@ class RunRecorderTest {
   }
 
   private final SimRun runner =
-      new SimRun(() -> List.of(new Lingers()), Tamper.NONE, VirtualSettings::real);
+      new SimRun(() -> List.of(new Lingers()), Tamper.NONE, VirtualSettings::withRealKeys);
 
   @Test
   @Needs.Time

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Statements have their documented effect. */
 class ScenarioInterpreterTest {
   private final Simulation simulation =
-      new Simulation(VirtualSettings.real(1), List.of(), Tamper.NONE);
+      new Simulation(VirtualSettings.withRealKeys(1), List.of(), Tamper.NONE);
   private final ScenarioInterpreter interpreter =
       new ScenarioInterpreter(simulation, statement -> {});
 
@@ -27,9 +27,9 @@ class ScenarioInterpreterTest {
         "wait 5s",
         "crash a before commit",
         "a adds noop for a");
-    assertThat(node().running()).isFalse();
+    assertThat(node().isRunning()).isFalse();
     says("wait 10s");
-    assertThat(node().running()).isTrue();
+    assertThat(node().isRunning()).isTrue();
     assertThat(tasks()).isZero();
   }
 
@@ -37,9 +37,9 @@ class ScenarioInterpreterTest {
   void aCrashAfterACommitKeepsIt() {
     says(
         "cell c", "node a on c", "start a", "wait 5s", "crash a after commit", "a adds noop for a");
-    assertThat(node().running()).isFalse();
+    assertThat(node().isRunning()).isFalse();
     says("wait 10s");
-    assertThat(node().running()).isTrue();
+    assertThat(node().isRunning()).isTrue();
     assertThat(tasks()).isOne();
   }
 
@@ -48,17 +48,17 @@ class ScenarioInterpreterTest {
     says("cell c", "node a on c", "start a", "wait 5s", "leave a");
     long kept = node().record().orElseThrow().nonce();
     says("crash a before keep", "return a");
-    assertThat(node().running()).isFalse();
+    assertThat(node().isRunning()).isFalse();
     assertThat(node().record().orElseThrow().nonce()).isEqualTo(kept);
     says("wait 10s");
-    assertThat(node().running()).isTrue();
+    assertThat(node().isRunning()).isTrue();
     assertThat(node().record().orElseThrow().nonce()).isNotEqualTo(kept);
   }
 
   @Test
   void aCrashWithoutAConditionIsImmediate() {
     says("cell c", "node a on c", "start a", "wait 5s", "crash a");
-    assertThat(node().running()).isFalse();
+    assertThat(node().isRunning()).isFalse();
   }
 
   @ParameterizedTest(name = "{0}")

@@ -33,7 +33,7 @@ class SimRunTest {
   }
 
   private final SimRun runner =
-      new SimRun(() -> List.of(new FallsOver()), Tamper.NONE, VirtualSettings::real);
+      new SimRun(() -> List.of(new FallsOver()), Tamper.NONE, VirtualSettings::withRealKeys);
 
   @Test
   void anExceptionFailsOnlyItsOwnSeed() throws InterruptedException {

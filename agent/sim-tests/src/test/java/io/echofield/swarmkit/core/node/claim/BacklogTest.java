@@ -57,7 +57,7 @@ class BacklogTest {
     worker.start();
     awaitDone(worker);
     swarm.run(MINUTE);
-    cell.wipe(); // the simulated broker would deliver its retained tails in no time
+    cell.clearRetained(); // the simulated broker would deliver its retained tails in no time
   }
 
   private void awaitHeldTasks(VirtualNode node, WaitCode why) {
@@ -112,7 +112,7 @@ class BacklogTest {
     gateway.heal(cell);
     awaitHeldTasks(late, WaitCode.WAIT_GATEWAY);
     awaitDone(late);
-    assertThat(late.executed).isEmpty();
+    assertThat(late.executedJobs).isEmpty();
   }
 
   @Test
@@ -126,7 +126,7 @@ class BacklogTest {
     TaskId any = addAny(late, "noop");
     TaskId targeted = late.add(late, "noop").orElseThrow();
     swarm.run(1_000);
-    assertThat(late.executed)
+    assertThat(late.executedJobs)
         .extracting(Job.RunAction::task)
         .containsExactlyInAnyOrder(any, targeted);
     assertThat(late.core().tasksWaitingFor(WaitCode.WAIT_CATCH_UP)).isNotEmpty();
@@ -151,7 +151,7 @@ class BacklogTest {
     VirtualNode returning = returnsWithAnOpenTask();
     TaskId own = addAny(returning, "noop");
     swarm.run(GIVE_UP_MILLIS - 1_000);
-    assertThat(returning.executed).extracting(Job.RunAction::task).containsExactly(own);
+    assertThat(returning.executedJobs).extracting(Job.RunAction::task).containsExactly(own);
     swarm.run(5_000);
     assertThat(runs(returning, tasks.get(0))).isEqualTo(1);
   }

@@ -108,8 +108,8 @@ class ClaimSettlingTest {
     List<TaskId> fromAfar = List.of(addAny(sensor, "noop"), addAny(van, "noop"));
     assertEachRunsOnce(fromAfar, 5_000);
     assertEachRunsOnce(fromAfar, 30 * MINUTE);
-    assertThat(sensor.executed).isEmpty();
-    assertThat(van.executed).isEmpty();
+    assertThat(sensor.executedJobs).isEmpty();
+    assertThat(van.executedJobs).isEmpty();
   }
 
   @Test
@@ -149,7 +149,8 @@ class ClaimSettlingTest {
       assertThat(millisUntilStart(offices.get(i % 2))).isBetween(500L, 530L);
       swarm.run(10 * MINUTE);
     }
-    assertThat(swarm.nodes().stream().mapToInt(node -> node.executed.size()).sum()).isEqualTo(6);
+    assertThat(swarm.nodes().stream().mapToInt(node -> node.executedJobs.size()).sum())
+        .isEqualTo(6);
   }
 
   @Test
@@ -195,12 +196,12 @@ class ClaimSettlingTest {
       tasks.add(addAny(fleet.node(0), "noop"));
     }
     fleet.run(100);
-    fleet.cell(0).vanish();
+    fleet.cell(0).stopBroker();
     fleet.run(20_000);
     TaskId meanwhile = addAny(fleet.node(1), "noop");
     fleet.run(1_000);
     assertThat(runs(fleet, meanwhile)).as("a new task does not wait").isEqualTo(1);
-    fleet.cell(0).appear();
+    fleet.cell(0).startBroker();
     fleet.run(MINUTE);
     assertThat(tasks).allSatisfy(task -> assertThat(runs(fleet, task)).isEqualTo(1));
   }

@@ -67,7 +67,9 @@ class ClaimTest {
               assertThat(view(swarm.node(0), task).status()).isEqualTo(TaskStatus.DONE);
               assertThat(view(swarm.node(0), task).doubleRun()).isFalse();
             });
-    assertThat(swarm.nodes()).filteredOn(node -> !node.executed.isEmpty()).hasSizeGreaterThan(1);
+    assertThat(swarm.nodes())
+        .filteredOn(node -> !node.executedJobs.isEmpty())
+        .hasSizeGreaterThan(1);
     assertThat(swarm.converged()).isTrue();
   }
 
@@ -159,7 +161,7 @@ class ClaimTest {
     }
     swarm.run(MINUTE);
     assertThat(tasks).allSatisfy(task -> assertThat(runs(creator, task)).isEqualTo(1));
-    assertThat(other.executed).isEmpty();
+    assertThat(other.executedJobs).isEmpty();
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -215,7 +217,7 @@ class ClaimTest {
     second.start();
     swarm.run(MINUTE);
     assertThat(tasks).filteredOn(task -> is(slow, task, TaskStatus.DONE)).hasSize(3);
-    assertThat(second.executed).hasSize(3);
+    assertThat(second.executedJobs).hasSize(3);
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -233,7 +235,7 @@ class ClaimTest {
             () -> tasks.stream().allMatch(t -> is(swarm.node(0), t, TaskStatus.DONE)), 5 * MINUTE);
     assertThat(took).isBetween(0L, MINUTE);
     assertThat(swarm.node(0).core().ledger().index().doubleRuns()).isZero();
-    assertThat(swarm.nodes()).allSatisfy(n -> assertThat(n.executed).hasSizeBetween(20, 80));
+    assertThat(swarm.nodes()).allSatisfy(n -> assertThat(n.executedJobs).hasSizeBetween(20, 80));
     long claims = tasks.stream().mapToLong(t -> claims(swarm.node(0), t)).sum();
     assertThat(claims).isLessThan(220);
   }
@@ -258,7 +260,7 @@ class ClaimTest {
       swarm.run(1);
     }
     swarm.run(MINUTE);
-    assertThat(node.executed.stream().map(Job.RunAction::task).toList())
+    assertThat(node.executedJobs.stream().map(Job.RunAction::task).toList())
         .containsExactly(
             blocks, added.get(1), added.get(3), added.get(2), added.get(0), added.get(4));
   }

@@ -59,14 +59,14 @@ class ClaimTurnsTest {
     private final List<Long> started = new ArrayList<>();
 
     @Override
-    public void composed(VirtualNode node, Entry entry) {
+    public void onCompose(VirtualNode node, Entry entry) {
       if (entry.body() instanceof Body.Life life) {
         written.add(new Step(swarm.nowMillis(), life.phase()));
       }
     }
 
     @Override
-    public void started(VirtualNode node, Job.RunAction job) {
+    public void onJobStart(VirtualNode node, Job.RunAction job) {
       started.add(swarm.nowMillis());
     }
 
@@ -183,7 +183,7 @@ class ClaimTurnsTest {
             Bytes.EMPTY,
             false);
     Bytes frame = swarm.frames(ToyKeys.of(name).author()).encode(beacon, Optional.empty());
-    node.received(cell, Channel.BEACON, new NodeId(name), kept, frame);
+    node.receive(cell, Channel.BEACON, new NodeId(name), kept, frame);
   }
 
   @Test

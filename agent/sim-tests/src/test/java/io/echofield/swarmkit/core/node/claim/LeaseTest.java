@@ -100,7 +100,7 @@ class LeaseTest {
     for (int i = 0; i <= ClaimPlanner.TAKEOVERS_MAX; i++) {
       VirtualNode last =
           swarm.nodes().stream()
-              .filter(node -> node.running() && runs(node, task) > 0)
+              .filter(node -> node.isRunning() && runs(node, task) > 0)
               .findFirst()
               .orElseThrow();
       last.crash();
@@ -108,7 +108,7 @@ class LeaseTest {
     }
     assertThat(runs(swarm, task)).isEqualTo(1 + ClaimPlanner.TAKEOVERS_MAX);
     VirtualNode left =
-        swarm.nodes().stream().filter(VirtualNode::running).findFirst().orElseThrow();
+        swarm.nodes().stream().filter(VirtualNode::isRunning).findFirst().orElseThrow();
     assertThat(left.core().waitReason(task.key()))
         .contains(WaitCode.WAIT_TAKEOVERS_USED.reason().with("attempts", 3));
   }
@@ -192,7 +192,7 @@ class LeaseTest {
     swarm.run(2_000);
     TaskId claimed = is(slow, runs, TaskStatus.CLAIMED) ? runs : waits;
     assertThat(view(slow, claimed).status()).isEqualTo(TaskStatus.CLAIMED);
-    slow.goodbye();
+    slow.sendShutdownNotice();
     assertThat(view(slow, claimed).status()).isEqualTo(TaskStatus.OPEN);
   }
 
@@ -210,8 +210,8 @@ class LeaseTest {
     node.clock.skewMillis += 5 * MINUTE;
     swarm.run(5_000);
     assertThat(view(node, task).status()).isEqualTo(TaskStatus.DONE);
-    assertThat(node.executed).hasSize(1);
-    assertThat(node.executed.get(0).term()).as("claimed anew").isEqualTo(3);
+    assertThat(node.executedJobs).hasSize(1);
+    assertThat(node.executedJobs.get(0).term()).as("claimed anew").isEqualTo(3);
   }
 
   @Test
@@ -222,8 +222,8 @@ class LeaseTest {
     TaskId task = addAny(node, "noop");
     node.clock.skewMillis -= 30 * MINUTE;
     swarm.run(5_000);
-    assertThat(node.executed).hasSize(1);
-    assertThat(node.executed.get(0).term()).isEqualTo(1);
+    assertThat(node.executedJobs).hasSize(1);
+    assertThat(node.executedJobs.get(0).term()).isEqualTo(1);
     assertThat(view(node, task).status()).isEqualTo(TaskStatus.DONE);
   }
 
@@ -241,8 +241,8 @@ class LeaseTest {
     for (int i = 0; i < 6; i++) {
       Message.Stamp newer = new Message.Stamp(session, 1_000_000 + i);
       swarm.run(20_000);
-      other.received(cell, Channel.BEACON, holder.id(), false, renewal(holder, old, task, term));
-      other.received(cell, Channel.BEACON, holder.id(), true, renewal(holder, newer, task, term));
+      other.receive(cell, Channel.BEACON, holder.id(), false, renewal(holder, old, task, term));
+      other.receive(cell, Channel.BEACON, holder.id(), true, renewal(holder, newer, task, term));
     }
     assertThat(runs(swarm, task)).isEqualTo(2);
   }
@@ -261,7 +261,7 @@ class LeaseTest {
       swarm.run(20_000);
       Message.Stamp stamp = new Message.Stamp(session, 1_000_000 + i);
       Bytes frame = renewal(others.get(1), stamp, task, term);
-      others.get(0).received(swarm.cell(0), Channel.BEACON, others.get(1).id(), false, frame);
+      others.get(0).receive(swarm.cell(0), Channel.BEACON, others.get(1).id(), false, frame);
     }
     assertThat(runs(swarm, task)).isEqualTo(2);
   }
@@ -278,7 +278,7 @@ class LeaseTest {
       swarm.run(20_000);
       Message.Stamp stamp = new Message.Stamp(session, 1_000_000 + i);
       Bytes frame = renewal(holder, stamp, task, term);
-      other.received(swarm.cell(0), Channel.BEACON, holder.id(), false, frame);
+      other.receive(swarm.cell(0), Channel.BEACON, holder.id(), false, frame);
     }
     assertThat(runs(swarm, task)).isEqualTo(1);
     swarm.run(LEASE_OVER_MILLIS + 1_000);

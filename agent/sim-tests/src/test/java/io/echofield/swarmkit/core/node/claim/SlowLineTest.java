@@ -28,7 +28,7 @@ class SlowLineTest {
   private final VirtualSwarm swarm =
       new VirtualSwarm(
           new VirtualSettings(
-              1, false, VirtualSettings.toy(1, false).keys(), 10_000, MINUTE, true));
+              1, false, VirtualSettings.withToyKeys(1, false).keys(), 10_000, MINUTE, true));
   private final VirtualCell broker = swarm.cell("broker");
   private final VirtualNode base = swarm.node(broker);
   private final VirtualNode van = swarm.node(broker);
@@ -83,7 +83,7 @@ class SlowLineTest {
     swarm.run(20 * MINUTE);
     assertThat(van.core().ledger().entries()).isEqualTo(base.core().ledger().entries());
     assertThat(line.carriedBytes() - before).isLessThan(bytes * 3 / 2);
-    assertThat(van.unfed(broker)).isFalse();
+    assertThat(van.lacksFeed(broker)).isFalse();
   }
 
   @Test
@@ -103,7 +103,7 @@ class SlowLineTest {
           .as("minute %d", minute)
           .contains(pump.author());
     }
-    pump.goodbye();
+    pump.sendShutdownNotice();
     swarm.run(1_000);
     pump.crash();
     swarm.run(2 * MINUTE);
@@ -132,7 +132,7 @@ class SlowLineTest {
     }
     swarm.run(20 * MINUTE);
     assertThat(tasks).allSatisfy(task -> assertThat(runs(swarm, task)).isEqualTo(1));
-    assertThat(van.executed).isEmpty();
+    assertThat(van.executedJobs).isEmpty();
   }
 
   @ParameterizedTest(name = "beside a metered node: {0}")
@@ -149,7 +149,7 @@ class SlowLineTest {
       tasks.add(addAny(van, "noop"));
     }
     swarm.run(10 * MINUTE);
-    assertThat(van.executed).hasSize(100);
+    assertThat(van.executedJobs).hasSize(100);
 
     van.heal(broker);
     swarm.run(2 * MINUTE);

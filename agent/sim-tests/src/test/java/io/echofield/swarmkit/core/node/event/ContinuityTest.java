@@ -54,7 +54,7 @@ class ContinuityTest {
       node.add(swarm.node(1), "noop");
       swarm.run(MINUTE);
       if (i % 2 == 0) {
-        node.goodbye();
+        node.sendShutdownNotice();
       }
       node.restart();
       assertThat(shown(node)).isEmpty();
@@ -79,7 +79,7 @@ class ContinuityTest {
       node.crash();
       node.crashes.add(CrashPoint.BEFORE_KEEP);
       node.start();
-      assertThat(node.running()).isFalse();
+      assertThat(node.isRunning()).isFalse();
       assertThat(node.record().orElseThrow().nonce()).isEqualTo(kept);
     }
     node.start();
@@ -182,7 +182,7 @@ class ContinuityTest {
     Continuity record = node.record().orElseThrow();
     node.crash();
     node.restoreStore(List.of());
-    swarm.cell(0).wipe();
+    swarm.cell(0).clearRetained();
     node.start();
     assertThat(kind(node)).contains(Kind.LOST_PARTS);
     assertThat(node.core().session()).isGreaterThan(record.session());
@@ -242,10 +242,10 @@ class ContinuityTest {
         node.restart();
       }
       swarm.run(MINUTE);
-      node.goodbye();
+      node.sendShutdownNotice();
       swarm.run(5_000);
       node.crash();
-      swarm.cell(0).wipe();
+      swarm.cell(0).clearRetained();
       node.restore(backup);
       node.move(place);
       node.start();
@@ -267,7 +267,7 @@ class ContinuityTest {
 
     boolean copyLeads = copy.core().session() > original.core().session();
     VirtualNode leader = copyLeads ? copy : original;
-    leader.goodbye();
+    leader.sendShutdownNotice();
     swarm.run(1_000);
     leader.crash();
     swarm.run(MINUTE);
@@ -325,7 +325,7 @@ class ContinuityTest {
       settle(swarm);
       for (VirtualNode node : swarm.nodes()) {
         for (VirtualNode writer : List.of(original, copy)) {
-          assertThat(writer.acknowledged)
+          assertThat(writer.acknowledgedTasks)
               .allSatisfy(task -> assertThat(status(node, task)).contains(DONE));
         }
       }
@@ -372,7 +372,7 @@ class ContinuityTest {
     VirtualNode copy = copyThatGoesOn(swarm, original);
     swarm.run(3 * MINUTE);
     assertThat(kind(original)).contains(Kind.ELSEWHERE);
-    copy.goodbye();
+    copy.sendShutdownNotice();
     swarm.run(1_000);
     copy.crash();
     swarm.run(IncarnationDetector.DUPLICATE_TIMEOUT_MILLIS + MINUTE);
@@ -396,8 +396,8 @@ class ContinuityTest {
         cell.retainedOf(node)
             .forEach(
                 (channel, frame) -> {
-                  node.received(cell, channel, node.id(), false, frame);
-                  node.received(cell, channel, node.id(), true, frame);
+                  node.receive(cell, channel, node.id(), false, frame);
+                  node.receive(cell, channel, node.id(), true, frame);
                 });
         swarm.run(11_000);
       }
@@ -456,7 +456,7 @@ class ContinuityTest {
     TaskId fresh = swarm.node(1).add(node, "noop").orElseThrow();
     settle(swarm);
 
-    assertThat(node.executed).extracting(Job.RunAction::task).containsExactly(fresh);
+    assertThat(node.executedJobs).extracting(Job.RunAction::task).containsExactly(fresh);
   }
 
   @Test
@@ -469,13 +469,13 @@ class ContinuityTest {
     node.start();
     TaskId own = node.add(node, "noop").orElseThrow();
     swarm.run(1_000);
-    assertThat(node.executed).extracting(Job.RunAction::task).containsExactly(own);
+    assertThat(node.executedJobs).extracting(Job.RunAction::task).containsExactly(own);
     swarm.run(5 * MINUTE);
-    assertThat(node.executed).hasSize(2);
+    assertThat(node.executedJobs).hasSize(2);
 
     node.heal(swarm.cell(0));
     settle(swarm);
-    assertThat(node.executed).as("none of the tasks after the backup").hasSize(2);
+    assertThat(node.executedJobs).as("none of the tasks after the backup").hasSize(2);
   }
 
   /** One task is open in its backup. It has run that and 40 later ones since, and is stopped. */
@@ -493,9 +493,9 @@ class ContinuityTest {
       swarm.node(1).add(node, "noop");
     }
     swarm.run(3 * MINUTE);
-    assertThat(node.executed).hasSize(42);
+    assertThat(node.executedJobs).hasSize(42);
     node.crash();
-    node.executed.clear();
+    node.executedJobs.clear();
     node.restore(backup);
     node.move(Place.PUT_BACK);
     return node;

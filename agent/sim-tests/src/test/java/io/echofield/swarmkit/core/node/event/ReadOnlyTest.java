@@ -119,7 +119,7 @@ class ReadOnlyTest {
     assertThat(peer.core().ledger().log(log).signedSeq()).isPositive();
     assertThat(full.core().ledger().log(log).signedSeq()).isZero();
     full.freeDisk();
-    assertThat(swarm.runUntil(() -> full.executed.size() == 20, 10_000)).isNotNegative();
+    assertThat(swarm.runUntil(() -> full.executedJobs.size() == 20, 10_000)).isNotNegative();
     assertThat(swarm.runUntil(swarm::converged, MINUTE)).isNotNegative();
   }
 
@@ -150,7 +150,7 @@ class ReadOnlyTest {
     }
     three.run(MINUTE);
     writer.crash();
-    three.cell(0).wipe();
+    three.cell(0).clearRetained();
     holder.diskFull = true;
     assertThat(holder.add(holder, "noop")).isEmpty();
     late.start();
@@ -166,13 +166,15 @@ class ReadOnlyTest {
     swarm.run(10_000);
     fill();
     swarm.run(5 * MINUTE);
-    assertThat(full.executed).hasSize(1);
-    TaskId next = full.executed.get(0).task().equals(one) ? other : one;
+    assertThat(full.executedJobs).hasSize(1);
+    TaskId next = full.executedJobs.get(0).task().equals(one) ? other : one;
     assertThat(full.core().waitReason(next.key()))
         .contains(WaitCode.WAIT_READ_ONLY.reason().with("text", "no space left"));
     full.freeDisk();
     swarm.run(2 * MINUTE);
-    assertThat(full.executed).extracting(Job.RunAction::task).containsExactlyInAnyOrder(one, other);
+    assertThat(full.executedJobs)
+        .extracting(Job.RunAction::task)
+        .containsExactlyInAnyOrder(one, other);
     assertThat(peer.task(one).orElseThrow().status()).isEqualTo(TaskStatus.DONE);
     assertThat(peer.task(other).orElseThrow().status()).isEqualTo(TaskStatus.DONE);
   }
@@ -187,10 +189,10 @@ class ReadOnlyTest {
     node.diskFull = true;
     assertThat(node.add(node, "noop")).isEmpty();
     ruled.run(10 * MINUTE);
-    assertThat(node.executed).isEmpty();
+    assertThat(node.executedJobs).isEmpty();
     node.freeDisk();
     ruled.run(2 * MINUTE);
-    assertThat(node.executed).hasSize(1);
+    assertThat(node.executedJobs).hasSize(1);
   }
 
   @Test
@@ -214,7 +216,7 @@ class ReadOnlyTest {
   void aShutdownNoticeIsStillSent() {
     swarm.run(MINUTE);
     fill();
-    full.goodbye();
+    full.sendShutdownNotice();
     swarm.run(1_000);
     assertThat(heard().sentShutdownNotice()).isTrue();
   }
@@ -223,10 +225,10 @@ class ReadOnlyTest {
   void peerStatesReceivedWhileReadOnlyAreStoredAfterwards() {
     swarm.run(MINUTE);
     fill();
-    peer.goodbye();
+    peer.sendShutdownNotice();
     swarm.run(MINUTE);
     peer.crash();
-    cell.wipe();
+    cell.clearRetained();
     full.freeDisk();
     full.restart();
     assertThat(full.core().board().peer(peer.author()).orElseThrow().sentShutdownNotice()).isTrue();
@@ -263,11 +265,11 @@ class ReadOnlyTest {
     chaos.run(5_000);
     assertThat(chaos.runUntil(chaos::converged, 3 * MINUTE)).isNotNegative();
     for (VirtualNode node : chaos.nodes()) {
-      assertThat(node.acknowledged)
+      assertThat(node.acknowledgedTasks)
           .allSatisfy(task -> chaos.nodes().forEach(any -> assertThat(any.task(task)).isPresent()));
       assertThat(node.core().rejections().counts()).isEmpty();
       assertThat(node.core().forgedEntries()).isZero();
-      assertThat(node.executed).doesNotHaveDuplicates();
+      assertThat(node.executedJobs).doesNotHaveDuplicates();
     }
   }
 

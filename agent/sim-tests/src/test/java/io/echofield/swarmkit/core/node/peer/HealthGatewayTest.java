@@ -36,13 +36,13 @@ class HealthGatewayTest {
   void aVanThatMovedDoesNotStayOffline(String kind) {
     swarm.bridge(hq, site);
     VirtualNode van = swarm.node("van", site, hq);
-    van.earlier = kind.equals("earlier");
+    van.earlierRelease = kind.equals("earlier");
     van.metered = kind.equals("metered");
     begin();
     van.cutWithWill(site, 15 * SECOND);
     swarm.run(15 * SECOND);
     assertThat(topic(van).offline()).isTrue();
-    swarm.run(van.metered ? 6 * MINUTE : van.earlier ? MINUTE : SECOND);
+    swarm.run(van.metered ? 6 * MINUTE : van.earlierRelease ? MINUTE : SECOND);
     assertThat(topic(van).offline()).isFalse();
   }
 
@@ -115,7 +115,7 @@ class HealthGatewayTest {
     VirtualNode van = swarm.node("van", site, hq);
     van.cut(hq);
     begin();
-    van.carry(List.of(station.author()));
+    van.relayReportsOf(List.of(station.author()));
     van.cut(site);
     long leftSecond = van.wallMillis() / SECOND;
     swarm.run(30 * MINUTE);
@@ -162,8 +162,8 @@ class HealthGatewayTest {
   @ValueSource(booleans = {false, true})
   void aMeteredLinkAndOneWithoutDocumentsGetNone(boolean metered) {
     base.metered = metered;
-    base.withoutDocuments = metered ? List.of() : List.of(hq.name());
-    hub.free = true;
+    base.linksWithoutDocuments = metered ? List.of() : List.of(hq.name());
+    hub.unmetered = true;
     swarm.node("van", hub);
     begin();
     assertThat(hq.views).isEmpty();
@@ -173,8 +173,8 @@ class HealthGatewayTest {
   @ValueSource(booleans = {false, true})
   void aVanWithoutDocumentsGetsNoTopic(boolean earlier) {
     VirtualNode van = swarm.node("van", hq, hub);
-    van.earlier = earlier;
-    van.withoutDocuments = List.of(hq.name());
+    van.earlierRelease = earlier;
+    van.linksWithoutDocuments = List.of(hq.name());
     begin();
     van.cutWithWill(hq, SECOND);
     swarm.run(4 * MINUTE);
@@ -189,7 +189,7 @@ class HealthGatewayTest {
     VirtualNode van = swarm.node("van", site);
     begin();
     assertThat(topic(van).via()).contains(base.id());
-    van.withoutDocuments = List.of(site.name());
+    van.linksWithoutDocuments = List.of(site.name());
     van.restart();
     swarm.run(5 * MINUTE);
     assertThat(hq.health.of(van.id())).isEmpty();
@@ -237,12 +237,12 @@ class HealthGatewayTest {
   void aGatewayWhoseLinkBecomesMeteredIsReplaced() {
     VirtualNode desk = swarm.node("desk", hq);
     VirtualNode van = swarm.node("van", hub);
-    hub.free = true;
+    hub.unmetered = true;
     begin();
     base.metered = true;
     base.cut(hq);
     base.heal(hq);
-    van.goodbye();
+    van.sendShutdownNotice();
     swarm.run(SECOND);
     van.crash();
     long missedMillis =
@@ -282,12 +282,12 @@ class HealthGatewayTest {
   }
 
   private void begin() {
-    hq.wills = true;
-    site.wills = true;
+    hq.publishesWills = true;
+    site.publishesWills = true;
     hub.http = true;
     for (VirtualNode node : swarm.nodes()) {
       node.maxAgeMillis = 15 * MINUTE;
-      node.version = node.earlier ? "0.2.0" : "0.3.0";
+      node.version = node.earlierRelease ? "0.2.0" : "0.3.0";
     }
     swarm.startAll();
     swarm.run(2 * MINUTE);

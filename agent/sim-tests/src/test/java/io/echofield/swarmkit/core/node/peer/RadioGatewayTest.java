@@ -66,7 +66,7 @@ class RadioGatewayTest {
     VirtualNode van = swarm.node("van", radio);
     swarm.startAll();
     swarm.run(HOUR);
-    van.goodbye();
+    van.sendShutdownNotice();
     swarm.run(MINUTE);
     van.crash();
     assertThat(present(van)).isFalse();

@@ -63,7 +63,7 @@ class RelayedNodeMonitorTest {
   @Test
   void aNodeThatReturnsBehindAGatewayIsNotShownAsLost() {
     VirtualNode rover = swarm.node("rover", base, road);
-    base.wills = true;
+    base.publishesWills = true;
     swarm.nodes().forEach(node -> node.maxAgeMillis = 15 * MINUTE);
     swarm.startAll();
     swarm.run(MINUTE);
@@ -79,7 +79,7 @@ class RelayedNodeMonitorTest {
   void changesOfFarNodesAreReportedWithinSeconds() {
     swarm.startAll();
     swarm.run(5 * MINUTE);
-    barn.goodbye();
+    barn.sendShutdownNotice();
     swarm.run(5 * SECOND);
     barn.crash();
     assertThat(view(office, barn).state()).isEqualTo(PeerState.OFFLINE);
@@ -122,8 +122,8 @@ class RelayedNodeMonitorTest {
 
   @Test
   void nodesBehindALostNodeBecomeSuspectEverywhere() {
-    base.wills = true;
-    road.wills = true;
+    base.publishesWills = true;
+    road.publishesWills = true;
     swarm.startAll();
     swarm.run(5 * MINUTE);
     truck.crash();
@@ -222,7 +222,7 @@ class RelayedNodeMonitorTest {
     swarm.watch(
         new SwarmWatcher() {
           @Override
-          public void sent(
+          public void onSend(
               VirtualNode node, VirtualCell to, Channel channel, int slot, Bytes frame) {
             if (node.equals(gate) && to.equals(folder) && !channel.retained()) {
               files.add(frame);
@@ -235,8 +235,10 @@ class RelayedNodeMonitorTest {
       barn.machine = () -> Findings.of(List.of(new Reading("tank_pct", 2_000, state)));
       swarm.run(2 * MINUTE);
       // As in a folder: only the newest beacon, then the files that are not replaced.
-      folder.heard(desk, Channel.BEACON, gate.id(), folder.retainedOf(gate).get(Channel.BEACON));
-      List.copyOf(files).forEach(frame -> folder.heard(desk, Channel.DELTA, gate.id(), frame));
+      folder.onRadioFrame(
+          desk, Channel.BEACON, gate.id(), folder.retainedOf(gate).get(Channel.BEACON));
+      List.copyOf(files)
+          .forEach(frame -> folder.onRadioFrame(desk, Channel.DELTA, gate.id(), frame));
       files.clear();
       swarm.run(SECOND);
       assertThat(view(desk, barn).peer().flatMap(Peer::report).map(HealthReport::state))

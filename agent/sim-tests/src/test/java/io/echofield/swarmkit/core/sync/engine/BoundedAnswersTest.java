@@ -84,9 +84,9 @@ class BoundedAnswersTest {
     Author stranger = ToyKeys.of("stranger").author();
     Bytes frame = swarm.frames(stranger).encode(theirs, Optional.empty());
     long before = cell.frames.getOrDefault(Channel.SYNC, 0L);
-    node.received(cell, Channel.SYNC, new NodeId("stranger"), false, frame);
+    node.receive(cell, Channel.SYNC, new NodeId("stranger"), false, frame);
     swarm.run(10_000);
-    assertThat(node.running()).isTrue();
+    assertThat(node.isRunning()).isTrue();
     assertThat(cell.frames.get(Channel.SYNC)).isGreaterThan(before);
   }
 

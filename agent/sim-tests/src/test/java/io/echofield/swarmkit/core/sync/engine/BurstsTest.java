@@ -50,7 +50,7 @@ class BurstsTest {
     begin(LinkSessions.KEEPS_NOTHING);
     write();
     swarm.run(30);
-    node.goodbye();
+    node.sendShutdownNotice();
     assertThat(signedAt()).containsExactly(30L);
     assertThat(signedSeqs()).containsExactly(lastSeq());
   }

@@ -121,7 +121,7 @@ class BusyLinksTest {
     private int count;
 
     @Override
-    public void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+    public void onSend(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
       boolean want =
           node.swarm()
               .decode(frame)

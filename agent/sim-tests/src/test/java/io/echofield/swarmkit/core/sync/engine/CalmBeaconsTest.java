@@ -24,7 +24,7 @@ class CalmBeaconsTest {
 
   @BeforeEach
   void becomeCalm() {
-    cell.wills = true;
+    cell.publishesWills = true;
     for (int i = 0; i < NODES; i++) {
       swarm.node(cell).maxAgeMillis = 15 * MINUTE_MILLIS;
     }
@@ -77,7 +77,7 @@ class CalmBeaconsTest {
     cell.deaf(deaf, false);
     swarm.run(USUAL_PAUSE_MILLIS);
 
-    assertThat(deaf.executed).hasSize(1);
+    assertThat(deaf.executedJobs).hasSize(1);
   }
 
   private static long present(VirtualNode node) {

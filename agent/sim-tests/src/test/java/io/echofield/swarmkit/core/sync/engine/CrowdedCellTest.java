@@ -97,7 +97,7 @@ class CrowdedCellTest {
     swarm.watch(
         new SwarmWatcher() {
           @Override
-          public void sent(
+          public void onSend(
               VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
             early.add(node);
           }
@@ -139,7 +139,7 @@ class CrowdedCellTest {
     swarm.node(2).add(away, "noop");
     swarm.run(MINUTE_MILLIS / 4);
 
-    for (int second = 0; second < 120 && away.executed.isEmpty(); second++) {
+    for (int second = 0; second < 120 && away.executedJobs.isEmpty(); second++) {
       swarm.cell(0).deaf(away, second < 5);
       for (int i = 0; i < 4; i++) {
         swarm.node(0).add(swarm.node(3 + (4 * second + i) % (NODES - 3)), "noop");
@@ -147,7 +147,7 @@ class CrowdedCellTest {
       swarm.run(1_000);
     }
 
-    assertThat(away.executed).hasSize(1);
+    assertThat(away.executedJobs).hasSize(1);
   }
 
   @ParameterizedTest(name = "after {0} min")
@@ -221,7 +221,7 @@ class CrowdedCellTest {
     }
     swarm.run(MINUTE_MILLIS);
     long oldBytes =
-        swarm.cell(0).kept().entrySet().stream()
+        swarm.cell(0).retained().entrySet().stream()
             .filter(kept -> kept.getKey().channel() == Channel.TAIL)
             .mapToLong(kept -> kept.getValue().frame().size())
             .sum();
@@ -236,7 +236,7 @@ class CrowdedCellTest {
     swarm.watch(
         new SwarmWatcher() {
           @Override
-          public void delivered(
+          public void onDelivery(
               VirtualNode node, VirtualCell cell, Channel channel, boolean retained, Bytes frame) {
             readBytes.addAndGet(channel == Channel.TAIL ? frame.size() : 0);
           }
@@ -246,7 +246,7 @@ class CrowdedCellTest {
     away.heal(swarm.cell(0));
     swarm.run(MINUTE_MILLIS / 2);
 
-    assertThat(away.executed).hasSize(1);
+    assertThat(away.executedJobs).hasSize(1);
     assertThat(readBytes.get()).isLessThan(oldBytes / 2);
   }
 
@@ -270,7 +270,7 @@ class CrowdedCellTest {
     swarm.watch(
         new SwarmWatcher() {
           @Override
-          public void sent(
+          public void onSend(
               VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
             if (node.equals(asker) && channel == Channel.SYNC) {
               times.add(swarm.nowMillis());
@@ -308,7 +308,7 @@ class CrowdedCellTest {
     swarm.watch(
         new SwarmWatcher() {
           @Override
-          public void sent(
+          public void onSend(
               VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
             bytes.merge(channel, frame.size(), Integer::sum);
           }

@@ -110,7 +110,7 @@ class FrugalityTest {
     }
     swarm.run(5 * MINUTE);
     if (!kept) {
-      cell.wipe();
+      cell.clearRetained();
     }
     Heard heard = new Heard();
     swarm.watch(heard);
@@ -133,7 +133,7 @@ class FrugalityTest {
     private final Map<VirtualNode, List<Message>> bySender = new TreeMap<>();
 
     @Override
-    public void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+    public void onSend(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
       Decoded<Frame> decoded = node.swarm().decode(frame);
       Message message = decoded.fold(Frame::message, reason -> failed(reason));
       messages.add(message);

@@ -47,14 +47,14 @@ final class Overheard implements SwarmWatcher {
   }
 
   @Override
-  public void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+  public void onSend(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
     Frame read = node.swarm().decode(frame).fold(f -> f, reason -> failed(reason));
     long now = node.swarm().nowMillis();
     sayings.add(new Saying(now, now - beginMillis, node, cell, channel, read));
   }
 
   @Override
-  public void fell(VirtualNode node, Event event, RuntimeException why) {
+  public void onCoreFailure(VirtualNode node, Event event, RuntimeException why) {
     throw why;
   }
 

@@ -39,7 +39,7 @@ class SlowLinksTest {
     for (int i = 0; i < tasks; i++) {
       writer.add(away, "noop");
     }
-    assertThat(uplink.refused).as("more than the link takes").isPositive();
+    assertThat(uplink.refusedFrames).as("more than the link takes").isPositive();
     LogId log = new LogId(writer.author(), (int) writer.core().epoch());
     // It confirms nothing, because its frames reach no node.
     uplink.mute(reader, true);

@@ -45,7 +45,7 @@ class SmallFramesTest {
     swarm.watch(
         new SwarmWatcher() {
           @Override
-          public void sent(
+          public void onSend(
               VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
             largest[0] = Math.max(largest[0], frame.size());
             if (swarm.decode(frame) instanceof Decoded.Accepted<Frame> read

@@ -65,7 +65,7 @@ final class Stranger {
 
   private void says(Channel channel, Message message, boolean retained) {
     Bytes frame = peer.swarm().frames(author).encode(message, Optional.empty());
-    peer.received(cell, channel, name, retained, frame);
+    peer.receive(cell, channel, name, retained, frame);
   }
 
   void brings(List<Entry> entries) {

@@ -48,13 +48,13 @@ class SyncTrafficTest {
     swarm.watch(
         new SwarmWatcher() {
           @Override
-          public void sent(
+          public void onSend(
               VirtualNode node, VirtualCell on, Channel channel, int slot, Bytes frame) {
-            delivered(node, on, channel, false, frame);
+            onDelivery(node, on, channel, false, frame);
           }
 
           @Override
-          public void delivered(
+          public void onDelivery(
               VirtualNode node, VirtualCell on, Channel channel, boolean retained, Bytes frame) {
             if (node.equals(reader)) {
               bytes.merge(channel, (long) ENVELOPE_BYTES + frame.size(), Long::sum);
@@ -147,7 +147,7 @@ class SyncTrafficTest {
     author.crash();
     returnAndGetAll(5 * SECOND);
     assertThat(reader.task(order).orElseThrow().status()).isEqualTo(TaskStatus.CANCELLED);
-    assertThat(reader.executed).isEmpty();
+    assertThat(reader.executedJobs).isEmpty();
   }
 
   @Test
@@ -170,7 +170,7 @@ class SyncTrafficTest {
         node.crash();
       }
     }
-    swarm.plan(MINUTE, () -> other.heal(cell));
+    swarm.schedule(MINUTE, () -> other.heal(cell));
     returnAndGetAll(20 * SECOND);
   }
 
@@ -180,13 +180,13 @@ class SyncTrafficTest {
     begin(2);
     reader.cut(cell);
     VirtualCell.Topic topic = new VirtualCell.Topic(Channel.HEAD, author.id(), 0);
-    VirtualCell.Kept before = cell.kept().get(topic);
+    VirtualCell.RetainedFrame before = cell.retained().get(topic);
     write(author, 1, 3 * SECOND);
     stop(author);
     swarm.run(SECOND);
-    SortedMap<VirtualCell.Topic, VirtualCell.Kept> kept = cell.kept();
+    SortedMap<VirtualCell.Topic, VirtualCell.RetainedFrame> kept = cell.retained();
     kept.compute(topic, (same, newest) -> head.equals("lost") ? null : before);
-    cell.putBack(kept);
+    cell.restoreRetained(kept);
     returnAndGetAll(5 * SECOND);
     readsNothingTheNextTime();
   }
@@ -223,7 +223,7 @@ class SyncTrafficTest {
   }
 
   private void stop(VirtualNode node) {
-    node.goodbye();
+    node.sendShutdownNotice();
     swarm.run(20); // its last frames reach the broker
     node.crash();
   }

@@ -101,7 +101,7 @@ class TailTimesTest {
     begin();
     write();
     swarm.run(50);
-    node.goodbye();
+    node.sendShutdownNotice();
     assertThat(renewals()).containsExactly(50L);
   }
 

@@ -140,7 +140,7 @@ public final class Mesh implements VirtualAir {
         new Transmission(sender, packet, swarm.nowMillis(), swarm.nowMillis() + millis);
     collision = !onAir.isEmpty();
     onAir.add(transmission);
-    swarm.plan(millis, () -> end(transmission));
+    swarm.schedule(millis, () -> end(transmission));
   }
 
   private void end(Transmission ended) {
@@ -153,7 +153,7 @@ public final class Mesh implements VirtualAir {
     for (Radio radio : radios.values()) {
       if (!collision
           && radio != sender
-          && cell.carries(sender.node(), radio.node())
+          && cell.canDeliver(sender.node(), radio.node())
           && swarm.random().nextDouble() >= cell.quality.loss()) {
         radio.receive(ended.packet());
       }

@@ -55,17 +55,17 @@ final class Radio {
 
   /** Starts the radio's timers at random offsets, so that radios are not synchronised. */
   void start() {
-    swarm.plan(swarm.random().nextLong(Mesh.MINUTE_MILLIS), this::report);
-    swarm.plan(swarm.random().nextLong(TELEMETRY_MILLIS), this::telemetry);
+    swarm.schedule(swarm.random().nextLong(Mesh.MINUTE_MILLIS), this::report);
+    swarm.schedule(swarm.random().nextLong(TELEMETRY_MILLIS), this::telemetry);
   }
 
   private void report() {
-    swarm.plan(Mesh.MINUTE_MILLIS, this::report);
+    swarm.schedule(Mesh.MINUTE_MILLIS, this::report);
     mesh.link(node).ifPresent(link -> link.onUtilisationReport(mesh.busyPercent(), sentPercent()));
   }
 
   private void telemetry() {
-    swarm.plan(TELEMETRY_MILLIS, this::telemetry);
+    swarm.schedule(TELEMETRY_MILLIS, this::telemetry);
     if (isOn() && mesh.busyPercent() < TELEMETRY_BUSY_PERCENT) {
       send(mesh.packet(TELEMETRY_BYTES, Optional.empty()));
     }
@@ -113,14 +113,15 @@ final class Radio {
     packet
         .frame()
         .ifPresent(
-            frame -> mesh.cell().heard(node, frame.channel(), frame.writer(), frame.bytes()));
+            frame ->
+                mesh.cell().onRadioFrame(node, frame.channel(), frame.writer(), frame.bytes()));
   }
 
   /** Tries to send the first packet some random slots after this delay. */
   private void contend(long delayMillis) {
     if (!waiting && !queue.isEmpty()) {
       waiting = true;
-      swarm.plan(delayMillis + slots(queue.getFirst()) * mesh.slotMillis(), this::attempt);
+      swarm.schedule(delayMillis + slots(queue.getFirst()) * mesh.slotMillis(), this::attempt);
     }
   }
 

@@ -48,7 +48,7 @@ final class RadioLink {
         frames.removeFirst();
       }
       long pause = overDutyCycle ? Mesh.MINUTE_MILLIS : throttle.share().pauseMillis(bytes);
-      mesh.swarm().plan(pause, this::sendNext);
+      mesh.swarm().schedule(pause, this::sendNext);
     }
   }
 
@@ -57,7 +57,7 @@ final class RadioLink {
     AirtimeThrottle before = throttle;
     throttle = throttle.adjust(busyPercent, sentPercent);
     if (!throttle.equals(before)) {
-      mesh.cell().paced(radio.node());
+      mesh.cell().onPaceChanged(radio.node());
     }
   }
 

@@ -28,7 +28,7 @@ final class AcknowledgedSurvives extends Checker {
   }
 
   @Override
-  public void committed(VirtualNode node, Event event, Outcome outcome) {
+  public void onCommit(VirtualNode node, Event event, Outcome outcome) {
     committer = node;
     lastCommittedEntries = new ArrayList<>();
     if (!outcome.replies().isEmpty()) {
@@ -42,7 +42,7 @@ final class AcknowledgedSurvives extends Checker {
   }
 
   @Override
-  public void acknowledged(VirtualNode node, TaskId task) {
+  public void onTaskAccepted(VirtualNode node, TaskId task) {
     if (node.store().reader().byPrefix(task.bytes(), 1).isEmpty()) {
       reportViolation(node, "acknowledged task " + task + ", which is not on its disk");
     } else if (node.equals(committer)) {
@@ -51,7 +51,7 @@ final class AcknowledgedSurvives extends Checker {
   }
 
   @Override
-  public void began(VirtualNode node) {
+  public void onProcessStart(VirtualNode node) {
     holderByAcknowledgedEntry.forEach(
         (id, author) -> {
           if (author.equals(node) && !node.store().reader().contains(id)) {
@@ -61,7 +61,7 @@ final class AcknowledgedSurvives extends Checker {
   }
 
   @Override
-  public void restored(VirtualNode node, boolean shown) {
+  public void onRestore(VirtualNode node, boolean shown) {
     for (EntryId id : List.copyOf(holderByAcknowledgedEntry.keySet())) {
       boolean own =
           node.equals(holderByAcknowledgedEntry.get(id)) && !node.store().reader().contains(id);

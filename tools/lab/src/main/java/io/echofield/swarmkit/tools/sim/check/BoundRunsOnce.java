@@ -27,12 +27,12 @@ final class BoundRunsOnce extends Checker {
   }
 
   @Override
-  public void restored(VirtualNode node, boolean shown) {
+  public void onRestore(VirtualNode node, boolean shown) {
     incarnations.merge(node.number(), 1, Integer::sum);
   }
 
   @Override
-  public void started(VirtualNode node, Job.RunAction job) {
+  public void onJobStart(VirtualNode node, Job.RunAction job) {
     int incarnation = incarnations.getOrDefault(node.number(), 0);
     if (!runs.add(new Run(node.number(), incarnation, job.task(), job.gen(), job.term()))) {
       reportViolation(node, "ran term " + job.term() + " of task " + job.task() + " a second time");

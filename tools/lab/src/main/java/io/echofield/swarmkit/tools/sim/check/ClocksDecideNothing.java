@@ -55,7 +55,7 @@ final class ClocksDecideNothing extends Checker {
   }
 
   @Override
-  public void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+  public void onSend(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
     if (channel.ofBeacons()) {
       long now = simulation().swarm().nowMillis();
       Cadence cadence =
@@ -81,7 +81,7 @@ final class ClocksDecideNothing extends Checker {
     long beacon = simulation().swarm().settings().beaconMillis();
     for (VirtualNode node : simulation().running()) {
       for (VirtualCell cell : node.cells()) {
-        if (cell.connected(node) && !node.suspended() && !cell.limits().radio()) {
+        if (cell.connected(node) && !node.isSuspended() && !cell.limits().radio()) {
           // The first beacon is due from the moment when the node is first able to send.
           SenderKey key = new SenderKey(node.number(), node.startsAndStops(), cell.name().text());
           long silent = now - cadences.computeIfAbsent(key, l -> new Cadence(now)).lastMillis;
@@ -101,7 +101,7 @@ final class ClocksDecideNothing extends Checker {
     long now = simulation().swarm().nowMillis();
     for (VirtualNode node : simulation().running()) {
       for (VirtualCell cell : node.cells()) {
-        if (node.suspended() || !cell.connected(node)) {
+        if (node.isSuspended() || !cell.connected(node)) {
           cadences.remove(new SenderKey(node.number(), node.startsAndStops(), cell.name().text()));
         }
       }

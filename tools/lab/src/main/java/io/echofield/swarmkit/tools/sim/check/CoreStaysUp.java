@@ -12,7 +12,7 @@ final class CoreStaysUp extends Checker {
   }
 
   @Override
-  public void fell(VirtualNode node, Event event, RuntimeException why) {
+  public void onCoreFailure(VirtualNode node, Event event, RuntimeException why) {
     StackTraceElement[] stack = why.getStackTrace();
     String where = stack.length > 0 ? " in " + stack[0] : "";
     reportViolation(node, event.getClass().getSimpleName() + " led to " + why + where);

@@ -70,22 +70,22 @@ final class EverythingBounded extends Checker {
   }
 
   @Override
-  public void composed(VirtualNode node, Entry entry) {
+  public void onCompose(VirtualNode node, Entry entry) {
     composed.add(node, entry);
   }
 
   @Override
-  public void ended(VirtualNode node) {
+  public void onProcessEnd(VirtualNode node) {
     composed.discard(node);
   }
 
   @Override
-  public void restored(VirtualNode node, boolean shown) {
+  public void onRestore(VirtualNode node, boolean shown) {
     cursors.remove(node.number());
   }
 
   @Override
-  public void committed(VirtualNode node, Event event, Outcome outcome) {
+  public void onCommit(VirtualNode node, Event event, Outcome outcome) {
     if (event instanceof Event.LinkUp up) {
       shares.linkUp(node, up.link());
     }
@@ -140,7 +140,7 @@ final class EverythingBounded extends Checker {
   }
 
   @Override
-  public void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+  public void onSend(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
     if (cell.limits().radio() && !shares.tryConsume(node, cell, frame)) {
       reportViolation(node, "says more on " + cell.name() + " than its share of it");
     }

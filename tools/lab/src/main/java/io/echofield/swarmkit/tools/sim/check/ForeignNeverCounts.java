@@ -21,7 +21,7 @@ final class ForeignNeverCounts extends Checker {
   }
 
   @Override
-  public void committed(VirtualNode node, Event event, Outcome outcome) {
+  public void onCommit(VirtualNode node, Event event, Outcome outcome) {
     for (Write write : outcome.writes()) {
       if (write instanceof Write.Append append) {
         checkStored(node, append.stored().entry(), append.stored().signatureValid());
@@ -40,7 +40,7 @@ final class ForeignNeverCounts extends Checker {
   }
 
   @Override
-  public void started(VirtualNode node, Job.RunAction job) {
+  public void onJobStart(VirtualNode node, Job.RunAction job) {
     boolean foreign =
         node.store().reader().byPrefix(job.task().bytes(), 1).stream()
             .anyMatch(stored -> isForeign(stored.entry().canonical()));

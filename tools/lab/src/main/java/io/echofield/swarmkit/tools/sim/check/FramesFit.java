@@ -15,7 +15,7 @@ final class FramesFit extends Checker {
   }
 
   @Override
-  public void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+  public void onSend(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
     if (frame.size() > cell.limits().frameBytesMax()) {
       reportViolation(
           node,

@@ -62,7 +62,7 @@ final class HealthTopicsAreTrue extends Checker {
   }
 
   @Override
-  public void delivered(
+  public void onDelivery(
       VirtualNode node, VirtualCell cell, Channel channel, boolean retained, Bytes frame) {
     if (cell.limits().retained()
         && simulation().swarm().decode(frame) instanceof Decoded.Accepted<Frame> read
@@ -77,7 +77,7 @@ final class HealthTopicsAreTrue extends Checker {
   }
 
   @Override
-  public void committed(VirtualNode node, Event event, Outcome outcome) {
+  public void onCommit(VirtualNode node, Event event, Outcome outcome) {
     if (simulation().swarm().nowMillis() >= sampleMillis) {
       sample();
     }
@@ -164,8 +164,8 @@ final class HealthTopicsAreTrue extends Checker {
   private static boolean mayWrite(VirtualNode node, VirtualCell cell) {
     return cell.limits().retained()
         && !node.metered
-        && !node.earlier
-        && !node.suspended()
+        && !node.earlierRelease
+        && !node.isSuspended()
         && node.core().roster().member(node.author()).isPresent();
   }
 

@@ -29,7 +29,7 @@ final class HoldersStop extends Checker {
   }
 
   @Override
-  public void started(VirtualNode node, Job.RunAction job) {
+  public void onJobStart(VirtualNode node, Job.RunAction job) {
     List<StoredEntry> known = node.store().reader().history(job.task().key(), 0, Integer.MAX_VALUE);
     Optional<TaskView> view =
         new TaskFold(simulation().swarm().parts().hash())

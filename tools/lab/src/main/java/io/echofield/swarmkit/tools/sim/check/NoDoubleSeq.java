@@ -31,17 +31,17 @@ final class NoDoubleSeq extends Checker {
   }
 
   @Override
-  public void composed(VirtualNode node, Entry entry) {
+  public void onCompose(VirtualNode node, Entry entry) {
     composed.add(node, entry);
   }
 
   @Override
-  public void ended(VirtualNode node) {
+  public void onProcessEnd(VirtualNode node) {
     composed.discard(node);
   }
 
   @Override
-  public void restored(VirtualNode node, boolean shown) {
+  public void onRestore(VirtualNode node, boolean shown) {
     if (!shown) {
       incarnations.merge(node.number(), 1, Integer::sum);
     }
@@ -51,7 +51,7 @@ final class NoDoubleSeq extends Checker {
   }
 
   @Override
-  public void committed(VirtualNode node, Event event, Outcome outcome) {
+  public void onCommit(VirtualNode node, Event event, Outcome outcome) {
     for (Write write : outcome.writes()) {
       if (write instanceof Write.Append append) {
         checkWrite(node, append.stored().entry());

@@ -33,12 +33,12 @@ final class RetainedIsAHint extends Checker {
   }
 
   @Override
-  public void restored(VirtualNode node, boolean shown) {
+  public void onRestore(VirtualNode node, boolean shown) {
     arrivals.remove(node.number());
   }
 
   @Override
-  public void committed(VirtualNode node, Event event, Outcome outcome) {
+  public void onCommit(VirtualNode node, Event event, Outcome outcome) {
     long held = node.core().ledger().arrivals();
     Long before = arrivals.put(node.number(), held);
     if (before != null && held < before) {
@@ -47,7 +47,7 @@ final class RetainedIsAHint extends Checker {
   }
 
   @Override
-  public void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+  public void onSend(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
     if (channel == Channel.BEACON || channel == Channel.HEAD) {
       TopicKey topic = new TopicKey(node.number(), cell.name().text(), channel);
       lastFrameByTopic.put(topic, frame);
@@ -79,7 +79,7 @@ final class RetainedIsAHint extends Checker {
   private void compare(VirtualNode node, VirtualCell cell, Channel channel) {
     TopicKey topic = new TopicKey(node.number(), cell.name().text(), channel);
     Bytes mine = lastFrameByTopic.get(topic);
-    Optional<VirtualCell.Kept> kept = cell.kept(channel, node.id(), 0);
+    Optional<VirtualCell.RetainedFrame> kept = cell.retained(channel, node.id(), 0);
     // A node notices an overwritten head when it connects again. It does not notice a lost one; it
     // sends the next one when there is news, over a metered link only if a member needs it.
     boolean hidden =
@@ -109,7 +109,7 @@ final class RetainedIsAHint extends Checker {
   private boolean awaitCorrection(VirtualNode node, VirtualCell cell, Channel channel) {
     for (int step = 0; step < REPAIR_STEPS; step++) {
       simulation().swarm().run(STEP_MILLIS);
-      if (cell.kept(channel, node.id(), 0)
+      if (cell.retained(channel, node.id(), 0)
           .filter(kept -> isNewest(node, channel, kept.frame()))
           .isPresent()) {
         return true;

@@ -25,7 +25,7 @@ final class StepsNeverLower extends Checker {
   private final Map<Integer, Set<EntryId>> entriesByNode = new HashMap<>();
 
   @Override
-  public void restored(VirtualNode node, boolean shown) {
+  public void onRestore(VirtualNode node, boolean shown) {
     entriesByNode.remove(node.number());
   }
 
@@ -35,9 +35,9 @@ final class StepsNeverLower extends Checker {
   }
 
   @Override
-  public void composed(VirtualNode node, Entry entry) {
+  public void onCompose(VirtualNode node, Entry entry) {
     entriesByNode.computeIfAbsent(node.number(), number -> new HashSet<>()).add(entry.id());
-    if (!node.running() || entry.key().isEmpty() || entry.body() instanceof Body.Create) {
+    if (!node.isRunning() || entry.key().isEmpty() || entry.body() instanceof Body.Create) {
       return;
     }
     List<StoredEntry> held =

@@ -19,12 +19,12 @@ abstract class TaskWatch extends Checker {
   abstract void onChange(VirtualNode node, TaskView before, Optional<TaskView> after);
 
   @Override
-  public void restored(VirtualNode node, boolean shown) {
+  public void onRestore(VirtualNode node, boolean shown) {
     lastViewsByNode.remove(node.number());
   }
 
   @Override
-  public void committed(VirtualNode node, Event event, Outcome outcome) {
+  public void onCommit(VirtualNode node, Event event, Outcome outcome) {
     if (node.core().roster().version() == 0) {
       return;
     }

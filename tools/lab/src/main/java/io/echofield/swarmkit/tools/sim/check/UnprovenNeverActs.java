@@ -22,7 +22,7 @@ final class UnprovenNeverActs extends Checker {
   }
 
   @Override
-  public void started(VirtualNode node, Job.RunAction job) {
+  public void onJobStart(VirtualNode node, Job.RunAction job) {
     GroundTruth truth = new GroundTruth(simulation(), node);
     Optional<StoredEntry> create =
         node.store().reader().byPrefix(job.task().bytes(), 1).stream().findFirst();

@@ -87,7 +87,7 @@ final class WorkIsDone extends Checker {
   }
 
   private boolean isUnsettled(UnsettledTask remaining) {
-    return remaining.node().running()
+    return remaining.node().isRunning()
         && remaining
             .node()
             .core()
@@ -108,7 +108,7 @@ final class WorkIsDone extends Checker {
   /** Whether the operator must cancel the task, because its only node was removed (C-20). */
   private boolean lostItsNode(TaskView task) {
     VirtualNode operator = simulation().swarm().node(0);
-    if (!operator.running()) {
+    if (!operator.isRunning()) {
       return false;
     }
     Optional<Author> onlyNode = task.target();

@@ -69,7 +69,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
   private EncryptionSchedule(long seed) {
     this.seed = seed;
     this.random = new SplittableRandom(seed);
-    this.swarm = new VirtualSwarm(VirtualSettings.real(seed));
+    this.swarm = new VirtualSwarm(VirtualSettings.withRealKeys(seed));
     this.eavesdropper = new Eavesdropper(swarm, violations::add);
     byte[] key = new byte[SwarmCredentials.KEY_BYTES];
     random.nextBytes(key);
@@ -118,7 +118,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
   }
 
   private void addTask(KeyedNode creator) {
-    if (creator.node.running()) {
+    if (creator.node.isRunning()) {
       String action = creator.keys().get().encrypted() ? Eavesdropper.SECRET_ACTION : "noop";
       Optional<TaskId> unused =
           creator.node.add(members.get(random.nextInt(members.size())).node, action);
@@ -128,7 +128,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
   private void injectRandomEvent(KeyedNode member) {
     VirtualNode node = member.node;
     VirtualCell cell = node.cells().get(random.nextInt(node.cells().size()));
-    if (!node.running()) {
+    if (!node.isRunning()) {
       node.start();
     } else if (node.isCut(cell)) {
       node.heal(cell);
@@ -144,7 +144,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
         case 7, 8 -> backUpOrRestore(member);
         case 9 -> startDuplicate(member);
         case 10 -> backUpOrRestore(base);
-        default -> cell.wipe();
+        default -> cell.clearRetained();
       }
     }
   }
@@ -200,7 +200,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
   /** Advances the encryption poll, as the members' agents and {@code swarm encrypt} would. */
   private void tryToEncrypt() {
     keyedByNode.values().stream()
-        .filter(one -> one.node.running() && !one.keys().get().encrypted())
+        .filter(one -> one.node.isRunning() && !one.keys().get().encrypted())
         .forEach(KeyedNode::answerPoll);
     if (base.node.core().roster().encrypts()) {
       return;
@@ -250,7 +250,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
     long end = swarm.nowMillis() + SETTLE_MILLIS;
     for (int round = 0; round < 2; round++) {
       do {
-        members.stream().filter(one -> one.node.running()).forEach(this::stopIfRemoved);
+        members.stream().filter(one -> one.node.isRunning()).forEach(this::stopIfRemoved);
         tryToEncrypt();
         swarm.run(STEP_MILLIS_MAX);
       } while (!isSettled() && swarm.nowMillis() < end);
@@ -292,17 +292,17 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
   }
 
   @Override
-  public void committed(VirtualNode node, Event event, Outcome outcome) {
+  public void onCommit(VirtualNode node, Event event, Outcome outcome) {
     keyedByNode.get(node).afterCommit();
   }
 
   @Override
-  public void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+  public void onSend(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
     eavesdropper.check(node, keysBefore.get(node), frame);
   }
 
   @Override
-  public void fell(VirtualNode node, Event event, RuntimeException why) {
+  public void onCoreFailure(VirtualNode node, Event event, RuntimeException why) {
     violations.add(node + " failed: " + why);
   }
 }

@@ -133,7 +133,7 @@ public final class KeyedNode implements RosterPort {
   /** Runs something later, unless the process has ended by then. */
   private void schedule(long millis, Runnable action) {
     long process = node.startsAndStops();
-    swarm.plan(
+    swarm.schedule(
         millis,
         () -> {
           if (node.startsAndStops() == process) {

@@ -85,7 +85,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
             SwarmKeys.FIRST_VERSION);
     this.site = new Site(swarm, random.nextBoolean() ? 0 : 0.2, violations::add);
     this.broker = swarm.cell("base");
-    broker.wills = true;
+    broker.publishesWills = true;
     this.base = addMachine("base", Site.NO_NETWORK, broker);
     for (int left = random.nextInt(vansMin, vansMax + 1); left > 0; left--) {
       VirtualNode van = addMachine("van-" + seed % 97 + "-" + left, DEPOT, broker);
@@ -161,7 +161,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
           site.links() <= 4 * vans.size(), site.links() + " links among " + vans.size() + " vans");
       site.start(base);
       vans.forEach(van -> broker.mute(van, false));
-      broker.appear();
+      broker.startBroker();
     }
     // A metered van may regain its contact only when the other hubs have closed.
     swarm.run(2 * Contact.RECOVERED_AFTER_MILLIS + SYNC_MILLIS_MAX);
@@ -258,11 +258,11 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
 
   /** Kills the base silently, so that the vans notice only when their pings go unanswered. */
   private void killBase() {
-    broker.wills = false;
+    broker.publishesWills = false;
     site.crash(base);
-    broker.wills = true;
+    broker.publishesWills = true;
     vans.forEach(van -> broker.mute(van, true));
-    swarm.plan(10_000, broker::vanish);
+    swarm.schedule(10_000, broker::stopBroker);
   }
 
   private void checkOrderCompletes(
@@ -285,7 +285,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     for (TaskId task : tasks) {
       long runs =
           swarm.nodes().stream()
-              .flatMap(node -> node.executed.stream())
+              .flatMap(node -> node.executedJobs.stream())
               .filter(run -> run.task().equals(task))
               .count();
       expect(runs == 1, "task " + (tasks.indexOf(task) + 1) + " ran " + runs + " times");
@@ -344,12 +344,12 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
   }
 
   @Override
-  public void committed(VirtualNode node, Event event, Outcome outcome) {
+  public void onCommit(VirtualNode node, Event event, Outcome outcome) {
     keyedByNode.get(node).afterCommit();
   }
 
   @Override
-  public void fell(VirtualNode node, Event event, RuntimeException why) {
+  public void onCoreFailure(VirtualNode node, Event event, RuntimeException why) {
     violations.add(node + " failed: " + why);
   }
 }

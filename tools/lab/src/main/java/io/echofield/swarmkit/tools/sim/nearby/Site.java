@@ -66,9 +66,9 @@ final class Site {
         node,
         any -> {
           VirtualCell hub = swarm.cell("hub-" + node.number());
-          hub.wills = true;
+          hub.publishesWills = true;
           hub.http = true;
-          hub.free = true;
+          hub.unmetered = true;
           return new Machine(node, hub);
         });
   }
@@ -91,7 +91,7 @@ final class Site {
             (member, taken) -> machine(member).hub.name(),
             swarm.nowMillis());
     long process = node.startsAndStops();
-    swarm.plan(swarm.random().nextLong(Neighbours.POLL_MILLIS), () -> tick(machine, process));
+    swarm.schedule(swarm.random().nextLong(Neighbours.POLL_MILLIS), () -> tick(machine, process));
   }
 
   void crash(VirtualNode node) {
@@ -107,7 +107,7 @@ final class Site {
     if (machine.announcement.isPresent()) {
       machine.announcement = Optional.empty();
       machine.node.detach(machine.hub);
-      machine.hub.wipe();
+      machine.hub.clearRetained();
     }
   }
 
@@ -134,7 +134,7 @@ final class Site {
     }
     Neighbours.Step step = machine.neighbours.poll(node.core(), false, swarm.nowMillis());
     if (!step.carriedMembers().isEmpty() || !machine.carriedMembers.isEmpty() || step.hubOpen()) {
-      node.carry(step.carriedMembers());
+      node.relayReportsOf(step.carriedMembers());
     }
     machine.carriedMembers = step.carriedMembers();
     step.linksToClose()
@@ -160,7 +160,7 @@ final class Site {
       close(machine);
     }
     connect(machine);
-    swarm.plan(Neighbours.POLL_MILLIS, () -> tick(machine, process));
+    swarm.schedule(Neighbours.POLL_MILLIS, () -> tick(machine, process));
   }
 
   private void startCall(Machine machine, Neighbours.Connection call) {
@@ -205,8 +205,8 @@ final class Site {
 
   private static boolean areNear(Machine one, Machine other) {
     return !one.node.equals(other.node)
-        && one.node.running()
-        && other.node.running()
+        && one.node.isRunning()
+        && other.node.isRunning()
         && !one.network.equals(NO_NETWORK)
         && one.network.equals(other.network);
   }

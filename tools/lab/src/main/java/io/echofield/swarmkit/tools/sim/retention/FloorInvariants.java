@@ -75,12 +75,12 @@ final class FloorInvariants implements SwarmWatcher {
   }
 
   @Override
-  public void began(VirtualNode node) {
+  public void onProcessStart(VirtualNode node) {
     createdSinceStart.put(node, new HashSet<>());
   }
 
   @Override
-  public void committed(VirtualNode node, Event event, Outcome outcome) {
+  public void onCommit(VirtualNode node, Event event, Outcome outcome) {
     for (Write write : outcome.writes()) {
       if (write instanceof Write.Append append) {
         onAppend(node, append.stored().entry());
@@ -107,7 +107,7 @@ final class FloorInvariants implements SwarmWatcher {
   }
 
   @Override
-  public void composed(VirtualNode node, Entry entry) {
+  public void onCompose(VirtualNode node, Entry entry) {
     if (entry.body() instanceof Body.Create) {
       createByTask.put(TaskKey.of(entry.id()), entry);
       createdSinceStart.get(node).add(TaskKey.of(entry.id()));
@@ -115,7 +115,7 @@ final class FloorInvariants implements SwarmWatcher {
   }
 
   @Override
-  public void restored(VirtualNode node, boolean shown) {
+  public void onRestore(VirtualNode node, boolean shown) {
     restoredAuthors.add(node.author());
     knownDone.remove(node);
     acknowledgedEntries.removeIf(
@@ -124,7 +124,7 @@ final class FloorInvariants implements SwarmWatcher {
   }
 
   @Override
-  public void started(VirtualNode node, Job.RunAction job) {
+  public void onJobStart(VirtualNode node, Job.RunAction job) {
     TaskKey key = job.task().key();
     Entry create = createByTask.get(key);
     Ledger ledger = node.core().ledger();
@@ -147,7 +147,7 @@ final class FloorInvariants implements SwarmWatcher {
   }
 
   @Override
-  public void fell(VirtualNode node, Event event, RuntimeException why) {
+  public void onCoreFailure(VirtualNode node, Event event, RuntimeException why) {
     reportViolation("%s failed: %s in %s", node, why, why.getStackTrace()[0]);
   }
 

@@ -145,7 +145,7 @@ public final class RetentionSchedule implements Tamper {
   }
 
   private List<VirtualNode> running() {
-    return swarm.nodes().stream().filter(VirtualNode::running).toList();
+    return swarm.nodes().stream().filter(VirtualNode::isRunning).toList();
   }
 
   private VirtualNode randomRunningNode() {
@@ -200,7 +200,7 @@ public final class RetentionSchedule implements Tamper {
   }
 
   private void writeFloorIfDue(VirtualBase base) {
-    if (base.node.running()) {
+    if (base.node.isRunning()) {
       base.writeFloorIfDue();
     }
   }
@@ -266,7 +266,7 @@ public final class RetentionSchedule implements Tamper {
     swarm.run(SECOND);
     van.crash();
     runWorkload(random.nextInt(4, 8));
-    swarm.leap(YEAR);
+    swarm.skipTime(YEAR);
     heal(van);
     van.start();
     runWorkload(1);
@@ -376,7 +376,7 @@ public final class RetentionSchedule implements Tamper {
   // Final checks.
 
   private void finish() {
-    swarm.nodes().stream().filter(node -> !node.running()).forEach(VirtualNode::start);
+    swarm.nodes().stream().filter(node -> !node.isRunning()).forEach(VirtualNode::start);
     int before = invariants.floorsWritten();
     if (settle()) {
       answerPolls();

@@ -68,10 +68,10 @@ public final class VirtualBase implements FloorWriter.Base, Archive {
 
   private void advanceAndMaybeCrash() {
     node.swarm().run(random.nextInt(4) == 0 ? random.nextLong(200) : 0);
-    if (node.running() && random.nextInt(STEPS_PER_CRASH) == 0) {
+    if (node.isRunning() && random.nextInt(STEPS_PER_CRASH) == 0) {
       node.restart();
     }
-    if (!node.running() || session != node.startsAndStops()) {
+    if (!node.isRunning() || session != node.startsAndStops()) {
       throw new ProcessEndedException();
     }
   }

@@ -125,7 +125,7 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
 
   private void begin(long seed) throws KeyException {
     random = new SplittableRandom(seed);
-    swarm = new VirtualSwarm(VirtualSettings.real(seed));
+    swarm = new VirtualSwarm(VirtualSettings.withRealKeys(seed));
     byte[] key = new byte[SwarmCredentials.KEY_BYTES];
     random.nextBytes(key);
     joined =
@@ -279,13 +279,13 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
 
   /** Beacons cause events often enough for the mender. */
   @Override
-  public void committed(VirtualNode node, Event event, Outcome outcome) {
+  public void onCommit(VirtualNode node, Event event, Outcome outcome) {
     keyed.get(node).afterCommit();
     long unused = menders.get(node).attend(keyed.get(node), node.core(), node.clock.now());
   }
 
   @Override
-  public void fell(VirtualNode node, Event event, RuntimeException why) {
+  public void onCoreFailure(VirtualNode node, Event event, RuntimeException why) {
     throw why;
   }
 }
