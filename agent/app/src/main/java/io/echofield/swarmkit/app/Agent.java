@@ -208,7 +208,9 @@ public final class Agent implements NodeHost, AutoCloseable {
       String holder = settings.nodeId().text();
       folderLock =
           Optional.of(
-              live ? FolderLock.take(folder, holder) : FolderLock.takeToRead(folder, holder));
+              live
+                  ? FolderLock.acquire(folder, holder)
+                  : FolderLock.acquireForReading(folder, holder));
     } catch (StoreException e) {
       throw StoreErrors.toAgentException(e);
     } catch (IOException e) {

@@ -69,7 +69,7 @@ class AgentIT {
   @Test
   void aDataFolderLockedByAnotherProcessIsLeftAlone() throws Exception {
     Path data = Files.createDirectories(folder.resolve("base"));
-    try (FolderLock other = FolderLock.take(data, "base")) {
+    try (FolderLock other = FolderLock.acquire(data, "base")) {
       assertThatThrownBy(() -> TestAgents.start(folder, "base", "file:" + folder.resolve("shared")))
           .as("%s", other)
           .hasMessageContaining("is in use by pid");

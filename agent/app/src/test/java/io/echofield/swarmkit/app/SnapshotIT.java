@@ -75,6 +75,6 @@ class SnapshotIT {
     LedgerMaintenance.RepairResult changed = restore();
     assertThat(changed.snapshotIntact()).isFalse();
     assertThat(changed.steps()).anyMatch(line -> line.contains("a record is damaged"));
-    assertThat(changed.finalCheck().good()).isTrue();
+    assertThat(changed.finalCheck().isClean()).isTrue();
   }
 }

@@ -59,7 +59,7 @@ final class LedgerFiles {
     try {
       return reader.read(view);
     } catch (AgentException e) {
-      if (view.stale()) {
+      if (view.isStale()) {
         return Optional.empty();
       }
       throw e;

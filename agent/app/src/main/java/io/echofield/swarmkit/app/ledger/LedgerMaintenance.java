@@ -81,7 +81,7 @@ public final class LedgerMaintenance {
         view -> {
           StoreCheck.Report report =
               StoreCheck.check(view, identity.hash(), new Ed25519Verifier(), progress);
-          return report.good() || !view.stale() ? Optional.of(report) : Optional.empty();
+          return report.isClean() || !view.isStale() ? Optional.of(report) : Optional.empty();
         });
   }
 

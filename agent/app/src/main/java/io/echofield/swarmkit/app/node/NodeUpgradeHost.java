@@ -40,7 +40,7 @@ final class NodeUpgradeHost implements UpgradeHost {
 
   @Override
   public int storeFormat() {
-    return FormatFile.NEWEST;
+    return FormatFile.NEWEST_VERSION;
   }
 
   @Override

@@ -36,26 +36,26 @@ import java.util.List;
  */
 public final class JournalRepair {
   private final StoreFolder folder;
-  private final EntryCodec entries;
-  private final WriteWire batches;
-  private final StoreWarnings notices;
+  private final EntryCodec entryCodec;
+  private final WriteWire batchCodec;
+  private final StoreWarnings warnings;
   private final Scrubber scrubber;
   private final RunChain chain;
-  private final List<Path> damaged = new ArrayList<>();
+  private final List<Path> damagedSegments = new ArrayList<>();
   private Tables tables;
 
   /** The first batch in the memtable, and the next one expected. */
-  private long first;
+  private long firstBatch;
 
-  private long expected;
+  private long nextBatch;
 
-  private JournalRepair(StoreFolder folder, EntryCodec entries, StoreWarnings notices) {
+  private JournalRepair(StoreFolder folder, EntryCodec entryCodec, StoreWarnings warnings) {
     this.folder = folder;
-    this.entries = entries;
-    this.batches = new WriteWire(entries);
-    this.notices = notices;
-    this.scrubber = new Scrubber(folder.disk(), true, notices).takingUnreadableForDamaged();
-    this.chain = new RunChain(folder, entries, scrubber, notices);
+    this.entryCodec = entryCodec;
+    this.batchCodec = new WriteWire(entryCodec);
+    this.warnings = warnings;
+    this.scrubber = new Scrubber(folder.disk(), true, warnings).treatUnreadableAsDamaged();
+    this.chain = new RunChain(folder, entryCodec, scrubber, warnings);
   }
 
   /**
@@ -64,54 +64,56 @@ public final class JournalRepair {
    * @return one sentence for each step; empty if the journal is intact
    * @throws StoreException HELD if the store is open; another reason if the repair fails
    */
-  public static List<String> repair(Path root, EntryCodec entries, String holder)
+  public static List<String> repair(Path root, EntryCodec entryCodec, String holder)
       throws StoreException {
     StoreFolder folder = new StoreFolder(root.toAbsolutePath().normalize(), Disk.real());
-    StoreWarnings notices = new StoreWarnings();
+    StoreWarnings warnings = new StoreWarnings();
     try {
-      FolderLock lock = FolderLock.take(folder.root(), holder);
+      FolderLock lock = FolderLock.acquire(folder.root(), holder);
       try {
-        JournalRepair repair = new JournalRepair(folder, entries, notices);
+        JournalRepair repair = new JournalRepair(folder, entryCodec, warnings);
         if (!FormatFile.isReadable(folder, repair.scrubber)) {
-          FormatFile.set(folder, FormatFile.NEWEST);
-          notices.accept("%s was rewritten".formatted(folder.format()));
+          FormatFile.set(folder, FormatFile.NEWEST_VERSION);
+          warnings.accept("%s was rewritten".formatted(folder.format()));
         }
         int unused = FormatFile.check(folder, repair.scrubber);
-        LocalisedFileNames.correct(folder, entries);
+        LocalisedFileNames.correct(folder, entryCodec);
         repair.run();
       } finally {
         lock.close();
       }
     } catch (IOException e) {
-      throw StoreFailures.working(folder.root(), "repairing the journal", e);
+      throw StoreFailures.duringOperation(folder.root(), "repairing the journal", e);
     }
-    return notices.list();
+    return warnings.list();
   }
 
   private void run() throws IOException, StoreException {
     try {
       chain.build();
-      long needed = chain.next();
-      begin(needed);
+      long needed = chain.nextBatch();
+      startMemtable(needed);
       List<Path> segments = Journal.segments(folder);
       for (int i = 0; i < segments.size(); i++) {
         Path segment = segments.get(i);
         boolean last = i == segments.size() - 1;
         long following = last ? Long.MAX_VALUE : Journal.firstBatchOf(segments.get(i + 1));
         long start = Journal.firstBatchOf(segment);
-        if (SegmentReader.readAround(folder.disk(), segment, start, following, scrubber, this::take)
+        if (SegmentReader.readSkippingDamage(
+                folder.disk(), segment, start, following, scrubber, this::replayBatch)
             && following > needed) {
-          damaged.add(segment);
+          damagedSegments.add(segment);
         }
       }
-      if (chain.holes().isEmpty() && damaged.isEmpty()) {
+      if (chain.holes().isEmpty() && damagedSegments.isEmpty()) {
         return; // The journal needs no repair.
       }
       flush();
-      for (Path segment : damaged) {
-        Path quarantined = segment.resolveSibling(StoreFolder.name(segment) + RunChain.ending());
+      for (Path segment : damagedSegments) {
+        Path quarantined =
+            segment.resolveSibling(StoreFolder.name(segment) + RunChain.quarantineSuffix());
         folder.disk().rename(segment, quarantined);
-        notices.accept("%s is damaged and was quarantined".formatted(segment));
+        warnings.accept("%s is damaged and was quarantined".formatted(segment));
       }
       folder.disk().forceFolder(folder.journal());
     } finally {
@@ -119,37 +121,37 @@ public final class JournalRepair {
     }
   }
 
-  private void take(long number, byte[] payload) throws StoreException {
-    if (number < expected) {
+  private void replayBatch(long number, byte[] payload) throws StoreException {
+    if (number < nextBatch) {
       return; // The batch is already in a sorted run.
     }
     try {
-      if (number > expected) {
+      if (number > nextBatch) {
         flush();
-        notices.accept(
-            Texts.format("batches %d to %d of the journal are lost", expected, number - 1));
-        chain.missingUntil(number);
-        begin(number);
+        warnings.accept(
+            Texts.format("batches %d to %d of the journal are lost", nextBatch, number - 1));
+        chain.markMissingBefore(number);
+        startMemtable(number);
       }
-      new Replay(folder, batches, tables, chain.mistakes()).batch(number, payload);
-      expected = number + 1;
+      new Replay(folder, batchCodec, tables, chain.invalidWritePolicy()).batch(number, payload);
+      nextBatch = number + 1;
     } catch (IOException e) {
-      throw StoreFailures.working(folder.root(), "repairing the journal", e);
+      throw StoreFailures.duringOperation(folder.root(), "repairing the journal", e);
     }
   }
 
-  private void begin(long batch) {
-    tables = new Tables(new LayeredCells(new Memtable(), chain.runs()), entries);
-    first = batch;
-    expected = batch;
+  private void startMemtable(long batch) {
+    tables = new Tables(new LayeredCells(new Memtable(), chain.runs()), entryCodec);
+    firstBatch = batch;
+    nextBatch = batch;
   }
 
   private void flush() throws IOException {
-    if (expected > first) {
-      BatchRange span = new BatchRange(first, expected - 1);
+    if (nextBatch > firstBatch) {
+      BatchRange span = new BatchRange(firstBatch, nextBatch - 1);
       RunBuilder.build(new RunFiles(folder), span, tables.cells().memtable());
       chain.add(span);
-      begin(expected);
+      startMemtable(nextBatch);
     }
   }
 }

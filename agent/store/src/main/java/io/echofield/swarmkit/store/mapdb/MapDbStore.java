@@ -59,20 +59,20 @@ public final class MapDbStore implements NodeStore {
 
   // Set at construction.
   private final Disk disk;
-  private final ReadableDisk readable;
+  private final ReadableDisk readableDisk;
   private final StoreFolder folder;
   private final RunFiles files;
   private final StoreSettings settings;
-  private final EntryCodec entries;
-  private final WriteWire batches;
-  private final StoreWarnings notices = new StoreWarnings();
-  private final Executor background;
+  private final EntryCodec entryCodec;
+  private final WriteWire batchCodec;
+  private final StoreWarnings warnings = new StoreWarnings();
+  private final Executor executor;
   private final Compactor compactor;
-  private final ToIntFunction<Write> readableFrom;
+  private final ToIntFunction<Write> requiredFormat;
 
   // State of the open store.
   private Optional<FolderLock> lock = Optional.empty();
-  private volatile Optional<OpenLedger> open = Optional.empty();
+  private volatile Optional<OpenLedger> openLedger = Optional.empty();
   private int format;
 
   private final AtomicBoolean compacting = new AtomicBoolean();
@@ -83,19 +83,19 @@ public final class MapDbStore implements NodeStore {
    */
   private boolean failed;
 
-  /** Creates a closed store; {@link #open} creates a missing folder. */
+  /** Creates a closed store; {@link #openLedger} creates a missing folder. */
   public MapDbStore(Path folder, EntryCodec codec, StoreSettings settings) {
-    this(folder, codec, settings, Disk.real(), MapDbStore::inBackground);
+    this(folder, codec, settings, Disk.real(), MapDbStore::runInBackground);
   }
 
   /**
    * Creates a store on another file system.
    *
-   * @param background the executor that writes and merges sorted runs
+   * @param executor the executor that writes and merges sorted runs
    */
   public MapDbStore(
-      Path folder, EntryCodec codec, StoreSettings settings, Disk disk, Executor background) {
-    this(folder, codec, settings, disk, background, ReadableFrom::of);
+      Path folder, EntryCodec codec, StoreSettings settings, Disk disk, Executor executor) {
+    this(folder, codec, settings, disk, executor, ReadableFrom::of);
   }
 
   public MapDbStore(
@@ -103,21 +103,21 @@ public final class MapDbStore implements NodeStore {
       EntryCodec codec,
       StoreSettings settings,
       Disk disk,
-      Executor background,
-      ToIntFunction<Write> readableFrom) {
-    this.readableFrom = readableFrom;
+      Executor executor,
+      ToIntFunction<Write> requiredFormat) {
+    this.requiredFormat = requiredFormat;
     this.disk = disk;
-    this.readable = new ReadableDisk(disk);
-    this.folder = new StoreFolder(folder.toAbsolutePath().normalize(), readable);
+    this.readableDisk = new ReadableDisk(disk);
+    this.folder = new StoreFolder(folder.toAbsolutePath().normalize(), readableDisk);
     this.files = new RunFiles(this.folder);
     this.settings = settings;
-    this.entries = codec;
-    this.batches = new WriteWire(codec);
-    this.background = background;
-    this.compactor = new Compactor(files, background, notices);
+    this.entryCodec = codec;
+    this.batchCodec = new WriteWire(codec);
+    this.executor = executor;
+    this.compactor = new Compactor(files, executor, warnings);
   }
 
-  private static void inBackground(Runnable work) {
+  private static void runInBackground(Runnable work) {
     Daemons.start("store-background", work);
   }
 
@@ -127,7 +127,7 @@ public final class MapDbStore implements NodeStore {
    */
   @Override
   public List<String> notices() {
-    return notices.list();
+    return warnings.list();
   }
 
   /**
@@ -142,76 +142,79 @@ public final class MapDbStore implements NodeStore {
     boolean interrupted = Thread.interrupted();
     boolean opened = false;
     try {
-      readable.setReadOnly(false);
+      readableDisk.setReadOnly(false);
       folder.disk().makeFolder(folder.root());
-      if (!FormatFile.isSet(folder)) {
-        folder.forceOwnName();
+      if (!FormatFile.exists(folder)) {
+        folder.forceAncestors();
       }
-      FolderLock taken = FolderLock.takeToRead(folder.root(), settings.holder());
+      FolderLock taken = FolderLock.acquireForReading(folder.root(), settings.holder());
       lock = Optional.of(taken);
-      readable.setReadOnly(taken.isShared());
-      Recovery.Recovered recovered = new Recovery(folder, settings, entries, notices).recover();
-      OpenLedger ledger =
-          new OpenLedger(recovered, files, settings, background, compactor, notices);
-      open = Optional.of(ledger);
+      readableDisk.setReadOnly(taken.isShared());
+      Recovery.RecoveredLedger recovered =
+          new Recovery(folder, settings, entryCodec, warnings).recover();
+      OpenLedger ledger = new OpenLedger(recovered, files, settings, executor, compactor, warnings);
+      openLedger = Optional.of(ledger);
       format = recovered.format();
       failed = false;
-      settle(ledger, recovered.holes());
-      Restored restored = RestoredState.of(ledger.tables(), batches);
+      finishRecovery(ledger, recovered.holes());
+      Restored restored = RestoredState.of(ledger.tables(), batchCodec);
       restored.cursors().forEach(ledger::setCursor);
       opened = true;
       return restored;
     } catch (IOException e) {
-      throw StoreFailures.opening(folder.root(), e);
+      throw StoreFailures.duringOpen(folder.root(), e);
     } catch (UncheckedIOException e) {
-      throw StoreFailures.opening(folder.root(), e.getCause());
+      throw StoreFailures.duringOpen(folder.root(), e.getCause());
     } catch (DBException | InternalError e) {
       // InternalError: the disk failed to read a mapped page.
-      throw StoreFailures.opening(folder.root(), new IOException(e.toString(), e));
+      throw StoreFailures.duringOpen(folder.root(), new IOException(e.toString(), e));
     } finally {
       if (!opened) {
         failed = true;
         close();
       }
-      restore(interrupted);
+      restoreInterrupt(interrupted);
     }
   }
 
   /** Makes the recovered ledger consistent before anything else uses it. */
-  private void settle(OpenLedger ledger, List<BatchRange> holes)
+  private void finishRecovery(OpenLedger ledger, List<BatchRange> holes)
       throws IOException, StoreException {
-    Optional<LaterJournals> later = LaterJournals.in(folder, entries);
+    Optional<LaterJournals> later = LaterJournals.find(folder, entryCodec);
     if (!holes.isEmpty() || later.isPresent()) {
-      long saved = Salvage.from(folder, ledger.tables(), entries, writes -> write(ledger, writes));
+      long saved =
+          Salvage.recoverEntries(
+              folder, ledger.tables(), entryCodec, writes -> write(ledger, writes));
       if (saved > 0 && !holes.isEmpty()) {
-        notices.accept(
+        warnings.accept(
             Texts.format(
                 "%d entries were salvaged from damaged files in %s", saved, folder.root()));
       }
-      LostParts.settle(
+      LostParts.repair(
           ledger.tables(),
-          RestoredState.of(ledger.tables(), batches),
+          RestoredState.of(ledger.tables(), batchCodec),
           writes -> write(ledger, writes));
       if (!holes.isEmpty()) {
         ledger.closeHoles(holes);
       }
       if (later.isPresent()) {
-        merged(ledger, later.get());
+        finishJournalMerge(ledger, later.get());
       }
     }
-    if (ledger.journal().segments() > 1 && !readable.isReadOnly()) {
-      ledger.tidy(!compacting.get());
+    if (ledger.journal().segments() > 1 && !readableDisk.isReadOnly()) {
+      ledger.runMaintenance(!compacting.get());
     }
   }
 
   /** Finishes merging several journals, continuing from the counters of the newest. */
-  private void merged(OpenLedger ledger, LaterJournals later) throws IOException, StoreException {
+  private void finishJournalMerge(OpenLedger ledger, LaterJournals later)
+      throws IOException, StoreException {
     long session =
-        RestoredState.of(ledger.tables(), batches)
+        RestoredState.of(ledger.tables(), batchCodec)
             .counters()
             .getOrDefault(Write.Counter.Name.SESSION, 0L);
-    later.lost(session).ifPresent(notices);
-    List<Write> numbers = later.numbers(session);
+    later.lossWarning(session).ifPresent(warnings);
+    List<Write> numbers = later.countersToRestore(session);
     if (!numbers.isEmpty()) {
       write(ledger, numbers);
     }
@@ -220,7 +223,7 @@ public final class MapDbStore implements NodeStore {
 
   @Override
   public synchronized Restored restored() {
-    return read(tables -> RestoredState.of(tables, batches));
+    return read(tables -> RestoredState.of(tables, batchCodec));
   }
 
   @Override
@@ -230,7 +233,7 @@ public final class MapDbStore implements NodeStore {
 
   @Override
   public synchronized void commit(List<Write> writes) throws StoreException {
-    OpenLedger ledger = usable();
+    OpenLedger ledger = requireUsable();
     if (writes.isEmpty()) {
       return;
     }
@@ -242,26 +245,27 @@ public final class MapDbStore implements NodeStore {
           ledger.setCursor(cursor.link(), cursor.arrival());
         }
       }
-      ledger.tidy(!compacting.get());
+      ledger.runMaintenance(!compacting.get());
     } catch (UncheckedIOException e) {
       throw failure("reading the ledger", e.getCause());
     } finally {
-      restore(interrupted);
+      restoreInterrupt(interrupted);
     }
   }
 
   @Override
   public synchronized void reserve(List<Write> writes) throws StoreException {
-    OpenLedger ledger = usable();
+    OpenLedger ledger = requireUsable();
     boolean interrupted = Thread.interrupted();
     try {
       makeRoom(ledger);
-      WriteBatch batch = read(tables -> WriteBatch.of(writes, tables, WriteBatch.Mistakes.REFUSE));
-      reserve(ledger, batches.encode(batch.writes()).toArray());
+      WriteBatch batch =
+          read(tables -> WriteBatch.of(writes, tables, WriteBatch.InvalidWritePolicy.REFUSE));
+      reserve(ledger, batchCodec.encode(batch.writes()).toArray());
     } catch (UncheckedIOException e) {
       throw failure("reading the ledger", e.getCause());
     } finally {
-      restore(interrupted);
+      restoreInterrupt(interrupted);
     }
   }
 
@@ -285,7 +289,7 @@ public final class MapDbStore implements NodeStore {
       try {
         now.tryWriting();
       } catch (IOException e) {
-        throw StoreFailures.working(folder.root(), "trying to write", e);
+        throw StoreFailures.duringOperation(folder.root(), "trying to write", e);
       }
     }
   }
@@ -293,11 +297,14 @@ public final class MapDbStore implements NodeStore {
   @Override
   public List<Path> lostFiles() {
     // Check again, because background maintenance may just have replaced the file.
-    return inUse().filter(Files::notExists).filter(file -> inUse().anyMatch(file::equals)).toList();
+    return filesInUse()
+        .filter(Files::notExists)
+        .filter(file -> filesInUse().anyMatch(file::equals))
+        .toList();
   }
 
-  private Stream<Path> inUse() {
-    return open.stream().flatMap(OpenLedger::filesInUse);
+  private Stream<Path> filesInUse() {
+    return openLedger.stream().flatMap(OpenLedger::filesInUse);
   }
 
   @Override
@@ -307,7 +314,7 @@ public final class MapDbStore implements NodeStore {
 
   @Override
   public synchronized long bufferBytes() {
-    return open.map(ledger -> ledger.tables().cells().bufferBytes()).orElse(0L);
+    return openLedger.map(ledger -> ledger.tables().cells().bufferBytes()).orElse(0L);
   }
 
   @Override
@@ -324,30 +331,30 @@ public final class MapDbStore implements NodeStore {
     boolean interrupted = Thread.interrupted();
     try {
       long before = sizeBytes();
-      OpenLedger ledger = beginToCompact();
+      OpenLedger ledger = beginCompaction();
       List<BatchRange> spans = ledger.runs().stream().map(Run::span).toList();
-      Optional<BatchRange> whole = Optional.empty();
+      Optional<BatchRange> mergedRange = Optional.empty();
       if (spans.size() > 1) {
-        whole = compactor.mergeAll(spans, () -> !isOpen(ledger), progress);
+        mergedRange = compactor.mergeAll(spans, () -> !isOpen(ledger), progress);
       }
-      endCompacting(ledger, whole);
+      finishCompaction(ledger, mergedRange);
       return new CompactionResult(before, sizeBytes());
     } catch (IOException | DBException | InternalError e) {
-      throw StoreFailures.working(
+      throw StoreFailures.duringOperation(
           folder.root(), "compacting the ledger", new IOException(e.getMessage(), e));
     } finally {
       compacting.set(false);
-      restore(interrupted);
+      restoreInterrupt(interrupted);
     }
   }
 
   /** Whether this ledger is still open: the store may have been closed, and even opened again. */
   private boolean isOpen(OpenLedger ledger) {
-    return open.filter(now -> now == ledger).isPresent();
+    return openLedger.filter(now -> now == ledger).isPresent();
   }
 
-  private synchronized OpenLedger beginToCompact() throws StoreException, IOException {
-    OpenLedger ledger = usable();
+  private synchronized OpenLedger beginCompaction() throws StoreException, IOException {
+    OpenLedger ledger = requireUsable();
     compactor.stop();
     ledger.flushUnlessSmall();
     long needed = ledger.runs().size() > 1 ? RunBuilder.bytesToMerge(ledger.runs()) : 0;
@@ -358,15 +365,15 @@ public final class MapDbStore implements NodeStore {
     return ledger;
   }
 
-  private synchronized void endCompacting(OpenLedger ledger, Optional<BatchRange> whole)
+  private synchronized void finishCompaction(OpenLedger ledger, Optional<BatchRange> mergedRange)
       throws StoreException, IOException {
-    if (!isOpen(ledger) || (whole.isEmpty() && ledger.runs().size() > 1)) {
+    if (!isOpen(ledger) || (mergedRange.isEmpty() && ledger.runs().size() > 1)) {
       throw new StoreException(
           StoreException.Reason.IO,
           "the ledger in %s was closed during compaction: nothing has changed"
               .formatted(folder.root()));
     }
-    ledger.endCompacting(whole);
+    ledger.finishCompaction(mergedRange);
   }
 
   @Override
@@ -374,16 +381,16 @@ public final class MapDbStore implements NodeStore {
     boolean interrupted = Thread.interrupted();
     try {
       compactor.stop();
-      if (open.isPresent()) {
-        open.get().close();
+      if (openLedger.isPresent()) {
+        openLedger.get().close();
       }
     } catch (IOException | RuntimeException e) {
       // Nothing is lost: every acknowledged batch is in the journal.
       LOG.warn("store folder={} close failed: {}", folder.root(), e.toString());
     } finally {
-      open = Optional.empty();
+      openLedger = Optional.empty();
       unlock();
-      restore(interrupted);
+      restoreInterrupt(interrupted);
     }
   }
 
@@ -402,8 +409,9 @@ public final class MapDbStore implements NodeStore {
   /** Writes and applies one batch. */
   private void write(OpenLedger ledger, List<Write> writes) throws StoreException {
     makeRoom(ledger);
-    WriteBatch batch = read(tables -> WriteBatch.of(writes, tables, WriteBatch.Mistakes.REFUSE));
-    byte[] payload = batches.encode(batch.writes()).toArray();
+    WriteBatch batch =
+        read(tables -> WriteBatch.of(writes, tables, WriteBatch.InvalidWritePolicy.REFUSE));
+    byte[] payload = batchCodec.encode(batch.writes()).toArray();
     reserve(ledger, payload);
     try {
       raiseFormat(batch.writes());
@@ -414,7 +422,7 @@ public final class MapDbStore implements NodeStore {
       throw failure("writing the journal", e);
     }
     try {
-      batch.apply(ledger.tables(), batches);
+      batch.apply(ledger.tables(), batchCodec);
     } catch (RuntimeException | Error e) {
       // The batch is durable: the next open applies it from the journal.
       throw failure("applying a batch to the ledger", new IOException(e));
@@ -424,7 +432,7 @@ public final class MapDbStore implements NodeStore {
   /** Raises the store's format version before a write that earlier releases cannot read. */
   private void raiseFormat(List<Write> writes) throws IOException {
     for (Write write : writes) {
-      int needed = readableFrom.applyAsInt(write);
+      int needed = requiredFormat.applyAsInt(write);
       if (needed > format) {
         FormatFile.set(folder, needed);
         format = needed;
@@ -447,20 +455,22 @@ public final class MapDbStore implements NodeStore {
     try {
       ledger.makeRoom();
     } catch (IOException e) {
-      throw StoreFailures.working(folder.root(), "writing a run of the ledger", e);
+      throw StoreFailures.duringOperation(folder.root(), "writing a run of the ledger", e);
     }
   }
 
-  private StoreException failure(String doing, IOException cause) {
+  private StoreException failure(String operation, IOException cause) {
     failed = true;
     return new StoreException(
         StoreException.Reason.IO,
-        "the disk failed while %s in %s: %s".formatted(doing, folder.root(), cause.getMessage()),
+        "the disk failed while %s in %s: %s"
+            .formatted(operation, folder.root(), cause.getMessage()),
         cause);
   }
 
   private synchronized <T> T read(Function<Tables, T> lookUp) {
-    OpenLedger ledger = open.orElseThrow(() -> new IllegalStateException("the store is not open"));
+    OpenLedger ledger =
+        openLedger.orElseThrow(() -> new IllegalStateException("the store is not open"));
     try {
       return lookUp.apply(ledger.tables());
     } catch (IllegalArgumentException | IllegalStateException e) {
@@ -476,16 +486,16 @@ public final class MapDbStore implements NodeStore {
     }
   }
 
-  private OpenLedger usable() throws StoreException {
+  private OpenLedger requireUsable() throws StoreException {
     if (failed) {
       throw new StoreException(
           StoreException.Reason.IO,
           "the store in " + folder.root() + " has failed: close and reopen it");
     }
-    return open.orElseThrow(() -> new IllegalStateException("the store is not open"));
+    return openLedger.orElseThrow(() -> new IllegalStateException("the store is not open"));
   }
 
-  private static void restore(boolean interrupted) {
+  private static void restoreInterrupt(boolean interrupted) {
     if (interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -40,44 +40,44 @@ final class OpenLedger {
    * Removals take a few journal bytes but hundreds of heap bytes, so the segment size alone is no
    * bound.
    */
-  private static final long HEAP_A_JOURNAL_BYTE = 5;
+  private static final long HEAP_BYTES_PER_JOURNAL_BYTE = 5;
 
   // Set at construction.
   private final RunFiles files;
   private final StoreSettings settings;
-  private final Executor background;
+  private final Executor executor;
   private final Compactor compactor;
-  private final Consumer<String> notices;
+  private final Consumer<String> warnings;
   private final Tables tables;
   private final Journal journal;
 
   /** The last batch that is in a run. */
-  private long flushed;
+  private long lastFlushedBatch;
 
   /** The memtable that is being written as a run. */
-  private Optional<Flush> flush = Optional.empty();
+  private Optional<Flush> activeFlush = Optional.empty();
 
   /** Journal length at which failed maintenance is retried. */
   private long retryAtBytes;
 
   /** The last arrival delivered on each link; the journal is kept from the lowest one on. */
-  private final Map<LinkName, Long> cursors = new TreeMap<>();
+  private final Map<LinkName, Long> cursorByLink = new TreeMap<>();
 
   OpenLedger(
-      Recovery.Recovered recovered,
+      Recovery.RecoveredLedger recovered,
       RunFiles files,
       StoreSettings settings,
-      Executor background,
+      Executor executor,
       Compactor compactor,
-      Consumer<String> notices) {
+      Consumer<String> warnings) {
     this.files = files;
     this.settings = settings;
-    this.background = background;
+    this.executor = executor;
     this.compactor = compactor;
-    this.notices = notices;
+    this.warnings = warnings;
     this.tables = recovered.tables();
     this.journal = recovered.journal();
-    this.flushed = recovered.flushed();
+    this.lastFlushedBatch = recovered.lastFlushedBatch();
   }
 
   Tables tables() {
@@ -95,20 +95,20 @@ final class OpenLedger {
   /** Returns the files that the next start needs. Thread-safe; needs no lock. */
   Stream<Path> filesInUse() {
     return Stream.concat(
-        Stream.of(files.folder().format(), journal.current()),
+        Stream.of(files.folder().format(), journal.activeSegment()),
         runs().stream().flatMap(run -> Stream.of(files.data(run.span()), files.seal(run.span()))));
   }
 
   void setCursor(LinkName link, long arrival) {
-    cursors.put(link, arrival);
+    cursorByLink.put(link, arrival);
   }
 
   /** Flushes the memtable if it has reached its limit because earlier flushes failed. */
   void makeRoom() throws IOException {
-    long unflushed = journal.bytesAfter(flushed);
+    long unflushed = journal.bytesAfter(lastFlushedBatch);
     long limit = (long) StoreSettings.SEGMENTS_UNFLUSHED_MAX * settings.segmentBytes();
     if (unflushed >= limit
-        || tables.cells().memtable().heapBytes() >= HEAP_A_JOURNAL_BYTE * limit) {
+        || tables.cells().memtable().heapBytes() >= HEAP_BYTES_PER_JOURNAL_BYTE * limit) {
       flush();
     }
   }
@@ -119,14 +119,14 @@ final class OpenLedger {
    *
    * @param merge whether a background merge may begin
    */
-  void tidy(boolean merge) {
+  void runMaintenance(boolean merge) {
     try {
-      Optional<BatchRange> merged = compactor.finished();
+      Optional<BatchRange> merged = compactor.pollMergedRun();
       if (merged.isPresent()) {
         replace(merged.get());
       }
       // Each flush waits for the one before, so there are never more than two memtables.
-      if (isFull() || flush.filter(Flush::isDone).isPresent()) {
+      if (isFull() || activeFlush.filter(Flush::isDone).isPresent()) {
         endFlush();
       }
       if (isFull() && journal.bytes() >= retryAtBytes) {
@@ -134,10 +134,10 @@ final class OpenLedger {
       }
       dropSegments();
       if (merge) {
-        compactor.consider(runs(), settings.segmentBytes());
+        compactor.mergeIfNeeded(runs(), settings.segmentBytes());
       }
     } catch (IOException | DBException | InternalError e) {
-      notices.accept(
+      warnings.accept(
           "maintenance of the ledger in %s failed and will be retried; nothing is lost: %s"
               .formatted(files.folder().root(), e.getMessage()));
       retryAtBytes = journal.bytes() + settings.allocationBytes();
@@ -145,8 +145,9 @@ final class OpenLedger {
   }
 
   private boolean isFull() {
-    return journal.full()
-        || tables.cells().memtable().heapBytes() >= HEAP_A_JOURNAL_BYTE * settings.segmentBytes();
+    return journal.isFull()
+        || tables.cells().memtable().heapBytes()
+            >= HEAP_BYTES_PER_JOURNAL_BYTE * settings.segmentBytes();
   }
 
   /** Writes an empty run for each range of lost batches, so that later opens do not report it. */
@@ -158,7 +159,7 @@ final class OpenLedger {
       RunBuilder.build(files, hole, new Memtable());
       install(hole, List.of());
     }
-    journal.drop(flushed, Long.MAX_VALUE, 0);
+    journal.deleteOldSegments(lastFlushedBatch, Long.MAX_VALUE, 0);
   }
 
   /**
@@ -166,24 +167,24 @@ final class OpenLedger {
    * merge.
    */
   void flushUnlessSmall() throws IOException {
-    if (journal.bytesAfter(flushed) >= RunBuilder.LEAST_BYTES || runs().size() > 1) {
+    if (journal.bytesAfter(lastFlushedBatch) >= RunBuilder.RUN_BYTES_MIN || runs().size() > 1) {
       flush();
     }
   }
 
   /** Installs the run that a compaction made, if any, and deletes the segments it replaces. */
-  void endCompacting(Optional<BatchRange> whole) throws IOException {
-    if (whole.isPresent()) {
-      replace(whole.get());
+  void finishCompaction(Optional<BatchRange> mergedRange) throws IOException {
+    if (mergedRange.isPresent()) {
+      replace(mergedRange.get());
     }
-    journal.drop(flushed, delivered(), settings.backlogBytesMax());
+    journal.deleteOldSegments(lastFlushedBatch, lastDeliveredArrival(), settings.backlogBytesMax());
   }
 
   /** Waits for a flush in progress and closes all files. */
   void close() throws IOException {
-    if (flush.isPresent()) {
+    if (activeFlush.isPresent()) {
       try {
-        flush.get().join();
+        activeFlush.get().join();
       } catch (IOException e) {
         LOG.debug("the last flush failed: {}", e.toString());
       }
@@ -201,12 +202,12 @@ final class OpenLedger {
 
   private void beginFlush() throws IOException {
     long last = journal.lastBatch();
-    if (last > flushed) {
-      BatchRange span = new BatchRange(flushed + 1, last);
+    if (last > lastFlushedBatch) {
+      BatchRange span = new BatchRange(lastFlushedBatch + 1, last);
       journal.rotate(tables.lastArrival());
       Memtable full = tables.cells().beginFlush();
       try {
-        flush = Optional.of(Flush.begin(files, span, full, background));
+        activeFlush = Optional.of(Flush.begin(files, span, full, executor));
       } catch (RuntimeException | Error e) {
         tables.cells().undoFlush();
         throw new IOException("the flush could not start: " + e, e);
@@ -215,11 +216,11 @@ final class OpenLedger {
   }
 
   private void endFlush() throws IOException {
-    if (flush.isEmpty()) {
+    if (activeFlush.isEmpty()) {
       return;
     }
-    Flush ended = flush.get();
-    flush = Optional.empty();
+    Flush ended = activeFlush.get();
+    activeFlush = Optional.empty();
     boolean installed = false;
     try {
       ended.join();
@@ -228,7 +229,7 @@ final class OpenLedger {
     } finally {
       if (installed) {
         tables.cells().endFlush();
-        flushed = ended.span().last();
+        lastFlushedBatch = ended.span().last();
       } else {
         tables.cells().undoFlush();
       }
@@ -261,12 +262,13 @@ final class OpenLedger {
     List<Run> runs = runs();
     int unbacked = runs.size() - StoreSettings.RUNS_BACKED_BY_JOURNAL;
     if (unbacked > 0) {
-      journal.drop(runs.get(unbacked - 1).span().last(), delivered(), settings.backlogBytesMax());
+      journal.deleteOldSegments(
+          runs.get(unbacked - 1).span().last(), lastDeliveredArrival(), settings.backlogBytesMax());
     }
   }
 
   /** The last arrival that every link has delivered. */
-  private long delivered() {
-    return cursors.values().stream().mapToLong(Long::longValue).min().orElse(Long.MAX_VALUE);
+  private long lastDeliveredArrival() {
+    return cursorByLink.values().stream().mapToLong(Long::longValue).min().orElse(Long.MAX_VALUE);
   }
 }

@@ -10,24 +10,24 @@ import org.slf4j.LoggerFactory;
 /** Collects warnings about the store, which are logged and shown by {@code status}. Thread-safe. */
 final class StoreWarnings implements Consumer<String> {
   /** Maximum number of warnings kept. Older ones remain only in the log. */
-  static final int NOTICES_MAX = 32;
+  static final int WARNINGS_MAX = 32;
 
   private static final Logger LOG = LoggerFactory.getLogger(MapDbStore.class);
 
-  private final Deque<String> kept = new ArrayDeque<>();
+  private final Deque<String> warnings = new ArrayDeque<>();
 
   @Override
   public synchronized void accept(String notice) {
     LOG.warn("store notice=\"{}\"", notice);
-    kept.remove(notice);
-    if (kept.size() == NOTICES_MAX) {
-      kept.removeFirst();
+    warnings.remove(notice);
+    if (warnings.size() == WARNINGS_MAX) {
+      warnings.removeFirst();
     }
-    kept.addLast(notice);
+    warnings.addLast(notice);
   }
 
   /** Returns the warnings, oldest first. */
   synchronized List<String> list() {
-    return List.copyOf(kept);
+    return List.copyOf(warnings);
   }
 }

@@ -7,9 +7,9 @@ package io.echofield.swarmkit.store.mapdb.cell;
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Cell(byte[] key, byte[] value) {
-  public static final byte[] REMOVED = {};
+  public static final byte[] TOMBSTONE = {};
 
-  public boolean removed() {
+  public boolean isTombstone() {
     return value.length == 0;
   }
 }

@@ -37,7 +37,7 @@ public final class CellKeys {
   /**
    * Length of the log key prefix that determines the order of entries. Ties are ordered by arrival.
    */
-  public static final int LOG_TIE_BYTES = 19;
+  public static final int LOG_ORDER_BYTES = 19;
 
   private static final int HISTORY_BYTES = 15;
 
@@ -103,21 +103,21 @@ public final class CellKeys {
   }
 
   /** Returns the key of a piece of node state, identified by its kind and subject. */
-  public static byte[] state(Bytes about) {
-    byte[] key = new byte[1 + about.size()];
+  public static byte[] state(Bytes stateKey) {
+    byte[] key = new byte[1 + stateKey.size()];
     key[0] = STATE;
-    about.copyTo(key, 1);
+    stateKey.copyTo(key, 1);
     return key;
   }
 
   /** Returns a lower bound of all keys of a table. */
-  public static byte[] first(byte table) {
+  public static byte[] tableStart(byte table) {
     return new byte[] {table};
   }
 
   /** Returns the arrival at the end of an entry, log or history key. */
   public static long arrival(byte[] key) {
-    return number(key, key.length - ARRIVAL_BYTES);
+    return readUint48(key, key.length - ARRIVAL_BYTES);
   }
 
   /** Returns the task of a history or live-list key. */
@@ -126,9 +126,9 @@ public final class CellKeys {
   }
 
   /** Reads a number of six bytes. */
-  static long number(byte[] bytes, int at) {
+  static long readUint48(byte[] bytes, int offset) {
     long number = 0;
-    for (int i = at; i < at + ARRIVAL_BYTES; i++) {
+    for (int i = offset; i < offset + ARRIVAL_BYTES; i++) {
       number = (number << 8) | (bytes[i] & 0xff);
     }
     return number;
@@ -140,12 +140,12 @@ public final class CellKeys {
   }
 
   private static void putArrival(byte[] key, long arrival) {
-    putNumber(key, key.length - ARRIVAL_BYTES, arrival);
+    writeUint48(key, key.length - ARRIVAL_BYTES, arrival);
   }
 
-  static void putNumber(byte[] bytes, int at, long number) {
+  static void writeUint48(byte[] bytes, int offset, long number) {
     for (int i = 0; i < ARRIVAL_BYTES; i++) {
-      bytes[at + ARRIVAL_BYTES - 1 - i] = (byte) (number >>> (8 * i));
+      bytes[offset + ARRIVAL_BYTES - 1 - i] = (byte) (number >>> (8 * i));
     }
   }
 }

@@ -17,24 +17,24 @@ import java.util.function.Consumer;
  * verified (1), canonical bytes.
  */
 public final class EntryValue {
-  private static final int ARRIVAL_AT = 4;
-  private static final int LENGTH_AT = 10;
-  private static final int PROVEN_AT = 12;
-  private static final int CANONICAL_AT = 13;
+  private static final int ARRIVAL_OFFSET = 4;
+  private static final int LENGTH_OFFSET = 10;
+  private static final int VERIFIED_OFFSET = 12;
+  private static final int CANONICAL_OFFSET = 13;
 
   /** The bytes with which every canonical entry starts: the tag and length of its author field. */
-  private static final byte[] BEGINNING = {0x0a, 0x06};
+  private static final byte[] ENTRY_PREFIX = {0x0a, 0x06};
 
   private EntryValue() {}
 
   public static byte[] encode(StoredEntry stored) {
     Bytes canonical = stored.entry().canonical();
-    byte[] value = new byte[CANONICAL_AT + canonical.size()];
-    CellKeys.putNumber(value, ARRIVAL_AT, stored.arrival());
-    ByteBuffer.wrap(value).putShort(LENGTH_AT, (short) canonical.size());
-    value[PROVEN_AT] = (byte) (stored.signatureValid() ? 1 : 0);
-    canonical.copyTo(value, CANONICAL_AT);
-    ByteBuffer.wrap(value).putInt(0, Crc.of(value, ARRIVAL_AT, value.length));
+    byte[] value = new byte[CANONICAL_OFFSET + canonical.size()];
+    CellKeys.writeUint48(value, ARRIVAL_OFFSET, stored.arrival());
+    ByteBuffer.wrap(value).putShort(LENGTH_OFFSET, (short) canonical.size());
+    value[VERIFIED_OFFSET] = (byte) (stored.signatureValid() ? 1 : 0);
+    canonical.copyTo(value, CANONICAL_OFFSET);
+    ByteBuffer.wrap(value).putInt(0, Crc.of(value, ARRIVAL_OFFSET, value.length));
     return value;
   }
 
@@ -46,33 +46,34 @@ public final class EntryValue {
   public static StoredEntry decode(long arrival, byte[] value, EntryCodec codec)
       throws IOException {
     String what = "the entry with arrival number " + arrival;
-    if (lengthAt(value, 0) != value.length || CellKeys.number(value, ARRIVAL_AT) != arrival) {
+    if (lengthAt(value, 0) != value.length
+        || CellKeys.readUint48(value, ARRIVAL_OFFSET) != arrival) {
       throw new IOException(what + " is damaged");
     }
     Entry entry =
         Decoding.orThrow(
-            codec.decode(Bytes.copyOf(value, CANONICAL_AT, value.length)),
+            codec.decode(Bytes.copyOf(value, CANONICAL_OFFSET, value.length)),
             reason -> new IOException(what + " cannot be read"));
-    return new StoredEntry(entry, arrival, value[PROVEN_AT] == 1);
+    return new StoredEntry(entry, arrival, value[VERIFIED_OFFSET] == 1);
   }
 
   /** Passes on every undamaged entry found in the bytes; returns their number. */
   public static int salvage(
-      byte[] bytes, int length, EntryCodec codec, Consumer<StoredEntry> found) {
+      byte[] bytes, int length, EntryCodec codec, Consumer<StoredEntry> consumer) {
     int count = 0;
-    for (int at = 0; at + CANONICAL_AT + BEGINNING.length <= length; at++) {
-      if (bytes[at + CANONICAL_AT] == BEGINNING[0]
-          && bytes[at + CANONICAL_AT + 1] == BEGINNING[1]) {
-        int size = lengthAt(bytes, at);
-        if (size > 0 && at + size <= length) {
-          byte[] value = Arrays.copyOfRange(bytes, at, at + size);
+    for (int offset = 0; offset + CANONICAL_OFFSET + ENTRY_PREFIX.length <= length; offset++) {
+      if (bytes[offset + CANONICAL_OFFSET] == ENTRY_PREFIX[0]
+          && bytes[offset + CANONICAL_OFFSET + 1] == ENTRY_PREFIX[1]) {
+        int size = lengthAt(bytes, offset);
+        if (size > 0 && offset + size <= length) {
+          byte[] value = Arrays.copyOfRange(bytes, offset, offset + size);
           try {
-            found.accept(decode(CellKeys.number(value, ARRIVAL_AT), value, codec));
+            consumer.accept(decode(CellKeys.readUint48(value, ARRIVAL_OFFSET), value, codec));
             count++;
           } catch (IOException e) {
             continue; // These bytes only resembled an entry.
           }
-          at += size - 1;
+          offset += size - 1;
         }
       }
     }
@@ -80,17 +81,17 @@ public final class EntryValue {
   }
 
   /** Returns the length of an undamaged value at a position, -1 if there is none. */
-  private static int lengthAt(byte[] bytes, int at) {
-    if (bytes.length - at < CANONICAL_AT) {
+  private static int lengthAt(byte[] bytes, int offset) {
+    if (bytes.length - offset < CANONICAL_OFFSET) {
       return -1;
     }
     ByteBuffer value = ByteBuffer.wrap(bytes);
-    int length = CANONICAL_AT + (value.getShort(at + LENGTH_AT) & 0xffff);
-    boolean whole =
-        length > CANONICAL_AT
-            && length <= CANONICAL_AT + Entry.BYTES_MAX
-            && length <= bytes.length - at
-            && value.getInt(at) == Crc.of(bytes, at + ARRIVAL_AT, at + length);
-    return whole ? length : -1;
+    int length = CANONICAL_OFFSET + (value.getShort(offset + LENGTH_OFFSET) & 0xffff);
+    boolean intact =
+        length > CANONICAL_OFFSET
+            && length <= CANONICAL_OFFSET + Entry.BYTES_MAX
+            && length <= bytes.length - offset
+            && value.getInt(offset) == Crc.of(bytes, offset + ARRIVAL_OFFSET, offset + length);
+    return intact ? length : -1;
   }
 }

@@ -23,7 +23,7 @@ public final class Memtable {
     private final byte[] bytes;
 
     /** The first eight bytes, padded with zeros. */
-    private final long head;
+    private final long prefix;
 
     Key(byte[] bytes) {
       this.bytes = bytes;
@@ -31,12 +31,12 @@ public final class Memtable {
       for (int i = 0; i < Long.BYTES; i++) {
         number = (number << Byte.SIZE) | (i < bytes.length ? bytes[i] & 0xff : 0);
       }
-      this.head = number;
+      this.prefix = number;
     }
 
     @Override
     public int compareTo(Key other) {
-      int byHead = Long.compareUnsigned(head, other.head);
+      int byHead = Long.compareUnsigned(prefix, other.prefix);
       return byHead != 0 ? byHead : Arrays.compareUnsigned(bytes, other.bytes);
     }
   }
@@ -52,7 +52,9 @@ public final class Memtable {
     return heapBytes;
   }
 
-  /** Returns the value, {@link Cell#REMOVED} if the key was removed, null if it is unknown here. */
+  /**
+   * Returns the value, {@link Cell#TOMBSTONE} if the key was removed, null if it is unknown here.
+   */
   public byte[] get(byte[] key) {
     return cells.get(new Key(key));
   }
@@ -62,7 +64,7 @@ public final class Memtable {
   }
 
   /** Iterates from a key on, in the order of keys. */
-  public Iterator<Cell> from(byte[] key, boolean inclusive) {
+  public Iterator<Cell> iteratorFrom(byte[] key, boolean inclusive) {
     Iterator<Map.Entry<Key, byte[]>> entries =
         cells.tailMap(new Key(key), inclusive).entrySet().iterator();
     return Iterators.transform(entries, entry -> new Cell(entry.getKey().bytes, entry.getValue()));

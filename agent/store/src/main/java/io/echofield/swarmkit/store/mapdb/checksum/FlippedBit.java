@@ -39,11 +39,11 @@ public final class FlippedBit {
    * intact. Returns the index of the corrected byte; -1, with the bytes as they were, if no bit
    * helps.
    */
-  public static int correct(byte[] bytes, long fromBit, long toBit, BooleanSupplier whole) {
+  public static int correct(byte[] bytes, long fromBit, long toBit, BooleanSupplier isIntact) {
     for (long bit = fromBit; bit < toBit; bit++) {
       int at = (int) (bit >>> 3);
       bytes[at] ^= (byte) (1 << (bit & 7));
-      if (whole.getAsBoolean()) {
+      if (isIntact.getAsBoolean()) {
         return at;
       }
       bytes[at] ^= (byte) (1 << (bit & 7));

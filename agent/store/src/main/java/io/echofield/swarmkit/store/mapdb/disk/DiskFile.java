@@ -14,10 +14,10 @@ public interface DiskFile extends AutoCloseable {
    *
    * @throws java.io.EOFException if the file ends too early
    */
-  void read(long at, byte[] to, int offset, int bytes) throws IOException;
+  void read(long position, byte[] to, int offset, int bytes) throws IOException;
 
   /** Writes part of an array at a position. If this fails, some of it may have been written. */
-  void write(long at, byte[] from, int offset, int bytes) throws IOException;
+  void write(long position, byte[] from, int offset, int bytes) throws IOException;
 
   /** Makes content and length durable. */
   void force() throws IOException;

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The operating system releases the lock when the process ends, however it ends. Within one
  * process it does not separate two stores, and closing the file a second time would even release
- * it: hence {@link #HERE}.
+ * it: hence {@link #HOLDER_BY_FOLDER}.
  */
 public final class FolderLock implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FolderLock.class);
@@ -37,12 +37,12 @@ public final class FolderLock implements AutoCloseable {
    * How long to wait for another process. Commands lock the folder briefly while no agent runs;
    * they must not stop an agent from starting.
    */
-  private static final long PATIENCE_NANOS = 5_000_000_000L;
+  private static final long TIMEOUT_NANOS = 5_000_000_000L;
 
   private static final long POLL_NANOS = 50_000_000L;
 
   /** Folders locked in this process, with their holders. */
-  private static final ConcurrentMap<Path, String> HERE = new ConcurrentHashMap<>();
+  private static final ConcurrentMap<Path, String> HOLDER_BY_FOLDER = new ConcurrentHashMap<>();
 
   private final Path folder;
   private final RandomAccessFile file;
@@ -60,32 +60,32 @@ public final class FolderLock implements AutoCloseable {
    * @param holder the node's name, for the message that others get
    * @throws StoreException HELD, naming the holder
    */
-  public static FolderLock take(Path folder, String holder) throws IOException, StoreException {
-    return take(folder, holder, false);
+  public static FolderLock acquire(Path folder, String holder) throws IOException, StoreException {
+    return acquire(folder, holder, false);
   }
 
   /**
-   * Takes the lock like {@link #take}. On a read-only file system the lock is shared, because
+   * Takes the lock like {@link #acquire}. On a read-only file system the lock is shared, because
    * nobody can write there.
    */
-  public static FolderLock takeToRead(Path folder, String holder)
+  public static FolderLock acquireForReading(Path folder, String holder)
       throws IOException, StoreException {
-    return take(folder, holder, true);
+    return acquire(folder, holder, true);
   }
 
-  private static FolderLock take(Path folder, String holder, boolean toRead)
+  private static FolderLock acquire(Path folder, String holder, boolean toRead)
       throws IOException, StoreException {
-    requireDisk(folder);
+    requireMounted(folder);
     Path real = folder.toRealPath();
     String text = "pid " + ProcessHandle.current().pid() + ", node " + holder;
-    String other = HERE.putIfAbsent(real, text);
+    String other = HOLDER_BY_FOLDER.putIfAbsent(real, text);
     if (other != null) {
-      throw held(folder, other);
+      throw inUseError(folder, other);
     }
     try {
-      return take(real, text, folder, toRead);
+      return acquire(real, text, folder, toRead);
     } catch (IOException | StoreException | RuntimeException e) {
-      HERE.remove(real);
+      HOLDER_BY_FOLDER.remove(real);
       throw e;
     }
   }
@@ -96,7 +96,7 @@ public final class FolderLock implements AutoCloseable {
    *
    * @throws StoreException with the mount point
    */
-  public static void requireDisk(Path folder) throws StoreException {
+  public static void requireMounted(Path folder) throws StoreException {
     Optional<FolderDisk.MissingDisk> missing = new FolderDisk(folder).findMissingDisk();
     if (missing.isPresent()) {
       throw new StoreException(
@@ -107,7 +107,7 @@ public final class FolderLock implements AutoCloseable {
   }
 
   @SuppressWarnings("resource") // the file is closed here unless the lock is returned
-  private static FolderLock take(Path real, String text, Path folder, boolean toRead)
+  private static FolderLock acquire(Path real, String text, Path folder, boolean toRead)
       throws IOException, StoreException {
     Path path = real.resolve("lock");
     boolean shared = toRead && isReadOnly(path);
@@ -118,10 +118,10 @@ public final class FolderLock implements AutoCloseable {
       if (lock.isEmpty()) {
         byte[] holder = new byte[(int) Math.min(HOLDER_BYTES, file.length())];
         file.readFully(holder);
-        throw held(folder, new String(holder, StandardCharsets.UTF_8).strip());
+        throw inUseError(folder, new String(holder, StandardCharsets.UTF_8).strip());
       }
       if (!shared) {
-        tell(file, text);
+        writeHolder(file, text);
       }
       taken = true;
       return new FolderLock(real, file, lock.get());
@@ -136,7 +136,7 @@ public final class FolderLock implements AutoCloseable {
    * Writes the holder's name into the lock file. A failure is harmless: on a full copy-on-write
    * disk, others see an old holder's name.
    */
-  private static void tell(RandomAccessFile file, String text) {
+  private static void writeHolder(RandomAccessFile file, String text) {
     String padded = "%-255.255s%n".formatted(text);
     try {
       file.write(padded.getBytes(StandardCharsets.UTF_8));
@@ -149,9 +149,9 @@ public final class FolderLock implements AutoCloseable {
    * Whether the file system is read-only. Java has no exception type for this. But opening an
    * existing file needs no space, and a permission error has its own type.
    */
-  private static boolean isReadOnly(Path old) {
+  private static boolean isReadOnly(Path lockFile) {
     try {
-      FileChannel.open(old, StandardOpenOption.WRITE).close();
+      FileChannel.open(lockFile, StandardOpenOption.WRITE).close();
       return false;
     } catch (IOException e) {
       return e.getClass() == FileSystemException.class;
@@ -159,7 +159,7 @@ public final class FolderLock implements AutoCloseable {
   }
 
   private static Optional<FileLock> await(FileChannel file, boolean shared) throws IOException {
-    long end = System.nanoTime() + PATIENCE_NANOS;
+    long end = System.nanoTime() + TIMEOUT_NANOS;
     FileLock lock = file.tryLock(0, Long.MAX_VALUE, shared);
     while (lock == null && System.nanoTime() - end < 0 && !Thread.currentThread().isInterrupted()) {
       LockSupport.parkNanos(POLL_NANOS);
@@ -168,7 +168,7 @@ public final class FolderLock implements AutoCloseable {
     return Optional.ofNullable(lock);
   }
 
-  private static StoreException held(Path folder, String holder) {
+  private static StoreException inUseError(Path folder, String holder) {
     return new StoreException(
         StoreException.Reason.HELD,
         "the data folder %s is in use by %s: stop that agent or choose another folder"
@@ -186,7 +186,7 @@ public final class FolderLock implements AutoCloseable {
       lock.release();
       file.close();
     } finally {
-      HERE.remove(folder);
+      HOLDER_BY_FOLDER.remove(folder);
     }
   }
 }

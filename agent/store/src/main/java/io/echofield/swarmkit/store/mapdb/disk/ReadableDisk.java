@@ -21,8 +21,8 @@ public final class ReadableDisk extends ForwardingDisk {
    * Sets whether the file system is read-only. Call when opening the store, before changing
    * anything.
    */
-  public void setReadOnly(boolean now) {
-    readOnly = now;
+  public void setReadOnly(boolean value) {
+    readOnly = value;
   }
 
   public boolean isReadOnly() {
@@ -70,12 +70,12 @@ public final class ReadableDisk extends ForwardingDisk {
     public void setLength(long bytes) {}
 
     @Override
-    public void read(long at, byte[] to, int offset, int bytes) throws IOException {
-      file.orElseThrow(() -> new ReadOnlyException(path)).read(at, to, offset, bytes);
+    public void read(long position, byte[] to, int offset, int bytes) throws IOException {
+      file.orElseThrow(() -> new ReadOnlyException(path)).read(position, to, offset, bytes);
     }
 
     @Override
-    public void write(long at, byte[] from, int offset, int bytes) throws IOException {
+    public void write(long position, byte[] from, int offset, int bytes) throws IOException {
       throw new ReadOnlyException(path);
     }
 

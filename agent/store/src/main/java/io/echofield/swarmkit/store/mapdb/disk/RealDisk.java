@@ -49,7 +49,7 @@ final class RealDisk implements Disk {
       // The file was created concurrently, or is a dangling symlink, which opening it will report.
       return false;
     } catch (IOException e) {
-      throw refused(file.getParent(), e);
+      throw classifyWriteFailure(file.getParent(), e);
     }
   }
 
@@ -83,14 +83,14 @@ final class RealDisk implements Disk {
 
   @Override
   public void makeFolder(Path folder) throws IOException {
-    Path there = folder;
-    while (!Files.exists(there)) {
-      there = there.getParent();
+    Path existingPath = folder;
+    while (!Files.exists(existingPath)) {
+      existingPath = existingPath.getParent();
     }
     try {
       Files.createDirectories(folder);
     } catch (IOException e) {
-      throw Files.isDirectory(there) ? refused(there, e) : e;
+      throw Files.isDirectory(existingPath) ? classifyWriteFailure(existingPath, e) : e;
     }
   }
 
@@ -99,7 +99,7 @@ final class RealDisk implements Disk {
     try {
       Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
-      throw refused(from, e);
+      throw classifyWriteFailure(from, e);
     }
   }
 
@@ -119,14 +119,14 @@ final class RealDisk implements Disk {
    * still be changed, the disk is full. A failed or read-only disk refuses that too (measured on
    * ext4, xfs and btrfs).
    *
-   * @param there a file or folder on that disk which belongs to this user
+   * @param existingPath a file or folder on that disk which belongs to this user
    */
-  static IOException refused(Path there, IOException e) {
+  static IOException classifyWriteFailure(Path existingPath, IOException e) {
     if (e instanceof FileSystemException && e.getClass() != FileSystemException.class) {
       return e; // The subtype already identifies the cause.
     }
     try {
-      Files.setLastModifiedTime(there, FileTime.from(Instant.now()));
+      Files.setLastModifiedTime(existingPath, FileTime.from(Instant.now()));
       return new NoSpaceException(e.getMessage(), e);
     } catch (IOException alsoRefused) {
       return e;

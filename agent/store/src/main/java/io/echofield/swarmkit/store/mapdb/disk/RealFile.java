@@ -32,23 +32,23 @@ final class RealFile implements DiskFile {
     try {
       file.setLength(bytes);
     } catch (IOException e) {
-      throw RealDisk.refused(path, e);
+      throw RealDisk.classifyWriteFailure(path, e);
     }
   }
 
   @Override
-  public void read(long at, byte[] to, int offset, int bytes) throws IOException {
-    file.seek(at);
+  public void read(long position, byte[] to, int offset, int bytes) throws IOException {
+    file.seek(position);
     file.readFully(to, offset, bytes);
   }
 
   @Override
-  public void write(long at, byte[] from, int offset, int bytes) throws IOException {
-    file.seek(at);
+  public void write(long position, byte[] from, int offset, int bytes) throws IOException {
+    file.seek(position);
     try {
       file.write(from, offset, bytes);
     } catch (IOException e) {
-      throw RealDisk.refused(path, e);
+      throw RealDisk.classifyWriteFailure(path, e);
     }
   }
 

@@ -27,7 +27,7 @@ public final class StoreFailures {
         StoreException.Reason.NO_SPACE,
         "no space left for the ledger in %s: %s, nothing was lost"
             .formatted(
-                folder, hasBytes(folder) ? "its quota or inodes are used up" : "free up space"),
+                folder, hasFreeSpace(folder) ? "its quota or inodes are used up" : "free up space"),
         cause);
   }
 
@@ -41,7 +41,7 @@ public final class StoreFailures {
             folder, neededBytes / 1_000_000 + 1, freeBytes / 1_000_000));
   }
 
-  private static boolean hasBytes(Path folder) {
+  private static boolean hasFreeSpace(Path folder) {
     try {
       return Files.getFileStore(folder).getUsableSpace() > AMPLE_BYTES;
     } catch (IOException e) {
@@ -49,38 +49,38 @@ public final class StoreFailures {
     }
   }
 
-  public static StoreException damaged(Path file, long offset, String what) {
+  public static StoreException damaged(Path file, long offset, String detail) {
     return new StoreException(
         StoreException.Reason.DAMAGED,
         Texts.format(
             "%s is damaged at byte %d: %s; echofield ledger repair recovers the intact data",
-            file, offset, what));
+            file, offset, detail));
   }
 
   /** Returns the error for an I/O failure while the store is in use. */
-  public static StoreException working(Path folder, String doing, IOException cause) {
+  public static StoreException duringOperation(Path folder, String operation, IOException cause) {
     if (noSpace(cause)) {
       return noSpace(folder, cause);
     }
     return new StoreException(
         StoreException.Reason.IO,
-        "the disk failed while %s in %s: %s".formatted(doing, folder, reasonOf(cause)),
+        "the disk failed while %s in %s: %s".formatted(operation, folder, reasonOf(cause)),
         cause);
   }
 
   /** Returns the error for an I/O failure while opening the store. */
-  public static StoreException opening(Path folder, IOException cause) {
-    if (notWritable(cause)) {
+  public static StoreException duringOpen(Path folder, IOException cause) {
+    if (isNotWritable(cause)) {
       return new StoreException(
           StoreException.Reason.NOT_WRITABLE,
           "the data folder %s cannot be created or written: %s".formatted(folder, reasonOf(cause)),
           cause);
     }
-    return working(folder, "opening the store", cause);
+    return duringOperation(folder, "opening the store", cause);
   }
 
   /** Whether a file could not be opened, created or renamed; Java uses these types for that. */
-  private static boolean notWritable(IOException cause) {
+  private static boolean isNotWritable(IOException cause) {
     return cause instanceof FileSystemException || cause instanceof FileNotFoundException;
   }
 

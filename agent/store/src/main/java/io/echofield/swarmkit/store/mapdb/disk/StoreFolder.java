@@ -14,7 +14,7 @@ import java.nio.file.attribute.BasicFileAttributes;
  * The layout of a store's folder, and the operations on small files that must survive a power cut.
  */
 public final class StoreFolder {
-  public static final String TEMPORARY = ".tmp";
+  public static final String TEMPORARY_SUFFIX = ".tmp";
 
   private final Path root;
   private final Disk disk;
@@ -70,7 +70,7 @@ public final class StoreFolder {
 
   /** Writes a small file durably and deletes it. */
   public void tryWriting() throws IOException {
-    Path trial = root.resolve("trial" + TEMPORARY);
+    Path trial = root.resolve("trial" + TEMPORARY_SUFFIX);
     try (DiskFile file = disk.openToWrite(trial)) {
       file.write(0, new byte[1], 0, 1);
       file.force();
@@ -81,7 +81,7 @@ public final class StoreFolder {
 
   /** Replaces a small file atomically and durably. */
   public void replace(Path target, String text) throws IOException {
-    Path temporary = target.resolveSibling(name(target) + TEMPORARY);
+    Path temporary = target.resolveSibling(name(target) + TEMPORARY_SUFFIX);
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     try (DiskFile file = disk.openToWrite(temporary)) {
       file.setLength(0);
@@ -95,14 +95,14 @@ public final class StoreFolder {
    * Syncs all ancestors of this folder: if a directory entry is lost in a power cut, so is
    * everything below it.
    */
-  public void forceOwnName() throws IOException {
+  public void forceAncestors() throws IOException {
     for (Path above = root.getParent(); above != null; above = above.getParent()) {
       disk.forceFolder(above);
     }
   }
 
   /** Syncs the journal and run directories, which makes renames in them durable. */
-  public void forceParts() throws IOException {
+  public void forceSubfolders() throws IOException {
     for (Path part : new Path[] {journal(), runs()}) {
       if (disk.exists(part)) {
         disk.forceFolder(part);
@@ -121,7 +121,7 @@ public final class StoreFolder {
   }
 
   /** Formats a number for file names, so that they sort like the numbers. */
-  public static String digits(long number) {
+  public static String zeroPadded(long number) {
     return Texts.format("%020d", number);
   }
 }

@@ -30,30 +30,30 @@ public final class Journal implements AutoCloseable {
   private final StoreSettings settings;
 
   /** Completed segments, by their first batch. */
-  private final NavigableMap<Long, Old> older;
+  private final NavigableMap<Long, CompletedSegment> completedSegments;
 
   private SegmentWriter writer;
-  private volatile long firstInWriter;
-  private long arrivalsBeforeWriter;
+  private volatile long activeFirstBatch;
+  private long activeArrivalsBefore;
   private long nextBatch;
 
   /** A completed segment. */
-  private record Old(long bytes, long arrivalsBefore) {}
+  private record CompletedSegment(long bytes, long arrivalsBefore) {}
 
   private Journal(
       StoreFolder folder,
       StoreSettings settings,
-      NavigableMap<Long, Old> older,
+      NavigableMap<Long, CompletedSegment> completedSegments,
       SegmentWriter writer,
-      long firstInWriter,
-      long arrivalsBeforeWriter,
+      long activeFirstBatch,
+      long activeArrivalsBefore,
       long nextBatch) {
     this.folder = folder;
     this.settings = settings;
-    this.older = older;
+    this.completedSegments = completedSegments;
     this.writer = writer;
-    this.firstInWriter = firstInWriter;
-    this.arrivalsBeforeWriter = arrivalsBeforeWriter;
+    this.activeFirstBatch = activeFirstBatch;
+    this.activeArrivalsBefore = activeArrivalsBefore;
     this.nextBatch = nextBatch;
   }
 
@@ -93,7 +93,7 @@ public final class Journal implements AutoCloseable {
    * prepares the journal for appending.
    *
    * @param lastArrival called after the replay: returns the last arrival number
-   * @param notices receives a warning for each truncation
+   * @param warnings receives a warning for each truncation
    * @throws StoreException DAMAGED if a batch after {@code afterBatch} is missing or damaged while
    *     later ones exist
    */
@@ -103,17 +103,17 @@ public final class Journal implements AutoCloseable {
       long afterBatch,
       SegmentReader.Sink sink,
       LongSupplier lastArrival,
-      Consumer<String> notices)
+      Consumer<String> warnings)
       throws IOException, StoreException {
     Disk disk = folder.disk();
     disk.makeFolder(folder.journal());
     disk.forceFolder(folder.root());
-    Scrubber scrubber = new Scrubber(disk, true, notices);
+    Scrubber scrubber = new Scrubber(disk, true, warnings);
     List<Path> segments = segments(folder);
-    NavigableMap<Long, Old> older = new TreeMap<>();
-    int first = firstNeeded(segments, afterBatch);
+    NavigableMap<Long, CompletedSegment> completedSegments = new TreeMap<>();
+    int first = firstNeededIndex(segments, afterBatch);
     for (Path segment : segments.subList(0, first)) {
-      older.put(firstBatchOf(segment), header(disk, segment));
+      completedSegments.put(firstBatchOf(segment), header(disk, segment));
     }
     long next = afterBatch + 1;
     for (int i = first; i < segments.size(); i++) {
@@ -122,7 +122,8 @@ public final class Journal implements AutoCloseable {
         throw StoreFailures.damaged(
             segment, 0, "it begins after batch " + next + ", which is missing");
       }
-      SegmentReader.End end = SegmentReader.read(disk, segment, scrubber, after(afterBatch, sink));
+      SegmentReader.ReadResult end =
+          SegmentReader.read(disk, segment, scrubber, skippingThrough(afterBatch, sink));
       boolean last = i == segments.size() - 1;
       long later = last ? end.laterBatch() : firstBatchOf(segments.get(i + 1)) - 1;
       if (later >= end.nextBatch() && later >= next) {
@@ -131,34 +132,35 @@ public final class Journal implements AutoCloseable {
             end.offset(),
             Texts.format("batch %d cannot be read but batch %d can", end.nextBatch(), later));
       }
-      if (end.rest() > 0) {
-        notices.accept(
+      if (end.trailingBytes() > 0) {
+        warnings.accept(
             Texts.format(
                 "cut %d bytes of an incomplete batch from %s at byte %d",
-                end.rest(), segment, end.offset()));
+                end.trailingBytes(), segment, end.offset()));
       }
       // A segment that ends before the others was abandoned by a failed rotation.
       if (last && end.nextBatch() > afterBatch && end.offset() > 0 && end.nextBatch() >= next) {
         return new Journal(
             folder,
             settings,
-            older,
+            completedSegments,
             SegmentWriter.reopen(disk, segment, end.offset(), settings.allocationBytes()),
             firstBatchOf(segment),
             end.arrivalsBefore(),
             end.nextBatch());
       }
       if (end.offset() > 0) {
-        older.put(firstBatchOf(segment), new Old(end.offset(), end.arrivalsBefore()));
+        completedSegments.put(
+            firstBatchOf(segment), new CompletedSegment(end.offset(), end.arrivalsBefore()));
       }
       next = Math.max(next, end.nextBatch());
     }
-    older.remove(next);
+    completedSegments.remove(next);
     long arrivals = lastArrival.getAsLong();
     Path path = segment(folder, next);
     SegmentWriter writer =
         SegmentWriter.create(disk, path, next, arrivals, settings.allocationBytes());
-    return new Journal(folder, settings, older, writer, next, arrivals, next);
+    return new Journal(folder, settings, completedSegments, writer, next, arrivals, next);
   }
 
   /** The number of the last batch, 0 if there was none yet. */
@@ -187,13 +189,13 @@ public final class Journal implements AutoCloseable {
       writer.append(SegmentFormat.record(nextBatch, payload));
       return nextBatch++;
     } catch (IOException e) {
-      withdraw(e);
+      rollBackAppend(e);
       throw e;
     }
   }
 
   /** Whether the current segment has reached its size limit. */
-  public boolean full() {
+  public boolean isFull() {
     return writer.position() >= settings.segmentBytes();
   }
 
@@ -203,7 +205,7 @@ public final class Journal implements AutoCloseable {
    * @param arrivals the last arrival number so far
    */
   public void rotate(long arrivals) throws IOException {
-    if (nextBatch > firstInWriter) {
+    if (nextBatch > activeFirstBatch) {
       SegmentWriter next =
           SegmentWriter.create(
               folder.disk(),
@@ -211,11 +213,12 @@ public final class Journal implements AutoCloseable {
               nextBatch,
               arrivals,
               settings.allocationBytes());
-      older.put(firstInWriter, new Old(writer.position(), arrivalsBeforeWriter));
+      completedSegments.put(
+          activeFirstBatch, new CompletedSegment(writer.position(), activeArrivalsBefore));
       SegmentWriter full = writer;
       writer = next;
-      firstInWriter = nextBatch;
-      arrivalsBeforeWriter = arrivals;
+      activeFirstBatch = nextBatch;
+      activeArrivalsBefore = arrivals;
       full.close();
     }
   }
@@ -228,24 +231,26 @@ public final class Journal implements AutoCloseable {
    * @param delivered the last arrival that every link has delivered
    * @param bytesMax how much journal is kept for undelivered entries
    */
-  public void drop(long throughBatch, long delivered, long bytesMax) throws IOException {
-    while (!older.isEmpty()) {
-      long first = older.firstKey();
-      Long following = older.higherKey(first);
-      long next = following == null ? firstInWriter : following;
-      long arrivals = following == null ? arrivalsBeforeWriter : older.get(next).arrivalsBefore();
+  public void deleteOldSegments(long throughBatch, long delivered, long bytesMax)
+      throws IOException {
+    while (!completedSegments.isEmpty()) {
+      long first = completedSegments.firstKey();
+      Long following = completedSegments.higherKey(first);
+      long next = following == null ? activeFirstBatch : following;
+      long arrivals =
+          following == null ? activeArrivalsBefore : completedSegments.get(next).arrivalsBefore();
       if (next > throughBatch + 1 || (arrivals > delivered && bytes() <= bytesMax)) {
         return;
       }
       folder.disk().delete(segment(folder, first));
-      older.remove(first);
+      completedSegments.remove(first);
     }
   }
 
   /** Returns the total length of all segments, excluding preallocated space. */
   public long bytes() {
     long bytes = writer.position();
-    for (Old segment : older.values()) {
+    for (CompletedSegment segment : completedSegments.values()) {
       bytes += segment.bytes();
     }
     return bytes;
@@ -256,20 +261,20 @@ public final class Journal implements AutoCloseable {
    * space.
    */
   public long bytesAfter(long batch) {
-    long bytes = firstInWriter > batch ? writer.position() : 0;
-    for (Old segment : older.tailMap(batch, false).values()) {
+    long bytes = activeFirstBatch > batch ? writer.position() : 0;
+    for (CompletedSegment segment : completedSegments.tailMap(batch, false).values()) {
       bytes += segment.bytes();
     }
     return bytes;
   }
 
   /** Returns the segment that is being written. Thread-safe. */
-  public Path current() {
-    return segment(folder, firstInWriter);
+  public Path activeSegment() {
+    return segment(folder, activeFirstBatch);
   }
 
   public int segments() {
-    return older.size() + 1;
+    return completedSegments.size() + 1;
   }
 
   @Override
@@ -278,15 +283,15 @@ public final class Journal implements AutoCloseable {
   }
 
   /** Truncates a record that did not become durable, so that it cannot reappear later. */
-  private void withdraw(IOException cause) {
+  private void rollBackAppend(IOException cause) {
     try {
-      writer.cut();
+      writer.truncate();
     } catch (IOException e) {
       cause.addSuppressed(e);
     }
   }
 
-  private static SegmentReader.Sink after(long afterBatch, SegmentReader.Sink sink) {
+  private static SegmentReader.Sink skippingThrough(long afterBatch, SegmentReader.Sink sink) {
     return new SegmentReader.Sink() {
       @Override
       public void batch(long number, byte[] payload) throws StoreException {
@@ -296,13 +301,13 @@ public final class Journal implements AutoCloseable {
       }
 
       @Override
-      public boolean readable(byte[] payload) {
-        return sink.readable(payload);
+      public boolean isDecodable(byte[] payload) {
+        return sink.isDecodable(payload);
       }
     };
   }
 
-  private static Old header(Disk disk, Path segment) throws IOException {
+  private static CompletedSegment header(Disk disk, Path segment) throws IOException {
     byte[] header = new byte[SegmentFormat.HEADER_BYTES];
     try (DiskFile file = disk.openToRead(segment)) {
       long bytes = file.length();
@@ -310,7 +315,7 @@ public final class Journal implements AutoCloseable {
         file.read(0, header, 0, header.length);
       }
       boolean good = SegmentFormat.isHeader(header, firstBatchOf(segment));
-      return new Old(bytes, good ? SegmentFormat.arrivalsBefore(header) : 0);
+      return new CompletedSegment(bytes, good ? SegmentFormat.arrivalsBefore(header) : 0);
     }
   }
 
@@ -318,7 +323,7 @@ public final class Journal implements AutoCloseable {
    * Returns the index of the last segment that may contain a batch after this one, or the number of
    * segments.
    */
-  private static int firstNeeded(List<Path> segments, long afterBatch) {
+  private static int firstNeededIndex(List<Path> segments, long afterBatch) {
     int first = 0;
     while (first + 1 < segments.size() && firstBatchOf(segments.get(first + 1)) <= afterBatch + 1) {
       first++;
@@ -327,6 +332,6 @@ public final class Journal implements AutoCloseable {
   }
 
   private static Path segment(StoreFolder folder, long firstBatch) {
-    return folder.journal().resolve(StoreFolder.digits(firstBatch) + SUFFIX);
+    return folder.journal().resolve(StoreFolder.zeroPadded(firstBatch) + SUFFIX);
   }
 }

@@ -21,17 +21,17 @@ final class SegmentFormat {
   static final int PAYLOAD_BYTES_MAX = NodeStore.BATCH_BYTES_MAX;
 
   private static final int MAGIC = 0x45464a32; // "EFJ2" in ASCII
-  private static final int ARRIVAL_AT = 12;
-  private static final int HEADER_CRC_AT = 20;
-  private static final int CRC_AT = 4;
-  private static final int BATCH_AT = 8;
+  private static final int ARRIVAL_OFFSET = 12;
+  private static final int HEADER_CRC_OFFSET = 20;
+  private static final int CRC_OFFSET = 4;
+  private static final int BATCH_OFFSET = 8;
 
   private SegmentFormat() {}
 
   static byte[] header(long firstBatch, long arrivalsBefore) {
     byte[] header = new byte[HEADER_BYTES];
     ByteBuffer.wrap(header).putInt(MAGIC).putLong(firstBatch).putLong(arrivalsBefore);
-    ByteBuffer.wrap(header).putInt(HEADER_CRC_AT, Crc.of(header, 0, HEADER_CRC_AT));
+    ByteBuffer.wrap(header).putInt(HEADER_CRC_OFFSET, Crc.of(header, 0, HEADER_CRC_OFFSET));
     return header;
   }
 
@@ -42,12 +42,12 @@ final class SegmentFormat {
     ByteBuffer header = ByteBuffer.wrap(segment);
     return header.getInt(0) == MAGIC
         && header.getLong(4) == firstBatch
-        && header.getInt(HEADER_CRC_AT) == Crc.of(segment, 0, HEADER_CRC_AT);
+        && header.getInt(HEADER_CRC_OFFSET) == Crc.of(segment, 0, HEADER_CRC_OFFSET);
   }
 
   /** Returns the last arrival number before a segment, from a valid header. */
   static long arrivalsBefore(byte[] header) {
-    return ByteBuffer.wrap(header).getLong(ARRIVAL_AT);
+    return ByteBuffer.wrap(header).getLong(ARRIVAL_OFFSET);
   }
 
   static byte[] record(long batch, byte[] payload) {
@@ -57,7 +57,7 @@ final class SegmentFormat {
         .putInt(0)
         .putLong(batch)
         .put(payload)
-        .putInt(CRC_AT, crc(record, 0, payload.length));
+        .putInt(CRC_OFFSET, crc(record, 0, payload.length));
     return record;
   }
 
@@ -65,19 +65,19 @@ final class SegmentFormat {
    * Returns the payload length of the complete, undamaged record of this batch at this position, or
    * -1.
    */
-  static int payloadBytes(byte[] segment, int at, long batch) {
-    int space = segment.length - at - RECORD_HEADER_BYTES;
+  static int payloadBytes(byte[] segment, int offset, long batch) {
+    int space = segment.length - offset - RECORD_HEADER_BYTES;
     if (space < 1) {
       return -1;
     }
     ByteBuffer record = ByteBuffer.wrap(segment);
-    int bytes = record.getInt(at);
-    boolean whole =
+    int bytes = record.getInt(offset);
+    boolean intact =
         bytes >= 1
             && bytes <= space
-            && record.getLong(at + BATCH_AT) == batch
-            && record.getInt(at + CRC_AT) == crc(segment, at, bytes);
-    return whole ? bytes : -1;
+            && record.getLong(offset + BATCH_OFFSET) == batch
+            && record.getInt(offset + CRC_OFFSET) == crc(segment, offset, bytes);
+    return intact ? bytes : -1;
   }
 
   /**
@@ -97,27 +97,27 @@ final class SegmentFormat {
    * @return the position of the changed byte; -1 if one bit does not explain the damage, and then
    *     the array has not changed
    */
-  static int correctRecord(byte[] segment, int at, long batch) {
-    if (segment.length - at - RECORD_HEADER_BYTES < 1) {
+  static int correctRecord(byte[] segment, int offset, long batch) {
+    if (segment.length - offset - RECORD_HEADER_BYTES < 1) {
       return -1;
     }
     // Try length and checksum bit by bit: they are few, and a wrong length says nothing about the
     // rest.
-    BooleanSupplier whole = () -> payloadBytes(segment, at, batch) > 0;
-    long batchBit = 8L * (at + BATCH_AT);
-    int place = FlippedBit.correct(segment, 8L * at, batchBit, whole);
-    if (place >= 0) {
-      return place;
+    BooleanSupplier intact = () -> payloadBytes(segment, offset, batch) > 0;
+    long batchBit = 8L * (offset + BATCH_OFFSET);
+    int correctedOffset = FlippedBit.correct(segment, 8L * offset, batchBit, intact);
+    if (correctedOffset >= 0) {
+      return correctedOffset;
     }
     ByteBuffer record = ByteBuffer.wrap(segment);
-    int bytes = record.getInt(at);
-    if (bytes < 1 || bytes > segment.length - at - RECORD_HEADER_BYTES) {
+    int bytes = record.getInt(offset);
+    if (bytes < 1 || bytes > segment.length - offset - RECORD_HEADER_BYTES) {
       return -1;
     }
-    int pattern = record.getInt(at + CRC_AT) ^ crc(segment, at, bytes);
+    int pattern = record.getInt(offset + CRC_OFFSET) ^ crc(segment, offset, bytes);
     // The checksum covers the length as eight bytes, but the file stores four.
     long bit = FlippedBit.find(pattern, Long.BYTES + Long.BYTES + bytes) - Long.SIZE;
-    return bit < 0 ? -1 : FlippedBit.correct(segment, batchBit + bit, batchBit + bit + 1, whole);
+    return bit < 0 ? -1 : FlippedBit.correct(segment, batchBit + bit, batchBit + bit + 1, intact);
   }
 
   /**
@@ -126,10 +126,10 @@ final class SegmentFormat {
    */
   static long laterBatch(byte[] segment, int from, long fromBatch) {
     long later = 0;
-    for (int at = nextRecord(segment, from, fromBatch);
-        at >= 0;
-        at = nextRecord(segment, at + 1, fromBatch)) {
-      later = Math.max(later, batchAt(segment, at));
+    for (int offset = nextRecord(segment, from, fromBatch);
+        offset >= 0;
+        offset = nextRecord(segment, offset + 1, fromBatch)) {
+      later = Math.max(later, batchAt(segment, offset));
     }
     return later;
   }
@@ -142,21 +142,22 @@ final class SegmentFormat {
     // A segment cannot hold more batches than this.
     long lastBatch = fromBatch + segment.length / RECORD_HEADER_BYTES;
     ByteBuffer bytes = ByteBuffer.wrap(segment);
-    for (int at = from; at + RECORD_HEADER_BYTES < segment.length; at++) {
-      long batch = bytes.getLong(at + BATCH_AT);
-      if (batch >= fromBatch && batch <= lastBatch && payloadBytes(segment, at, batch) > 0) {
-        return at;
+    for (int offset = from; offset + RECORD_HEADER_BYTES < segment.length; offset++) {
+      long batch = bytes.getLong(offset + BATCH_OFFSET);
+      if (batch >= fromBatch && batch <= lastBatch && payloadBytes(segment, offset, batch) > 0) {
+        return offset;
       }
     }
     return -1;
   }
 
-  static long batchAt(byte[] segment, int at) {
-    return ByteBuffer.wrap(segment).getLong(at + BATCH_AT);
+  static long batchAt(byte[] segment, int offset) {
+    return ByteBuffer.wrap(segment).getLong(offset + BATCH_OFFSET);
   }
 
-  private static int crc(byte[] segment, int at, int payloadBytes) {
+  private static int crc(byte[] segment, int offset, int payloadBytes) {
     // The checksum covers the length, or a flipped length could lead to another valid record.
-    return Crc.of(payloadBytes, segment, at + BATCH_AT, at + RECORD_HEADER_BYTES + payloadBytes);
+    return Crc.of(
+        payloadBytes, segment, offset + BATCH_OFFSET, offset + RECORD_HEADER_BYTES + payloadBytes);
   }
 }

@@ -29,7 +29,7 @@ public final class SegmentReader {
     void batch(long number, byte[] payload) throws StoreException;
 
     /** Whether a corrected payload can be decoded. */
-    default boolean readable(byte[] payload) {
+    default boolean isDecodable(byte[] payload) {
       return true;
     }
   }
@@ -39,21 +39,22 @@ public final class SegmentReader {
    *
    * @param nextBatch number of the batch that would follow
    * @param offset length of the readable part in bytes; 0 if even the header is damaged
-   * @param rest length of the data after it, without zero padding
+   * @param trailingBytes length of the data after it, without zero padding
    * @param laterBatch greatest batch of an intact record after it, 0 if there is none, as after a
    *     write that a crash interrupted
    * @param arrivalsBefore the last arrival number before the segment, 0 if the header is damaged
    */
-  public record End(long nextBatch, int offset, int rest, long laterBatch, long arrivalsBefore) {}
+  public record ReadResult(
+      long nextBatch, int offset, int trailingBytes, long laterBatch, long arrivalsBefore) {}
 
   /** Passes every batch of the readable part to the sink. */
-  public static End read(Disk disk, Path path, Scrubber scrubber, Sink sink)
+  public static ReadResult read(Disk disk, Path path, Scrubber scrubber, Sink sink)
       throws IOException, StoreException {
     return read(disk, path, Journal.firstBatchOf(path), scrubber, sink);
   }
 
   /** Reads a segment whose first batch cannot be derived from its file name. */
-  public static End read(Disk disk, Path path, long firstBatch, Scrubber scrubber, Sink sink)
+  public static ReadResult read(Disk disk, Path path, long firstBatch, Scrubber scrubber, Sink sink)
       throws IOException, StoreException {
     return new SegmentReader(path, firstBatch, disk.read(path), scrubber).read(sink);
   }
@@ -62,14 +63,15 @@ public final class SegmentReader {
    * For repair: passes every intact record to the sink, even after damaged ones.
    *
    * @param firstBatch the number of the segment's first batch
-   * @param following the first batch of the next segment, {@link Long#MAX_VALUE} if there is none
+   * @param nextSegmentBatch the first batch of the next segment, {@link Long#MAX_VALUE} if there is
+   *     none
    * @return whether part of the segment could not be read
    */
-  public static boolean readAround(
-      Disk disk, Path path, long firstBatch, long following, Scrubber scrubber, Sink sink)
+  public static boolean readSkippingDamage(
+      Disk disk, Path path, long firstBatch, long nextSegmentBatch, Scrubber scrubber, Sink sink)
       throws IOException, StoreException {
     SegmentReader reader = new SegmentReader(path, firstBatch, disk.read(path), scrubber);
-    End end = reader.read(sink);
+    ReadResult end = reader.read(sink);
     boolean holes = end.offset() == 0;
     long next = end.nextBatch();
     for (int at = SegmentFormat.nextRecord(reader.segment, end.offset(), next);
@@ -82,10 +84,10 @@ public final class SegmentReader {
       at += SegmentFormat.RECORD_HEADER_BYTES + payload.length;
       next = batch + 1;
     }
-    return holes || (following != Long.MAX_VALUE && next < following);
+    return holes || (nextSegmentBatch != Long.MAX_VALUE && next < nextSegmentBatch);
   }
 
-  private End read(Sink sink) throws IOException, StoreException {
+  private ReadResult read(Sink sink) throws IOException, StoreException {
     if (!SegmentFormat.isHeader(segment, firstBatch)) {
       int corrected = SegmentFormat.correctHeader(segment, firstBatch);
       if (corrected < 0) {
@@ -113,7 +115,7 @@ public final class SegmentReader {
     }
     byte[] before = Arrays.copyOfRange(segment, at, segment.length);
     int corrected = SegmentFormat.correctRecord(segment, at, batch);
-    if (corrected >= 0 && sink.readable(payload(at, batch))) {
+    if (corrected >= 0 && sink.isDecodable(payload(at, batch))) {
       scrubber.overwrite(path, corrected, segment[corrected]);
       return true;
     }
@@ -136,10 +138,10 @@ public final class SegmentReader {
     return last;
   }
 
-  private End end(long nextBatch, int offset) {
+  private ReadResult end(long nextBatch, int offset) {
     int last = endOfData(offset);
     long later = last == offset ? 0 : SegmentFormat.laterBatch(segment, offset, nextBatch);
     long before = offset == 0 ? 0 : SegmentFormat.arrivalsBefore(segment);
-    return new End(nextBatch, offset, last - offset, later, before);
+    return new ReadResult(nextBatch, offset, last - offset, later, before);
   }
 }

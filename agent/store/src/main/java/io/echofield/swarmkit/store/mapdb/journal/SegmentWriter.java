@@ -21,16 +21,16 @@ final class SegmentWriter implements AutoCloseable {
   private final DiskFile file;
   private int allocationBytes;
   private long position;
-  private long allocated;
+  private long allocatedBytes;
 
   /** Whether a torn write may have left data after the last complete record. */
-  private boolean torn;
+  private boolean hasTornWrite;
 
   private SegmentWriter(DiskFile file, int allocationBytes, long position) {
     this.file = file;
     this.allocationBytes = allocationBytes;
     this.position = position;
-    this.allocated = position;
+    this.allocatedBytes = position;
   }
 
   /**
@@ -65,10 +65,10 @@ final class SegmentWriter implements AutoCloseable {
       throws IOException {
     SegmentWriter writer = new SegmentWriter(disk.openToWrite(path), allocationBytes, position);
     try {
-      writer.cut();
+      writer.truncate();
       return writer;
     } catch (NoSpaceException e) {
-      writer.torn = true;
+      writer.hasTornWrite = true;
       return writer;
     } catch (IOException e) {
       writer.file.close();
@@ -83,33 +83,33 @@ final class SegmentWriter implements AutoCloseable {
 
   /** Allocates space for this many more bytes; a failure leaves the segment unchanged. */
   void reserve(int bytes) throws IOException {
-    if (torn) {
-      cut();
+    if (hasTornWrite) {
+      truncate();
     }
     long need = position + bytes;
-    if (need <= allocated) {
+    if (need <= allocatedBytes) {
       return;
     }
     long target = (need + allocationBytes - 1) / allocationBytes * allocationBytes;
     try {
-      for (long at = allocated; at < target; at += ZEROS.length) {
+      for (long at = allocatedBytes; at < target; at += ZEROS.length) {
         file.write(at, ZEROS, 0, (int) Math.min(ZEROS.length, target - at));
       }
-      allocated = target;
+      allocatedBytes = target;
     } catch (IOException e) {
-      file.setLength(allocated);
+      file.setLength(allocatedBytes);
       throw e;
     }
   }
 
   /**
    * Writes into reserved space and makes it durable. After a failure the segment's end is undefined
-   * until {@link #cut} succeeds.
+   * until {@link #truncate} succeeds.
    *
    * @throws NoSpaceException if a copy-on-write file system is full despite the reservation
    */
   void append(byte[] record) throws IOException {
-    torn = true;
+    hasTornWrite = true;
     try {
       file.write(position, record, 0, record.length);
     } catch (NoSpaceException e) {
@@ -118,22 +118,22 @@ final class SegmentWriter implements AutoCloseable {
     }
     file.force();
     position += record.length;
-    torn = false;
+    hasTornWrite = false;
   }
 
   /** Durably truncates the file after the last complete record. */
-  void cut() throws IOException {
-    shorten();
-    allocated = position;
+  void truncate() throws IOException {
+    trimToPosition();
+    allocatedBytes = position;
     file.force();
-    torn = false;
+    hasTornWrite = false;
   }
 
   /** Frees the preallocated space and closes the file. */
   @Override
   public void close() throws IOException {
     try {
-      shorten();
+      trimToPosition();
     } catch (NoSpaceException e) {
       // The zeros can stay: readers stop there.
     } finally {
@@ -141,7 +141,7 @@ final class SegmentWriter implements AutoCloseable {
     }
   }
 
-  private void shorten() throws IOException {
+  private void trimToPosition() throws IOException {
     // On btrfs, setLength needs space even if the length does not change.
     if (file.length() != position) {
       file.setLength(position);

@@ -22,24 +22,24 @@ import java.util.regex.Pattern;
  * released.
  */
 public final class FormatFile {
-  static final int FIRST = 2;
+  static final int FIRST_VERSION = 2;
 
   /**
    * The format version from which the roster may have no live list; see {@link
    * RosterEntries#LIVE_LIST_MAX}.
    */
-  static final int LONG_ROSTER = 3;
+  static final int LONG_ROSTER_VERSION = 3;
 
   /** The format version from which log states may count entries that a floor has removed. */
-  static final int FLOOR = 4;
+  static final int FLOOR_VERSION = 4;
 
-  public static final int NEWEST = 4;
+  public static final int NEWEST_VERSION = 4;
   private static final Pattern LINE = Pattern.compile("echofield-store ([0-9]{1,6})\n(?s:.*)");
 
   private FormatFile() {}
 
   /** Whether the folder has a format file; a new folder has none. */
-  public static boolean isSet(StoreFolder folder) {
+  public static boolean exists(StoreFolder folder) {
     return folder.disk().exists(folder.format());
   }
 
@@ -49,7 +49,7 @@ public final class FormatFile {
 
   static String text(int version) {
     String line = "echofield-store " + version + "\n";
-    return line + CheckedText.line(line);
+    return line + CheckedText.checksumLine(line);
   }
 
   /** Whether the format file is intact, whatever its version. */
@@ -59,8 +59,8 @@ public final class FormatFile {
 
   private static Optional<String> text(StoreFolder folder, Scrubber scrubber) throws IOException {
     // Version 1 had no second line.
-    return scrubber.text(
-        folder.format(), t -> CheckedText.isWhole(t) || t.equals("echofield-store 1\n"));
+    return scrubber.readText(
+        folder.format(), t -> CheckedText.isIntact(t) || t.equals("echofield-store 1\n"));
   }
 
   /**
@@ -78,15 +78,15 @@ public final class FormatFile {
           folder.format(), 0, "it does not state the version of the folder's layout");
     }
     int found = Integer.parseInt(line.group(1));
-    if (found > NEWEST) {
+    if (found > NEWEST_VERSION) {
       throw new StoreException(
           StoreException.Reason.TOO_NEW,
           Texts.format(
               "the data folder %s has format %d but this release supports formats up to %d:"
                   + " use a newer one",
-              folder.root(), found, NEWEST));
+              folder.root(), found, NEWEST_VERSION));
     }
-    if (found < FIRST) {
+    if (found < FIRST_VERSION) {
       throw new StoreException(
           StoreException.Reason.DAMAGED,
           Texts.format(

@@ -23,61 +23,62 @@ import java.util.TreeSet;
  * {@link LocalisedFileNames}). {@link Salvage} adds their entries to the ledger. Not thread-safe.
  */
 public final class LaterJournals {
-  static final String ENDING = ".later";
+  static final String SUFFIX = ".later";
 
-  private static final String MERGED = ".merged-";
+  private static final String MERGED_MARKER = ".merged-";
 
   /**
    * The counters carried over from the newest session. Without them the node would mistake its
    * folder for an old copy.
    */
-  private static final Set<Name> CONTINUED =
+  private static final Set<Name> CARRIED_COUNTERS =
       Set.of(
           Name.SESSION, Name.NONCE, Name.NONCE_BEFORE, Name.HYBRID_TIME, Name.EPOCH, Name.OWN_SEQ);
 
   private final StoreFolder folder;
   private final List<NumberedFile> files;
   private final Set<Long> sessions = new TreeSet<>();
-  private Map<Name, Write> newest = Map.of();
+  private Map<Name, Write> newestCounters = Map.of();
 
   /** First batch of the segment in which the newest session began. */
-  private long newestFirst;
+  private long newestSessionFirstBatch;
 
   private LaterJournals(StoreFolder folder, List<NumberedFile> files) {
     this.folder = folder;
     this.files = files;
   }
 
-  static void setAside(StoreFolder folder, NumberedFile file) throws IOException {
-    file.rename(folder, StoreFolder.name(file.path()) + ENDING);
+  static void markForMerge(StoreFolder folder, NumberedFile file) throws IOException {
+    file.rename(folder, StoreFolder.name(file.path()) + SUFFIX);
   }
 
   /** Returns the journals, empty if there are none. */
-  public static Optional<LaterJournals> in(StoreFolder folder, EntryCodec entries)
+  public static Optional<LaterJournals> find(StoreFolder folder, EntryCodec entryCodec)
       throws IOException, StoreException {
-    List<NumberedFile> files = NumberedFile.later(folder);
+    List<NumberedFile> files = NumberedFile.listLaterJournals(folder);
     if (files.isEmpty()) {
       return Optional.empty();
     }
     LaterJournals journals = new LaterJournals(folder, files);
     for (NumberedFile file : files) {
       if (file.isSegment()) {
-        journals.read(file, new WriteWire(entries));
+        journals.read(file, new WriteWire(entryCodec));
       }
     }
     return Optional.of(journals);
   }
 
-  private void read(NumberedFile segment, WriteWire batches) throws IOException, StoreException {
-    Map<Name, Write> numbers = new EnumMap<>(Name.class);
+  private void read(NumberedFile segment, WriteWire batchCodec) throws IOException, StoreException {
+    Map<Name, Write> counters = new EnumMap<>(Name.class);
     long[] session = {0};
-    SegmentReader.End unused =
+    SegmentReader.ReadResult unused =
         segment.read(
             folder,
-            batches,
+            batchCodec,
             write -> {
-              if (write instanceof Write.Counter counter && CONTINUED.contains(counter.name())) {
-                numbers.put(counter.name(), counter);
+              if (write instanceof Write.Counter counter
+                  && CARRIED_COUNTERS.contains(counter.name())) {
+                counters.put(counter.name(), counter);
                 if (counter.name() == Name.SESSION) {
                   session[0] = counter.value();
                   sessions.add(counter.value());
@@ -85,8 +86,8 @@ public final class LaterJournals {
               }
             });
     if (session[0] > 0 && sessions.stream().noneMatch(other -> other > session[0])) {
-      newest = numbers;
-      newestFirst = segment.first();
+      newestCounters = counters;
+      newestSessionFirstBatch = segment.firstBatch();
     }
   }
 
@@ -96,13 +97,14 @@ public final class LaterJournals {
    *
    * @param session the last session number in the ledger
    */
-  public List<Write> numbers(long session) {
+  public List<Write> countersToRestore(long session) {
     boolean newer = sessions.stream().anyMatch(each -> each > session);
     // If a later segment exists, these counters could make the node reuse sequence numbers.
-    boolean upToItsEnd =
-        files.stream().noneMatch(file -> file.isSegment() && file.first() > newestFirst);
-    return newer && upToItsEnd && newest.keySet().containsAll(CONTINUED)
-        ? new ArrayList<>(newest.values())
+    boolean isLastSegment =
+        files.stream()
+            .noneMatch(file -> file.isSegment() && file.firstBatch() > newestSessionFirstBatch);
+    return newer && isLastSegment && newestCounters.keySet().containsAll(CARRIED_COUNTERS)
+        ? new ArrayList<>(newestCounters.values())
         : List.of();
   }
 
@@ -111,7 +113,7 @@ public final class LaterJournals {
    *
    * @param session the last session number in the ledger
    */
-  public Optional<String> lost(long session) {
+  public Optional<String> lossWarning(long session) {
     long later = sessions.stream().filter(each -> each > session).count();
     long last = sessions.stream().mapToLong(each -> each).max().orElse(session);
     long lost = last - session - later;
@@ -125,10 +127,10 @@ public final class LaterJournals {
 
   /** Renames the files when all their entries are in the ledger. Nothing reads them any more. */
   public void close() throws IOException {
-    String ending = RunChain.ending().replace(RunFiles.QUARANTINED, MERGED);
+    String ending = RunChain.quarantineSuffix().replace(RunFiles.QUARANTINE_MARKER, MERGED_MARKER);
     for (NumberedFile file : files) {
-      file.rename(folder, StoreFolder.name(file.path()).replace(ENDING, ending));
+      file.rename(folder, StoreFolder.name(file.path()).replace(SUFFIX, ending));
     }
-    folder.forceParts();
+    folder.forceSubfolders();
   }
 }

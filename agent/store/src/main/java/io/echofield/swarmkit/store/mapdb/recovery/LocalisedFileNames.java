@@ -30,83 +30,83 @@ public final class LocalisedFileNames {
   private static final Logger LOG = LoggerFactory.getLogger(LocalisedFileNames.class);
 
   private final StoreFolder folder;
-  private final WriteWire batches;
-  private final List<NumberedFile> all;
-  private final Set<NumberedFile> kept = new LinkedHashSet<>();
+  private final WriteWire batchCodec;
+  private final List<NumberedFile> allFiles;
+  private final Set<NumberedFile> originalFiles = new LinkedHashSet<>();
 
-  private LocalisedFileNames(StoreFolder folder, EntryCodec entries) throws IOException {
+  private LocalisedFileNames(StoreFolder folder, EntryCodec entryCodec) throws IOException {
     this.folder = folder;
-    this.batches = new WriteWire(entries);
-    this.all = NumberedFile.in(folder);
+    this.batchCodec = new WriteWire(entryCodec);
+    this.allFiles = NumberedFile.list(folder);
   }
 
   /** Whether any store file has non-ASCII digits in its name. */
-  public static boolean areIn(StoreFolder folder) throws IOException {
-    return NumberedFile.in(folder).stream().anyMatch(NumberedFile::hasOtherDigits);
+  public static boolean existIn(StoreFolder folder) throws IOException {
+    return NumberedFile.list(folder).stream().anyMatch(NumberedFile::hasNonAsciiDigits);
   }
 
   /** Corrects the names, if any is wrong; an interrupted call is completed by the next one. */
-  public static void correct(StoreFolder folder, EntryCodec entries)
+  public static void correct(StoreFolder folder, EntryCodec entryCodec)
       throws IOException, StoreException {
-    if (areIn(folder)) {
-      new LocalisedFileNames(folder, entries).correct();
+    if (existIn(folder)) {
+      new LocalisedFileNames(folder, entryCodec).correct();
       LOG.info("store folder={} names=corrected", folder.root());
     }
   }
 
   private void correct() throws IOException, StoreException {
-    long next = keepRuns();
+    long nextBatch = keepRuns();
     // The journal begins a new segment when it begins a run, so one follows the last run exactly.
     chains().stream()
-        .filter(chain -> chain.files().stream().anyMatch(file -> file.first() == next))
-        .max(Comparator.comparingLong(Chain::next))
-        .ifPresent(chain -> kept.addAll(chain.files()));
+        .filter(chain -> chain.files().stream().anyMatch(file -> file.firstBatch() == nextBatch))
+        .max(Comparator.comparingLong(Chain::nextBatch))
+        .ifPresent(chain -> originalFiles.addAll(chain.files()));
     // Move the other files first: they may occupy the original journal's names, and that journal
     // must be found again after an interruption.
-    for (NumberedFile file : all) {
-      if (!kept.contains(file)) {
-        LaterJournals.setAside(folder, file);
+    for (NumberedFile file : allFiles) {
+      if (!originalFiles.contains(file)) {
+        LaterJournals.markForMerge(folder, file);
       }
     }
-    folder.forceParts();
-    for (NumberedFile file : kept) {
-      if (file.hasOtherDigits()) {
-        file.rename(folder, file.plainName());
+    folder.forceSubfolders();
+    for (NumberedFile file : originalFiles) {
+      if (file.hasNonAsciiDigits()) {
+        file.rename(folder, file.asciiName());
       }
     }
-    folder.forceParts();
+    folder.forceSubfolders();
   }
 
   /**
    * Keeps the runs that follow each other from the first batch on; returns the batch after them.
    */
   private long keepRuns() {
-    long next = 1;
-    Optional<NumberedFile> run = longestRun(next);
+    long nextBatch = 1;
+    Optional<NumberedFile> run = longestRun(nextBatch);
     while (run.isPresent()) {
       NumberedFile data = run.get();
-      kept.add(data);
-      sealOf(data).ifPresent(kept::add);
-      next = data.last() + 1;
-      run = longestRun(next);
+      originalFiles.add(data);
+      sealOf(data).ifPresent(originalFiles::add);
+      nextBatch = data.lastBatch() + 1;
+      run = longestRun(nextBatch);
     }
-    return next;
+    return nextBatch;
   }
 
   private Optional<NumberedFile> longestRun(long first) {
-    return all.stream()
-        .filter(file -> file.kind() == Kind.DATA && file.first() == first)
+    return allFiles.stream()
+        .filter(file -> file.kind() == Kind.DATA && file.firstBatch() == first)
         .filter(file -> !beginsLaterJournal(file))
-        .max(Comparator.comparingLong(NumberedFile::last));
+        .max(Comparator.comparingLong(NumberedFile::lastBatch));
   }
 
   /**
    * Whether a run is the empty placeholder for batch 1, written by a start that found no journal.
    */
   private boolean beginsLaterJournal(NumberedFile run) {
-    return run.last() == 1
-        && all.stream()
-            .anyMatch(file -> file.first() == 1 && (file.isSegment() || file.last() > 1));
+    return run.lastBatch() == 1
+        && allFiles.stream()
+            .anyMatch(file -> file.firstBatch() == 1 && (file.isSegment() || file.lastBatch() > 1));
   }
 
   /**
@@ -114,22 +114,23 @@ public final class LocalisedFileNames {
    * an interrupted rename.
    */
   private Optional<NumberedFile> sealOf(NumberedFile run) {
-    return all.stream()
+    return allFiles.stream()
         .filter(file -> file.kind() == Kind.SEAL)
-        .filter(seal -> seal.first() == run.first() && seal.last() == run.last())
-        .max(Comparator.comparing(seal -> seal.hasOtherDigits() == run.hasOtherDigits()));
+        .filter(
+            seal -> seal.firstBatch() == run.firstBatch() && seal.lastBatch() == run.lastBatch())
+        .max(Comparator.comparing(seal -> seal.hasNonAsciiDigits() == run.hasNonAsciiDigits()));
   }
 
   /**
    * A sequence of consecutive journal segments.
    *
-   * @param next the batch after them
+   * @param nextBatch the batch after them
    * @param arrivals the last arrival number in them; -1 if damage hides it
    */
-  private record Chain(List<NumberedFile> files, long next, long arrivals) {
-    boolean continuesWith(NumberedFile segment, SegmentReader.End end) {
-      return next == segment.first()
-          && files.get(files.size() - 1).first() < segment.first()
+  private record Chain(List<NumberedFile> files, long nextBatch, long arrivals) {
+    boolean continuesWith(NumberedFile segment, SegmentReader.ReadResult end) {
+      return nextBatch == segment.firstBatch()
+          && files.get(files.size() - 1).firstBatch() < segment.firstBatch()
           && (arrivals == -1 || end.offset() == 0 || arrivals == end.arrivalsBefore());
     }
   }
@@ -137,17 +138,17 @@ public final class LocalisedFileNames {
   /** Groups the segments into journals, in which batch and arrival numbers are consecutive. */
   private List<Chain> chains() throws IOException, StoreException {
     List<NumberedFile> segments =
-        all.stream()
+        allFiles.stream()
             .filter(file -> file.isSegment())
-            .sorted(Comparator.comparingLong(NumberedFile::first))
+            .sorted(Comparator.comparingLong(NumberedFile::firstBatch))
             .toList();
     List<Chain> chains = new ArrayList<>();
     for (NumberedFile segment : segments) {
       long[] arrivals = {0};
-      SegmentReader.End end =
+      SegmentReader.ReadResult end =
           segment.read(
               folder,
-              batches,
+              batchCodec,
               write -> {
                 if (write instanceof Write.Append append) {
                   arrivals[0] = append.stored().arrival();

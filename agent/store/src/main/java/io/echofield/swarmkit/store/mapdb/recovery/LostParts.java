@@ -59,16 +59,16 @@ public final class LostParts {
    *
    * @param restored the store's current state
    */
-  public static void settle(Tables tables, Restored restored, Committer committer)
+  public static void repair(Tables tables, Restored restored, Committer committer)
       throws StoreException {
     LostParts parts = new LostParts(tables, restored, committer);
-    parts.forgetPlace();
-    parts.logs();
-    parts.live();
+    parts.resetEpochAndCursors();
+    parts.rebuildLogStates();
+    parts.rebuildLiveLists();
     parts.flush();
   }
 
-  private void forgetPlace() throws StoreException {
+  private void resetEpochAndCursors() throws StoreException {
     write(new Write.Counter(Write.Counter.Name.EPOCH, 0));
     write(new Write.Counter(Write.Counter.Name.OWN_SEQ, 0));
     for (LinkName link : restored.cursors().keySet()) {
@@ -76,7 +76,7 @@ public final class LostParts {
     }
   }
 
-  private void logs() throws StoreException {
+  private void rebuildLogStates() throws StoreException {
     SortedMap<LogId, LogState> counted = new TreeMap<>();
     Floor floor = restored.floor().floor();
     floor.marks().keySet().forEach(log -> counted.put(log, floor.state(log)));
@@ -109,7 +109,7 @@ public final class LostParts {
   }
 
   /** Selects the live entries of each task from its whole history. */
-  private void live() throws StoreException {
+  private void rebuildLiveLists() throws StoreException {
     RosterEntries roster = RosterEntries.of(tables::history);
     long count = roster.digest().count();
     IdSum sum = roster.digest().sum();
@@ -133,7 +133,7 @@ public final class LostParts {
       }
       page = tasksWithHistory(Optional.of(page.get(page.size() - 1)));
     }
-    withoutHistory();
+    clearOrphanedLiveLists();
     write(new Write.Digest(new LiveDigest(count, sum)));
   }
 
@@ -143,23 +143,23 @@ public final class LostParts {
    * nodes.
    */
   private static boolean mayBeDue(List<StoredEntry> live) {
-    boolean bound = false;
+    boolean targeted = false;
     boolean done = false;
     boolean reopened = false;
     for (StoredEntry stored : live) {
       Body body = stored.entry().body();
-      bound |= body instanceof Body.Create create && create.target().isPresent();
+      targeted |= body instanceof Body.Create create && create.target().isPresent();
       done |= body instanceof Body.Life life && life.phase() == Phase.DONE;
       reopened |= body instanceof Body.Reopen;
     }
-    return bound && (!done || reopened);
+    return targeted && (!done || reopened);
   }
 
   private List<TaskKey> tasksWithHistory(Optional<TaskKey> after) {
     List<TaskKey> tasks = new ArrayList<>();
-    byte[] table = CellKeys.first(CellKeys.HISTORY);
+    byte[] table = CellKeys.tableStart(CellKeys.HISTORY);
     byte[] from = after.map(task -> CellKeys.history(task, CellKeys.ARRIVAL_MAX)).orElse(table);
-    Iterator<Cell> keys = tables.cells().from(from, false, table);
+    Iterator<Cell> keys = tables.cells().iteratorFrom(from, false, table);
     while (keys.hasNext()) {
       TaskKey task = CellKeys.task(keys.next().key());
       if (tasks.isEmpty() || !tasks.get(tasks.size() - 1).equals(task)) {
@@ -173,7 +173,7 @@ public final class LostParts {
   }
 
   /** Clears the live lists of tasks without entries. */
-  private void withoutHistory() throws StoreException {
+  private void clearOrphanedLiveLists() throws StoreException {
     List<TaskKey> empty = new ArrayList<>();
     Iterator<Cell> lists = tables.cells().table(CellKeys.LIVE);
     while (lists.hasNext()) {

@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 /**
  * A journal or run file, whose name may contain non-ASCII digits.
  *
- * @param first the first batch in it
- * @param last the last batch in a run; of a segment, the same as {@code first}
- * @param plainName the name with ASCII digits and without the suffix {@code .later}
+ * @param firstBatch the first batch in it
+ * @param lastBatch the last batch in a run; of a segment, the same as {@code firstBatch}
+ * @param asciiName the name with ASCII digits and without the suffix {@code .later}
  */
-record NumberedFile(Path path, long first, long last, Kind kind, String plainName) {
+record NumberedFile(Path path, long firstBatch, long lastBatch, Kind kind, String asciiName) {
   private static final Pattern NAME =
       Pattern.compile("(\\p{Nd}{20})(?:-(\\p{Nd}{20}))?(\\.(?:log|db|seal))(?:\\.later)?");
 
@@ -34,16 +34,16 @@ record NumberedFile(Path path, long first, long last, Kind kind, String plainNam
   }
 
   /** Returns the files of a store's journal and runs, in the order of their names. */
-  static List<NumberedFile> in(StoreFolder folder) throws IOException {
-    return in(folder, file -> !file.isLater());
+  static List<NumberedFile> list(StoreFolder folder) throws IOException {
+    return list(folder, file -> !file.isOfLaterJournal());
   }
 
   /** Returns the files that belong to {@link LaterJournals}. */
-  static List<NumberedFile> later(StoreFolder folder) throws IOException {
-    return in(folder, NumberedFile::isLater);
+  static List<NumberedFile> listLaterJournals(StoreFolder folder) throws IOException {
+    return list(folder, NumberedFile::isOfLaterJournal);
   }
 
-  private static List<NumberedFile> in(StoreFolder folder, Predicate<NumberedFile> wanted)
+  private static List<NumberedFile> list(StoreFolder folder, Predicate<NumberedFile> wanted)
       throws IOException {
     return Stream.concat(
             folder.disk().list(folder.journal(), "").stream(),
@@ -59,19 +59,23 @@ record NumberedFile(Path path, long first, long last, Kind kind, String plainNam
       return Optional.empty();
     }
     boolean segment = name.group(2) == null;
-    String first = plain(name.group(1));
-    String last = segment ? first : plain(name.group(2));
+    String firstBatch = toAsciiDigits(name.group(1));
+    String lastBatch = segment ? firstBatch : toAsciiDigits(name.group(2));
     Kind kind = Kind.SEGMENT;
     if (!segment) {
       kind = name.group(3).equals(".db") ? Kind.DATA : Kind.SEAL;
     }
-    String numbers = segment ? first : first + "-" + last;
+    String numbers = segment ? firstBatch : firstBatch + "-" + lastBatch;
     return Optional.of(
         new NumberedFile(
-            path, Long.parseLong(first), Long.parseLong(last), kind, numbers + name.group(3)));
+            path,
+            Long.parseLong(firstBatch),
+            Long.parseLong(lastBatch),
+            kind,
+            numbers + name.group(3)));
   }
 
-  private static String plain(String digits) {
+  private static String toAsciiDigits(String digits) {
     StringBuilder plain = new StringBuilder();
     digits.codePoints().forEach(digit -> plain.append(Character.digit(digit, 10)));
     return plain.toString();
@@ -81,23 +85,23 @@ record NumberedFile(Path path, long first, long last, Kind kind, String plainNam
     return kind == Kind.SEGMENT;
   }
 
-  private boolean isLater() {
-    return StoreFolder.name(path).endsWith(LaterJournals.ENDING);
+  private boolean isOfLaterJournal() {
+    return StoreFolder.name(path).endsWith(LaterJournals.SUFFIX);
   }
 
-  boolean hasOtherDigits() {
-    return !StoreFolder.name(path).startsWith(plainName);
+  boolean hasNonAsciiDigits() {
+    return !StoreFolder.name(path).startsWith(asciiName);
   }
 
   /** Passes the writes of a segment to the sink, up to the first damage; changes nothing. */
-  SegmentReader.End read(StoreFolder folder, WriteWire batches, Consumer<Write> sink)
+  SegmentReader.ReadResult read(StoreFolder folder, WriteWire batchCodec, Consumer<Write> sink)
       throws IOException, StoreException {
     return SegmentReader.read(
         folder.disk(),
         path,
-        first,
+        firstBatch,
         new Scrubber(folder.disk(), false, flipped -> {}),
-        (number, payload) -> Salvage.writes(batches, payload).forEach(sink));
+        (number, payload) -> Salvage.decodeWrites(batchCodec, payload).forEach(sink));
   }
 
   /** Renames the file within its folder; durable after the folder was forced. */

@@ -22,7 +22,7 @@ public final class ReadableFrom implements Write.Visitor<Integer> {
 
   @Override
   public Integer append(Write.Append append) {
-    return FormatFile.FIRST;
+    return FormatFile.FIRST_VERSION;
   }
 
   /**
@@ -31,42 +31,42 @@ public final class ReadableFrom implements Write.Visitor<Integer> {
   @Override
   public Integer live(Write.Live live) {
     boolean unlisted = live.task().equals(TaskKey.ROSTER) && live.entries().isEmpty();
-    return unlisted ? FormatFile.LONG_ROSTER : FormatFile.FIRST;
+    return unlisted ? FormatFile.LONG_ROSTER_VERSION : FormatFile.FIRST_VERSION;
   }
 
   @Override
   public Integer log(Write.Log log) {
-    return FormatFile.FIRST;
+    return FormatFile.FIRST_VERSION;
   }
 
   @Override
   public Integer digest(Write.Digest digest) {
-    return FormatFile.FIRST;
+    return FormatFile.FIRST_VERSION;
   }
 
   @Override
   public Integer due(Write.Due due) {
-    return FormatFile.FIRST;
+    return FormatFile.FIRST_VERSION;
   }
 
   @Override
   public Integer cursor(Write.Cursor cursor) {
-    return FormatFile.FIRST;
+    return FormatFile.FIRST_VERSION;
   }
 
   @Override
   public Integer putPeer(Write.PutPeer putPeer) {
-    return FormatFile.FIRST;
+    return FormatFile.FIRST_VERSION;
   }
 
   @Override
   public Integer forgetPeer(Write.ForgetPeer forgetPeer) {
-    return FormatFile.FIRST;
+    return FormatFile.FIRST_VERSION;
   }
 
   @Override
   public Integer counter(Write.Counter counter) {
-    return FormatFile.FIRST;
+    return FormatFile.FIRST_VERSION;
   }
 
   /**
@@ -75,16 +75,16 @@ public final class ReadableFrom implements Write.Visitor<Integer> {
    */
   @Override
   public Integer healing(Write.Healing healing) {
-    return FormatFile.FIRST;
+    return FormatFile.FIRST_VERSION;
   }
 
   @Override
   public Integer putFloor(Write.PutFloor putFloor) {
-    return FormatFile.FLOOR;
+    return FormatFile.FLOOR_VERSION;
   }
 
   @Override
   public Integer remove(Write.Remove remove) {
-    return FormatFile.FLOOR;
+    return FormatFile.FLOOR_VERSION;
   }
 }

@@ -24,44 +24,47 @@ import java.util.stream.Collectors;
 public final class Recovery {
   private final StoreFolder folder;
   private final StoreSettings settings;
-  private final EntryCodec entries;
-  private final WriteWire batches;
-  private final Consumer<String> notices;
+  private final EntryCodec entryCodec;
+  private final WriteWire batchCodec;
+  private final Consumer<String> warnings;
   private final Scrubber scrubber;
   private final RunChain chain;
 
   public Recovery(
-      StoreFolder folder, StoreSettings settings, EntryCodec entries, Consumer<String> notices) {
+      StoreFolder folder,
+      StoreSettings settings,
+      EntryCodec entryCodec,
+      Consumer<String> warnings) {
     this.folder = folder;
     this.settings = settings;
-    this.entries = entries;
-    this.batches = new WriteWire(entries);
-    this.notices = notices;
-    this.scrubber = new Scrubber(folder.disk(), true, notices);
-    this.chain = new RunChain(folder, entries, scrubber, notices);
+    this.entryCodec = entryCodec;
+    this.batchCodec = new WriteWire(entryCodec);
+    this.warnings = warnings;
+    this.scrubber = new Scrubber(folder.disk(), true, warnings);
+    this.chain = new RunChain(folder, entryCodec, scrubber, warnings);
   }
 
   /** A ledger and the journal that continues it. */
-  public static final class Recovered {
+  public static final class RecoveredLedger {
     private final int format;
     private final Tables tables;
     private final Journal journal;
-    private final long flushed;
+    private final long lastFlushedBatch;
     private final List<BatchRange> holes;
 
     /**
      * Creates an instance.
      *
      * @param format the folder's format version
-     * @param flushed the last batch that is in a run, or missing
+     * @param lastFlushedBatch the last batch that is in a run, or missing
      * @param holes the missing batch ranges, for which the ledger has not been repaired yet
      */
-    public Recovered(
-        int format, Tables tables, Journal journal, long flushed, List<BatchRange> holes) {
+    public RecoveredLedger(
+        int format, Tables tables, Journal journal, long lastFlushedBatch, List<BatchRange> holes) {
       this.format = format;
       this.tables = tables;
       this.journal = journal;
-      this.flushed = flushed;
+      this.lastFlushedBatch = lastFlushedBatch;
       this.holes = holes;
     }
 
@@ -77,8 +80,8 @@ public final class Recovery {
       return journal;
     }
 
-    public long flushed() {
-      return flushed;
+    public long lastFlushedBatch() {
+      return lastFlushedBatch;
     }
 
     public List<BatchRange> holes() {
@@ -86,28 +89,29 @@ public final class Recovery {
     }
   }
 
-  public Recovered recover() throws IOException, StoreException {
-    boolean begun = FormatFile.isSet(folder);
-    int format = begun ? FormatFile.check(folder, scrubber) : FormatFile.FIRST;
-    LocalisedFileNames.correct(folder, entries);
+  public RecoveredLedger recover() throws IOException, StoreException {
+    boolean initialised = FormatFile.exists(folder);
+    int format = initialised ? FormatFile.check(folder, scrubber) : FormatFile.FIRST_VERSION;
+    LocalisedFileNames.correct(folder, entryCodec);
     try {
       chain.build();
-      holeBeforeJournal(begun);
+      findHoleBeforeJournal(initialised);
       chain.clearUnsealed();
-      Tables tables = new Tables(new LayeredCells(new Memtable(), chain.runs()), entries);
-      long flushed = chain.next() - 1;
+      Tables tables = new Tables(new LayeredCells(new Memtable(), chain.runs()), entryCodec);
+      long lastFlushedBatch = chain.nextBatch() - 1;
       Journal journal =
           Journal.open(
               folder,
               settings,
-              flushed,
-              new Replay(folder, batches, tables, chain.mistakes()),
+              lastFlushedBatch,
+              new Replay(folder, batchCodec, tables, chain.invalidWritePolicy()),
               tables::lastArrival,
-              notices);
-      if (!begun) {
+              warnings);
+      if (!initialised) {
         FormatFile.set(folder, format);
       }
-      return new Recovered(format, tables, journal, flushed, List.copyOf(chain.holes()));
+      return new RecoveredLedger(
+          format, tables, journal, lastFlushedBatch, List.copyOf(chain.holes()));
     } catch (IOException | StoreException | RuntimeException | Error e) {
       chain.close();
       throw e;
@@ -118,15 +122,15 @@ public final class Recovery {
    * Finds the batches that are missing between the runs and the journal. If the entire journal is
    * gone, one batch is marked as missing, so that the loss stays known until it is repaired.
    */
-  private void holeBeforeJournal(boolean begun) throws IOException {
+  private void findHoleBeforeJournal(boolean initialised) throws IOException {
     long first = Journal.firstBatch(folder);
-    if (first == 0 && begun) {
-      chain.missingUntil(chain.next() + 1);
-    } else if (first > chain.next()) {
-      chain.missingUntil(first);
+    if (first == 0 && initialised) {
+      chain.markMissingBefore(chain.nextBatch() + 1);
+    } else if (first > chain.nextBatch()) {
+      chain.markMissingBefore(first);
     }
     if (!chain.holes().isEmpty()) {
-      notices.accept(
+      warnings.accept(
           "parts of the ledger in %s are lost (batches %s); peers resend what they have; see echofield ledger repair"
               .formatted(
                   folder.root(),

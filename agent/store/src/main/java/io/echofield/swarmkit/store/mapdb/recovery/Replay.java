@@ -15,22 +15,25 @@ import java.util.List;
 /** Applies batches of the journal to the tables. Not thread-safe. */
 public final class Replay implements SegmentReader.Sink {
   private final StoreFolder folder;
-  private final WriteWire batches;
+  private final WriteWire batchCodec;
   private final Tables tables;
-  private final WriteBatch.Mistakes mistakes;
+  private final WriteBatch.InvalidWritePolicy invalidWritePolicy;
 
   public Replay(
-      StoreFolder folder, WriteWire batches, Tables tables, WriteBatch.Mistakes mistakes) {
+      StoreFolder folder,
+      WriteWire batchCodec,
+      Tables tables,
+      WriteBatch.InvalidWritePolicy invalidWritePolicy) {
     this.folder = folder;
-    this.batches = batches;
+    this.batchCodec = batchCodec;
     this.tables = tables;
-    this.mistakes = mistakes;
+    this.invalidWritePolicy = invalidWritePolicy;
   }
 
   @Override
   public void batch(long number, byte[] payload) throws StoreException {
     try {
-      WriteBatch.of(decode(payload), tables, mistakes).apply(tables, batches);
+      WriteBatch.of(decode(payload), tables, invalidWritePolicy).apply(tables, batchCodec);
     } catch (IllegalStateException e) {
       throw new StoreException(
           StoreException.Reason.DAMAGED,
@@ -43,11 +46,11 @@ public final class Replay implements SegmentReader.Sink {
   }
 
   @Override
-  public boolean readable(byte[] payload) {
-    return batches.decode(Bytes.copyOf(payload)).fold(good -> true, reason -> false);
+  public boolean isDecodable(byte[] payload) {
+    return batchCodec.decode(Bytes.copyOf(payload)).fold(good -> true, reason -> false);
   }
 
   private List<Write> decode(byte[] payload) {
-    return Decoding.orThrow(batches.decode(Bytes.copyOf(payload)), IllegalStateException::new);
+    return Decoding.orThrow(batchCodec.decode(Bytes.copyOf(payload)), IllegalStateException::new);
   }
 }

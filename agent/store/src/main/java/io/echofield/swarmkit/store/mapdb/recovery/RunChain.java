@@ -35,50 +35,51 @@ import java.util.function.Consumer;
  * by the journal. If neither exists any more, its batches are missing: a hole. Not thread-safe.
  */
 public final class RunChain {
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("'" + RunFiles.QUARANTINED + "'yyyyMMdd'T'HHmmss'Z'", Locale.ROOT)
+  private static final DateTimeFormatter QUARANTINE_SUFFIX_FORMAT =
+      DateTimeFormatter.ofPattern(
+              "'" + RunFiles.QUARANTINE_MARKER + "'yyyyMMdd'T'HHmmss'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
   private final StoreFolder folder;
   private final RunFiles files;
-  private final EntryCodec entries;
-  private final WriteWire batches;
+  private final EntryCodec entryCodec;
+  private final WriteWire batchCodec;
   private final Scrubber scrubber;
-  private final Consumer<String> notices;
+  private final Consumer<String> warnings;
 
   private final List<Run> runs = new ArrayList<>();
-  private final List<BatchRange> good = new ArrayList<>();
-  private final List<BatchRange> damaged = new ArrayList<>();
+  private final List<BatchRange> intactRanges = new ArrayList<>();
+  private final List<BatchRange> damagedRanges = new ArrayList<>();
   private final List<BatchRange> holes = new ArrayList<>();
-  private long next = 1;
+  private long nextBatch = 1;
 
   public RunChain(
-      StoreFolder folder, EntryCodec entries, Scrubber scrubber, Consumer<String> notices) {
+      StoreFolder folder, EntryCodec entryCodec, Scrubber scrubber, Consumer<String> warnings) {
     this.folder = folder;
     this.files = new RunFiles(folder);
-    this.entries = entries;
-    this.batches = new WriteWire(entries);
+    this.entryCodec = entryCodec;
+    this.batchCodec = new WriteWire(entryCodec);
     this.scrubber = scrubber;
-    this.notices = notices;
+    this.warnings = warnings;
   }
 
   /** Finds and opens the runs; deletes or quarantines the others. */
   public void build() throws IOException, StoreException {
     files.removeTemporary();
-    List<BatchRange> sealed = files.sealed();
+    List<BatchRange> sealed = files.listSealed();
     boolean more = true;
     while (more) {
-      Optional<BatchRange> following = following(sealed);
+      Optional<BatchRange> following = nextIntactRun(sealed);
       if (following.isPresent()) {
         add(following.get());
       } else {
-        more = bridge(sealed);
+        more = bridgeGap(sealed);
       }
     }
     for (BatchRange span : sealed) {
-      if (damaged.contains(span) && holes.stream().anyMatch(span::covers)) {
-        files.quarantine(span, ending());
-      } else if (!good.contains(span)) {
+      if (damagedRanges.contains(span) && holes.stream().anyMatch(span::covers)) {
+        files.quarantine(span, quarantineSuffix());
+      } else if (!intactRanges.contains(span)) {
         files.remove(span);
       }
     }
@@ -95,14 +96,14 @@ public final class RunChain {
   }
 
   /** The first batch after the runs and holes. */
-  public long next() {
-    return next;
+  public long nextBatch() {
+    return nextBatch;
   }
 
   /** Marks the batches before this one as missing. */
-  public void missingUntil(long batch) {
-    holes.add(new BatchRange(next, batch - 1));
-    next = batch;
+  public void markMissingBefore(long batch) {
+    holes.add(new BatchRange(nextBatch, batch - 1));
+    nextBatch = batch;
   }
 
   /**
@@ -110,9 +111,9 @@ public final class RunChain {
    * run may only have lost its seal.
    */
   void clearUnsealed() throws IOException {
-    for (BatchRange span : files.unsealed()) {
+    for (BatchRange span : files.listUnsealed()) {
       if (holes.stream().anyMatch(span::overlaps)) {
-        files.quarantine(span, ending());
+        files.quarantine(span, quarantineSuffix());
       } else {
         folder.disk().delete(files.data(span));
       }
@@ -120,15 +121,17 @@ public final class RunChain {
   }
 
   /** How to treat writes that refer to missing batches. */
-  public WriteBatch.Mistakes mistakes() {
-    return holes.isEmpty() ? WriteBatch.Mistakes.REFUSE : WriteBatch.Mistakes.LEAVE_OUT;
+  public WriteBatch.InvalidWritePolicy invalidWritePolicy() {
+    return holes.isEmpty()
+        ? WriteBatch.InvalidWritePolicy.REFUSE
+        : WriteBatch.InvalidWritePolicy.SKIP;
   }
 
   /** Adds a run whose checksums were verified. */
   public void add(BatchRange span) throws IOException {
     runs.add(Run.open(files, span));
-    good.add(span);
-    next = span.last() + 1;
+    intactRanges.add(span);
+    nextBatch = span.last() + 1;
   }
 
   public void close() {
@@ -136,20 +139,20 @@ public final class RunChain {
   }
 
   /** Returns the timestamped suffix for a file that is quarantined now. */
-  public static String ending() {
-    return TIME.format(Instant.now());
+  public static String quarantineSuffix() {
+    return QUARANTINE_SUFFIX_FORMAT.format(Instant.now());
   }
 
   /** Returns the longest intact run that starts with the next batch. */
-  private Optional<BatchRange> following(List<BatchRange> sealed) throws IOException {
+  private Optional<BatchRange> nextIntactRun(List<BatchRange> sealed) throws IOException {
     for (BatchRange span : sealed) {
-      if (span.first() == next && !damaged.contains(span)) {
-        Optional<String> fault = scrubber.inRun(files, span);
+      if (span.first() == nextBatch && !damagedRanges.contains(span)) {
+        Optional<String> fault = scrubber.checkRun(files, span);
         if (fault.isEmpty()) {
           return Optional.of(span);
         }
-        damaged.add(span);
-        notices.accept("%s is damaged: %s".formatted(files.data(span), fault.get()));
+        damagedRanges.add(span);
+        warnings.accept("%s is damaged: %s".formatted(files.data(span), fault.get()));
       }
     }
     return Optional.empty();
@@ -160,27 +163,27 @@ public final class RunChain {
    *
    * @return false if there are no later batches
    */
-  private boolean bridge(List<BatchRange> sealed) throws IOException, StoreException {
+  private boolean bridgeGap(List<BatchRange> sealed) throws IOException, StoreException {
     long last = 0;
-    for (BatchRange span : damaged) {
-      if (span.first() <= next) {
+    for (BatchRange span : damagedRanges) {
+      if (span.first() <= nextBatch) {
         last = Math.max(last, span.last());
       }
     }
     for (BatchRange span : sealed) {
-      if (span.first() > next && (last < next || span.first() <= last)) {
+      if (span.first() > nextBatch && (last < nextBatch || span.first() <= last)) {
         last = span.first() - 1;
         break;
       }
     }
-    if (last < next) {
+    if (last < nextBatch) {
       return false;
     }
-    BatchRange missing = new BatchRange(next, last);
+    BatchRange missing = new BatchRange(nextBatch, last);
     if (isInJournal(missing)) {
-      fromJournal(missing);
+      rebuildFromJournal(missing);
     } else {
-      missingUntil(last + 1);
+      markMissingBefore(last + 1);
     }
     return true;
   }
@@ -190,7 +193,7 @@ public final class RunChain {
     for (Path segment : Journal.segments(folder)) {
       long first = Journal.firstBatchOf(segment);
       if (first <= expected && expected <= missing.last()) {
-        SegmentReader.End end =
+        SegmentReader.ReadResult end =
             SegmentReader.read(folder.disk(), segment, scrubber, (number, payload) -> {});
         expected = Math.max(expected, end.nextBatch());
       }
@@ -199,11 +202,11 @@ public final class RunChain {
   }
 
   /** Builds a run from each segment that has some of these batches. */
-  private void fromJournal(BatchRange missing) throws IOException, StoreException {
+  private void rebuildFromJournal(BatchRange missing) throws IOException, StoreException {
     for (Path segment : Journal.segments(folder)) {
-      Tables tables = new Tables(new LayeredCells(new Memtable(), runs), entries);
-      Replay replay = new Replay(folder, batches, tables, mistakes());
-      long first = next;
+      Tables tables = new Tables(new LayeredCells(new Memtable(), runs), entryCodec);
+      Replay replay = new Replay(folder, batchCodec, tables, invalidWritePolicy());
+      long first = nextBatch;
       long[] last = {0};
       SegmentReader.read(
           folder.disk(),
@@ -221,7 +224,7 @@ public final class RunChain {
         add(span);
       }
     }
-    notices.accept(
+    warnings.accept(
         Texts.format(
             "batches %d to %d of the ledger were rebuilt from the journal",
             missing.first(), missing.last()));

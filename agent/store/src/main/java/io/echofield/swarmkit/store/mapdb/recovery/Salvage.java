@@ -43,8 +43,8 @@ public final class Salvage {
 
   private final Tables tables;
   private final LostParts.Committer committer;
-  private final List<StoredEntry> found = new ArrayList<>();
-  private long stored;
+  private final List<StoredEntry> foundEntries = new ArrayList<>();
+  private long storedCount;
 
   private Salvage(Tables tables, LostParts.Committer committer) {
     this.tables = tables;
@@ -52,49 +52,51 @@ public final class Salvage {
   }
 
   /** Returns the number of recovered entries. */
-  public static long from(
+  public static long recoverEntries(
       StoreFolder folder, Tables tables, EntryCodec codec, LostParts.Committer committer)
       throws IOException, StoreException {
     Salvage salvage = new Salvage(tables, committer);
     RunFiles files = new RunFiles(folder);
-    for (Path quarantined : files.quarantined()) {
+    for (Path quarantined : files.listQuarantined()) {
       salvage.read(files.disk(), quarantined, codec);
     }
-    WriteWire batches = new WriteWire(codec);
+    WriteWire batchCodec = new WriteWire(codec);
     for (Path segment : Journal.segments(folder)) {
-      salvage.readSegment(folder.disk(), segment, Journal.firstBatchOf(segment), batches);
+      salvage.readSegment(folder.disk(), segment, Journal.firstBatchOf(segment), batchCodec);
     }
-    for (NumberedFile later : NumberedFile.later(folder)) {
+    for (NumberedFile later : NumberedFile.listLaterJournals(folder)) {
       if (later.isSegment()) {
-        salvage.readSegment(folder.disk(), later.path(), later.first(), batches);
+        salvage.readSegment(folder.disk(), later.path(), later.firstBatch(), batchCodec);
       } else if (later.kind() == NumberedFile.Kind.DATA) {
         salvage.read(folder.disk(), later.path(), codec);
       }
     }
-    return salvage.stored;
+    return salvage.storedCount;
   }
 
   /** Returns the writes of a batch; none if it cannot be decoded. */
-  static List<Write> writes(WriteWire batches, byte[] payload) {
-    return batches.decode(Bytes.copyOf(payload)).fold(writes -> writes, reason -> List.<Write>of());
+  static List<Write> decodeWrites(WriteWire batchCodec, byte[] payload) {
+    return batchCodec
+        .decode(Bytes.copyOf(payload))
+        .fold(writes -> writes, reason -> List.<Write>of());
   }
 
   /** Salvages the entries of a journal segment, which may have some that a run has lost. */
-  private void readSegment(Disk disk, Path segment, long firstBatch, WriteWire batches)
+  private void readSegment(Disk disk, Path segment, long firstBatch, WriteWire batchCodec)
       throws IOException, StoreException {
     boolean unused =
-        SegmentReader.readAround(
+        SegmentReader.readSkippingDamage(
             disk,
             segment,
             firstBatch,
             Long.MAX_VALUE,
             new Scrubber(disk, false, flipped -> {}),
             (number, payload) ->
-                writes(batches, payload)
+                decodeWrites(batchCodec, payload)
                     .forEach(
                         write -> {
                           if (write instanceof Write.Append append) {
-                            found.add(append.stored());
+                            foundEntries.add(append.stored());
                           }
                         }));
     store();
@@ -105,21 +107,22 @@ public final class Salvage {
     byte[] piece = new byte[RunChecksums.PIECE_BYTES + OVERLAP_BYTES];
     try (DiskFile file = disk.openToRead(quarantined)) {
       long bytes = file.length();
-      for (long at = 0; at < bytes; at += RunChecksums.PIECE_BYTES) {
-        int length = (int) Math.min(piece.length, bytes - at);
-        readWhatCanBeRead(file, at, piece, length);
-        int unused = EntryValue.salvage(piece, length, codec, found::add);
+      for (long position = 0; position < bytes; position += RunChecksums.PIECE_BYTES) {
+        int length = (int) Math.min(piece.length, bytes - position);
+        readSkippingBadBlocks(file, position, piece, length);
+        int unused = EntryValue.salvage(piece, length, codec, foundEntries::add);
         store();
       }
     }
   }
 
   /** Reads a chunk, filling unreadable blocks with zeros. */
-  private static void readWhatCanBeRead(DiskFile file, long at, byte[] piece, int length) {
+  private static void readSkippingBadBlocks(
+      DiskFile file, long position, byte[] piece, int length) {
     for (int block = 0; block < length; block += BLOCK_BYTES) {
       int bytes = Math.min(BLOCK_BYTES, length - block);
       try {
-        file.read(at + block, piece, block, bytes);
+        file.read(position + block, piece, block, bytes);
       } catch (IOException e) {
         Arrays.fill(piece, block, block + bytes, (byte) 0);
       }
@@ -128,19 +131,19 @@ public final class Salvage {
 
   private void store() throws StoreException {
     Map<EntryId, StoredEntry> fresh = new LinkedHashMap<>();
-    for (StoredEntry entry : found) {
+    for (StoredEntry entry : foundEntries) {
       if (tables.arrivalOf(entry.entry().id()) == 0) {
         fresh.putIfAbsent(entry.entry().id(), entry);
       }
     }
-    found.clear();
+    foundEntries.clear();
     List<Write> appends = new ArrayList<>();
     long arrival = tables.lastArrival();
     for (StoredEntry entry : fresh.values()) {
       arrival++;
       appends.add(
           new Write.Append(new StoredEntry(entry.entry(), arrival, entry.signatureValid())));
-      stored++;
+      storedCount++;
     }
     for (List<Write> batch : Lists.partition(appends, BATCH_ENTRIES)) {
       committer.commit(batch);

@@ -43,6 +43,6 @@ public record BatchRange(long first, long last) implements Comparable<BatchRange
 
   @Override
   public String toString() {
-    return StoreFolder.digits(first) + "-" + StoreFolder.digits(last);
+    return StoreFolder.zeroPadded(first) + "-" + StoreFolder.zeroPadded(last);
   }
 }

@@ -26,39 +26,39 @@ public final class Compactor {
    * Heap bytes required per Bloom filter key of a merged run. Storing the filter takes up to four
    * times its 10 bits per key, so a merge stays within a fifth of the heap.
    */
-  static final int HEAP_BYTES_A_KEY = 25;
+  static final int HEAP_BYTES_PER_KEY = 25;
 
   /**
    * All runs are merged when one in this many cells is an entry's tombstone. A removed entry has
    * about 9 cells with its indexes and their tombstones, so a fifth of all cells is then garbage.
    */
-  private static final int CELLS_A_REMOVED_ENTRY = 45;
+  private static final int CELLS_PER_REMOVED_ENTRY = 45;
 
   private final RunFiles files;
   private final long heapBytes;
   private final Executor executor;
-  private final Consumer<String> notices;
+  private final Consumer<String> warnings;
 
   /** Lock held for the duration of a merge. */
-  private final Lock merging = new ReentrantLock();
+  private final Lock mergeLock = new ReentrantLock();
 
-  private Optional<CompletableFuture<Optional<BatchRange>>> running = Optional.empty();
+  private Optional<CompletableFuture<Optional<BatchRange>>> activeMerge = Optional.empty();
   private volatile boolean cancelled;
 
   /**
    * Number of runs when the last merge failed, or -1. The merge is retried when the number changes.
    */
-  private volatile int failedWithRuns = -1;
+  private volatile int runCountAtFailure = -1;
 
-  public Compactor(RunFiles files, Executor executor, Consumer<String> notices) {
-    this(files, executor, notices, Runtime.getRuntime().maxMemory());
+  public Compactor(RunFiles files, Executor executor, Consumer<String> warnings) {
+    this(files, executor, warnings, Runtime.getRuntime().maxMemory());
   }
 
-  Compactor(RunFiles files, Executor executor, Consumer<String> notices, long heapBytes) {
+  Compactor(RunFiles files, Executor executor, Consumer<String> warnings, long heapBytes) {
     this.heapBytes = heapBytes;
     this.files = files;
     this.executor = executor;
-    this.notices = notices;
+    this.warnings = warnings;
   }
 
   /**
@@ -66,8 +66,8 @@ public final class Compactor {
    * large for the heap stay as they are: that slows lookups a little, whereas the merge would end
    * the process after each start.
    */
-  public void consider(List<Run> runs, long unitBytes) {
-    if (running.isPresent() || runs.size() == failedWithRuns) {
+  public void mergeIfNeeded(List<Run> runs, long unitBytes) {
+    if (activeMerge.isPresent() || runs.size() == runCountAtFailure) {
       return;
     }
     int first =
@@ -76,10 +76,10 @@ public final class Compactor {
             : Tiers.firstToMerge(runs.stream().map(Run::bytes).toList(), unitBytes);
     if (first < runs.size() && fitsHeap(runs.subList(first, runs.size()))) {
       List<BatchRange> chosen = runs.subList(first, runs.size()).stream().map(Run::span).toList();
-      running =
+      activeMerge =
           Optional.of(
               CompletableFuture.supplyAsync(
-                  () -> mergeOrTell(chosen, first == 0, runs.size()), executor));
+                  () -> mergeOrWarn(chosen, first == 0, runs.size()), executor));
     }
   }
 
@@ -89,21 +89,21 @@ public final class Compactor {
    */
   private static boolean isWasteful(List<Run> runs) {
     return runs.size() > 1
-        && runs.stream().mapToLong(Run::removedEntries).sum() * CELLS_A_REMOVED_ENTRY
+        && runs.stream().mapToLong(Run::removedEntries).sum() * CELLS_PER_REMOVED_ENTRY
             > runs.stream().mapToLong(Run::count).sum();
   }
 
   private boolean fitsHeap(List<Run> runs) {
-    return runs.stream().mapToLong(Run::bloomKeys).sum() * HEAP_BYTES_A_KEY <= heapBytes;
+    return runs.stream().mapToLong(Run::bloomKeys).sum() * HEAP_BYTES_PER_KEY <= heapBytes;
   }
 
   /** Returns the run made since the last call, if any. */
-  public Optional<BatchRange> finished() {
-    if (running.isEmpty() || !running.get().isDone()) {
+  public Optional<BatchRange> pollMergedRun() {
+    if (activeMerge.isEmpty() || !activeMerge.get().isDone()) {
       return Optional.empty();
     }
-    Optional<BatchRange> made = running.get().join();
-    running = Optional.empty();
+    Optional<BatchRange> made = activeMerge.get().join();
+    activeMerge = Optional.empty();
     return made;
   }
 
@@ -113,18 +113,18 @@ public final class Compactor {
    */
   public void stop() {
     cancelled = true;
-    running.ifPresent(CompletableFuture::join);
-    running = Optional.empty();
+    activeMerge.ifPresent(CompletableFuture::join);
+    activeMerge = Optional.empty();
     awaitMerge();
   }
 
   /** Waits until no merge is in progress. */
   private void awaitMerge() {
-    merging.lock();
+    mergeLock.lock();
     try {
       cancelled = false;
     } finally {
-      merging.unlock();
+      mergeLock.unlock();
     }
   }
 
@@ -136,49 +136,50 @@ public final class Compactor {
    */
   public Optional<BatchRange> mergeAll(
       List<BatchRange> spans, BooleanSupplier closed, Progress progress) throws IOException {
-    merging.lock();
+    mergeLock.lock();
     try {
       if (closed.getAsBoolean()) {
         return Optional.empty();
       }
       return merge(files, spans, true, () -> cancelled || closed.getAsBoolean(), progress);
     } finally {
-      merging.unlock();
+      mergeLock.unlock();
     }
   }
 
-  private Optional<BatchRange> mergeOrTell(List<BatchRange> chosen, boolean oldest, int all) {
-    merging.lock();
+  private Optional<BatchRange> mergeOrWarn(
+      List<BatchRange> chosen, boolean includesOldest, int runCount) {
+    mergeLock.lock();
     try {
-      failedWithRuns = -1;
-      return merge(files, chosen, oldest, () -> cancelled, Progress.NONE);
+      runCountAtFailure = -1;
+      return merge(files, chosen, includesOldest, () -> cancelled, Progress.NONE);
     } catch (IOException | RuntimeException | Error e) {
       // Catch Error too: a merge that runs out of memory must not fail a batch that is already
       // durable.
-      failedWithRuns = all;
-      notices.accept(
+      runCountAtFailure = runCount;
+      warnings.accept(
           "runs of the ledger in %s could not be merged: %s"
               .formatted(files.folder().runs(), e.getMessage()));
       return Optional.empty();
     } finally {
-      merging.unlock();
+      mergeLock.unlock();
     }
   }
 
   /**
    * Merges neighbouring runs into a new one; the old ones stay.
    *
-   * @param oldest whether there is no older run: removed keys can then be dropped
+   * @param includesOldest whether there is no older run: removed keys can then be dropped
    * @return the new run's span; empty if cancelled
    */
   static Optional<BatchRange> merge(
       RunFiles files,
       List<BatchRange> neighbours,
-      boolean oldest,
+      boolean includesOldest,
       BooleanSupplier cancelled,
       Progress progress)
       throws IOException {
-    BatchRange whole =
+    BatchRange mergedRange =
         new BatchRange(neighbours.get(0).first(), neighbours.get(neighbours.size() - 1).last());
     List<Run> runs = new ArrayList<>();
     try {
@@ -192,27 +193,28 @@ public final class Compactor {
       }
       Collections.reverse(runs);
       List<Iterator<Cell>> newestFirst = new ArrayList<>();
-      runs.forEach(run -> newestFirst.add(run.from(new byte[0], true)));
-      Iterator<Cell> cells = kept(new MergedCells(newestFirst), oldest, count, progress);
-      boolean built = RunBuilder.build(files, whole, cells, bloomKeys, cancelled);
-      return built ? Optional.of(whole) : Optional.empty();
+      runs.forEach(run -> newestFirst.add(run.iteratorFrom(new byte[0], true)));
+      Iterator<Cell> cells =
+          retainedCells(new MergedCells(newestFirst), includesOldest, count, progress);
+      boolean built = RunBuilder.build(files, mergedRange, cells, bloomKeys, cancelled);
+      return built ? Optional.of(mergedRange) : Optional.empty();
     } finally {
       runs.forEach(Run::close);
     }
   }
 
   /** Returns the cells for a merged run, with or without removed keys. */
-  private static Iterator<Cell> kept(
+  private static Iterator<Cell> retainedCells(
       Iterator<Cell> cells, boolean withoutRemoved, long total, Progress progress) {
     return new AbstractIterator<>() {
-      private long taken;
+      private long processedCount;
 
       @Override
       protected Cell computeNext() {
         while (cells.hasNext()) {
           Cell cell = cells.next();
-          progress.report("merging runs", ++taken, total);
-          if (!withoutRemoved || !cell.removed()) {
+          progress.report("merging runs", ++processedCount, total);
+          if (!withoutRemoved || !cell.isTombstone()) {
             return cell;
           }
         }

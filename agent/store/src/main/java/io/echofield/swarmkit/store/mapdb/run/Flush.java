@@ -9,11 +9,11 @@ import java.util.concurrent.Executor;
 /** Writes a memtable as a run in the background. */
 public final class Flush {
   private final BatchRange span;
-  private final CompletableFuture<Void> built;
+  private final CompletableFuture<Void> completion;
 
-  public Flush(BatchRange span, CompletableFuture<Void> built) {
+  public Flush(BatchRange span, CompletableFuture<Void> completion) {
     this.span = span;
-    this.built = built;
+    this.completion = completion;
   }
 
   public BatchRange span() {
@@ -36,7 +36,7 @@ public final class Flush {
   }
 
   public boolean isDone() {
-    return built.isDone();
+    return completion.isDone();
   }
 
   /**
@@ -46,7 +46,7 @@ public final class Flush {
    */
   public void join() throws IOException {
     try {
-      built.join();
+      completion.join();
     } catch (CompletionException e) {
       Throwable cause = e.getCause();
       throw cause instanceof IOException io ? io : new IOException(cause.toString(), cause);

@@ -19,7 +19,7 @@ public final class LayeredCells {
   private Memtable memtable;
 
   /** The memtable that is being written as a run; it must not change. */
-  private Optional<Memtable> flushing = Optional.empty();
+  private Optional<Memtable> flushingMemtable = Optional.empty();
 
   /** The sorted runs, oldest first. Their batch ranges are disjoint. */
   private volatile List<Run> runs;
@@ -35,7 +35,7 @@ public final class LayeredCells {
 
   /** Returns the approximate heap size of the unflushed cells. */
   public long bufferBytes() {
-    return memtable.heapBytes() + flushing.map(Memtable::heapBytes).orElse(0L);
+    return memtable.heapBytes() + flushingMemtable.map(Memtable::heapBytes).orElse(0L);
   }
 
   public List<Run> runs() {
@@ -48,33 +48,35 @@ public final class LayeredCells {
 
   /** Directs changes to a new memtable; returns the old one, to be written as a run. */
   public Memtable beginFlush() {
-    if (flushing.isPresent()) {
+    if (flushingMemtable.isPresent()) {
       throw new IllegalStateException("another memtable is being flushed");
     }
     Memtable full = memtable;
-    flushing = Optional.of(full);
+    flushingMemtable = Optional.of(full);
     memtable = new Memtable();
     return full;
   }
 
   /** Called when the run has been installed. */
   public void endFlush() {
-    flushing = Optional.empty();
+    flushingMemtable = Optional.empty();
   }
 
   /** Called when writing the run failed: merges its cells back into the memtable. */
   public void undoFlush() {
-    Memtable older = flushing.orElseThrow();
-    memtable.from(new byte[0], true).forEachRemaining(cell -> older.put(cell.key(), cell.value()));
+    Memtable older = flushingMemtable.orElseThrow();
+    memtable
+        .iteratorFrom(new byte[0], true)
+        .forEachRemaining(cell -> older.put(cell.key(), cell.value()));
     memtable = older;
-    flushing = Optional.empty();
+    flushingMemtable = Optional.empty();
   }
 
   /** Returns the value, null if there is none. */
   public byte[] get(byte[] key) {
     byte[] found = memtable.get(key);
-    if (found == null && flushing.isPresent()) {
-      found = flushing.get().get(key);
+    if (found == null && flushingMemtable.isPresent()) {
+      found = flushingMemtable.get().get(key);
     }
     if (found == null && !runs.isEmpty()) {
       long hash = Bloom.hash(key);
@@ -93,16 +95,16 @@ public final class LayeredCells {
   }
 
   public void remove(byte[] key) {
-    memtable.put(key, Cell.REMOVED);
+    memtable.put(key, Cell.TOMBSTONE);
   }
 
   /** Iterates from a key over all keys with a prefix; skips removed cells. */
-  public Iterator<Cell> from(byte[] key, boolean inclusive, byte[] prefix) {
+  public Iterator<Cell> iteratorFrom(byte[] key, boolean inclusive, byte[] prefix) {
     List<Iterator<Cell>> newestFirst = new ArrayList<>(runs.size() + 2);
-    newestFirst.add(memtable.from(key, inclusive));
-    flushing.ifPresent(full -> newestFirst.add(full.from(key, inclusive)));
+    newestFirst.add(memtable.iteratorFrom(key, inclusive));
+    flushingMemtable.ifPresent(full -> newestFirst.add(full.iteratorFrom(key, inclusive)));
     for (int i = runs.size() - 1; i >= 0; i--) {
-      newestFirst.add(runs.get(i).from(key, inclusive));
+      newestFirst.add(runs.get(i).iteratorFrom(key, inclusive));
     }
     Iterator<Cell> merged = new MergedCells(newestFirst);
     return new AbstractIterator<>() {
@@ -113,7 +115,7 @@ public final class LayeredCells {
           if (!CellKeys.startsWith(cell.key(), prefix)) {
             return endOfData();
           }
-          if (!cell.removed()) {
+          if (!cell.isTombstone()) {
             return cell;
           }
         }
@@ -124,8 +126,8 @@ public final class LayeredCells {
 
   /** Iterates over a whole table. */
   public Iterator<Cell> table(byte table) {
-    byte[] first = CellKeys.first(table);
-    return from(first, true, first);
+    byte[] first = CellKeys.tableStart(table);
+    return iteratorFrom(first, true, first);
   }
 
   /** The greatest arrival number of an entry, 0 if there is none. */
@@ -134,7 +136,8 @@ public final class LayeredCells {
     for (Run run : runs) {
       last = Math.max(last, run.lastArrival());
     }
-    Iterator<Cell> fresh = from(CellKeys.entry(last), false, CellKeys.first(CellKeys.ENTRY));
+    Iterator<Cell> fresh =
+        iteratorFrom(CellKeys.entry(last), false, CellKeys.tableStart(CellKeys.ENTRY));
     while (fresh.hasNext()) {
       last = CellKeys.arrival(fresh.next().key());
     }

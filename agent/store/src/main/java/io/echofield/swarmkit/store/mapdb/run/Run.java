@@ -45,24 +45,24 @@ public final class Run implements AutoCloseable {
   /** The run's Bloom filter; empty if the run was opened only for a sequential scan. */
   private final Optional<Bloom> bloom;
 
-  private Run(BatchRange span, long bytes, DB db, boolean lookUps) {
+  private Run(BatchRange span, long bytes, DB db, boolean forLookups) {
     this.span = span;
     this.bytes = bytes;
     this.db = db;
     this.cells = db.treeMap(CELLS, Serializer.BYTE_ARRAY_DELTA, Serializer.BYTE_ARRAY).open();
     this.bloom =
-        lookUps
+        forLookups
             ? Optional.of(Bloom.of(db.atomicVar(BLOOM, Serializer.BYTE_ARRAY).open().get()))
             : Optional.empty();
     this.count = db.atomicLong(COUNT).open().get();
     this.removedEntries =
         db.exists(REMOVED_ENTRIES) ? db.atomicLong(REMOVED_ENTRIES).open().get() : 0;
-    byte[] first = cells.ceilingKey(CellKeys.first(CellKeys.ENTRY));
+    byte[] first = cells.ceilingKey(CellKeys.tableStart(CellKeys.ENTRY));
     boolean hasEntries = first != null && first[0] == CellKeys.ENTRY;
     this.firstArrival = hasEntries ? CellKeys.arrival(first) : Long.MAX_VALUE;
     this.lastArrival =
         hasEntries
-            ? CellKeys.arrival(cells.lowerKey(CellKeys.first((byte) (CellKeys.ENTRY + 1))))
+            ? CellKeys.arrival(cells.lowerKey(CellKeys.tableStart((byte) (CellKeys.ENTRY + 1))))
             : 0;
   }
 
@@ -80,14 +80,14 @@ public final class Run implements AutoCloseable {
     return open(files, span, false);
   }
 
-  private static Run open(RunFiles files, BatchRange span, boolean lookUps) throws IOException {
+  private static Run open(RunFiles files, BatchRange span, boolean forLookups) throws IOException {
     try {
       DB db =
           DBMaker.volumeDB(RunBuilder.volume(files.data(span), true), true)
               .concurrencyDisable()
               .readOnly()
               .make();
-      return new Run(span, files.bytes(span), db, lookUps);
+      return new Run(span, files.bytes(span), db, forLookups);
     } catch (DBException | InternalError e) {
       throw new IOException("MapDB cannot open " + files.data(span) + ": " + e, e);
     }
@@ -123,7 +123,7 @@ public final class Run implements AutoCloseable {
   }
 
   /**
-   * Returns the value, {@link Cell#REMOVED} if this run marks the key as removed, null if it does
+   * Returns the value, {@link Cell#TOMBSTONE} if this run marks the key as removed, null if it does
    * not have it.
    *
    * @param hash {@link Bloom#hash} of the key
@@ -133,7 +133,7 @@ public final class Run implements AutoCloseable {
   }
 
   /** Iterates from a key on, in the order of keys. */
-  Iterator<Cell> from(byte[] key, boolean inclusive) {
+  Iterator<Cell> iteratorFrom(byte[] key, boolean inclusive) {
     Iterator<Map.Entry<byte[], byte[]>> entries = cells.entryIterator(key, inclusive, null, false);
     return Iterators.transform(entries, entry -> new Cell(entry.getKey(), entry.getValue()));
   }
@@ -147,7 +147,7 @@ public final class Run implements AutoCloseable {
    * Whether Bloom filters cover this kind of key. Entry keys are excluded, because their arrival
    * range locates them.
    */
-  static boolean inBloom(byte[] key) {
+  static boolean isBloomKey(byte[] key) {
     return key[0] == CellKeys.ID || key[0] == CellKeys.LIVE || key[0] == CellKeys.STATE;
   }
 
@@ -156,6 +156,6 @@ public final class Run implements AutoCloseable {
       long arrival = CellKeys.arrival(key);
       return arrival >= firstArrival && arrival <= lastArrival;
     }
-    return !inBloom(key) || bloom.isEmpty() || bloom.get().mayContain(hash);
+    return !isBloomKey(key) || bloom.isEmpty() || bloom.get().mayContain(hash);
   }
 }

@@ -32,13 +32,13 @@ public final class RunBuilder {
   private static final int PAGE_BYTES = 1 << PAGE_SHIFT;
 
   /** The smallest size of a run. */
-  public static final long LEAST_BYTES = 2L << 20;
+  public static final long RUN_BYTES_MIN = 2L << 20;
 
   /** The space that MapDB takes for a new file. */
-  private static final long FIRST_BYTES = 3L * PAGE_BYTES;
+  private static final long INITIAL_FILE_BYTES = 3L * PAGE_BYTES;
 
   /** Number of cell bytes written between two space allocations. */
-  private static final int PART_BYTES = 128 << 10;
+  private static final int ALLOCATION_STEP_BYTES = 128 << 10;
 
   /** Upper bound of what a cell needs besides its bytes, in leaves and upper levels. */
   private static final int CELL_OVERHEAD_BYTES = 64;
@@ -58,8 +58,8 @@ public final class RunBuilder {
 
   /** Returns the file access for MapDB: mapped if addresses have 64 bits. */
   static Volume volume(Path file, boolean readOnly) {
-    boolean wide = System.getProperty("os.arch", "").contains("64");
-    return wide
+    boolean is64Bit = System.getProperty("os.arch", "").contains("64");
+    return is64Bit
         ? new MappedFileVol(file.toFile(), readOnly, 0, PAGE_SHIFT, false, 0, true)
         : new RandomAccessFileVol(file.toFile(), readOnly, 0, 0);
   }
@@ -68,7 +68,7 @@ public final class RunBuilder {
    * Builds and seals a run.
    *
    * @param cells sorted, each key once
-   * @param bloomKeysMax upper bound of the number of keys that are {@link Run#inBloom}
+   * @param bloomKeysMax upper bound of the number of keys that are {@link Run#isBloomKey}
    * @param cancelled polled regularly; true ends the build
    * @return false if the build was cancelled, which leaves no files
    * @throws IOException if the disk fails or is full; no valid run has changed
@@ -87,47 +87,47 @@ public final class RunBuilder {
   public static long bytesToMerge(List<Run> runs) {
     // A Bloom filter has 10 bits a key, and gets room for twice its size.
     return runs.stream().mapToLong(run -> run.bytes() + 2 * run.bloomKeys()).sum()
-        + FIRST_BYTES
+        + INITIAL_FILE_BYTES
         + PAGE_BYTES;
   }
 
   /** Builds and seals a run with all cells of a memtable, which does not change. */
   public static void build(RunFiles files, BatchRange span, Memtable memtable) throws IOException {
     boolean unused =
-        build(files, span, memtable.from(new byte[0], true), memtable.size(), () -> false);
+        build(files, span, memtable.iteratorFrom(new byte[0], true), memtable.size(), () -> false);
   }
 
   private boolean build(Iterator<Cell> cells, long bloomKeysMax) throws IOException {
     files.makeFolder();
     Path temporary = files.temporary(span);
-    boolean whole = false;
+    boolean complete = false;
     try (DiskFile file = files.disk().openToWrite(temporary)) {
       try {
         file.setLength(0);
-        whole = fill(file, temporary, cells, bloomKeysMax);
-        if (whole) {
+        complete = fill(file, temporary, cells, bloomKeysMax);
+        if (complete) {
           file.force();
           files.seal(span, RunChecksums.of(file, span));
         }
       } finally {
-        if (!whole) {
+        if (!complete) {
           // A mapping may keep the deleted file alive for a while: free its space now.
           file.setLength(0);
         }
       }
     } finally {
-      if (!whole) {
+      if (!complete) {
         files.disk().delete(temporary);
       }
     }
-    return whole;
+    return complete;
   }
 
   private boolean fill(DiskFile file, Path temporary, Iterator<Cell> cells, long bloomKeysMax)
       throws IOException {
-    Space space = new Space(file);
-    space.upTo(FIRST_BYTES);
-    Volume volume = toWrite(temporary);
+    Preallocator space = new Preallocator(file);
+    space.allocateUpTo(INITIAL_FILE_BYTES);
+    Volume volume = openForWriting(temporary);
     try {
       DB db = DBMaker.volumeDB(volume, false).concurrencyDisable().fileSyncDisable().make();
       StoreDirect store = (StoreDirect) db.getStore();
@@ -135,8 +135,8 @@ public final class RunBuilder {
       if (!pump(db, store, volume, space, bloom, cells)) {
         return false;
       }
-      space.upTo(store.getTotalSize() + 2L * bloom.bits().length + FIRST_BYTES);
-      volume.ensureAvailable(space.allocated);
+      space.allocateUpTo(store.getTotalSize() + 2L * bloom.bits().length + INITIAL_FILE_BYTES);
+      volume.ensureAvailable(space.allocatedBytes);
       db.atomicVar(Run.BLOOM, Serializer.BYTE_ARRAY, bloom.bits()).create();
       db.atomicLong(Run.COUNT, count).create();
       db.atomicLong(Run.BLOOM_KEYS, bloomKeys).create();
@@ -155,7 +155,7 @@ public final class RunBuilder {
     }
   }
 
-  private static Volume toWrite(Path file) throws IOException {
+  private static Volume openForWriting(Path file) throws IOException {
     try {
       return volume(file, false);
     } catch (DBException e) {
@@ -165,49 +165,54 @@ public final class RunBuilder {
   }
 
   private boolean pump(
-      DB db, StoreDirect store, Volume volume, Space space, Bloom bloom, Iterator<Cell> cells)
+      DB db,
+      StoreDirect store,
+      Volume volume,
+      Preallocator space,
+      Bloom bloom,
+      Iterator<Cell> cells)
       throws IOException {
     DB.TreeMapSink<byte[], byte[]> sink =
         db.treeMap(Run.CELLS, Serializer.BYTE_ARRAY_DELTA, Serializer.BYTE_ARRAY).createFromSink();
-    long part = PART_BYTES;
+    long part = ALLOCATION_STEP_BYTES;
     while (cells.hasNext()) {
       Cell cell = cells.next();
       part += cell.key().length + cell.value().length + CELL_OVERHEAD_BYTES;
-      if (part >= PART_BYTES) {
+      if (part >= ALLOCATION_STEP_BYTES) {
         if (cancelled.getAsBoolean()) {
           return false;
         }
         // Some cells of the last part may still wait in MapDB's leaves.
-        space.upTo(store.getTotalSize() + 2 * part + FIRST_BYTES);
-        volume.ensureAvailable(space.allocated);
+        space.allocateUpTo(store.getTotalSize() + 2 * part + INITIAL_FILE_BYTES);
+        volume.ensureAvailable(space.allocatedBytes);
         part = 0;
       }
-      if (Run.inBloom(cell.key())) {
+      if (Run.isBloomKey(cell.key())) {
         bloom.add(cell.key());
         bloomKeys++;
       }
       sink.put(cell.key(), cell.value());
       count++;
-      removedEntries += cell.removed() && cell.key()[0] == CellKeys.ENTRY ? 1 : 0;
+      removedEntries += cell.isTombstone() && cell.key()[0] == CellKeys.ENTRY ? 1 : 0;
     }
     BTreeMap<byte[], byte[]> unused = sink.create();
     return true;
   }
 
   /** Allocates space ahead by writing zeros. */
-  private static final class Space {
+  private static final class Preallocator {
     private final DiskFile file;
     private final byte[] zeros = new byte[PAGE_BYTES];
-    private long allocated;
+    private long allocatedBytes;
 
-    Space(DiskFile file) {
+    Preallocator(DiskFile file) {
       this.file = file;
     }
 
-    void upTo(long bytes) throws IOException {
-      while (allocated < bytes) {
-        file.write(allocated, zeros, 0, PAGE_BYTES);
-        allocated += PAGE_BYTES;
+    void allocateUpTo(long bytes) throws IOException {
+      while (allocatedBytes < bytes) {
+        file.write(allocatedBytes, zeros, 0, PAGE_BYTES);
+        allocatedBytes += PAGE_BYTES;
       }
     }
   }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public record RunChecksums(BatchRange span, long bytes, List<Integer> crcs) {
   public static final int PIECE_BYTES = 1 << 20;
   private static final String TITLE = "echofield-seal 1";
-  private static final Pattern FORM =
+  private static final Pattern TEXT_PATTERN =
       Pattern.compile(TITLE + "\nbatches (\\S+) (\\S+)\nbytes (\\S+)\ncrc32c (.+)\n");
 
   public RunChecksums {
@@ -49,12 +49,12 @@ public record RunChecksums(BatchRange span, long bytes, List<Integer> crcs) {
       text.append(' ').append(Integer.toHexString(crc));
     }
     text.append('\n');
-    return text + CheckedText.line(text.toString());
+    return text + CheckedText.checksumLine(text.toString());
   }
 
   /** Parses checksums; empty if the text is not exactly what {@link #text} writes. */
   static Optional<RunChecksums> parse(String text) {
-    Matcher form = FORM.matcher(text);
+    Matcher form = TEXT_PATTERN.matcher(text);
     if (!form.lookingAt()) {
       return Optional.empty();
     }

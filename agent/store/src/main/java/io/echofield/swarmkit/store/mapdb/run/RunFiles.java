@@ -14,10 +14,10 @@ import java.util.List;
  */
 public final class RunFiles {
   /** Part of the names of quarantined files. */
-  public static final String QUARANTINED = ".corrupt-";
+  public static final String QUARANTINE_MARKER = ".corrupt-";
 
-  private static final String DATA = ".db";
-  private static final String SEAL = ".seal";
+  private static final String DATA_SUFFIX = ".db";
+  private static final String SEAL_SUFFIX = ".seal";
 
   private final StoreFolder folder;
 
@@ -34,15 +34,15 @@ public final class RunFiles {
   }
 
   public Path data(BatchRange span) {
-    return folder.runs().resolve(span + DATA);
+    return folder.runs().resolve(span + DATA_SUFFIX);
   }
 
   public Path seal(BatchRange span) {
-    return folder.runs().resolve(span + SEAL);
+    return folder.runs().resolve(span + SEAL_SUFFIX);
   }
 
   Path temporary(BatchRange span) {
-    return folder.runs().resolve(span + DATA + StoreFolder.TEMPORARY);
+    return folder.runs().resolve(span + DATA_SUFFIX + StoreFolder.TEMPORARY_SUFFIX);
   }
 
   long bytes(BatchRange span) throws IOException {
@@ -55,8 +55,8 @@ public final class RunFiles {
   }
 
   /** Returns the runs with a seal, sorted by their first batch, longer ones first. */
-  public List<BatchRange> sealed() throws IOException {
-    return spans(SEAL);
+  public List<BatchRange> listSealed() throws IOException {
+    return spans(SEAL_SUFFIX);
   }
 
   /** Renames a finished run into place, then writes its checksum file (seal). */
@@ -79,31 +79,31 @@ public final class RunFiles {
 
   /** Deletes temporary files of unfinished runs. */
   public void removeTemporary() throws IOException {
-    for (Path file : disk().list(folder.runs(), StoreFolder.TEMPORARY)) {
+    for (Path file : disk().list(folder.runs(), StoreFolder.TEMPORARY_SUFFIX)) {
       disk().delete(file);
     }
   }
 
   /** Returns the runs without a seal: unfinished, partly deleted, or with a lost seal. */
-  public List<BatchRange> unsealed() throws IOException {
-    return spans(DATA).stream().filter(span -> !disk().exists(seal(span))).toList();
+  public List<BatchRange> listUnsealed() throws IOException {
+    return spans(DATA_SUFFIX).stream().filter(span -> !disk().exists(seal(span))).toList();
   }
 
   /** Quarantines a damaged run, keeping it for inspection and for {@code ledger repair}. */
-  public void quarantine(BatchRange span, String ending) throws IOException {
+  public void quarantine(BatchRange span, String suffix) throws IOException {
     if (disk().exists(seal(span))) {
-      disk().rename(seal(span), folder.runs().resolve(span + SEAL + ending));
+      disk().rename(seal(span), folder.runs().resolve(span + SEAL_SUFFIX + suffix));
     }
     if (disk().exists(data(span))) {
-      disk().rename(data(span), folder.runs().resolve(span + DATA + ending));
+      disk().rename(data(span), folder.runs().resolve(span + DATA_SUFFIX + suffix));
     }
     disk().forceFolder(folder.runs());
   }
 
   /** Returns the quarantined runs. */
-  public List<Path> quarantined() throws IOException {
+  public List<Path> listQuarantined() throws IOException {
     return disk().list(folder.runs(), "").stream()
-        .filter(file -> StoreFolder.name(file).contains(DATA + QUARANTINED))
+        .filter(file -> StoreFolder.name(file).contains(DATA_SUFFIX + QUARANTINE_MARKER))
         .toList();
   }
 

@@ -19,31 +19,31 @@ import java.util.function.Supplier;
  */
 public final class Scrubber {
   private final Disk disk;
-  private final boolean correct;
-  private final Consumer<String> notices;
+  private final boolean correctOnDisk;
+  private final Consumer<String> warnings;
   private boolean unreadableIsDamaged;
 
   /**
    * Creates a scrubber that reports each flipped bit.
    *
-   * @param correct whether to correct files on disk
+   * @param correctOnDisk whether to correct files on disk
    */
-  public Scrubber(Disk disk, boolean correct, Consumer<String> notices) {
+  public Scrubber(Disk disk, boolean correctOnDisk, Consumer<String> warnings) {
     this.disk = disk;
-    this.correct = correct;
-    this.notices = notices;
+    this.correctOnDisk = correctOnDisk;
+    this.warnings = warnings;
   }
 
   /** For repair: treats unreadable data as damaged, instead of failing. */
-  public Scrubber takingUnreadableForDamaged() {
+  public Scrubber treatUnreadableAsDamaged() {
     unreadableIsDamaged = true;
     return this;
   }
 
   /** Returns a description of a run's damage; empty if the run matches its checksums. */
-  public Optional<String> inRun(RunFiles files, BatchRange span) throws IOException {
+  public Optional<String> checkRun(RunFiles files, BatchRange span) throws IOException {
     Optional<RunChecksums> seal =
-        text(files.seal(span), text -> RunChecksums.parse(text).isPresent())
+        readText(files.seal(span), text -> RunChecksums.parse(text).isPresent())
             .flatMap(RunChecksums::parse);
     if (seal.isEmpty() || !seal.get().span().equals(span)) {
       return Optional.of("its checksum file cannot be read");
@@ -52,27 +52,27 @@ public final class Scrubber {
     if (!disk.exists(data)) {
       return Optional.of("it is missing");
     }
-    try (DiskFile file = correct ? disk.openToWrite(data) : disk.openToRead(data)) {
+    try (DiskFile file = correctOnDisk ? disk.openToWrite(data) : disk.openToRead(data)) {
       if (file.length() != seal.get().bytes()) {
         return Optional.of(
             Texts.format("it has %d bytes instead of %d", file.length(), seal.get().bytes()));
       }
-      return inPieces(file, data, seal.get());
+      return checkChunks(file, data, seal.get());
     }
   }
 
-  private Optional<String> inPieces(DiskFile file, Path data, RunChecksums seal)
+  private Optional<String> checkChunks(DiskFile file, Path data, RunChecksums seal)
       throws IOException {
     byte[] piece = new byte[RunChecksums.PIECE_BYTES];
     for (int i = 0; i < seal.crcs().size(); i++) {
-      long at = (long) i * RunChecksums.PIECE_BYTES;
-      int length = (int) Math.min(RunChecksums.PIECE_BYTES, seal.bytes() - at);
+      long position = (long) i * RunChecksums.PIECE_BYTES;
+      int length = (int) Math.min(RunChecksums.PIECE_BYTES, seal.bytes() - position);
       try {
-        file.read(at, piece, 0, length);
+        file.read(position, piece, 0, length);
       } catch (IOException e) {
         if (unreadableIsDamaged) {
           return Optional.of(
-              Texts.format("it cannot be read after byte %d: %s", at, e.getMessage()));
+              Texts.format("it cannot be read after byte %d: %s", position, e.getMessage()));
         }
         throw e;
       }
@@ -80,18 +80,19 @@ public final class Scrubber {
       if (pattern != 0) {
         long bit = FlippedBit.find(pattern, length);
         if (bit < 0) {
-          return Optional.of("its content changed after byte " + at);
+          return Optional.of("its content changed after byte " + position);
         }
         int byteInPiece = (int) (bit >>> 3);
-        if (!correct) {
+        if (!correctOnDisk) {
           return Optional.of(
               Texts.format(
-                  "one flipped bit at byte %d; the next start corrects it", at + byteInPiece));
+                  "one flipped bit at byte %d; the next start corrects it",
+                  position + byteInPiece));
         }
         piece[byteInPiece] ^= (byte) (1 << (bit & 7));
-        file.write(at + byteInPiece, piece, byteInPiece, 1);
+        file.write(position + byteInPiece, piece, byteInPiece, 1);
         file.force();
-        tell(data, at + byteInPiece);
+        reportFlippedBit(data, position + byteInPiece);
       }
     }
     return Optional.empty();
@@ -100,40 +101,41 @@ public final class Scrubber {
   /**
    * Reads a small text file.
    *
-   * @param whole whether a text is intact
+   * @param isIntact whether a text is intact
    * @return empty if it is damaged by more than one flipped bit
    */
-  public Optional<String> text(Path file, Predicate<String> whole) throws IOException {
+  public Optional<String> readText(Path file, Predicate<String> isIntact) throws IOException {
     if (!disk.exists(file)) {
       return Optional.empty();
     }
     byte[] bytes = disk.read(file);
     Supplier<String> text = () -> new String(bytes, StandardCharsets.ISO_8859_1);
-    if (!whole.test(text.get())) {
-      int at = FlippedBit.correct(bytes, 0, 8L * bytes.length, () -> whole.test(text.get()));
-      if (at < 0) {
+    if (!isIntact.test(text.get())) {
+      int position =
+          FlippedBit.correct(bytes, 0, 8L * bytes.length, () -> isIntact.test(text.get()));
+      if (position < 0) {
         return Optional.empty();
       }
-      overwrite(file, at, bytes[at]);
+      overwrite(file, position, bytes[position]);
     }
     return Optional.of(text.get());
   }
 
   /** Corrects a byte, durably if files may be changed, and reports it. */
-  public void overwrite(Path file, long at, byte right) throws IOException {
-    if (correct) {
+  public void overwrite(Path file, long position, byte correctValue) throws IOException {
+    if (correctOnDisk) {
       try (DiskFile open = disk.openToWrite(file)) {
-        open.write(at, new byte[] {right}, 0, 1);
+        open.write(position, new byte[] {correctValue}, 0, 1);
         open.force();
       }
     }
-    tell(file, at);
+    reportFlippedBit(file, position);
   }
 
-  private void tell(Path file, long at) {
-    notices.accept(
+  private void reportFlippedBit(Path file, long position) {
+    warnings.accept(
         Texts.format(
             "%s a flipped bit in %s at byte %d: the disk may be failing",
-            correct ? "corrected" : "found", file, at));
+            correctOnDisk ? "corrected" : "found", file, position));
   }
 }

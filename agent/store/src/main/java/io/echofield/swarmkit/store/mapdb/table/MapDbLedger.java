@@ -17,8 +17,8 @@ import java.util.function.Function;
 /** Reads the ledger from the tables, each time under the store's guard. */
 public final class MapDbLedger implements LedgerReader {
   private static final int KEY_HEX_DIGITS = 2 * TaskKey.BYTES;
-  private static final Bytes FIRST = Bytes.copyOf(new byte[TaskKey.BYTES]);
-  private static final Bytes LAST = Bytes.ofHex("f".repeat(2 * TaskKey.BYTES));
+  private static final Bytes MIN_KEY = Bytes.copyOf(new byte[TaskKey.BYTES]);
+  private static final Bytes MAX_KEY = Bytes.ofHex("f".repeat(2 * TaskKey.BYTES));
 
   private final Guard guard;
 
@@ -63,11 +63,15 @@ public final class MapDbLedger implements LedgerReader {
   }
 
   @Override
-  public List<StoredEntry> live(TaskKey key, Map<Long, StoredEntry> atHand) {
+  public List<StoredEntry> live(TaskKey key, Map<Long, StoredEntry> loadedByArrival) {
     return guard.read(
         tables ->
             Arrays.stream(tables.live(key))
-                .mapToObj(at -> atHand.containsKey(at) ? atHand.get(at) : tables.entry(at))
+                .mapToObj(
+                    at ->
+                        loadedByArrival.containsKey(at)
+                            ? loadedByArrival.get(at)
+                            : tables.entry(at))
                 .toList());
   }
 
@@ -78,8 +82,8 @@ public final class MapDbLedger implements LedgerReader {
 
   @Override
   public List<TaskKey> tasks(Optional<TaskKey> after, int max) {
-    Bytes from = after.map(TaskKey::bytes).orElse(FIRST);
-    return guard.read(tables -> tables.tasks(from, after.isEmpty(), LAST, max));
+    Bytes from = after.map(TaskKey::bytes).orElse(MIN_KEY);
+    return guard.read(tables -> tables.tasks(from, after.isEmpty(), MAX_KEY, max));
   }
 
   @Override

@@ -74,8 +74,8 @@ final class StateKeys implements Write.Visitor<Optional<Bytes>> {
     return Optional.empty();
   }
 
-  private static Optional<Bytes> key(char kind, Bytes about) {
-    return Optional.of(Bytes.copyOf(new byte[] {(byte) kind}).concat(about));
+  private static Optional<Bytes> key(char kind, Bytes subject) {
+    return Optional.of(Bytes.copyOf(new byte[] {(byte) kind}).concat(subject));
   }
 
   private static Bytes text(String text) {

@@ -39,7 +39,7 @@ public final class Tables {
   private static final int CRC_BYTES = 4;
 
   /** Placeholder value of index cells, whose key holds all the information. */
-  private static final byte[] THERE = {1};
+  private static final byte[] PRESENT = {1};
 
   private static final Comparator<StoredEntry> BY_ID =
       Comparator.comparing(stored -> stored.entry().id());
@@ -72,8 +72,8 @@ public final class Tables {
     byte[] id = CellKeys.id(entry.id().bytes());
     byte[] same = cells.get(id);
     cells.put(id, same == null ? Arrivals.encode(arrival) : Arrivals.append(same, arrival));
-    cells.put(CellKeys.log(entry.log(), entry.seq(), entry.id(), arrival), THERE);
-    entry.key().ifPresent(key -> cells.put(CellKeys.history(key, arrival), THERE));
+    cells.put(CellKeys.log(entry.log(), entry.seq(), entry.id(), arrival), PRESENT);
+    entry.key().ifPresent(key -> cells.put(CellKeys.history(key, arrival), PRESENT));
     lastArrival = Math.max(lastArrival, arrival);
   }
 
@@ -162,7 +162,8 @@ public final class Tables {
       return found;
     }
     Iterator<Cell> more =
-        cells.from(CellKeys.entry(Math.max(0, after)), false, CellKeys.first(CellKeys.ENTRY));
+        cells.iteratorFrom(
+            CellKeys.entry(Math.max(0, after)), false, CellKeys.tableStart(CellKeys.ENTRY));
     while (found.size() < max && more.hasNext()) {
       Cell next = more.next();
       found.add(decode(CellKeys.arrival(next.key()), next.value()));
@@ -175,9 +176,10 @@ public final class Tables {
     List<StoredEntry> found = new ArrayList<>();
     byte[] last = CellKeys.logEnd(log, toSeq);
     byte[] before = new byte[0];
-    Entries entries = new Entries();
+    EntryCursor entries = new EntryCursor();
     Iterator<Cell> keys =
-        cells.from(CellKeys.logStart(log, fromSeq), true, CellKeys.first(CellKeys.LOG));
+        cells.iteratorFrom(
+            CellKeys.logStart(log, fromSeq), true, CellKeys.tableStart(CellKeys.LOG));
     while (keys.hasNext()) {
       byte[] key = keys.next().key();
       // Entries that share a sequence number and the first ID bytes are sorted by arrival here:
@@ -186,14 +188,14 @@ public final class Tables {
       if (Arrays.compareUnsigned(key, last) > 0 || (found.size() >= max && !tied)) {
         break;
       }
-      StoredEntry stored = entries.at(CellKeys.arrival(key));
+      StoredEntry stored = entries.seek(CellKeys.arrival(key));
       Entry entry = stored.entry();
       check(
           Arrays.equals(key, CellKeys.log(entry.log(), entry.seq(), entry.id(), stored.arrival())),
           "the log index refers to the wrong",
           stored.arrival());
       found.add(stored);
-      before = Arrays.copyOf(key, CellKeys.LOG_TIE_BYTES);
+      before = Arrays.copyOf(key, CellKeys.LOG_ORDER_BYTES);
     }
     found.sort(BY_SEQ_THEN_ID);
     return found.size() > max ? found.subList(0, max) : found;
@@ -203,29 +205,30 @@ public final class Tables {
    * A cursor for entries with nearly consecutive arrival numbers, such as those of one log.
    * Stepping to the next cell costs a tenth of a search.
    */
-  private final class Entries {
+  private final class EntryCursor {
     private static final int STEPS_MAX = 8;
 
-    private Iterator<Cell> following = Collections.emptyIterator();
+    private Iterator<Cell> iterator = Collections.emptyIterator();
     private long last = -STEPS_MAX;
 
-    StoredEntry at(long arrival) {
+    StoredEntry seek(long arrival) {
       long from = last;
       last = arrival;
       if (arrival <= from || arrival - from > STEPS_MAX) {
-        following = Collections.emptyIterator();
+        iterator = Collections.emptyIterator();
         return entry(arrival);
       }
-      if (!following.hasNext()) {
-        following = cells.from(CellKeys.entry(arrival), true, CellKeys.first(CellKeys.ENTRY));
+      if (!iterator.hasNext()) {
+        iterator =
+            cells.iteratorFrom(CellKeys.entry(arrival), true, CellKeys.tableStart(CellKeys.ENTRY));
       }
-      for (int steps = 0; steps < STEPS_MAX && following.hasNext(); steps++) {
-        Cell cell = following.next();
+      for (int steps = 0; steps < STEPS_MAX && iterator.hasNext(); steps++) {
+        Cell cell = iterator.next();
         if (CellKeys.arrival(cell.key()) == arrival) {
           return decode(arrival, cell.value());
         }
       }
-      following = Collections.emptyIterator();
+      iterator = Collections.emptyIterator();
       return entry(arrival);
     }
   }
@@ -237,10 +240,10 @@ public final class Tables {
     }
     byte[] from = CellKeys.history(task, Math.max(0, after));
     byte[] ofTask = Arrays.copyOf(from, 1 + TaskKey.BYTES);
-    Iterator<Cell> keys = cells.from(from, false, ofTask);
+    Iterator<Cell> keys = cells.iteratorFrom(from, false, ofTask);
     // The roster's entries arrive by the thousand, and each start reads them all.
     LongFunction<StoredEntry> entries =
-        task.equals(TaskKey.ROSTER) ? new Entries()::at : this::entry;
+        task.equals(TaskKey.ROSTER) ? new EntryCursor()::seek : this::entry;
     while (found.size() < max && keys.hasNext()) {
       StoredEntry stored = entries.apply(CellKeys.arrival(keys.next().key()));
       check(
@@ -261,7 +264,7 @@ public final class Tables {
 
   /** Decodes a live list. */
   public static long[] live(Cell cell) {
-    unsealed(cell, "the list of live entries of task " + CellKeys.task(cell.key()));
+    verifyChecksum(cell, "the list of live entries of task " + CellKeys.task(cell.key()));
     return Arrivals.decode(cell.value(), CRC_BYTES);
   }
 
@@ -275,7 +278,7 @@ public final class Tables {
     if (arrivals.length == 0) {
       cells.remove(key);
     } else {
-      cells.put(key, sealed(key, Arrivals.encode(arrivals)));
+      cells.put(key, withChecksum(key, Arrivals.encode(arrivals)));
     }
   }
 
@@ -283,7 +286,7 @@ public final class Tables {
   List<TaskKey> tasks(Bytes from, boolean inclusive, Bytes to, int max) {
     List<TaskKey> keys = new ArrayList<>();
     Iterator<Cell> lists =
-        cells.from(CellKeys.live(from), inclusive, CellKeys.first(CellKeys.LIVE));
+        cells.iteratorFrom(CellKeys.live(from), inclusive, CellKeys.tableStart(CellKeys.LIVE));
     while (keys.size() < max && lists.hasNext()) {
       TaskKey task = CellKeys.task(lists.next().key());
       if (task.bytes().compareTo(to) > 0) {
@@ -296,13 +299,13 @@ public final class Tables {
     return keys;
   }
 
-  void putState(Bytes about, byte[] content) {
-    byte[] key = CellKeys.state(about);
-    cells.put(key, sealed(key, content));
+  void putState(Bytes stateKey, byte[] content) {
+    byte[] key = CellKeys.state(stateKey);
+    cells.put(key, withChecksum(key, content));
   }
 
-  void removeState(Bytes about) {
-    cells.remove(CellKeys.state(about));
+  void removeState(Bytes stateKey) {
+    cells.remove(CellKeys.state(stateKey));
   }
 
   /** Iterates over the content of all state cells, in the order of keys. */
@@ -312,7 +315,7 @@ public final class Tables {
 
   /** Returns the content of a state cell. */
   static byte[] state(Cell cell) {
-    unsealed(cell, "the state of the node");
+    verifyChecksum(cell, "the state of the node");
     return Arrays.copyOfRange(cell.value(), CRC_BYTES, cell.value().length);
   }
 
@@ -325,13 +328,13 @@ public final class Tables {
   }
 
   /** Returns the content prefixed with a CRC over the key and the content. */
-  private static byte[] sealed(byte[] key, byte[] content) {
+  private static byte[] withChecksum(byte[] key, byte[] content) {
     byte[] value = new byte[CRC_BYTES + content.length];
     System.arraycopy(content, 0, value, CRC_BYTES, content.length);
     return ByteBuffer.wrap(value).putInt(crc(key, value)).array();
   }
 
-  private static void unsealed(Cell cell, String what) {
+  private static void verifyChecksum(Cell cell, String what) {
     byte[] value = cell.value();
     if (value.length < CRC_BYTES || ByteBuffer.wrap(value).getInt() != crc(cell.key(), value)) {
       throw new UncheckedIOException(new IOException(what + " is damaged"));
@@ -342,8 +345,8 @@ public final class Tables {
     return Crc.of(Crc.of(key, 0, key.length), value, CRC_BYTES, value.length);
   }
 
-  private static void check(boolean good, String what, long arrival) {
-    if (!good) {
+  private static void check(boolean condition, String what, long arrival) {
+    if (!condition) {
       throw new UncheckedIOException(
           new IOException(what + " entry with arrival number " + arrival));
     }

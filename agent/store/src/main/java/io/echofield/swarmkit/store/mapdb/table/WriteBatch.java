@@ -21,9 +21,9 @@ import java.util.Optional;
  * <p>If several writes replace each other, only the last one is applied.
  */
 public final class WriteBatch {
-  private final List<Write.Append> appended = new ArrayList<>();
+  private final List<Write.Append> appends = new ArrayList<>();
 
-  private final List<Write.Remove> removed = new ArrayList<>();
+  private final List<Write.Remove> removals = new ArrayList<>();
 
   /** The last live list written for each task. */
   private final Map<TaskKey, Write.Live> live = new LinkedHashMap<>();
@@ -31,42 +31,43 @@ public final class WriteBatch {
   private final Map<TaskKey, long[]> liveArrivals = new HashMap<>();
 
   /** The last write for each key. */
-  private final Map<Bytes, Write> state = new LinkedHashMap<>();
+  private final Map<Bytes, Write> stateWriteByKey = new LinkedHashMap<>();
 
   private WriteBatch() {}
 
   /** How to handle writes that are inconsistent with the ledger. */
-  public enum Mistakes {
+  public enum InvalidWritePolicy {
     /** Throw IllegalStateException, because an invalid write is a bug in the caller. */
     REFUSE,
     /** Skip invalid writes, which are expected after part of the ledger was lost. */
-    LEAVE_OUT
+    SKIP
   }
 
   /** Validates the writes and looks up what they refer to; changes nothing. */
-  public static WriteBatch of(List<Write> writes, Tables tables, Mistakes mistakes) {
+  public static WriteBatch of(List<Write> writes, Tables tables, InvalidWritePolicy policy) {
     WriteBatch batch = new WriteBatch();
-    Map<EntryId, Long> fresh = new HashMap<>();
+    Map<EntryId, Long> arrivalByNewId = new HashMap<>();
     long lastArrival = tables.lastArrival();
     for (Write write : writes) {
       if (write instanceof Write.Append append) {
         StoredEntry stored = append.stored();
-        Optional<String> mistake = mistake(stored, lastArrival, fresh, tables);
-        if (mistake.isEmpty()) {
-          fresh.put(stored.entry().id(), stored.arrival());
-          batch.appended.add(append);
+        Optional<String> error = validateAppend(stored, lastArrival, arrivalByNewId, tables);
+        if (error.isEmpty()) {
+          arrivalByNewId.put(stored.entry().id(), stored.arrival());
+          batch.appends.add(append);
           lastArrival = stored.arrival();
         } else {
-          refuse(mistakes, mistake.get());
+          handleInvalid(policy, error.get());
         }
       } else if (write instanceof Write.Remove remove) {
-        batch.removed.add(remove);
-      } else if (write instanceof Write.Live decided) {
-        batch.live.put(decided.task(), decided);
-        batch.liveArrivals.put(decided.task(), arrivals(decided, fresh, tables, mistakes));
+        batch.removals.add(remove);
+      } else if (write instanceof Write.Live liveWrite) {
+        batch.live.put(liveWrite.task(), liveWrite);
+        batch.liveArrivals.put(
+            liveWrite.task(), arrivals(liveWrite, arrivalByNewId, tables, policy));
       } else {
         Bytes key = write.accept(StateKeys.INSTANCE).orElseThrow();
-        batch.state.put(key, write);
+        batch.stateWriteByKey.put(key, write);
       }
     }
     return batch;
@@ -74,18 +75,18 @@ public final class WriteBatch {
 
   /** Returns the writes without those replaced within the batch: the same effect in fewer bytes. */
   public List<Write> writes() {
-    List<Write> writes = new ArrayList<>(appended);
-    writes.addAll(removed);
+    List<Write> writes = new ArrayList<>(appends);
+    writes.addAll(removals);
     writes.addAll(live.values());
-    writes.addAll(state.values());
+    writes.addAll(stateWriteByKey.values());
     return writes;
   }
 
   public void apply(Tables tables, WriteWire codec) {
-    appended.forEach(append -> tables.append(append.stored()));
-    removed.forEach(remove -> remove.arrivals().forEach(tables::remove));
+    appends.forEach(append -> tables.append(append.stored()));
+    removals.forEach(remove -> remove.arrivals().forEach(tables::remove));
     liveArrivals.forEach(tables::putLive);
-    state.forEach(
+    stateWriteByKey.forEach(
         (key, write) -> {
           if (isRemoval(write)) {
             tables.removeState(key);
@@ -95,29 +96,32 @@ public final class WriteBatch {
         });
   }
 
-  private static Optional<String> mistake(
-      StoredEntry stored, long lastArrival, Map<EntryId, Long> fresh, Tables tables) {
+  private static Optional<String> validateAppend(
+      StoredEntry stored, long lastArrival, Map<EntryId, Long> arrivalByNewId, Tables tables) {
     EntryId id = stored.entry().id();
     if (stored.arrival() <= lastArrival || stored.arrival() > CellKeys.ARRIVAL_MAX) {
       return Optional.of(
           "arrival numbers must increase but " + stored.arrival() + " came after " + lastArrival);
     }
-    if (fresh.containsKey(id) || tables.arrivalOf(id) != 0) {
+    if (arrivalByNewId.containsKey(id) || tables.arrivalOf(id) != 0) {
       return Optional.of("entry " + id + " is already stored");
     }
     return Optional.empty();
   }
 
   private static long[] arrivals(
-      Write.Live live, Map<EntryId, Long> fresh, Tables tables, Mistakes mistakes) {
+      Write.Live live,
+      Map<EntryId, Long> arrivalByNewId,
+      Tables tables,
+      InvalidWritePolicy policy) {
     return live.entries().stream()
         .sorted()
         .mapToLong(
             id -> {
-              Long known = fresh.get(id);
+              Long known = arrivalByNewId.get(id);
               long arrival = known != null ? known : tables.arrivalOfStored(id);
               if (arrival == 0) {
-                refuse(mistakes, "entry " + id + " cannot be live: it is not stored");
+                handleInvalid(policy, "entry " + id + " cannot be live: it is not stored");
               }
               return arrival;
             })
@@ -125,9 +129,9 @@ public final class WriteBatch {
         .toArray();
   }
 
-  private static void refuse(Mistakes mistakes, String mistake) {
-    if (mistakes == Mistakes.REFUSE) {
-      throw new IllegalStateException(mistake);
+  private static void handleInvalid(InvalidWritePolicy policy, String error) {
+    if (policy == InvalidWritePolicy.REFUSE) {
+      throw new IllegalStateException(error);
     }
   }
 

@@ -34,27 +34,27 @@ final class EntriesCheck {
   }
 
   void check(long lastArrival) {
-    long ofTasks = checkEntries(lastArrival);
+    long taskEntryCount = checkEntries(lastArrival);
     checkSize(CellKeys.ID, "IDs", count);
     checkSize(CellKeys.LOG, "logs", count);
-    checkSize(CellKeys.HISTORY, "histories", ofTasks);
+    checkSize(CellKeys.HISTORY, "histories", taskEntryCount);
   }
 
   private long checkEntries(long lastArrival) {
-    long ofTasks = 0;
+    long taskEntryCount = 0;
     long after = 0;
     List<StoredEntry> page = page(after);
     while (!page.isEmpty()) {
       for (StoredEntry stored : page) {
         count++;
-        ofTasks += stored.entry().key().isPresent() ? 1 : 0;
+        taskEntryCount += stored.entry().key().isPresent() ? 1 : 0;
         checkIndexed(stored);
       }
       after = page.get(page.size() - 1).arrival();
       progress.report("checking entries", after, lastArrival);
       page = page(after);
     }
-    return ofTasks;
+    return taskEntryCount;
   }
 
   private List<StoredEntry> page(long after) {

@@ -24,8 +24,8 @@ final class LiveCheck {
   private final StoreView view;
   private final StoreCheck.Faults faults;
   private final Progress progress;
-  private long tasks;
-  private long seen;
+  private long taskCount;
+  private long checkedEntries;
 
   LiveCheck(StoreView view, StoreCheck.Faults faults, Progress progress) {
     this.view = view;
@@ -34,12 +34,14 @@ final class LiveCheck {
   }
 
   /** The number of tasks with live entries; the roster counts as one. */
-  long tasks() {
-    return tasks;
+  long taskCount() {
+    return taskCount;
   }
 
-  /** Checks all live lists against the digest; {@code all} is the total number of entries. */
-  void check(LiveDigest digest, long all) {
+  /**
+   * Checks all live lists against the digest; {@code totalEntries} is the total number of entries.
+   */
+  void check(LiveDigest digest, long totalEntries) {
     LiveDigest counted =
         view.read(
             tables -> {
@@ -47,20 +49,21 @@ final class LiveCheck {
               IdSum sum = IdSum.ZERO;
               RosterEntries roster = RosterEntries.of(tables::history);
               if (!roster.hasLiveList() && tables.live(TaskKey.ROSTER).length == 0) {
-                tasks++;
+                taskCount++;
                 count = roster.digest().count();
                 sum = roster.digest().sum();
-                seen = count;
+                checkedEntries = count;
               }
               Iterator<Cell> lists = tables.cells().table(CellKeys.LIVE);
               while (lists.hasNext()) {
                 Cell list = lists.next();
-                tasks++;
+                taskCount++;
                 for (EntryId id : check(tables, CellKeys.task(list.key()), Tables.live(list))) {
                   sum = sum.plus(id);
                   count++;
                 }
-                progress.report("checking tasks", Math.min(seen, all), all);
+                progress.report(
+                    "checking tasks", Math.min(checkedEntries, totalEntries), totalEntries);
               }
               return new LiveDigest(count, sum);
             });
@@ -74,7 +77,7 @@ final class LiveCheck {
 
   private List<EntryId> check(Tables tables, TaskKey task, long[] live) {
     List<StoredEntry> history = tables.history(task, 0, Integer.MAX_VALUE);
-    seen += history.size();
+    checkedEntries += history.size();
     List<StoredEntry> selected = LiveSelection.select(history);
     long[] expected = selected.stream().mapToLong(StoredEntry::arrival).toArray();
     if (!Arrays.equals(expected, live)) {

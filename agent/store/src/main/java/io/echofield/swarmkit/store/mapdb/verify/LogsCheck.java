@@ -30,9 +30,9 @@ final class LogsCheck {
   private final Verifier verifier;
   private final StoreCheck.Faults faults;
   private final Progress progress;
-  private long logs;
-  private long entries;
-  private long missing;
+  private long logCount;
+  private long entryCount;
+  private long missingCount;
 
   LogsCheck(
       StoreView view,
@@ -48,27 +48,29 @@ final class LogsCheck {
   }
 
   long count() {
-    return logs;
+    return logCount;
   }
 
   /** The number of entries that are missing before the last one of each log. */
-  long missing() {
-    return missing;
+  long missingCount() {
+    return missingCount;
   }
 
-  /** Checks every log; {@code all} is the total number of entries. */
-  void check(List<LogState> states, Floor floor, long all) {
+  /** Checks every log; {@code totalEntries} is the total number of entries. */
+  void check(List<LogState> states, Floor floor, long totalEntries) {
     for (LogState log : states) {
-      logs++;
-      missing += log.maxSeq() - log.held().countTo(log.maxSeq());
-      check(log, floor, all);
+      logCount++;
+      missingCount += log.maxSeq() - log.held().countTo(log.maxSeq());
+      check(log, floor, totalEntries);
     }
-    if (entries != all) {
-      faults.add("the logs", Texts.format("they have %d entries but there are %d", entries, all));
+    if (entryCount != totalEntries) {
+      faults.add(
+          "the logs",
+          Texts.format("they have %d entries but there are %d", entryCount, totalEntries));
     }
   }
 
-  private void check(LogState state, Floor floor, long all) {
+  private void check(LogState state, Floor floor, long totalEntries) {
     LogState counted = floor.state(state.log());
     Floor.Mark mark = floor.mark(state.log());
     Bytes chain = mark.chain();
@@ -81,7 +83,7 @@ final class LogsCheck {
       for (StoredEntry stored : page) {
         EntryId id = stored.entry().id();
         counted = floor.forgets(stored.entry()) ? counted : counted.plus(stored.entry());
-        entries++;
+        entryCount++;
         if (stored.entry().seq() <= mark.seq()) {
           continue;
         }
@@ -91,7 +93,7 @@ final class LogsCheck {
           check(state.log(), proof.get(), chain);
         }
       }
-      progress.report("checking logs", entries, all);
+      progress.report("checking logs", entryCount, totalEntries);
       next = page.get(page.size() - 1).entry().seq() + 1;
       page = page(state.log(), next);
     }
@@ -132,13 +134,13 @@ final class LogsCheck {
       faults.add(
           "log " + name(log),
           Texts.format("its head signature at %d covers other entries", proof.seq()));
-    } else if (!proof.publicKey().isEmpty() && !genuine(log.author(), proof)) {
+    } else if (!proof.publicKey().isEmpty() && !isValidSignature(log.author(), proof)) {
       faults.add(
           "log " + name(log), Texts.format("its head signature at %d is not valid", proof.seq()));
     }
   }
 
-  private boolean genuine(Author author, HeadSig proof) {
+  private boolean isValidSignature(Author author, HeadSig proof) {
     Bytes input = hash.headSignInput(proof.log(), proof.seq(), proof.chain());
     return verifier.author(proof.publicKey()).equals(author)
         && verifier.verify(proof.publicKey(), input, proof.signature());

@@ -38,29 +38,29 @@ public final class StoreCheck {
       List<StoreFault> faults,
       long faultCount,
       boolean compared) {
-    public boolean good() {
+    public boolean isClean() {
       return faultCount == 0;
     }
   }
 
   /** Collects faults, up to a limit. */
   static final class Faults {
-    private final List<StoreFault> kept = new ArrayList<>();
+    private final List<StoreFault> listedFaults = new ArrayList<>();
     private long count;
 
-    void add(String place, String what) {
+    void add(String location, String description) {
       count++;
-      if (kept.size() < FAULTS_MAX) {
-        kept.add(new StoreFault(place, what));
+      if (listedFaults.size() < FAULTS_MAX) {
+        listedFaults.add(new StoreFault(location, description));
       }
     }
 
     /** Runs a step; if damage stops it, records one more fault. */
-    void guard(String place, Runnable step) {
+    void guard(String location, Runnable step) {
       try {
         step.run();
       } catch (UncheckedIOException e) {
-        add(place, e.getCause().getMessage());
+        add(location, e.getCause().getMessage());
       }
     }
   }
@@ -86,12 +86,12 @@ public final class StoreCheck {
     }
     return new Report(
         entries.count(),
-        live.tasks(),
+        live.taskCount(),
         logs.count(),
         view.runs(),
         view.lastBatch(),
-        logs.missing(),
-        Collections.unmodifiableList(faults.kept),
+        logs.missingCount(),
+        Collections.unmodifiableList(faults.listedFaults),
         faults.count,
         compare);
   }

@@ -48,11 +48,11 @@ public final class StoreView implements AutoCloseable {
    * Maximum number of attempts to open a view. An attempt fails if the agent deletes a merged run
    * meanwhile.
    */
-  private static final int TRIES_MAX = 5;
+  private static final int ATTEMPTS_MAX = 5;
 
   private final StoreFolder folder;
   private final Tables tables;
-  private final WriteWire batches;
+  private final WriteWire batchCodec;
   private final List<StoreFault> faults;
   private final long lastBatch;
 
@@ -65,13 +65,13 @@ public final class StoreView implements AutoCloseable {
   public StoreView(
       StoreFolder folder,
       Tables tables,
-      WriteWire batches,
+      WriteWire batchCodec,
       List<StoreFault> faults,
       long lastBatch) {
     faults = Collections.unmodifiableList(faults);
     this.folder = folder;
     this.tables = tables;
-    this.batches = batches;
+    this.batchCodec = batchCodec;
     this.faults = faults;
     this.lastBatch = lastBatch;
   }
@@ -92,24 +92,24 @@ public final class StoreView implements AutoCloseable {
    */
   public static StoreView open(Path root, EntryCodec codec, Progress progress)
       throws StoreException {
-    FolderLock.requireDisk(root);
+    FolderLock.requireMounted(root);
     StoreFolder folder = new StoreFolder(root.toAbsolutePath().normalize(), Disk.real());
-    if (!FormatFile.isSet(folder) && !Files.isDirectory(folder.journal())) {
+    if (!FormatFile.exists(folder) && !Files.isDirectory(folder.journal())) {
       throw new StoreException(
           StoreException.Reason.NOT_WRITABLE, "there is no ledger in " + folder.root());
     }
     try {
       for (int tries = 1; ; tries++) {
         try {
-          return new Loading(folder, codec, progress).load();
+          return new Loader(folder, codec, progress).load();
         } catch (NoSuchFileException | EOFException e) {
-          if (tries == TRIES_MAX) {
+          if (tries == ATTEMPTS_MAX) {
             throw e;
           }
         }
       }
     } catch (IOException e) {
-      throw StoreFailures.working(folder.root(), "reading the ledger", e);
+      throw StoreFailures.duringOperation(folder.root(), "reading the ledger", e);
     }
   }
 
@@ -117,7 +117,7 @@ public final class StoreView implements AutoCloseable {
    * Whether the agent has merged and deleted a run of this view. Data read since then may be wrong,
    * and reported errors may be spurious.
    */
-  public boolean stale() {
+  public boolean isStale() {
     RunFiles files = new RunFiles(folder);
     return tables.cells().runs().stream()
         .anyMatch(run -> !folder.disk().exists(files.seal(run.span())));
@@ -133,7 +133,7 @@ public final class StoreView implements AutoCloseable {
    * @throws UncheckedIOException if that part is damaged
    */
   public Restored restored() {
-    return read(all -> RestoredState.of(all, batches));
+    return read(all -> RestoredState.of(all, batchCodec));
   }
 
   public LedgerReader reader() {
@@ -157,70 +157,71 @@ public final class StoreView implements AutoCloseable {
   }
 
   /** One attempt to load a view. */
-  private static final class Loading {
+  private static final class Loader {
     private final StoreFolder folder;
     private final RunFiles files;
     private final EntryCodec codec;
-    private final WriteWire batches;
+    private final WriteWire batchCodec;
     private final Progress progress;
     private final Scrubber scrubber;
     private final List<StoreFault> faults = new ArrayList<>();
     private final List<Run> runs = new ArrayList<>();
-    private long next = 1;
+    private long nextBatch = 1;
 
-    Loading(StoreFolder folder, EntryCodec codec, Progress progress) {
+    Loader(StoreFolder folder, EntryCodec codec, Progress progress) {
       this.folder = folder;
       this.files = new RunFiles(folder);
       this.codec = codec;
-      this.batches = new WriteWire(codec);
+      this.batchCodec = new WriteWire(codec);
       this.progress = progress;
-      this.scrubber = new Scrubber(folder.disk(), false, flipped -> fault(folder.root(), flipped));
+      this.scrubber =
+          new Scrubber(folder.disk(), false, flipped -> addFault(folder.root(), flipped));
     }
 
     StoreView load() throws IOException, StoreException {
-      boolean whole = false;
+      boolean loaded = false;
       try {
-        if (FormatFile.isSet(folder)) {
+        if (FormatFile.exists(folder)) {
           int unused = FormatFile.check(folder, scrubber);
         } else {
-          fault(folder.format(), "it is missing");
+          addFault(folder.format(), "it is missing");
         }
-        if (LocalisedFileNames.areIn(folder)) {
+        if (LocalisedFileNames.existIn(folder)) {
           throw new StoreException(
               StoreException.Reason.DAMAGED,
               ("files in %s have non-ASCII digits in their names; the next start of the node"
                       + " corrects it")
                   .formatted(folder.root()));
         }
-        chain();
+        loadRuns();
         Tables tables = new Tables(new LayeredCells(new Memtable(), runs), codec);
-        journal(tables);
-        whole = true;
-        return new StoreView(folder, tables, batches, faults, next - 1);
+        replayJournal(tables);
+        loaded = true;
+        return new StoreView(folder, tables, batchCodec, faults, nextBatch - 1);
       } finally {
-        if (!whole) {
+        if (!loaded) {
           runs.forEach(Run::close);
         }
       }
     }
 
-    private void chain() throws IOException {
-      List<BatchRange> sealed = files.sealed();
+    private void loadRuns() throws IOException {
+      List<BatchRange> sealed = files.listSealed();
       for (int i = 0; i < sealed.size(); i++) {
         BatchRange span = sealed.get(i);
         progress.report("checking runs", i, sealed.size());
-        if (span.first() < next) {
+        if (span.first() < nextBatch) {
           continue; // This run is covered by a merged one.
         }
-        missing(span.first(), files.data(span));
-        Optional<String> fault = scrubber.inRun(files, span);
+        reportGapBefore(span.first(), files.data(span));
+        Optional<String> fault = scrubber.checkRun(files, span);
         if (fault.isEmpty()) {
           open(span);
         } else {
-          stillThere(span);
-          fault(files.data(span), fault.get());
+          requireStillExists(span);
+          addFault(files.data(span), fault.get());
         }
-        next = span.last() + 1;
+        nextBatch = span.last() + 1;
       }
     }
 
@@ -228,62 +229,63 @@ public final class StoreView implements AutoCloseable {
       try {
         runs.add(Run.open(files, span));
       } catch (IOException e) {
-        stillThere(span);
-        fault(files.data(span), e.getMessage());
+        requireStillExists(span);
+        addFault(files.data(span), e.getMessage());
       }
     }
 
     /** Checks that a run still exists: one that the agent merged and deleted is not an error. */
-    private void stillThere(BatchRange span) throws NoSuchFileException {
+    private void requireStillExists(BatchRange span) throws NoSuchFileException {
       if (!folder.disk().exists(files.seal(span))) {
         throw new NoSuchFileException(files.seal(span).toString());
       }
     }
 
-    private void fault(Path file, String what) {
+    private void addFault(Path file, String what) {
       faults.add(new StoreFault(file.toString(), what));
     }
 
-    private void missing(long found, Path at) {
-      if (found > next) {
-        fault(at, Texts.format("batches %d to %d are missing before it", next, found - 1));
-        next = found;
+    private void reportGapBefore(long found, Path at) {
+      if (found > nextBatch) {
+        addFault(at, Texts.format("batches %d to %d are missing before it", nextBatch, found - 1));
+        nextBatch = found;
       }
     }
 
-    private void journal(Tables tables) throws IOException, StoreException {
+    private void replayJournal(Tables tables) throws IOException, StoreException {
       List<Path> segments = Journal.segments(folder);
       if (segments.isEmpty()) {
-        fault(folder.journal(), "there is no journal");
+        addFault(folder.journal(), "there is no journal");
       }
       for (int i = 0; i < segments.size(); i++) {
         Path segment = segments.get(i);
         boolean last = i == segments.size() - 1;
         long end = last ? Long.MAX_VALUE : Journal.firstBatchOf(segments.get(i + 1));
         progress.report("reading the journal", i, segments.size());
-        segment(segment, end, tables);
+        replaySegment(segment, end, tables);
       }
     }
 
-    private void segment(Path segment, long end, Tables tables) throws IOException, StoreException {
-      long needed = next;
-      if (end > next) {
-        missing(Journal.firstBatchOf(segment), segment);
+    private void replaySegment(Path segment, long end, Tables tables)
+        throws IOException, StoreException {
+      long needed = nextBatch;
+      if (end > nextBatch) {
+        reportGapBefore(Journal.firstBatchOf(segment), segment);
       }
-      SegmentReader.End read =
+      SegmentReader.ReadResult read =
           SegmentReader.read(
               folder.disk(),
               segment,
               scrubber,
               (number, payload) -> {
-                if (number == next) {
+                if (number == nextBatch) {
                   apply(payload, segment, tables);
-                  next++;
+                  nextBatch++;
                 }
               });
       long last = end == Long.MAX_VALUE ? read.laterBatch() : end - 1;
       if (last >= read.nextBatch() && last >= needed) {
-        grown(segment, read);
+        requireNotGrown(segment, read);
         faults.add(
             new StoreFault(
                 segment + " at byte " + read.offset(),
@@ -294,8 +296,9 @@ public final class StoreView implements AutoCloseable {
     /**
      * Checks whether a segment has grown: a record that the agent was writing may look incomplete.
      */
-    private void grown(Path segment, SegmentReader.End read) throws IOException, StoreException {
-      SegmentReader.End again =
+    private void requireNotGrown(Path segment, SegmentReader.ReadResult read)
+        throws IOException, StoreException {
+      SegmentReader.ReadResult again =
           SegmentReader.read(folder.disk(), segment, scrubber, (number, payload) -> {});
       if (again.nextBatch() > read.nextBatch()) {
         throw new NoSuchFileException(segment + " changed while it was read");
@@ -304,18 +307,18 @@ public final class StoreView implements AutoCloseable {
 
     private void apply(byte[] payload, Path segment, Tables tables) {
       List<Write> writes =
-          batches
+          batchCodec
               .decode(Bytes.copyOf(payload))
               .fold(
                   good -> good,
                   reason -> {
-                    fault(segment, Texts.format("batch %d: %s", next, reason));
+                    addFault(segment, Texts.format("batch %d: %s", nextBatch, reason));
                     return List.of();
                   });
       try {
-        WriteBatch.of(writes, tables, WriteBatch.Mistakes.LEAVE_OUT).apply(tables, batches);
+        WriteBatch.of(writes, tables, WriteBatch.InvalidWritePolicy.SKIP).apply(tables, batchCodec);
       } catch (UncheckedIOException e) {
-        fault(segment, Texts.format("batch %d: %s", next, e.getCause().getMessage()));
+        addFault(segment, Texts.format("batch %d: %s", nextBatch, e.getCause().getMessage()));
       }
     }
   }

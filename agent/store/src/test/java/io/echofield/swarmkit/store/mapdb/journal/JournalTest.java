@@ -164,7 +164,7 @@ final class JournalTest {
     TestFolders.flip(segment, ends[1] - 2, 3);
     List<Long> numbers = new ArrayList<>();
     boolean holes =
-        SegmentReader.readAround(
+        SegmentReader.readSkippingDamage(
             Disk.real(),
             segment,
             1,
@@ -203,7 +203,7 @@ final class JournalTest {
   @Test
   void aSegmentThatACrashLeftWithoutAHeaderIsStartedAgain() throws Exception {
     List<byte[]> written = write(MANY_SEGMENTS, 20);
-    Files.write(folder().resolve(StoreFolder.digits(21) + ".log"), new byte[40]);
+    Files.write(folder().resolve(StoreFolder.zeroPadded(21) + ".log"), new byte[40]);
     try (Journal journal = open(0, MANY_SEGMENTS)) {
       assertRead(written);
       assertThat(append(journal, payload(20, 30))).isEqualTo(21);
@@ -220,11 +220,11 @@ final class JournalTest {
     }
     byte[] header = Arrays.copyOf(Files.readAllBytes(segments().get(0)), 24);
     for (byte[] abandoned : List.of(new byte[0], header, new byte[512])) {
-      Files.write(folder().resolve(StoreFolder.digits(22) + ".log"), abandoned);
+      Files.write(folder().resolve(StoreFolder.zeroPadded(22) + ".log"), abandoned);
       open(0, ONE_SEGMENT).close();
       assertRead(written);
     }
-    Files.write(folder().resolve(StoreFolder.digits(22) + ".log"), new byte[0]);
+    Files.write(folder().resolve(StoreFolder.zeroPadded(22) + ".log"), new byte[0]);
     open(24, ONE_SEGMENT).close();
     assertRead(written.subList(24, 27));
   }
@@ -249,7 +249,7 @@ final class JournalTest {
       assertThat(TestFolders.files(root)).isEqualTo(before);
       assertThat(last).hasBinaryContent(allocated);
       // The second time with a segment that a crash left without a header.
-      Files.write(folder().resolve(StoreFolder.digits(21) + ".log"), new byte[round * 40]);
+      Files.write(folder().resolve(StoreFolder.zeroPadded(21) + ".log"), new byte[round * 40]);
     }
   }
 
@@ -270,7 +270,7 @@ final class JournalTest {
     write(MANY_SEGMENTS, 20);
     try (Journal journal = open(0, MANY_SEGMENTS)) {
       for (int through = 0; through <= 20; through++) {
-        journal.drop(through, Long.MAX_VALUE, 0);
+        journal.deleteOldSegments(through, Long.MAX_VALUE, 0);
         assertThat(Journal.firstBatch(journalFolder())).isLessThanOrEqualTo(through + 1);
         long second =
             segments().size() > 1 ? Journal.firstBatchOf(segments().get(1)) : Long.MAX_VALUE;
@@ -288,7 +288,7 @@ final class JournalTest {
     // Batch n brought arrival n.
     for (long delivered : new long[] {0, 11, 25}) {
       try (Journal journal = open(Journal.firstBatch(journalFolder()) - 1, MANY_SEGMENTS)) {
-        journal.drop(40, delivered, Long.MAX_VALUE);
+        journal.deleteOldSegments(40, delivered, Long.MAX_VALUE);
         assertThat(Journal.firstBatch(journalFolder())).isLessThanOrEqualTo(delivered + 1);
         long next = journal.segments() > 1 ? Journal.firstBatchOf(segments().get(1)) : 99;
         assertThat(next - 1).isGreaterThan(delivered);
@@ -296,9 +296,9 @@ final class JournalTest {
     }
     try (Journal journal = open(Journal.firstBatch(journalFolder()) - 1, MANY_SEGMENTS)) {
       long before = journal.bytes();
-      journal.drop(40, 25, before - 1);
+      journal.deleteOldSegments(40, 25, before - 1);
       assertThat(journal.bytes()).isLessThan(before);
-      journal.drop(40, 25, 0);
+      journal.deleteOldSegments(40, 25, 0);
       assertThat(journal.segments()).isEqualTo(1);
     }
   }
@@ -361,7 +361,7 @@ final class JournalTest {
           }
 
           @Override
-          public boolean readable(byte[] payload) {
+          public boolean isDecodable(byte[] payload) {
             return readable.test(payload);
           }
         };
@@ -381,7 +381,7 @@ final class JournalTest {
   }
 
   private static long append(Journal journal, byte[] payload) throws IOException {
-    if (journal.full()) {
+    if (journal.isFull()) {
       journal.rotate(journal.lastBatch());
     }
     journal.reserve(payload.length);

@@ -77,7 +77,7 @@ final class LocalisedFileNamesTest {
       assertThat(number(Name.OWN_SEQ)).isEqualTo(left.counters().get(Name.OWN_SEQ));
       assertThat(number(Name.SESSION)).isEqualTo(seed);
     }
-    assertThat(NumberedFile.in(folder())).noneMatch(NumberedFile::hasOtherDigits);
+    assertThat(NumberedFile.list(folder())).noneMatch(NumberedFile::hasNonAsciiDigits);
     assertThat(open(Disk.real())).as("at the next start").containsAll(expected);
     StoreCheck.Report report;
     try (StoreView view = StoreView.open(folder().root(), NodeStoreContract.CODEC, Progress.NONE)) {
@@ -161,17 +161,17 @@ final class LocalisedFileNamesTest {
 
   /** Moves the files away, each with its other name: the next start must not find them yet. */
   private void hide() throws IOException {
-    for (NumberedFile file : NumberedFile.in(folder())) {
+    for (NumberedFile file : NumberedFile.list(folder())) {
       Path part = hidden.resolve(StoreFolder.name(file.path().getParent()));
       Files.createDirectories(part);
-      Path arabic = part.resolve(arabic(file.plainName()));
+      Path arabic = part.resolve(arabic(file.asciiName()));
       Files.move(file.path(), arabic, StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
   /** Puts all files into the folder, as such a program leaves it after its last start. */
   private void show() throws IOException {
-    for (NumberedFile file : NumberedFile.in(new StoreFolder(hidden, Disk.real()))) {
+    for (NumberedFile file : NumberedFile.list(new StoreFolder(hidden, Disk.real()))) {
       Path part = folder().root().resolve(StoreFolder.name(file.path().getParent()));
       Files.move(file.path(), part.resolve(StoreFolder.name(file.path())));
     }

@@ -58,12 +58,13 @@ final class LongRosterTest {
       assertThat(store.reader().live(TaskKey.ROSTER))
           .as("what earlier releases read")
           .hasSize(RosterEntries.LIVE_LIST_MAX);
-      assertThat(folder.resolve("format")).hasContent(FormatFile.text(FormatFile.FIRST));
+      assertThat(folder.resolve("format")).hasContent(FormatFile.text(FormatFile.FIRST_VERSION));
       assertThat(check().faults()).isEmpty();
 
       commit(store, ledger, listedVersions + 1);
       assertThat(store.reader().live(TaskKey.ROSTER)).isEmpty();
-      assertThat(folder.resolve("format")).hasContent(FormatFile.text(FormatFile.LONG_ROSTER));
+      assertThat(folder.resolve("format"))
+          .hasContent(FormatFile.text(FormatFile.LONG_ROSTER_VERSION));
       assertThat(reads).isZero();
       digest = ledger.live();
     }
@@ -94,9 +95,9 @@ final class LongRosterTest {
         view.reader().arrivals(0, Integer.MAX_VALUE).stream()
             .<Write>map(Write.Append::new)
             .toList();
-    WriteBatch.of(appends, tables, WriteBatch.Mistakes.REFUSE)
+    WriteBatch.of(appends, tables, WriteBatch.InvalidWritePolicy.REFUSE)
         .apply(tables, new WriteWire(swarm.codec()));
-    LostParts.settle(tables, view.restored(), writes::addAll);
+    LostParts.repair(tables, view.restored(), writes::addAll);
     return writes;
   }
 

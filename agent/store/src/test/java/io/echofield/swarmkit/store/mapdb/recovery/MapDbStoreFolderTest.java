@@ -59,7 +59,7 @@ final class MapDbStoreFolderTest {
     try (MapDbStore store = store(folder, "alpha")) {
       store.open();
     }
-    String newer = FormatFile.text(FormatFile.NEWEST + 1);
+    String newer = FormatFile.text(FormatFile.NEWEST_VERSION + 1);
     Files.writeString(folder.resolve("format"), newer);
     List<Path> before = TestFolders.files(folder);
     assertRefused(store(folder, "alpha"), StoreException.Reason.TOO_NEW, "has format 5");
@@ -85,10 +85,11 @@ final class MapDbStoreFolderTest {
             settings,
             Disk.real(),
             Runnable::run,
-            write -> write.equals(next) ? FormatFile.NEWEST + 1 : FormatFile.FIRST)) {
+            write ->
+                write.equals(next) ? FormatFile.NEWEST_VERSION + 1 : FormatFile.FIRST_VERSION)) {
       newer.open();
       newer.commit(List.of(known));
-      assertThat(folder.resolve("format")).hasContent(FormatFile.text(FormatFile.FIRST));
+      assertThat(folder.resolve("format")).hasContent(FormatFile.text(FormatFile.FIRST_VERSION));
       newer.commit(List.of(known, next));
     }
     assertRefused(store(folder, "alpha"), StoreException.Reason.TOO_NEW, "use a newer one");
@@ -113,7 +114,7 @@ final class MapDbStoreFolderTest {
       assertThat(store.sizeBytes()).isLessThan(2 << 20);
     }
     assertThat(new StoreFolder(folder, Disk.real()).sizeBytes()).isLessThan(1_000);
-    assertThat(Disk.real().list(folder, StoreFolder.TEMPORARY)).isEmpty();
+    assertThat(Disk.real().list(folder, StoreFolder.TEMPORARY_SUFFIX)).isEmpty();
   }
 
   private static MapDbStore store(Path folder, String holder) {

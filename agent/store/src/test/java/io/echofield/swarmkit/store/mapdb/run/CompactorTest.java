@@ -28,7 +28,7 @@ class CompactorTest {
         RunBuilder.build(files, new BatchRange(batch, batch), cells);
         runs.add(Run.open(files, new BatchRange(batch, batch)));
       }
-      long enough = (long) Tiers.WIDTH * Compactor.HEAP_BYTES_A_KEY;
+      long enough = (long) Tiers.WIDTH * Compactor.HEAP_BYTES_PER_KEY;
 
       assertThat(merged(files, runs, enough - 1)).isEmpty();
       assertThat(merged(files, runs, enough)).contains(new BatchRange(1, Tiers.WIDTH));
@@ -40,8 +40,8 @@ class CompactorTest {
   private static Optional<BatchRange> merged(RunFiles files, List<Run> runs, long heapBytes) {
     List<String> notices = new ArrayList<>();
     Compactor compactor = new Compactor(files, Runnable::run, notices::add, heapBytes);
-    compactor.consider(runs, 1L << 30);
+    compactor.mergeIfNeeded(runs, 1L << 30);
     assertThat(notices).isEmpty();
-    return compactor.finished();
+    return compactor.pollMergedRun();
   }
 }

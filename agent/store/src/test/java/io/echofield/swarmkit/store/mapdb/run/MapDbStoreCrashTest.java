@@ -136,14 +136,14 @@ final class MapDbStoreCrashTest {
   void aDamagedMergedRunIsReplacedByItsSourceRuns() throws Exception {
     RandomWrites source = fill(6);
     RunFiles files = new RunFiles(new StoreFolder(root.resolve("node"), Disk.real()));
-    List<BatchRange> before = files.sealed();
+    List<BatchRange> before = files.listSealed();
     BatchRange merged = merge(files);
-    assertThat(files.sealed()).contains(merged).containsAll(before);
+    assertThat(files.listSealed()).contains(merged).containsAll(before);
     damage(files.data(merged));
     try (MapDbStore store = assertRecovers(root.resolve("node"), source, new SplittableRandom(6))) {
       assertThat(store.notices()).singleElement().asString().contains("is damaged");
     }
-    assertThat(files.sealed()).isEqualTo(before);
+    assertThat(files.listSealed()).isEqualTo(before);
   }
 
   @Test
@@ -152,7 +152,7 @@ final class MapDbStoreCrashTest {
     RunFiles files = new RunFiles(new StoreFolder(root.resolve("node"), Disk.real()));
     BatchRange merged = merge(files);
     assertRecovers(root.resolve("node"), source, new SplittableRandom(7)).close();
-    assertThat(files.sealed()).containsExactly(merged);
+    assertThat(files.listSealed()).containsExactly(merged);
   }
 
   @Test
@@ -331,7 +331,8 @@ final class MapDbStoreCrashTest {
   }
 
   private static BatchRange merge(RunFiles files) throws IOException {
-    return Compactor.merge(files, files.sealed(), true, () -> false, Progress.NONE).orElseThrow();
+    return Compactor.merge(files, files.listSealed(), true, () -> false, Progress.NONE)
+        .orElseThrow();
   }
 
   private StoredEntry first() {

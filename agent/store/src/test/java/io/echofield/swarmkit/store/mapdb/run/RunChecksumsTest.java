@@ -95,6 +95,6 @@ final class RunChecksumsTest {
   }
 
   private String look(boolean mend) throws Exception {
-    return new Scrubber(Disk.real(), mend, notices::add).inRun(files, SPAN).orElse("");
+    return new Scrubber(Disk.real(), mend, notices::add).checkRun(files, SPAN).orElse("");
   }
 }

@@ -63,13 +63,13 @@ final class StoreCareTest {
         write(store, 60);
         StoreCheck.Report report = check();
         assertThat(report.faults()).isEmpty();
-        assertThat(report.good()).isTrue();
+        assertThat(report.isClean()).isTrue();
         assertThat(report.entries()).isEqualTo(written.size());
         assertThat(report.logs()).isEqualTo(1);
       }
       assertThat(check().runs()).isPositive();
     }
-    assertThat(check().good()).isTrue();
+    assertThat(check().isClean()).isTrue();
   }
 
   @Test
@@ -120,9 +120,10 @@ final class StoreCareTest {
     wrong.put(
         CellKeys.log(
             victim.entry().log(), victim.entry().seq(), victim.entry().id(), victim.arrival()),
-        Cell.REMOVED);
-    wrong.put(CellKeys.history(victim.entry().key().orElseThrow(), victim.arrival()), Cell.REMOVED);
-    wrong.put(CellKeys.id(victim.entry().id().bytes()), Cell.REMOVED);
+        Cell.TOMBSTONE);
+    wrong.put(
+        CellKeys.history(victim.entry().key().orElseThrow(), victim.arrival()), Cell.TOMBSTONE);
+    wrong.put(CellKeys.id(victim.entry().id().bytes()), Cell.TOMBSTONE);
     overlay(wrong);
     assertThat(check().faults().toString())
         .contains(
@@ -232,7 +233,7 @@ final class StoreCareTest {
       reopening.get(0).join();
       write(store, 10);
     }
-    assertThat(check().good()).isTrue();
+    assertThat(check().isClean()).isTrue();
     assertThat(present()).hasSize(written.size());
   }
 
@@ -339,7 +340,7 @@ final class StoreCareTest {
       NodeStoreContract.assertSame(store.restored(), before);
       write(store, 50);
     }
-    assertThat(check().good()).isTrue();
+    assertThat(check().isClean()).isTrue();
     assertThat(present()).hasSize(written.size());
   }
 
@@ -379,7 +380,7 @@ final class StoreCareTest {
   /** Adds a run after all others that hides some of their cells. */
   private void overlay(Memtable wrong) throws Exception {
     RunFiles files = new RunFiles(new StoreFolder(root.resolve("store"), Disk.real()));
-    List<BatchRange> spans = files.sealed();
+    List<BatchRange> spans = files.listSealed();
     long next = spans.get(spans.size() - 1).last() + 1;
     RunBuilder.build(files, new BatchRange(next, next), wrong);
   }

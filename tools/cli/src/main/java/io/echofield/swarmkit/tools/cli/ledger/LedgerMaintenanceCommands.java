@@ -56,7 +56,7 @@ public final class LedgerMaintenanceCommands {
         document.put("archive_faults", archive);
       }
       ApiAnswer answer =
-          new ApiAnswer(report.good() && archive.isEmpty() ? Exit.OK : Exit.FAILED, document);
+          new ApiAnswer(report.isClean() && archive.isEmpty() ? Exit.OK : Exit.FAILED, document);
       return print(
           answer,
           "faults",
@@ -143,7 +143,7 @@ public final class LedgerMaintenanceCommands {
       document.put("missing", repaired.finalCheck().missing());
       document.put("snapshot_whole", repaired.snapshotIntact());
       document.put("after", toDocument(repaired.finalCheck()));
-      boolean good = repaired.finalCheck().good() && repaired.snapshotIntact();
+      boolean good = repaired.finalCheck().isClean() && repaired.snapshotIntact();
       ApiAnswer answer = new ApiAnswer(good ? Exit.OK : Exit.FAILED, document);
       return print(
           answer, "done", (doc, colours, now) -> LedgerFormatter.formatRepair(doc, colours));
@@ -188,7 +188,7 @@ public final class LedgerMaintenanceCommands {
 
   private static Map<String, Object> toDocument(StoreCheck.Report report) {
     return new Row()
-        .with("good", report.good())
+        .with("good", report.isClean())
         .with("compared", report.compared())
         .with("entries", report.entries())
         .with("tasks", report.tasks())
