@@ -72,7 +72,7 @@ class ApiFuzzIT {
 
   private static String ask(int port, String request) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoTimeout((int) Waits.ample().toMillis());
+      socket.setSoTimeout((int) Waits.ampleTimeout().toMillis());
       socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
       socket.shutdownOutput();
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -59,7 +59,7 @@ class ApiAccessIT {
   /** By hand: Java's HTTP client sets the Host header itself. */
   private static String ask(Agent agent, String headers) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), agent.httpPort())) {
-      socket.setSoTimeout((int) Waits.ample().toMillis());
+      socket.setSoTimeout((int) Waits.ampleTimeout().toMillis());
       String request = "POST /v1/status HTTP/1.1\r\nContent-Length: 0\r\n" + headers + "\r\n\r\n";
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       socket.shutdownOutput();

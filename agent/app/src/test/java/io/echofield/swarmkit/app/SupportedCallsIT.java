@@ -391,7 +391,11 @@ class SupportedCallsIT {
 
   private static AgentCalls overHttp() throws IOException {
     return new HttpAgentCalls(
-        "127.0.0.1", agent.httpPort(), token(), (int) Waits.ample().toMillis(), any -> false);
+        "127.0.0.1",
+        agent.httpPort(),
+        token(),
+        (int) Waits.ampleTimeout().toMillis(),
+        any -> false);
   }
 
   private static String token() throws IOException {

@@ -44,7 +44,7 @@ class CallThreadsTest {
     assertThat(ended.getCount()).isEqualTo(1);
     CountDownLatch answered = new CountDownLatch(1);
     threads.execute(answered::countDown);
-    assertThat(Waits.opens(answered, Duration.ofSeconds(10))).isTrue();
+    assertThat(Waits.awaitLatch(answered, Duration.ofSeconds(10))).isTrue();
     assertThat(ended.getCount()).isZero();
   }
 
@@ -72,7 +72,7 @@ class CallThreadsTest {
     }
     CountDownLatch answered = new CountDownLatch(1);
     threads.execute(answered::countDown);
-    assertThat(Waits.opens(answered, Duration.ofSeconds(10))).isTrue();
+    assertThat(Waits.awaitLatch(answered, Duration.ofSeconds(10))).isTrue();
     release.countDown();
     assertThat(interrupted).isFalse();
   }
@@ -93,7 +93,7 @@ class CallThreadsTest {
     threads.execute(() -> waitForCaller(ended));
     CountDownLatch answered = new CountDownLatch(1);
     threads.execute(answered::countDown);
-    assertThat(threads.finish(Waits.ample().toMillis())).isTrue();
+    assertThat(threads.finish(Waits.ampleTimeout().toMillis())).isTrue();
     assertThat(answered.getCount()).isZero();
     assertThat(ended.getCount()).isZero();
     assertThatThrownBy(() -> threads.execute(() -> {}))

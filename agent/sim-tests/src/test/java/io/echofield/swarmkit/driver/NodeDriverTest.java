@@ -112,7 +112,7 @@ class NodeDriverTest {
 
   @AfterEach
   void stop() {
-    driver.stop(Waits.ample().toMillis(), true);
+    driver.stop(Waits.ampleTimeout().toMillis(), true);
   }
 
   @Test
@@ -346,7 +346,7 @@ class NodeDriverTest {
   @Test
   void aNodeWithLinksDoesNotStartOnAFullDiskButCanBeInspected() throws Exception {
     add();
-    driver.stop(Waits.ample().toMillis(), true);
+    driver.stop(Waits.ampleTimeout().toMillis(), true);
     store.fail(StoreException.Reason.NO_SPACE, ALWAYS);
     NodeDriver live = driver(List.of(new RecordingLink()));
     assertThatThrownBy(live::start).isInstanceOf(StoreException.class);
@@ -357,7 +357,7 @@ class NodeDriverTest {
       long tasks = resultOf(look.query(node -> node.ledger().index().taskCount()));
       assertThat(tasks).isEqualTo(1);
     } finally {
-      look.stop(Waits.ample().toMillis(), true);
+      look.stop(Waits.ampleTimeout().toMillis(), true);
     }
     assertThatThrownBy(live::startWithoutLinks).isInstanceOf(IllegalStateException.class);
   }

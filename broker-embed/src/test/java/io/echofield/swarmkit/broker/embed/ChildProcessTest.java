@@ -38,7 +38,7 @@ class ChildProcessTest {
         ChildProcess.launch(
             List.of("/bin/sh", "-c", slow, logged.toString()), Swarm.settings(Path.of("/x"), 0));
     try {
-      assertThat(child.awaitReady(Waits.ample().toMillis(), 200).port()).isEqualTo(1);
+      assertThat(child.awaitReady(Waits.ampleTimeout().toMillis(), 200).port()).isEqualTo(1);
     } finally {
       log.detachAppender(lines);
       log.setLevel(null);

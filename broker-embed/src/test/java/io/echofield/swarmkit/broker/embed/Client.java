@@ -22,7 +22,7 @@ final class Client implements AutoCloseable {
   static final int SUCCESS = 0;
 
   private static final int NO_MATCHING_SUBSCRIBERS = 0x10;
-  private static final long WAIT_MILLIS = Waits.ample().toMillis();
+  private static final long WAIT_MILLIS = Waits.ampleTimeout().toMillis();
 
   private final MqttAsyncClient paho;
   private final List<String> received = new CopyOnWriteArrayList<>();

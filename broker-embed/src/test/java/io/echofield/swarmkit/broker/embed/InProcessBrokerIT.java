@@ -86,7 +86,7 @@ class InProcessBrokerIT {
             configuration ->
                 CompletableFuture.runAsync(
                         () -> starting.get().updateAccounts(BrokerAccess.open(newKey)))
-                    .orTimeout(Waits.ample().toSeconds(), TimeUnit.SECONDS)
+                    .orTimeout(Waits.ampleTimeout().toSeconds(), TimeUnit.SECONDS)
                     .join());
     starting.set(broker);
     try {

@@ -13,7 +13,7 @@ record Tool(int code, String output) {
   static Tool run(String program, int port, String... arguments)
       throws IOException, InterruptedException {
     Process process = start(program, port, arguments);
-    if (!Waits.ends(process, Duration.ofSeconds(20))) {
+    if (!Waits.awaitExit(process, Duration.ofSeconds(20))) {
       process.destroyForcibly();
     }
     return of(process);

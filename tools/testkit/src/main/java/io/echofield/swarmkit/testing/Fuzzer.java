@@ -54,7 +54,7 @@ public final class Fuzzer {
   /** Multiple of the CPU limit at which a running case is treated as an endless loop. */
   private static final int ENDLESS_FACTOR = 30;
 
-  private static final long WATCH_MILLIS = 200;
+  private static final long WATCHDOG_INTERVAL_MILLIS = 200;
 
   /**
    * Number of consecutive intervals without CPU time after which a case is treated as blocked: 2
@@ -110,22 +110,28 @@ public final class Fuzzer {
    * A parser to be tested.
    *
    * @param samples valid inputs
-   * @param refusal the exception that the parser throws for invalid input; {@link NoRefusal} if it
-   *     never throws
+   * @param expectedException the exception that the parser throws for invalid input; {@link
+   *     NoRefusal} if it never throws
    */
   public record Target(
-      String name, List<byte[]> samples, Class<? extends Exception> refusal, Parser parser) {
+      String name,
+      List<byte[]> samples,
+      Class<? extends Exception> expectedException,
+      Parser parser) {
     public Target {
       samples = List.copyOf(samples);
     }
 
     /** Returns a target for a text parser. */
     public static Target ofText(
-        String name, List<String> samples, Class<? extends Exception> refusal, TextParser parser) {
+        String name,
+        List<String> samples,
+        Class<? extends Exception> expectedException,
+        TextParser parser) {
       return new Target(
           name,
           samples.stream().map(text -> text.getBytes(StandardCharsets.UTF_8)).toList(),
-          refusal,
+          expectedException,
           input -> parser.read(new String(input, StandardCharsets.UTF_8)));
     }
 
@@ -166,7 +172,7 @@ public final class Fuzzer {
     thread.start();
     while (true) {
       try {
-        all.get(WATCH_MILLIS, TimeUnit.MILLISECONDS);
+        all.get(WATCHDOG_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
         return;
       } catch (TimeoutException e) {
         trial.requireProgress(THREADS.getThreadCpuTime(thread.getId()));
@@ -193,13 +199,13 @@ public final class Fuzzer {
     // Set at construction.
     private final Target target;
     private final int workMax;
-    private final long referenceNanos = ReferenceWork.usualNanos();
+    private final long referenceNanos = ReferenceWork.baselineNanos();
 
     // Written by the checking thread.
     private final AtomicReference<Call> current = new AtomicReference<>();
 
     // Confined to the watchdog thread.
-    private long seenNanos;
+    private long lastCpuNanos;
     private int idleIntervals;
 
     Trial(Target target, int workMax) {
@@ -213,16 +219,16 @@ public final class Fuzzer {
       }
       for (int i = 0; i < cases; i++) {
         byte[] input = new Fuzzer(SEED + i, target.samples()).input();
-        check("-Dechofield.fuzz.seed=" + (SEED + i), input, target.refusal());
+        check("-Dechofield.fuzz.seed=" + (SEED + i), input, target.expectedException());
       }
     }
 
-    private void check(String origin, byte[] input, Class<? extends Exception> refusal) {
+    private void check(String origin, byte[] input, Class<? extends Exception> expectedException) {
       long unitNanos = referenceNanos;
       for (int measurement = 1; ; measurement++) {
         long allocated = THREADS.getCurrentThreadAllocatedBytes();
         Call call = new Call(origin, input, THREADS.getCurrentThreadCpuTime());
-        read(call, refusal);
+        read(call, expectedException);
         long work = (THREADS.getCurrentThreadCpuTime() - call.startNanos()) / unitNanos;
         allocated = THREADS.getCurrentThreadAllocatedBytes() - allocated;
         if (allocated <= ALLOCATED_BYTES_MAX && work <= workMax) {
@@ -230,20 +236,20 @@ public final class Fuzzer {
         }
         if (measurement == MEASUREMENTS_MAX) {
           String cost = allocated + " bytes and " + work + " times the reference work";
-          throw new AssertionError(fault(call, cost));
+          throw new AssertionError(failureMessage(call, cost));
         }
         // The speed of a CPU changes with its clock rate and with the load on its siblings.
         unitNanos = ReferenceWork.measureNanos();
       }
     }
 
-    private void read(Call call, Class<? extends Exception> refusal) {
+    private void read(Call call, Class<? extends Exception> expectedException) {
       current.set(call);
       try {
         target.parser().read(call.input().clone());
       } catch (Exception | StackOverflowError | OutOfMemoryError e) {
-        if (!refusal.isInstance(e)) {
-          throw new AssertionError(fault(call, e.toString()), e);
+        if (!expectedException.isInstance(e)) {
+          throw new AssertionError(failureMessage(call, e.toString()), e);
         }
       } finally {
         current.set(null);
@@ -252,20 +258,20 @@ public final class Fuzzer {
 
     /** Fails if the current call loops or is blocked, by the CPU time of the checking thread. */
     void requireProgress(long cpuNanos) {
-      idleIntervals = cpuNanos == seenNanos ? idleIntervals + 1 : 0;
-      seenNanos = cpuNanos;
+      idleIntervals = cpuNanos == lastCpuNanos ? idleIntervals + 1 : 0;
+      lastCpuNanos = cpuNanos;
       Call call = current.get();
       if (call == null) {
         return;
       }
       long work = (cpuNanos - call.startNanos()) / referenceNanos;
       if (work > (long) ENDLESS_FACTOR * workMax || idleIntervals > IDLE_INTERVALS_MAX) {
-        throw new AssertionError(fault(call, "does not end"));
+        throw new AssertionError(failureMessage(call, "does not end"));
       }
     }
 
     /** Builds the failure message. A long input is truncated, since the seed reproduces it. */
-    private String fault(Call call, String what) {
+    private String failureMessage(Call call, String what) {
       int size = call.input().length;
       byte[] part = Arrays.copyOf(call.input(), Math.min(size, SHOWN_BYTES_MAX));
       return String.format(
@@ -283,20 +289,20 @@ public final class Fuzzer {
   private byte[] input() {
     byte[] bytes = anySample();
     for (int i = 1 + random.nextInt(3); i > 0; i--) {
-      bytes = damaged(bytes);
+      bytes = mutate(bytes);
     }
     return bytes.length > INPUT_BYTES_MAX ? Arrays.copyOf(bytes, INPUT_BYTES_MAX) : bytes;
   }
 
-  private byte[] damaged(byte[] bytes) {
+  private byte[] mutate(byte[] bytes) {
     int from = random.nextInt(bytes.length + 1);
     int to = from + random.nextInt(Math.min(32, bytes.length - from) + 1);
     return switch (random.nextInt(8)) {
-      case 0, 1 -> flipped(bytes);
-      case 2 -> replaced(bytes, from, to, new byte[0]);
+      case 0, 1 -> flipBit(bytes);
+      case 2 -> replace(bytes, from, to, new byte[0]);
       case 3 -> Arrays.copyOf(bytes, from);
-      case 4 -> replaced(bytes, to, to, repeated(Arrays.copyOfRange(bytes, from, to)));
-      case 5 -> replaced(bytes, from, from, junk());
+      case 4 -> replace(bytes, to, to, repeat(Arrays.copyOfRange(bytes, from, to)));
+      case 5 -> replace(bytes, from, from, junk());
       case 6 -> withToken(bytes, token(anySample()));
       default ->
           withToken(
@@ -305,7 +311,7 @@ public final class Fuzzer {
     };
   }
 
-  private byte[] flipped(byte[] bytes) {
+  private byte[] flipBit(byte[] bytes) {
     byte[] flipped = bytes.clone();
     if (bytes.length > 0) {
       flipped[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
@@ -314,7 +320,7 @@ public final class Fuzzer {
   }
 
   /** Repeats the bytes, usually up to three times and sometimes up to 2,000 times. */
-  private byte[] repeated(byte[] part) {
+  private byte[] repeat(byte[] part) {
     int times = random.nextInt(8) == 0 ? random.nextInt(2_000) : random.nextInt(4);
     byte[] all = new byte[part.length * times];
     for (int i = 0; i < times; i++) {
@@ -330,40 +336,40 @@ public final class Fuzzer {
   }
 
   private byte[] withToken(byte[] bytes, byte[] token) {
-    int[] place = tokenPlace(bytes);
-    return replaced(bytes, place[0], place[1], token);
+    int[] range = tokenRange(bytes);
+    return replace(bytes, range[0], range[1], token);
   }
 
   private byte[] token(byte[] bytes) {
-    int[] place = tokenPlace(bytes);
-    return Arrays.copyOfRange(bytes, place[0], place[1]);
+    int[] range = tokenRange(bytes);
+    return Arrays.copyOfRange(bytes, range[0], range[1]);
   }
 
   /** Returns the start and end of a random word or number, or of a single byte between them. */
-  private int[] tokenPlace(byte[] bytes) {
+  private int[] tokenRange(byte[] bytes) {
     if (bytes.length == 0) {
       return new int[] {0, 0};
     }
     int from = random.nextInt(bytes.length);
     int to = from + 1;
-    while (Character.isLetterOrDigit(bytes[from]) && from > 0 && isWord(bytes[from - 1])) {
+    while (Character.isLetterOrDigit(bytes[from]) && from > 0 && isWordCharacter(bytes[from - 1])) {
       from--;
     }
-    while (isWord(bytes[to - 1]) && to < bytes.length && isWord(bytes[to])) {
+    while (isWordCharacter(bytes[to - 1]) && to < bytes.length && isWordCharacter(bytes[to])) {
       to++;
     }
     return new int[] {from, to};
   }
 
-  private static boolean isWord(byte letter) {
+  private static boolean isWordCharacter(byte letter) {
     return Character.isLetterOrDigit(letter);
   }
 
-  private static byte[] replaced(byte[] bytes, int from, int to, byte[] by) {
-    byte[] all = new byte[bytes.length - (to - from) + by.length];
+  private static byte[] replace(byte[] bytes, int from, int to, byte[] replacement) {
+    byte[] all = new byte[bytes.length - (to - from) + replacement.length];
     System.arraycopy(bytes, 0, all, 0, from);
-    System.arraycopy(by, 0, all, from, by.length);
-    System.arraycopy(bytes, to, all, from + by.length, bytes.length - to);
+    System.arraycopy(replacement, 0, all, from, replacement.length);
+    System.arraycopy(bytes, to, all, from + replacement.length, bytes.length - to);
     return all;
   }
 

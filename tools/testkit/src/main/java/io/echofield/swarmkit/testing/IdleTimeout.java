@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  *
  * <p>A slow or loaded machine stretches the work, but not the timers of the product. So the idle
  * time of a scenario is the same on every machine, and a test that stays idle makes no progress. An
- * endless loop is never idle: {@link #backstop} ends it. For one thread at a time.
+ * endless loop is never idle: {@link #hardLimit} ends it. For one thread at a time.
  */
 public final class IdleTimeout {
   /**
@@ -52,7 +52,7 @@ public final class IdleTimeout {
   }
 
   /** Returns the wall-clock time after which a test fails even if it is busy. */
-  static Duration backstop(Duration idleMax) {
+  static Duration hardLimit(Duration idleMax) {
     return BUSY_MAX.plus(idleMax.multipliedBy(SLOWDOWN_MAX));
   }
 
@@ -65,7 +65,7 @@ public final class IdleTimeout {
       }
       sampledNanos = now;
     }
-    return idleNanos > idleMax.toNanos() || now - startNanos > backstop(idleMax).toNanos();
+    return idleNanos > idleMax.toNanos() || now - startNanos > hardLimit(idleMax).toNanos();
   }
 
   @Override

@@ -20,13 +20,13 @@ final class ReferenceWork {
    */
   private static final int ROUNDS = 10;
 
-  private static final long USUAL_NANOS = measureNanos();
+  private static final long BASELINE_NANOS = measureNanos();
 
   private ReferenceWork() {}
 
   /** Returns the CPU time of the reference work, as measured once in this process. */
-  static long usualNanos() {
-    return USUAL_NANOS;
+  static long baselineNanos() {
+    return BASELINE_NANOS;
   }
 
   /** Measures the CPU time of the reference work now. */

@@ -13,15 +13,15 @@ final class SeedProvider implements ArgumentsProvider {
   public Stream<Arguments> provideArguments(
       ParameterDeclarations parameters, ExtensionContext context) {
     Seeded test = context.getRequiredTestMethod().getAnnotation(Seeded.class);
-    return seeds(test.value(), test.count(), Sizes.isWhole()).mapToObj(Arguments::of);
+    return seeds(test.value(), test.count(), Sizes.isUnshortened()).mapToObj(Arguments::of);
   }
 
-  static LongStream seeds(long[] listed, int count, boolean isWhole) {
+  static LongStream seeds(long[] listed, int count, boolean useAll) {
     boolean isListed = listed.length > 0;
     if (isListed == (count > 0)) {
       throw new IllegalArgumentException("@Seeded needs either seeds or a count");
     }
     long[] all = isListed ? listed : LongStream.range(0, count).toArray();
-    return LongStream.of(all).limit(isWhole ? all.length : Math.max(1, all.length / 4));
+    return LongStream.of(all).limit(useAll ? all.length : Math.max(1, all.length / 4));
   }
 }

@@ -10,21 +10,21 @@ public final class Sizes {
   private Sizes() {}
 
   /** Returns {@code -Dechofield.NAME} if it is set, else the default or the full size. */
-  public static int of(String name, int usual, int full) {
-    int size = Boolean.getBoolean("echofield.full") ? full : usual;
+  public static int of(String name, int defaultSize, int fullSize) {
+    int size = Boolean.getBoolean("echofield.full") ? fullSize : defaultSize;
     return Integer.getInteger("echofield." + name, size);
   }
 
   /**
-   * Returns the size for a {@link Shortened} test: {@code whole} with {@code
+   * Returns the size for a {@link Shortened} test: {@code normalSize} with {@code
    * -Dechofield.whole=true}, which {@code --system} and {@code --long} set, otherwise {@code
-   * brief}.
+   * shortSize}.
    */
-  public static int shortened(int brief, int whole) {
-    return isWhole() ? whole : brief;
+  public static int shortened(int shortSize, int normalSize) {
+    return isUnshortened() ? normalSize : shortSize;
   }
 
-  static boolean isWhole() {
+  static boolean isUnshortened() {
     return Boolean.getBoolean("echofield.whole");
   }
 
@@ -34,7 +34,7 @@ public final class Sizes {
   }
 
   /** Returns as many seeds as {@link #of} says, counting from {@link #firstSeed}. */
-  public static LongStream seeds(String name, int usual, int full) {
-    return LongStream.range(firstSeed(), firstSeed() + of(name, usual, full));
+  public static LongStream seeds(String name, int defaultSize, int fullSize) {
+    return LongStream.range(firstSeed(), firstSeed() + of(name, defaultSize, fullSize));
   }
 }

@@ -38,22 +38,23 @@ public final class Waits {
 
   /** Begins a wait that fails once the test has been idle for {@code idleMax}. */
   public static ConditionFactory await(Duration idleMax) {
-    return limited(Awaitility.await(), idleMax);
+    return withIdleTimeout(Awaitility.await(), idleMax);
   }
 
   /** Begins a named wait. It fails with Awaitility's {@code TerminalFailureException}. */
   public static ConditionFactory await(String what, Duration idleMax) {
-    return limited(Awaitility.await(what), idleMax);
+    return withIdleTimeout(Awaitility.await(what), idleMax);
   }
 
   /** Waits for the process to exit; returns false on timeout. */
-  public static boolean ends(Process process, Duration idleMax) throws InterruptedException {
-    return happens(() -> process.waitFor(SAMPLE_MILLIS, MILLISECONDS), idleMax);
+  public static boolean awaitExit(Process process, Duration idleMax) throws InterruptedException {
+    return poll(() -> process.waitFor(SAMPLE_MILLIS, MILLISECONDS), idleMax);
   }
 
   /** Waits for the latch to reach zero; returns false on timeout. */
-  public static boolean opens(CountDownLatch latch, Duration idleMax) throws InterruptedException {
-    return happens(() -> latch.await(SAMPLE_MILLIS, MILLISECONDS), idleMax);
+  public static boolean awaitLatch(CountDownLatch latch, Duration idleMax)
+      throws InterruptedException {
+    return poll(() -> latch.await(SAMPLE_MILLIS, MILLISECONDS), idleMax);
   }
 
   /** Returns the result of a future, as its {@code get} does. */
@@ -75,16 +76,16 @@ public final class Waits {
    * Returns a timeout that no machine reaches, for code that demands one in a test that is not
    * about timeouts.
    */
-  public static Duration ample() {
-    return IdleTimeout.backstop(Duration.ZERO);
+  public static Duration ampleTimeout() {
+    return IdleTimeout.hardLimit(Duration.ZERO);
   }
 
-  /** Returns {@link #ample} as a deadline of {@link System#nanoTime}. */
+  /** Returns {@link #ampleTimeout} as a deadline of {@link System#nanoTime}. */
   public static long ampleDeadlineNanos() {
-    return System.nanoTime() + ample().toNanos();
+    return System.nanoTime() + ampleTimeout().toNanos();
   }
 
-  private static boolean happens(ShortWait wait, Duration idleMax) throws InterruptedException {
+  private static boolean poll(ShortWait wait, Duration idleMax) throws InterruptedException {
     IdleTimeout timeout = new IdleTimeout(idleMax);
     while (!wait.succeeds()) {
       if (timeout.hasExpired()) {
@@ -95,10 +96,10 @@ public final class Waits {
     return true;
   }
 
-  private static ConditionFactory limited(ConditionFactory wait, Duration idleMax) {
-    Watch watch = new Watch(idleMax);
+  private static ConditionFactory withIdleTimeout(ConditionFactory wait, Duration idleMax) {
+    ProgressListener watch = new ProgressListener(idleMax);
     // Awaitility's own timeout ends a condition that never returns.
-    return wait.atMost(IdleTimeout.backstop(idleMax))
+    return wait.atMost(IdleTimeout.hardLimit(idleMax))
         .conditionEvaluationListener(watch)
         .failFast(watch::pauseOrFail);
   }
@@ -111,16 +112,16 @@ public final class Waits {
    * Keeps the last mismatch for the message of a wait that fails, and pauses after an expensive
    * condition, which would take the CPU from what the test is waiting for.
    */
-  private static final class Watch implements ConditionEvaluationListener<Object> {
+  private static final class ProgressListener implements ConditionEvaluationListener<Object> {
     private static final long PAUSE_NANOS_MAX = Duration.ofMillis(500).toNanos();
 
     private final Duration idleMax;
     private IdleTimeout timeout;
-    private volatile String last = "";
-    private volatile long askedNanos;
+    private volatile String lastMismatch = "";
+    private volatile long evaluationStartNanos;
     private volatile long costNanos;
 
-    Watch(Duration idleMax) {
+    ProgressListener(Duration idleMax) {
       this.idleMax = idleMax;
     }
 
@@ -131,24 +132,25 @@ public final class Waits {
 
     @Override
     public void conditionEvaluated(EvaluatedCondition<Object> condition) {
-      last = (condition.hasAlias() ? condition.getAlias() + ": " : "") + condition.getDescription();
-      costNanos = System.nanoTime() - askedNanos;
+      lastMismatch =
+          (condition.hasAlias() ? condition.getAlias() + ": " : "") + condition.getDescription();
+      costNanos = System.nanoTime() - evaluationStartNanos;
     }
 
     @Override
     public void exceptionIgnored(IgnoredException ignored) {
       if (!(ignored.getThrowable() instanceof AssertionError)) {
-        last = ignored.getThrowable().toString();
+        lastMismatch = ignored.getThrowable().toString();
       }
     }
 
     /** Awaitility calls this before each evaluation. */
     void pauseOrFail() throws InterruptedException {
       if (timeout.hasExpired()) {
-        throw new AssertionError("no progress, " + timeout + ". " + last);
+        throw new AssertionError("no progress, " + timeout + ". " + lastMismatch);
       }
       NANOSECONDS.sleep(Math.min(2 * costNanos, PAUSE_NANOS_MAX));
-      askedNanos = System.nanoTime();
+      evaluationStartNanos = System.nanoTime();
     }
   }
 }

@@ -32,7 +32,7 @@ class IdleTimeoutTest {
   @Test
   void anEndlessLoopEndsAtTheBackstop() {
     isBusy = true;
-    assertThat(expiresWithin(IdleTimeout.backstop(IDLE_MAX).toSeconds())).isFalse();
+    assertThat(expiresWithin(IdleTimeout.hardLimit(IDLE_MAX).toSeconds())).isFalse();
     assertThat(expiresWithin(1)).isTrue();
   }
 

@@ -24,8 +24,8 @@ class WaitsTest {
 
   @Test
   void latchesAndFuturesAreGivenUpWhenNothingWorksOnThem() throws Exception {
-    assertThat(Waits.opens(new CountDownLatch(1), NO_IDLING)).isFalse();
-    assertThat(Waits.opens(new CountDownLatch(0), NO_IDLING)).isTrue();
+    assertThat(Waits.awaitLatch(new CountDownLatch(1), NO_IDLING)).isFalse();
+    assertThat(Waits.awaitLatch(new CountDownLatch(0), NO_IDLING)).isTrue();
     assertThatThrownBy(() -> Waits.resultOf(new CompletableFuture<>(), NO_IDLING))
         .isInstanceOf(TimeoutException.class);
     assertThat(Waits.resultOf(CompletableFuture.completedFuture(7), NO_IDLING)).isEqualTo(7);
@@ -35,10 +35,10 @@ class WaitsTest {
   void aProcessThatComputesIsAwaitedAndOneThatSleepsIsNot() throws Exception {
     Process computes =
         new ProcessBuilder("bash", "-c", "while ((SECONDS < 2)); do :; done").start();
-    assertThat(Waits.ends(computes, NO_IDLING)).isTrue();
+    assertThat(Waits.awaitExit(computes, NO_IDLING)).isTrue();
     Process sleeps = new ProcessBuilder("sleep", "3600").start();
     try {
-      assertThat(Waits.ends(sleeps, NO_IDLING)).isFalse();
+      assertThat(Waits.awaitExit(sleeps, NO_IDLING)).isFalse();
     } finally {
       sleeps.destroyForcibly();
     }

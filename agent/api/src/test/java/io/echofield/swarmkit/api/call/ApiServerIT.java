@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A real server and a real client. */
 @Needs.Nothing
 class ApiServerIT {
-  private static final int TIMEOUT_MILLIS = (int) Waits.ample().toMillis();
+  private static final int TIMEOUT_MILLIS = (int) Waits.ampleTimeout().toMillis();
   private static final String HOST = "127.0.0.1";
   private static final String TOKEN = "00";
 

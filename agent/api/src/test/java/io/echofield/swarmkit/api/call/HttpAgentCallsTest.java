@@ -61,7 +61,7 @@ class HttpAgentCallsTest {
   @Test
   void aChangeMayHaveBeenMadeBeforeTheConnectionBroke() throws Exception {
     CompletableFuture<Void> agent = CompletableFuture.runAsync(this::readAndHangUp);
-    ApiAnswer answer = call("task.add", Map.of(), (int) Waits.ample().toMillis());
+    ApiAnswer answer = call("task.add", Map.of(), (int) Waits.ampleTimeout().toMillis());
     assertThat(answer.isUnanswered()).as("%s", answer.document()).isTrue();
     Waits.resultOf(agent, Duration.ofSeconds(10));
   }
@@ -69,7 +69,7 @@ class HttpAgentCallsTest {
   @Test
   void nothingWasSentToAnAgentThatRefusesTheConnection() throws IOException {
     silent.close();
-    ApiAnswer answer = call("task.add", Map.of(), (int) Waits.ample().toMillis());
+    ApiAnswer answer = call("task.add", Map.of(), (int) Waits.ampleTimeout().toMillis());
     assertThat(answer.text("error")).startsWith("no agent answers on ");
     assertThat(answer.isUnanswered()).isFalse();
   }

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /** Code that never returns, as on a dead network share, delays nothing else. */
 class HostJobsTest {
-  private static final long AMPLE_MILLIS = Waits.ample().toMillis();
+  private static final long AMPLE_MILLIS = Waits.ampleTimeout().toMillis();
   private static final Reading FLOW = new Reading("flow", 42_000, HealthState.OK);
   private static final Now NOW = new Now(0, 0);
   private static final ActionCatalog NO_ACTIONS = new ActionCatalog(List.of());
@@ -104,7 +104,7 @@ class HostJobsTest {
     HealthCheck works = deadline -> List.of(FLOW);
     Map<String, HealthCheck> checks = Map.of("a-share", hangs, "flow", works);
     long patience = TimeUnit.MILLISECONDS.toNanos(300);
-    long limit = Waits.ample().toNanos();
+    long limit = Waits.ampleTimeout().toNanos();
     HostJobs jobs =
         new HostJobs(
             checks,

@@ -34,7 +34,7 @@ class ServiceCheckIT {
   private static final Reading UP = new Reading("web_up", 1_000, HealthState.OK);
   private static final Reading DOWN = new Reading("web_up", 0, HealthState.CRITICAL);
 
-  private static final long LONG_START_MILLIS = Waits.ample().toMillis();
+  private static final long LONG_START_MILLIS = Waits.ampleTimeout().toMillis();
   private static final String NO_ANSWER = "connected, no answer in 1 s";
 
   private TestMachine machine;

@@ -258,7 +258,7 @@ class MailSenderIT {
             .getOutputStream()
             .write((replies.replace(",", "\r\n") + "\r\n").getBytes(StandardCharsets.UTF_8));
         client.shutdownOutput();
-        DeliveryException e = Waits.resultOf(result, Waits.ample());
+        DeliveryException e = Waits.resultOf(result, Waits.ampleTimeout());
         assertThat(e).hasMessage("mail by 127.0.0.1 refuses the mail: " + reason);
         assertThat(e.outcome()).isEqualTo(outcome);
       }

@@ -57,7 +57,7 @@ class RestartHandlerIT {
   }
 
   private static String run(Path root, String name, boolean dryRun) throws RemedyException {
-    return run(root, name, dryRun, Waits.ample().toSeconds());
+    return run(root, name, dryRun, Waits.ampleTimeout().toSeconds());
   }
 
   private static String run(Path root, String name, boolean dryRun, long seconds)

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DropLinkIT {
   private static final Duration SOON = Duration.ofSeconds(10);
   private static final long NEVER_MILLIS = 86_400_000;
-  private static final long GRACE_MILLIS = Waits.ample().toMillis();
+  private static final long GRACE_MILLIS = Waits.ampleTimeout().toMillis();
 
   @TempDir Path temporary;
 

@@ -182,7 +182,7 @@ class MeteredHttpIT extends HttpEnds {
             new LineSpeed());
     calls.refreshClients();
     HttpClientCalls.PendingCall waiting =
-        calls.call(HttpWire.message(HttpWire.Kind.CALL, call::write), Waits.ample(), 1_000);
+        calls.call(HttpWire.message(HttpWire.Kind.CALL, call::write), Waits.ampleTimeout(), 1_000);
     Duration longer = Duration.ofMillis(SILENT_MILLIS_MAX + 500);
     await(SOON).during(longer).until(() -> !waiting.isDone());
     hub.link.offer(out(Channel.FEED, 0, "feed"));

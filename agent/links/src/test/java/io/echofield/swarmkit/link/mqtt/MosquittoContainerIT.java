@@ -39,7 +39,7 @@ class MosquittoContainerIT {
       broker
           .withExposedPorts(MQTT_PORT)
           .waitingFor(Wait.forLogMessage(".*mosquitto.*running.*", 1))
-          .withStartupTimeout(Waits.ample());
+          .withStartupTimeout(Waits.ampleTimeout());
       broker.start();
       MqttLink a = link(broker);
       MqttLink b = link(broker);

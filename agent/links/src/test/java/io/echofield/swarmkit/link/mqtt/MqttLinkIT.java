@@ -52,7 +52,7 @@ class MqttLinkIT {
   /** Idle time for what must not wait for a timer of the link; the shortest one is 2.5 s. */
   private static final Duration IMMEDIATELY = Duration.ofMillis(1_500);
 
-  private static final long GRACE_MILLIS = Waits.ample().toMillis();
+  private static final long GRACE_MILLIS = Waits.ampleTimeout().toMillis();
 
   @TempDir Path folder;
 
@@ -581,7 +581,7 @@ class MqttLinkIT {
 
   private static String output(Process client) throws IOException, InterruptedException {
     try {
-      assertThat(Waits.ends(client, SOON)).as("the client ends").isTrue();
+      assertThat(Waits.awaitExit(client, SOON)).as("the client ends").isTrue();
       return new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     } finally {
       client.destroyForcibly();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class TcpProxyTest {
-  private static final int READ_MILLIS_MAX = (int) Waits.ample().toMillis();
+  private static final int READ_MILLIS_MAX = (int) Waits.ampleTimeout().toMillis();
   private static final int SILENCE_MILLIS = 200;
 
   private ServerSocket echo;

@@ -272,8 +272,8 @@ class ProgramIT {
     await().until(() -> LimitMark.of(nameless.pid()).isPresent() || !nameless.isAlive());
     try {
       assertThat(Program.killLeftovers()).isLessThanOrEqualTo(2);
-      assertThat(Waits.ends(orphan, Duration.ofSeconds(5))).isTrue();
-      assertThat(Waits.ends(nameless, Duration.ofSeconds(5))).isTrue();
+      assertThat(Waits.awaitExit(orphan, Duration.ofSeconds(5))).isTrue();
+      assertThat(Waits.awaitExit(nameless, Duration.ofSeconds(5))).isTrue();
       assertThat(ours.isAlive()).isTrue();
       assertThat(service.isAlive()).isTrue();
     } finally {

@@ -43,7 +43,7 @@ final class MapDbStoreIT {
       assertThatThrownBy(() -> store(folder).open()).isInstanceOf(StoreException.class);
       Process second = startSecond(folder);
       String error = new String(second.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(Waits.ends(second, IDLE_MAX)).isTrue();
+      assertThat(Waits.awaitExit(second, IDLE_MAX)).isTrue();
       assertThat(error)
           .contains("is in use by pid " + ProcessHandle.current().pid() + ", node alpha");
     }
@@ -61,7 +61,7 @@ final class MapDbStoreIT {
       assertThat(second.inputReader().readLine()).isEqualTo("opening");
       assertThat(second.waitFor(500, TimeUnit.MILLISECONDS)).isFalse();
     }
-    assertThat(Waits.ends(second, IDLE_MAX)).isTrue();
+    assertThat(Waits.awaitExit(second, IDLE_MAX)).isTrue();
     assertThat(second.exitValue()).isZero();
   }
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TasksAddedOnceTest {
   private static final String HOST = "127.0.0.1";
   private static final String TOKEN = "00";
-  private static final int PATIENT_MILLIS = (int) Waits.ample().toMillis();
+  private static final int PATIENT_MILLIS = (int) Waits.ampleTimeout().toMillis();
   private static final int HASTY_MILLIS = 100;
 
   @TempDir Path folder;

@@ -66,7 +66,7 @@ class SharedScriptsTest {
 
     String said =
         new ScriptHandler(output -> {})
-            .run(order.fixed(), false, System.nanoTime() + Waits.ample().toNanos());
+            .run(order.fixed(), false, System.nanoTime() + Waits.ampleTimeout().toNanos());
 
     List<String> words = List.of(said.split(" "));
     assertThat(words.get(0)).matches("[1-9][0-9]*");

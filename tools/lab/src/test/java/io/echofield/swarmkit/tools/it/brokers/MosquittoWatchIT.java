@@ -88,7 +88,7 @@ class MosquittoWatchIT {
     command.add(BrokerAccounts.password(SwarmCredentials.open("swarm").accountKey(), PEER));
     command.addAll(List.of("-t", "swarm/beacon/host", "-C", "1"));
     Process sub = lab.start(command, beacon, err);
-    assertThat(Waits.ends(sub, Duration.ofSeconds(9))).isTrue();
+    assertThat(Waits.awaitExit(sub, Duration.ofSeconds(9))).isTrue();
     assertThat(sub.exitValue()).as(Files.readString(err)).isZero();
     assertThat(beacon).isNotEmptyFile();
 

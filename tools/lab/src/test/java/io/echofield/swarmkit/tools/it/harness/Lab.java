@@ -187,7 +187,7 @@ public final class Lab implements AutoCloseable {
     Path err = Files.createTempFile(folder, "err", "");
     Process process = start(command, out, err);
     try {
-      if (!Waits.ends(process, Duration.ofSeconds(idleSecondsMax))) {
+      if (!Waits.awaitExit(process, Duration.ofSeconds(idleSecondsMax))) {
         throw new AssertionError(
             command + " did not end: " + Files.readString(out) + Files.readString(err));
       }
@@ -281,7 +281,7 @@ public final class Lab implements AutoCloseable {
   /** Empty if it is gone again. */
   private static Optional<AgentCalls> calls(RunningAgent agent) {
     try {
-      return Optional.of(agent.calls((int) Waits.ample().toMillis()));
+      return Optional.of(agent.calls((int) Waits.ampleTimeout().toMillis()));
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -388,7 +388,7 @@ public final class Lab implements AutoCloseable {
     /** Ends it as a user would. */
     public void stop() throws InterruptedException {
       process.destroy();
-      if (!Waits.ends(process, START_MAX)) {
+      if (!Waits.awaitExit(process, START_MAX)) {
         throw new AssertionError(name + " does not stop");
       }
     }

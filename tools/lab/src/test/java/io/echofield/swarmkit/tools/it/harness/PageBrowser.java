@@ -66,13 +66,14 @@ public final class PageBrowser implements AutoCloseable {
         new ChromeDriverService.Builder()
             .usingDriverExecutable(program("chromedriver").toFile())
             .withLogFile(folder.resolve("chromedriver.log").toFile())
-            .withTimeout(Waits.ample())
+            .withTimeout(Waits.ampleTimeout())
             .build();
     options.setAcceptInsecureCerts(true); // a test's proxy has made its own
-    options.setScriptTimeout(Waits.ample());
-    options.setPageLoadTimeout(Waits.ample());
+    options.setScriptTimeout(Waits.ampleTimeout());
+    options.setPageLoadTimeout(Waits.ampleTimeout());
     driver =
-        new ChromeDriver(service, options, ClientConfig.defaultConfig().readTimeout(Waits.ample()));
+        new ChromeDriver(
+            service, options, ClientConfig.defaultConfig().readTimeout(Waits.ampleTimeout()));
     try (InputStream in = PageBrowser.class.getResourceAsStream("/axe.min.js")) {
       axe = new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }

@@ -49,7 +49,7 @@ class NodeRedIT extends InLab {
     Lab.Node van = lab.agent("van");
     String code = type("swarm", "invite", "van", "-n", "base").strip().replaceFirst(".* ", "");
     type("join", code, "--link", "mqtts://127.0.0.1:" + tlsPort, "-n", "van");
-    assertThat(Waits.ends(npm, INSTALL_MAX)).as("npm ends").isTrue();
+    assertThat(Waits.awaitExit(npm, INSTALL_MAX)).as("npm ends").isTrue();
     assertThat(npm.exitValue()).as(Files.readString(log)).isZero();
     int port = FreePort.find();
     lab.start(

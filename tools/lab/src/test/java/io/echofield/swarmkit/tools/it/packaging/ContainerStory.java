@@ -166,7 +166,7 @@ final class ContainerStory {
                     .withReadonlyRootfs(true)
                     .withCapDrop(Capability.ALL)
                     .withBinds(Bind.parse(prefix + volume + ":" + HOME)))
-        .waitingFor(Wait.forLogMessage("(?s).+", 1).withStartupTimeout(Waits.ample()));
+        .waitingFor(Wait.forLogMessage("(?s).+", 1).withStartupTimeout(Waits.ampleTimeout()));
   }
 
   private static GenericContainer<?> limited(GenericContainer<?> node, long megabytes) {

@@ -151,7 +151,7 @@ class SlowCallersIT extends InLab {
 
   private static void get(Socket socket, int status) throws IOException {
     try (socket) {
-      socket.setSoTimeout((int) Waits.ample().toMillis());
+      socket.setSoTimeout((int) Waits.ampleTimeout().toMillis());
       socket
           .getOutputStream()
           .write(

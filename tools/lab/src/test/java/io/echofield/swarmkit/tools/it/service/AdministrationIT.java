@@ -50,7 +50,7 @@ class AdministrationIT extends InLab {
     assertThat(second.isAlive()).isFalse();
 
     signal("HUP INT", base.process().toHandle());
-    assertThat(Waits.ends(base.process(), Lab.START_MAX)).isTrue();
+    assertThat(Waits.awaitExit(base.process(), Lab.START_MAX)).isTrue();
     assertThat(base.process().exitValue()).isZero();
   }
 

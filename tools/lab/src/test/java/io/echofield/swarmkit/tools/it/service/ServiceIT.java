@@ -60,7 +60,7 @@ class ServiceIT extends InLab {
     assertThat(lab.runProcess("ledger", "snapshot", snapshot.toString()).exit()).isZero();
     assertThat(lab.runProcess("health", "run").exit()).isZero();
     assertThat(lab.runProcess("agent", "stop").out()).isEqualTo(NAME + " has stopped\n");
-    assertThat(Waits.ends(service, Lab.START_MAX)).isTrue();
+    assertThat(Waits.awaitExit(service, Lab.START_MAX)).isTrue();
     assertThat(lab.service()).isEmptyDirectory();
 
     String[] node = {"-n", NAME, "--data-dir", data};
@@ -88,7 +88,7 @@ class ServiceIT extends InLab {
         .until(() -> lab.runProcess("status").out().startsWith(NAME + " is "));
     assertThat(ownersBelow(home)).containsOnly(user);
     agent.destroy();
-    assertThat(Waits.ends(agent, Lab.START_MAX)).isTrue();
+    assertThat(Waits.awaitExit(agent, Lab.START_MAX)).isTrue();
     assertThat(agent.exitValue()).as(Files.readString(log)).isZero();
     assertThat(lab.leftovers()).isEmpty();
     assertThat(lab.registered()).isEmpty();

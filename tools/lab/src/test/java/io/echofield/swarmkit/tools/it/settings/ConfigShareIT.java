@@ -47,7 +47,7 @@ class ConfigShareIT extends InLab {
 
     // A check that gets no answer holds the trial open.
     try (ServerSocket mute = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-      mute.setSoTimeout((int) Waits.ample().toMillis());
+      mute.setSoTimeout((int) Waits.ampleTimeout().toMillis());
       String check = "{any: 'http://127.0.0.1:" + mute.getLocalPort() + "/', timeout: 15s}";
       node.ask("config.share", Map.of("text", "health: {checks: {reach: {cam: " + check + "}}}"));
       for (int trial = 0; trial < 2; trial++) {

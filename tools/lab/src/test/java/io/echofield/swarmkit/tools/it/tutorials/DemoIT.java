@@ -95,7 +95,7 @@ class DemoIT extends InLab {
             .orElseThrow();
     assertThat(lab.runProgram(List.of("bash", "-c", "kill -STOP " + node.pid())).exit()).isZero();
 
-    assertThat(Waits.ends(demo, Duration.ofMinutes(2))).isTrue();
+    assertThat(Waits.awaitExit(demo, Duration.ofMinutes(2))).isTrue();
     assertThat(demo.exitValue()).isEqualTo(2);
     assertThat(out).content().contains("no progress for 10.0 s; waited until the broker starts");
     nothingIsLeft();
@@ -107,7 +107,7 @@ class DemoIT extends InLab {
     Process demo = lab.startCommand(out, out, "demo", "--headless");
     await("its broker runs", Lab.START_MAX).until(() -> lab.leftovers().size() >= 3);
     demo.destroy();
-    assertThat(Waits.ends(demo, Duration.ofSeconds(20))).isTrue();
+    assertThat(Waits.awaitExit(demo, Duration.ofSeconds(20))).isTrue();
     assertThat(demo.exitValue()).isEqualTo(130);
     nothingIsLeft();
   }
