@@ -133,9 +133,10 @@ public final class MessageCatalog {
     if (value == null) {
       throw new IllegalStateException(reason + " lacks " + field.group(1));
     }
-    return field.group(2) == null
-        ? formatReadings(field.group(1), formatValue(value))
-        : field.group(isSingular(value) ? 2 : 3);
+    if (field.group(2) == null) {
+      return formatReadings(field.group(1), formatValue(value));
+    }
+    return field.group(isSingular(value) ? 2 : 3);
   }
 
   /**
