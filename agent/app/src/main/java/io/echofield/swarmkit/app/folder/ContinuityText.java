@@ -36,7 +36,7 @@ import java.util.zip.CRC32;
  * host node-a.local
  * node node-a
  * machine product 3a7f00c2d1e4b596
- * break restored 1795420800000 the store and ... are of different times
+ * break restored 1795420800000 the store and ... were saved at different times
  * crc 0badcafe
  * </pre>
  *
