@@ -92,9 +92,10 @@ final class TermWatch {
    * cycles.
    */
   long remainingUntilSatisfied(long mono) {
-    return term.hold().millis() > 0
-        ? Math.max(0, term.hold().millis() - heldMillis(mono))
-        : Math.max(holds() ? 0 : 1, term.hold().cycles() - trueCycles);
+    if (term.hold().millis() > 0) {
+      return Math.max(0, term.hold().millis() - heldMillis(mono));
+    }
+    return Math.max(holds() ? 0 : 1, term.hold().cycles() - trueCycles);
   }
 
   /** Whether the term has been false for as many consecutive cycles as it needs to fire. */

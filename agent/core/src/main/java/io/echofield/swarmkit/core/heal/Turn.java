@@ -23,9 +23,10 @@ public enum Turn {
 
   /** Returns the reading for a health report; none for {@link #NONE}. */
   public List<Reading> readings() {
-    return this == NONE
-        ? List.of()
-        : List.of(new Reading(READING, this == ACTS ? 2_000 : 1_000, HealthState.DEGRADED));
+    if (this == NONE) {
+      return List.of();
+    }
+    return List.of(new Reading(READING, this == ACTS ? 2_000 : 1_000, HealthState.DEGRADED));
   }
 
   /** Returns the turn that a health report announces. */

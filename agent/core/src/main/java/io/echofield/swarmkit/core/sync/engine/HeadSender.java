@@ -294,9 +294,10 @@ public final class HeadSender implements MessageSender {
    */
   private List<LogState> selectLogs() {
     List<LogState> changedLogs = mayBeBrief() ? logsChangedSinceSync() : List.of();
-    return changedLogs.isEmpty()
-        ? link.context.heads().newest(listsOnlyOwnLog() ? 1 : logsMax())
-        : changedLogs;
+    if (!changedLogs.isEmpty()) {
+      return changedLogs;
+    }
+    return link.context.heads().newest(listsOnlyOwnLog() ? 1 : logsMax());
   }
 
   /**
