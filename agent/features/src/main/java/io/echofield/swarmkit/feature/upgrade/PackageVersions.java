@@ -18,12 +18,11 @@ public final class PackageVersions {
   /** Returns the version that a program of this package reports; empty unless a commit has it. */
   public static Optional<String> programVersion(String packageVersion) {
     Matcher build = BUILD.matcher(packageVersion);
-    return build.find() && !packageVersion.endsWith(".changed")
-        ? Optional.of(
-            packageVersion.substring(0, build.start())
-                + (build.group().startsWith("~") ? "-dev+" : "+")
-                + build.group(1))
-        : Optional.empty();
+    if (!build.find() || packageVersion.endsWith(".changed")) {
+      return Optional.empty();
+    }
+    String separator = build.group().startsWith("~") ? "-dev+" : "+";
+    return Optional.of(packageVersion.substring(0, build.start()) + separator + build.group(1));
   }
 
   /** Whether a package has a lower release number than a program. Commits have no order. */
