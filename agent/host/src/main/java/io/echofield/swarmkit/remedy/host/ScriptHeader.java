@@ -86,10 +86,11 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
     Matcher setting = SETTING.matcher(line);
     if (!setting.matches()) {
       String remark = OneLine.of(line.replaceFirst("^#+", "").strip(), HELP_BYTES_MAX).strip();
-      return MISSPELT_SETTING.matcher(line).matches()
-          ? new Decoded.Rejected<>("invalid setting; write `# as: root` or `# timeout: 30m`")
-          : new Decoded.Accepted<>(
-              new ScriptHeader(help.isEmpty() ? remark : help, asRoot, timeoutMillis));
+      if (MISSPELT_SETTING.matcher(line).matches()) {
+        return new Decoded.Rejected<>("invalid setting; write `# as: root` or `# timeout: 30m`");
+      }
+      return new Decoded.Accepted<>(
+          new ScriptHeader(help.isEmpty() ? remark : help, asRoot, timeoutMillis));
     }
     String key = setting.group(1).toLowerCase(Locale.ROOT);
     String value = setting.group(2).strip();
