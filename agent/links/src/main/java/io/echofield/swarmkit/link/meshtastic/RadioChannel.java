@@ -113,9 +113,10 @@ record RadioChannel(String text, String preset, Modem modem, double dutyPercent)
     if (lora.getFrequencyMhz() > 0) {
       return Optional.of(lora.getFrequencyMhz() + " MHz");
     }
-    return slot == 0
-        ? Optional.empty()
-        : Optional.of("slot " + (wrap == 0 ? slot : 1 + (slot - 1) % wrap));
+    if (slot == 0) {
+      return Optional.empty();
+    }
+    return Optional.of("slot " + (wrap == 0 ? slot : 1 + (slot - 1) % wrap));
   }
 
   /**

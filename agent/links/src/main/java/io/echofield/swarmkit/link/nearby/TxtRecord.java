@@ -77,10 +77,11 @@ public record TxtRecord(NodeId node, Bytes pin, Bytes proof) {
             && (pin == null || HASH.matcher(pin).matches())
             && proof != null
             && HASH.matcher(proof).matches();
-    return legal
-        ? Optional.of(
-            new TxtRecord(new NodeId(node), pin == null ? Bytes.EMPTY : bytes(pin), bytes(proof)))
-        : Optional.empty();
+    if (!legal) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new TxtRecord(new NodeId(node), pin == null ? Bytes.EMPTY : bytes(pin), bytes(proof)));
   }
 
   private static String base64(Bytes hash) {
