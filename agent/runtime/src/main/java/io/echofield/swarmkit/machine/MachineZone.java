@@ -46,7 +46,8 @@ public final class MachineZone {
 
   private static void update() {
     String tz = System.getenv().getOrDefault("TZ", "");
-    Path file = tz.isEmpty() ? FILE : ZONES.resolve(tz.substring(tz.startsWith(":") ? 1 : 0));
+    String zonePath = tz.startsWith(":") ? tz.substring(1) : tz;
+    Path file = tz.isEmpty() ? FILE : ZONES.resolve(zonePath);
     // Without such a file, TZ is a rule like CET-1CEST,M3.5.0,M10.5.0/3.
     String tzRule = tz.isEmpty() ? "" : "\n" + tz + "\n";
     String rules = followsSystemZone ? read(file).orElse(tzRule) : "";

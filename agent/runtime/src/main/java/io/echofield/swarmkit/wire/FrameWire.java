@@ -166,9 +166,10 @@ public final class FrameWire implements FrameCodec {
    */
   private Bytes protect(Bytes covered, boolean history, boolean roster) {
     FrameKeys frameKeys = keys.get();
-    return frameKeys.encrypted()
-        ? cipher.encrypt(roster ? frameKeys.current() : frameKeys.newest(), covered, history)
-        : covered.concat(macField(frameKeys.current(), covered));
+    if (frameKeys.encrypted()) {
+      return cipher.encrypt(roster ? frameKeys.current() : frameKeys.newest(), covered, history);
+    }
+    return covered.concat(macField(frameKeys.current(), covered));
   }
 
   /** Returns the codec of transfers, which has the same keys. */
