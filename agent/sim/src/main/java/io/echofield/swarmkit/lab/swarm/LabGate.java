@@ -74,9 +74,10 @@ final class LabGate implements ExecutionGate {
       return new Refuse("expired");
     }
     boolean waits = action.equals("wait") || (requiresApproval && !asked.approved());
-    return waits
-        ? new Wait(
-            (requiresApproval ? WaitCode.WAIT_APPROVAL : WaitCode.WAIT_OTHER_ACTION).reason())
-        : new Run(asked.parameters(), dryRun && precautions(asked.action()).makesChanges());
+    if (waits) {
+      return new Wait(
+          (requiresApproval ? WaitCode.WAIT_APPROVAL : WaitCode.WAIT_OTHER_ACTION).reason());
+    }
+    return new Run(asked.parameters(), dryRun && precautions(asked.action()).makesChanges());
   }
 }
