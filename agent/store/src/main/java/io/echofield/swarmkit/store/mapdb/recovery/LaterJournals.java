@@ -117,12 +117,13 @@ public final class LaterJournals {
     long later = sessions.stream().filter(each -> each > session).count();
     long last = sessions.stream().mapToLong(each -> each).max().orElse(session);
     long lost = last - session - later;
-    return lost <= 0
-        ? Optional.empty()
-        : Optional.of(
-            Texts.format(
-                "tasks of up to %d earlier start%s may be missing, since the next one overwrote files in %s; peers resend what they have",
-                lost, lost == 1 ? "" : "s", folder.root()));
+    if (lost <= 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Texts.format(
+            "tasks of up to %d earlier start%s may be missing, since the next one overwrote files in %s; peers resend what they have",
+            lost, lost == 1 ? "" : "s", folder.root()));
   }
 
   /** Renames the files when all their entries are in the ledger. Nothing reads them any more. */
