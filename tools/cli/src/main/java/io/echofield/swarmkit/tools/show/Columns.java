@@ -62,9 +62,10 @@ final class Columns {
 
   /** Returns the text, shortened at its end if necessary: {@code the disk is f~}. */
   static String cutAtEnd(String text, int columns) {
-    return of(text) <= columns
-        ? text
-        : prefix(text, columns - 1) + (columns < 1 ? "" : TRUNCATION_MARK);
+    if (of(text) <= columns) {
+      return text;
+    }
+    return prefix(text, columns - 1) + (columns < 1 ? "" : TRUNCATION_MARK);
   }
 
   /**

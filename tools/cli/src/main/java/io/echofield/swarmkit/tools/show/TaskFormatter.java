@@ -280,7 +280,8 @@ public final class TaskFormatter {
 
   private static String doubleRunNote(TaskRow task, Execution run) {
     String nodes = String.join(" and ", run.starters());
-    return ranTwice(task) ? ", ran on " + (nodes.isEmpty() ? "two nodes" : nodes) : "";
+    String where = nodes.isEmpty() ? "two nodes" : nodes;
+    return ranTwice(task) ? ", ran on " + where : "";
   }
 
   private static List<String> remarks(List<Remark> remarks, Colours colours) {

@@ -154,10 +154,11 @@ public final class WhyFormatter {
   }
 
   private static String sentence(String text) {
-    return text.isEmpty()
-        ? ""
-        : text.substring(0, 1).toUpperCase(Locale.ROOT)
-            + text.substring(1)
-            + (text.endsWith(".") ? "" : ".");
+    if (text.isEmpty()) {
+      return "";
+    }
+    return text.substring(0, 1).toUpperCase(Locale.ROOT)
+        + text.substring(1)
+        + (text.endsWith(".") ? "" : ".");
   }
 }

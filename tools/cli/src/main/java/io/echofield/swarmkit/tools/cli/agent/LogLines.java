@@ -51,9 +51,10 @@ public final class LogLines implements SLF4JServiceProvider {
 
   private Logger logger(String name) {
     String path = name + ".";
-    return path.startsWith(SILENCED_PREFIX)
-        ? NOPLogger.NOP_LOGGER
-        : new LineLogger(name, path.startsWith(OWN_PREFIX) ? ownLevel : Level.WARN, traces);
+    if (path.startsWith(SILENCED_PREFIX)) {
+      return NOPLogger.NOP_LOGGER;
+    }
+    return new LineLogger(name, path.startsWith(OWN_PREFIX) ? ownLevel : Level.WARN, traces);
   }
 
   @Override

@@ -27,10 +27,11 @@ public final class PauseCommands {
   private static ApiAnswer withExitCode(ApiAnswer answer) {
     List<String> states =
         AnswerFields.of(answer).docs("machines").stream().map(one -> one.text("state")).toList();
-    return states.stream().allMatch("applied"::equals)
-        ? answer
-        : new ApiAnswer(
-            states.contains("refused") ? Exit.FAILED : Exit.DEGRADED, answer.document());
+    if (states.stream().allMatch("applied"::equals)) {
+      return answer;
+    }
+    return new ApiAnswer(
+        states.contains("refused") ? Exit.FAILED : Exit.DEGRADED, answer.document());
   }
 
   /** The options that set the duration and reason of a pause. */
