@@ -77,7 +77,7 @@ final class BaselinePrograms {
   Path prepare() throws MissingException, IOException, InterruptedException {
     if (!Files.exists(source.resolve(PROGRAM))) {
       throw new MissingException(
-          "its program is not in " + source + ": start this by bin/echofield");
+          "the baseline program is not in " + source + ": run this with bin/echofield");
     }
     requireCommand("node");
     Path folder = cache.resolve(cacheFolderName());

@@ -31,9 +31,9 @@ final class BusyNode implements Benchmark {
   private static final int FEW_TASKS = 7;
 
   private static final BenchParameter SIZE =
-      new BenchParameter("tasks", "tasks that the largest node holds", 100_000, 100, 100_000);
+      new BenchParameter("tasks", "number of tasks on the largest node", 100_000, 100, 100_000);
   private static final BenchParameter SECONDS =
-      new BenchParameter("seconds", "seconds that are measured", 60, 1, 3_600);
+      new BenchParameter("seconds", "measurement time in seconds", 60, 1, 3_600);
 
   @Override
   public String name() {
@@ -42,8 +42,9 @@ final class BusyNode implements Benchmark {
 
   @Override
   public String description() {
-    return "Nodes with few and with many waiting tasks: idle processor time, memory and search; and"
-        + " on a quarter of one core, the longest step and status while a new node takes the tasks.";
+    return "Idle CPU time, RAM and search time of nodes with few and with many open tasks."
+        + " Also the longest step and status call on a quarter of a core while a new node"
+        + " syncs.";
   }
 
   @Override
@@ -66,8 +67,7 @@ final class BusyNode implements Benchmark {
       trials.add(new Trial(IdleNodes.WORKLOAD, build.side(), where -> idle.run(build)));
     }
     if (!CoreShare.isSupported()) {
-      Map<String, String> missing =
-          Map.of(ThrottledJoin.WORKLOAD, "needs root, and control groups of version 1");
+      Map<String, String> missing = Map.of(ThrottledJoin.WORKLOAD, "needs root and cgroup v1");
       return new Plan(0, trials, targets, Map.of(), missing, List.of());
     }
     for (Build build : Build.all()) {

@@ -45,14 +45,14 @@ final class Cluster implements Benchmark {
 
   private static final BenchParameter AGENTS =
       new BenchParameter(
-          "agents", "agents of each kind; 0: first 10, then 100, then 300", 10, 0, 1_000);
+          "agents", "number of agents per system; 0 runs 10, 100 and 300", 10, 0, 1_000);
 
   /**
    * Duration of the idle phase. The default is a node's longest period, that of its health
    * document.
    */
   private static final BenchParameter SECONDS =
-      new BenchParameter("seconds", "how long they are idle", 600, 1, 86_400);
+      new BenchParameter("seconds", "duration of the idle measurement", 600, 1, 86_400);
 
   private static final List<Integer> SIZES = List.of(10, 100, 300);
 
@@ -76,8 +76,8 @@ final class Cluster implements Benchmark {
 
   @Override
   public String description() {
-    return "Agents on three NATS servers with TLS: idle traffic and CPU time, and an order for all,"
-        + " also while a server is killed; beside Serf.";
+    return "Idle traffic, CPU time and the time to run a script on all agents, using three"
+        + " NATS servers with TLS, with and without a server failure. Compared with Serf.";
   }
 
   @Override

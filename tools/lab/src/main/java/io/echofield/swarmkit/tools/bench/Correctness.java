@@ -34,7 +34,7 @@ final class Correctness implements Benchmark {
   static final String RETAINED_MAP = "retained map";
 
   private static final BenchParameter RUNS =
-      new BenchParameter("runs", "schedules, in each round other ones", 2_000, 1, 1_000_000);
+      new BenchParameter("runs", "number of random schedules per round", 2_000, 1, 1_000_000);
   private static final BenchParameter TASKS =
       new BenchParameter("tasks", "tasks on the two bridged brokers", 50, 2, 10_000);
 
@@ -45,8 +45,8 @@ final class Correctness implements Benchmark {
 
   @Override
   public String description() {
-    return "Schedules in which a DONE, or a write of a node that goes on with a backup, is lost; and"
-        + " tasks of which one of two bridged brokers shows an old state after a cut.";
+    return "Number of random schedules that lose a DONE status or a write made after a"
+        + " restore, and number of stale tasks on two bridged brokers after a partition.";
   }
 
   @Override
@@ -100,7 +100,8 @@ final class Correctness implements Benchmark {
               where -> List.of(new Measurement(STALE, BridgeHeal.staleInMap(where, tasks)))));
       targets.add(BenchTarget.absolute(0, new Series(STALE_AFTER_HEAL, Trial.OURS, STALE)));
     } else {
-      missing.put(STALE_AFTER_HEAL, "there is no mosquitto; on Debian: apt-get install mosquitto");
+      missing.put(
+          STALE_AFTER_HEAL, "mosquitto is not installed; on Debian: apt-get install mosquitto");
     }
     return new Plan(0, trials, targets, Map.of(), missing, List.of());
   }

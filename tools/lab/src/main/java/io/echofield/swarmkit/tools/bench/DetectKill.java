@@ -29,7 +29,7 @@ final class DetectKill implements Benchmark {
   private static final long DETECTION_MILLIS_MAX = 120_000;
 
   private static final BenchParameter AGENTS =
-      new BenchParameter("agents", "agents of each kind that run at once", 16, 3, 100);
+      new BenchParameter("agents", "number of agents per system", 16, 3, 100);
 
   @Override
   public String name() {
@@ -38,8 +38,8 @@ final class DetectKill implements Benchmark {
 
   @Override
   public String description() {
-    return "One of many agents is killed, or its connection swallows everything: seconds until the"
-        + " last of the others shows it, beside Serf.";
+    return "Time until all other agents detect that one was killed or that its packets are"
+        + " dropped, compared with Serf.";
   }
 
   @Override

@@ -23,17 +23,17 @@ final class DurableAppend implements Benchmark {
   static final String ONE_WRITER = "1 writer";
 
   private static final BenchParameter ENTRIES =
-      new BenchParameter("entries", "entries that many writers append", 300_000, 1, 400_000);
+      new BenchParameter(
+          "entries", "number of entries with concurrent writers", 300_000, 1, 400_000);
   private static final BenchParameter SINGLE_WRITER_ENTRIES =
-      new BenchParameter("single", "entries that one writer appends", 20_000, 1, 400_000);
+      new BenchParameter("single", "number of entries with a single writer", 20_000, 1, 400_000);
 
   /**
    * Number of concurrent writers. The maximum fills one batch of a node's loop: 1,000 writes, six
    * per entry.
    */
   private static final BenchParameter WRITERS =
-      new BenchParameter(
-          "writers", "writers that append at once, where there are many", 64, 2, 166);
+      new BenchParameter("writers", "number of concurrent writers", 64, 2, 166);
 
   /** Number of warm-up rounds, after which the JIT compiler has compiled the code of all sides. */
   private static final int WARM_UPS = 1;

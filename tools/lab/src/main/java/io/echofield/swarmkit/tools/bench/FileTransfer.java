@@ -63,12 +63,14 @@ final class FileTransfer implements Benchmark {
   private static final BenchParameter MEGABYTES =
       new BenchParameter("megabytes", "size of the file", 200, 1, 4_000);
   private static final BenchParameter MEGABITS =
-      new BenchParameter("megabits", "speed of the good line, in Mbit/s", 100, 1, 10_000);
+      new BenchParameter("megabits", "speed of the fast link, in Mbit/s", 100, 1, 10_000);
 
   private static final BenchParameter FILES =
-      new BenchParameter("files", "only 2 MB in so many files; 0: all lines", 0, 0, 10_000);
+      new BenchParameter(
+          "files", "only send 2 MB split into this many files; 0 runs all workloads", 0, 0, 10_000);
   private static final BenchParameter LINES =
-      new BenchParameter("lines", "1: only the good line; 2: also the cut and slow ones", 2, 1, 2);
+      new BenchParameter(
+          "lines", "1 tests only the fast link; 2 adds the interrupted and slow links", 2, 1, 2);
 
   private static final int MANY_FILES_TOTAL_BYTES = 2_000_000;
   private static final long MANY_FILES_BYTES_PER_SECOND = 50_000;
@@ -91,8 +93,9 @@ final class FileTransfer implements Benchmark {
 
   @Override
   public String description() {
-    return "A file from the tutorial's base to a van: its CPU time, and its speed beside rsync; its bytes on a line that is cut"
-        + " every 20 s while both ends are killed; a task's delay while it fills 100 kB/s."
+    return "CPU time and speed of a file transfer, compared with rsync; traffic when the"
+        + " link drops every 20 s and both ends are killed; task latency on a saturated 100"
+        + " kB/s link. Also 2 MB in 1, 100 and 1,000 files at 50 kB/s."
         + " Also 2 MB in 1, 100 and 1,000 files at 50 kB/s.";
   }
 
@@ -437,7 +440,7 @@ final class FileTransfer implements Benchmark {
       Path copy = targetFolder.resolve(file.getFileName());
       AtomicInteger polls = new AtomicInteger();
       Wait.until(
-          "the file is there",
+          "the file has arrived",
           WAIT_MILLIS_MAX,
           () ->
               (Files.exists(copy) || polls.incrementAndGet() % POLLS_PER_CALL == 0)

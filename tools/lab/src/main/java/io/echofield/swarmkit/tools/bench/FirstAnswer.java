@@ -37,8 +37,8 @@ final class FirstAnswer implements Benchmark {
 
   @Override
   public String description() {
-    return "An agent with many tasks starts, after a stop and after kill -9: seconds to its first"
-        + " answer to status, and to a task list.";
+    return "Time until an agent with many tasks first responds to status and task list,"
+        + " after a clean stop and after kill -9.";
   }
 
   @Override

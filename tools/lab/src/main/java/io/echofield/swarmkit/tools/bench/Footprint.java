@@ -59,7 +59,7 @@ final class Footprint implements Benchmark {
 
   /** Duration of a round. Three rounds include a node's 10-minute periodic work exactly once. */
   private static final BenchParameter SECONDS =
-      new BenchParameter("seconds", "seconds of a round", 200, 1, 3_600);
+      new BenchParameter("seconds", "duration of a round in seconds", 200, 1, 3_600);
 
   /** Reads a counter of a process or a device. */
   private interface Counter {
@@ -86,7 +86,7 @@ final class Footprint implements Benchmark {
   @Override
   public String description() {
     return "RAM, CPU time and disk writes of an idle node, and of its base with the embedded broker,"
-        + " set up as in the tutorial, beside Monit, Serf and mosquitto.";
+        + " set up as in the tutorial, compared with Monit, Serf and mosquitto.";
   }
 
   @Override

@@ -49,7 +49,7 @@ final class ForgettingLedger implements Benchmark {
   private static final BenchParameter TASKS =
       new BenchParameter(
           "tasks",
-          "finished tasks in all; the swarm keeps a twentieth",
+          "total number of finished tasks; the swarm keeps one in 20",
           2_000_000,
           4_000,
           50_000_000);
@@ -74,8 +74,8 @@ final class ForgettingLedger implements Benchmark {
 
   @Override
   public String description() {
-    return "A base that keeps a twentieth of many finished tasks, after an eighth to all of them: its"
-        + " start, heap and disk, and CPU time and bytes of a new member.";
+    return "Startup time, heap and disk use of a base that keeps one in 20 finished tasks,"
+        + " as their number grows eightfold. Also CPU time and traffic of a new member.";
   }
 
   @Override

@@ -43,12 +43,11 @@ final class HeadsReconcile implements Benchmark {
   private static final int INITIAL_ENTRIES_PER_LOG = 2;
 
   private static final BenchParameter LOGS =
-      new BenchParameter("logs", "logs that both sides hold", 1_000, 20, 100_000);
+      new BenchParameter("logs", "number of logs on both nodes", 1_000, 20, 100_000);
   private static final BenchParameter AUTHORS =
       new BenchParameter("authors", "logs that grow on one side", 8, 1, 1_000);
   private static final BenchParameter ENTRIES =
-      new BenchParameter(
-          "entries", "entries that these logs grow by, together", 1_000, 1, 1_000_000);
+      new BenchParameter("entries", "total number of new entries", 1_000, 1, 1_000_000);
 
   @Override
   public String name() {
@@ -57,8 +56,8 @@ final class HeadsReconcile implements Benchmark {
 
   @Override
   public String description() {
-    return "Bytes and messages until two nodes know which of many logs have grown, and by what,"
-        + " beside a plain vector of all logs.";
+    return "Bytes and messages that two nodes need to find the new entries in many logs,"
+        + " compared with a plain version vector.";
   }
 
   @Override

@@ -60,12 +60,12 @@ final class HealRounds implements Benchmark {
   private static final LinkQuality LOSSY_QUALITY = new LinkQuality(1 - Math.sqrt(0.8), 0, 1, 5);
 
   private static final BenchParameter NODES =
-      new BenchParameter("nodes", "nodes of the swarm", 1_000, 8, 10_000);
+      new BenchParameter("nodes", "number of nodes", 1_000, 8, 10_000);
   private static final BenchParameter CELL =
-      new BenchParameter("cell", "nodes of a cell where there is one bridge", 50, 3, 1_000);
+      new BenchParameter("cell", "nodes per cell in the single-bridge topology", 50, 3, 1_000);
   private static final BenchParameter ENTRIES_PER_HALF =
       new BenchParameter(
-          "written", "entries that each half gets while they are apart", 10, 1, 10_000);
+          "written", "entries added to each half during the partition", 10, 1, 10_000);
 
   @Override
   public String name() {
@@ -74,8 +74,8 @@ final class HealRounds implements Benchmark {
 
   @Override
   public String description() {
-    return "Beacon intervals from the heal of a partition until all of 1,000 simulated nodes hold"
-        + " the same, beside the ideal of nodes that each speak to one other in a round.";
+    return "Beacon intervals until 1,000 simulated nodes converge after a partition,"
+        + " compared with ideal gossip to one peer per round.";
   }
 
   @Override

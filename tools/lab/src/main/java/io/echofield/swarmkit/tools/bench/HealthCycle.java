@@ -32,7 +32,7 @@ final class HealthCycle implements Benchmark {
   private static final double NANOS_PER_MILLI = 1e6;
 
   private static final BenchParameter CYCLES =
-      new BenchParameter("cycles", "health cycles that are measured", 30, 5, 3_600);
+      new BenchParameter("cycles", "number of health cycles to measure", 30, 5, 3_600);
 
   /** Number of warm-up cycles, after which the code is compiled. */
   private static final int WARM_CYCLES = 60;
@@ -44,7 +44,7 @@ final class HealthCycle implements Benchmark {
 
   @Override
   public String description() {
-    return "Processor time that an idle agent takes for each look at its machine, beside Monit.";
+    return "CPU time per health check cycle of an idle agent, compared with Monit.";
   }
 
   @Override

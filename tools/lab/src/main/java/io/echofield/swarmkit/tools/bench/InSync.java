@@ -41,7 +41,7 @@ final class InSync implements Benchmark {
   private static final long HOUR_MILLIS = 3_600_000;
 
   private static final BenchParameter ENTRIES =
-      new BenchParameter("entries", "LIVE entries that both sides hold", 10_000, 10, 1_000_000);
+      new BenchParameter("entries", "number of live entries on both nodes", 10_000, 10, 1_000_000);
 
   @Override
   public String name() {
@@ -50,8 +50,8 @@ final class InSync implements Benchmark {
 
   @Override
   public String description() {
-    return "Bytes of a digest and frames that follow it where two nodes hold the same; on a LAN it"
-        + " comes with health, name and signature.";
+    return "Digest size and number of frames between two converged nodes. On a LAN, the"
+        + " digest includes health, name and signature.";
   }
 
   @Override
@@ -84,7 +84,7 @@ final class InSync implements Benchmark {
                 LAN,
                 Trial.OURS,
                 unused -> run(seed.incrementAndGet(), SyncPair.LAN, entries, HOUR_MILLIS)));
-    return new Plan(0, trials, targets, Map.of(NEGENTROPY, "protocol version 1, made anew"));
+    return new Plan(0, trials, targets, Map.of(NEGENTROPY, "protocol version 1, reimplemented"));
   }
 
   /** Returns both messages of a reconciliation that finds no difference. */

@@ -31,7 +31,7 @@ final class JoinTime implements Benchmark {
   private static final double GOAL_SECONDS = 1.5;
 
   private static final BenchParameter AGENTS =
-      new BenchParameter("agents", "agents of each kind that run before", 16, 2, 100);
+      new BenchParameter("agents", "number of existing agents per system", 16, 2, 100);
 
   /**
    * Number of identities that join in turn, so that the members have not seen the joining one
@@ -46,8 +46,7 @@ final class JoinTime implements Benchmark {
 
   @Override
   public String description() {
-    return "A new agent joins many others: seconds from the start of its process until it shows all"
-        + " of them, beside Serf.";
+    return "Time from starting a new agent until it sees all members, compared with Serf.";
   }
 
   @Override

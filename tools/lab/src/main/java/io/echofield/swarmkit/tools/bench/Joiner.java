@@ -61,7 +61,8 @@ final class Joiner implements Benchmark {
   private static final double MEGABYTE = 1e6;
 
   private static final BenchParameter SIZE =
-      new BenchParameter("tasks", "live tasks that one node holds", 100_000, 1, 1_000_000);
+      new BenchParameter(
+          "tasks", "number of live tasks on the existing node", 100_000, 1, 1_000_000);
 
   private static final String HOLDER = "holder";
   private static final String JOINER = "joiner";
@@ -84,8 +85,8 @@ final class Joiner implements Benchmark {
 
   @Override
   public String description() {
-    return "A new node gets all live tasks of another over a broker that keeps no copy of them:"
-        + " bytes, seconds, the broker's memory; beside one retained JSON message for each task.";
+    return "Traffic, time and broker memory for a new node to sync all live tasks from a"
+        + " peer, compared with one retained JSON message per task.";
   }
 
   @Override

@@ -50,7 +50,7 @@ final class LargeLedger implements Benchmark {
           "tasks", "finished tasks of the largest ledger", 2_000_000, 200, 50_000_000);
 
   private static final BenchParameter SECONDS =
-      new BenchParameter("seconds", "time in which an idle agent is measured", 30, 1, 3_600);
+      new BenchParameter("seconds", "duration of the idle measurement", 30, 1, 3_600);
 
   /** The ledger sizes are the total number of tasks divided by each of these. */
   private static final List<Integer> DIVISORS = List.of(200, 20, 4, 2, 1);
@@ -70,8 +70,8 @@ final class LargeLedger implements Benchmark {
 
   @Override
   public String description() {
-    return "An agent with 0.5 to 100 % of many finished tasks: CPU time from its start to the first"
-        + " status, for a status and for one new task; heap and disk.";
+    return "CPU time for startup, a status call and a new task, plus heap and disk use, at"
+        + " 0.5 to 100 % of the largest ledger size.";
   }
 
   @Override

@@ -41,7 +41,7 @@ final class LedgerOpen implements Benchmark {
   private static final double MEGABYTE = 1e6;
 
   private static final BenchParameter ENTRIES =
-      new BenchParameter("entries", "entries of the ledger", 1_000_000, 1, 100_000_000);
+      new BenchParameter("entries", "number of ledger entries", 1_000_000, 1, 100_000_000);
 
   @Override
   public String name() {

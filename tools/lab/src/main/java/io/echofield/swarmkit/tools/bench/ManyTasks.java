@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /** An agent with many tasks in its ledger: one in a hundred is cancelled, all others are open. */
 final class ManyTasks {
   static final BenchParameter SIZE =
-      new BenchParameter("tasks", "tasks that the node holds", 50_000, 100, 1_000_000);
+      new BenchParameter("tasks", "number of tasks on the node", 50_000, 100, 1_000_000);
 
   private static final String HOLDER = "holder";
   private static final int TASKS_PER_CANCEL = 100;

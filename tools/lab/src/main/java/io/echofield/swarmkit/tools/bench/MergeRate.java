@@ -33,9 +33,9 @@ final class MergeRate implements Benchmark {
   static final String WITH_SIGNATURES = "with signatures";
 
   private static final BenchParameter TASKS =
-      new BenchParameter("tasks", "tasks that are made and run", 10_000, 1, 1_000_000);
+      new BenchParameter("tasks", "number of tasks to create and run", 10_000, 1, 1_000_000);
   private static final BenchParameter WRITERS =
-      new BenchParameter("writers", "nodes that make and run them", 8, 1, 64);
+      new BenchParameter("writers", "number of nodes that create and run tasks", 8, 1, 64);
 
   private static final long SEED = 1;
   private static final int WARM_UPS = 5;
@@ -47,9 +47,9 @@ final class MergeRate implements Benchmark {
 
   @Override
   public String description() {
-    return "Writes of several nodes merged in memory, one by one, each hashed with SHA-256:"
-        + " our ledger, Yjs (one by one) and Automerge (all at once). Nothing is signed on either"
-        + " side; ours with signatures is apart.";
+    return "Rate of merging unsigned writes of several nodes in memory, each hashed with"
+        + " SHA-256: our ledger and Yjs one by one, Automerge in one batch. Our rate with"
+        + " signatures is shown separately.";
   }
 
   @Override

@@ -40,15 +40,11 @@ final class NodeTraffic implements Benchmark {
 
   private static final BenchParameter AGENTS =
       new BenchParameter(
-          "agents",
-          "agents with default settings on one broker; 0: first 3, then 10, then 30",
-          10,
-          0,
-          100);
+          "agents", "agents with default settings on one broker; 0 runs 3, 10 and 30", 10, 0, 100);
   private static final BenchParameter METERED =
-      new BenchParameter("metered", "further agents, with a metered link; 0 or 1", 1, 0, 1);
+      new BenchParameter("metered", "additional agents with a metered link; 0 or 1", 1, 0, 1);
   private static final BenchParameter SECONDS =
-      new BenchParameter("seconds", "how long they are idle", 600, 1, 86_400);
+      new BenchParameter("seconds", "duration of the idle measurement", 600, 1, 86_400);
   private static final BenchParameter TASKS =
       new BenchParameter("tasks", "tasks that each agent creates at once", 360, 1, 10_000);
 
@@ -68,7 +64,7 @@ final class NodeTraffic implements Benchmark {
   @Override
   public String description() {
     return "Bytes on the wire of each agent on one broker, sent and received: idle, for new tasks"
-        + " and for a reconnect, beside a client that only stays connected.";
+        + " and for a reconnect, compared with a client that only stays connected.";
   }
 
   @Override

@@ -56,7 +56,7 @@ final class OutboxReplay implements Benchmark {
   private static final int MESSAGE_BYTES = 156;
 
   private static final BenchParameter ENTRIES =
-      new BenchParameter("entries", "entries that wait for the link", 10_000, 1, 100_000);
+      new BenchParameter("entries", "number of pending entries", 10_000, 1, 100_000);
 
   @Override
   public String name() {
@@ -65,8 +65,8 @@ final class OutboxReplay implements Benchmark {
 
   @Override
   public String description() {
-    return "Entries wait for a link that is cut; the link returns: seconds until the other agent has"
-        + " them all, beside as many messages in the queue of a mosquitto bridge.";
+    return "Time to deliver a backlog of entries after a link is restored, compared with the"
+        + " same number of messages queued in a mosquitto bridge.";
   }
 
   @Override
@@ -109,7 +109,7 @@ final class OutboxReplay implements Benchmark {
       Wait.until(
           "the new swarm is in sync", CONNECT_MILLIS_MAX, () -> FieldNode.haveSameEntries(a, b));
       proxy.cut();
-      Wait.until("the cut is noticed", CONNECT_MILLIS_MAX, () -> !a.linksUp());
+      Wait.until("the disconnection is detected", CONNECT_MILLIS_MAX, () -> !a.linksUp());
       a.addNotifyTasks(
           FieldSwarm.ABSENT_MEMBER,
           IntStream.range(0, entries).mapToObj(i -> "check pump " + i).toList());

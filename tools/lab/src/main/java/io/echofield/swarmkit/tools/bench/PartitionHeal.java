@@ -48,7 +48,8 @@ final class PartitionHeal implements Benchmark {
   static final Metric ENTRIES = new Metric("entries", "in each ledger", HIGHER);
 
   private static final BenchParameter SIZE =
-      new BenchParameter("tasks", "tasks made on each side of the cut", 10_000, 1, 100_000);
+      new BenchParameter(
+          "tasks", "tasks created on each side of the partition", 10_000, 1, 100_000);
 
   private static final long CONNECT_MILLIS_MAX = 300_000;
   private static final long CONVERGE_MILLIS_MAX = 1_200_000;
@@ -60,8 +61,8 @@ final class PartitionHeal implements Benchmark {
 
   @Override
   public String description() {
-    return "Two agents and a broker: both cables are cut, tasks are made on each side, the cables"
-        + " heal. Seconds and bytes until both ledgers and histories are equal.";
+    return "Time and traffic until two agents on one broker converge, after both created"
+        + " tasks while disconnected.";
   }
 
   @Override
@@ -95,7 +96,8 @@ final class PartitionHeal implements Benchmark {
           "the new swarm is in sync", CONNECT_MILLIS_MAX, () -> FieldNode.haveSameEntries(a, b));
       left.cut();
       right.cut();
-      Wait.until("the cut is noticed", CONNECT_MILLIS_MAX, () -> !a.linksUp() && !b.linksUp());
+      Wait.until(
+          "the partition is detected", CONNECT_MILLIS_MAX, () -> !a.linksUp() && !b.linksUp());
       long before = a.history().entries();
       addTasks(a, tasks);
       addTasks(b, tasks);

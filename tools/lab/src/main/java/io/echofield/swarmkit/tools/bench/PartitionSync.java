@@ -66,7 +66,7 @@ final class PartitionSync implements Benchmark {
   private static final double MILLIS_PER_SECOND = 1_000;
 
   private static final BenchParameter TASKS =
-      new BenchParameter("tasks", "tasks that both sides hold", 10_000, 10_000, 1_000_000);
+      new BenchParameter("tasks", "number of tasks on both nodes", 10_000, 10_000, 1_000_000);
 
   @Override
   public String name() {
@@ -75,8 +75,8 @@ final class PartitionSync implements Benchmark {
 
   @Override
   public String description() {
-    return "Bytes of both sides from link up to equal fingerprints after status writes on one side"
-        + " of a cut; of peers the bytes of their messages, without any frame or MAC.";
+    return "Bytes that two nodes exchange to converge after one changed task states during a"
+        + " partition. Baseline figures exclude framing and MACs.";
   }
 
   @Override

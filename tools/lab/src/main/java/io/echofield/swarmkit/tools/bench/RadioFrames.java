@@ -54,11 +54,11 @@ final class RadioFrames implements Benchmark {
   private static final double MILLIS_PER_SECOND = 1_000;
 
   private static final BenchParameter TASKS =
-      new BenchParameter("tasks", "tasks that both sides hold", 10_000, 100, 1_000_000);
+      new BenchParameter("tasks", "number of tasks on both nodes", 10_000, 100, 1_000_000);
 
   /** The result is the mean over this many restores, each with other losses. */
   private static final BenchParameter REPEATS =
-      new BenchParameter("repeats", "times that the node is set back", 10, 1, 1_000);
+      new BenchParameter("repeats", "number of restores to average over", 10, 1, 1_000);
 
   @Override
   public String name() {
@@ -67,8 +67,8 @@ final class RadioFrames implements Benchmark {
 
   @Override
   public String description() {
-    return "Frames of 200 bytes beside the payload until LIVE is equal, with 10 % of them lost,"
-        + " after a node has lost the newest 10 or 100 status writes.";
+    return "Overhead in 200-byte frames, at 10 % frame loss, for a node to recover the"
+        + " newest 10 or 100 status writes.";
   }
 
   @Override

@@ -38,7 +38,7 @@ final class RadioIdle implements Benchmark {
   private static final BenchParameter NODES =
       new BenchParameter("nodes", "nodes on one radio", 10, 2, 100);
   private static final BenchParameter HOURS =
-      new BenchParameter("hours", "hours that are looked at", 24, 1, 240);
+      new BenchParameter("hours", "number of hours to measure", 24, 1, 240);
 
   @Override
   public String name() {
@@ -47,8 +47,8 @@ final class RadioIdle implements Benchmark {
 
   @Override
   public String description() {
-    return "Bytes a day and node of a radio cell in sync, with a status every 15 minutes and digests"
-        + " by Trickle.";
+    return "Daily bytes per node in a converged radio cell, with a status every 15 minutes"
+        + " and digests on a Trickle timer.";
   }
 
   @Override

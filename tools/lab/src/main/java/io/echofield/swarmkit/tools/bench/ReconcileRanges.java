@@ -49,9 +49,11 @@ final class ReconcileRanges implements Benchmark {
   private static final Set<Kind> RECONCILIATION_KINDS = EnumSet.of(Kind.RANGES, Kind.WANT);
 
   private static final BenchParameter ENTRIES =
-      new BenchParameter("entries", "LIVE entries that one side holds", 100_000, 100, 1_000_000);
+      new BenchParameter(
+          "entries", "number of live entries on the complete node", 100_000, 100, 1_000_000);
   private static final BenchParameter MISSING_ENTRIES =
-      new BenchParameter("different", "LIVE entries that the other side lacks", 100, 1, 10_000);
+      new BenchParameter(
+          "different", "number of live entries missing on the other node", 100, 1, 10_000);
 
   @Override
   public String name() {
@@ -60,8 +62,8 @@ final class ReconcileRanges implements Benchmark {
 
   @Override
   public String description() {
-    return "Bytes and messages until two live-only nodes know which LIVE entries one of them lacks,"
-        + " scattered or the newest, beside negentropy's.";
+    return "Bytes and messages that two live-only nodes need to find missing entries, either"
+        + " scattered or recent, compared with Negentropy.";
   }
 
   @Override
@@ -99,7 +101,7 @@ final class ReconcileRanges implements Benchmark {
                 Trial.OURS,
                 unused -> run(seed.incrementAndGet(), entries, different, false)),
             baselineTrial(RECENT, entries, different, false));
-    return new Plan(0, trials, targets, Map.of(NEGENTROPY, "protocol version 1, made anew"));
+    return new Plan(0, trials, targets, Map.of(NEGENTROPY, "protocol version 1, reimplemented"));
   }
 
   private static Series ownSeries(String workload, Metric metric) {

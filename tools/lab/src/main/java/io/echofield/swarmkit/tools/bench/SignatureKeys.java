@@ -32,7 +32,12 @@ final class SignatureKeys implements Benchmark {
   private static final double GOAL_FACTOR = 1.2;
 
   private static final BenchParameter CHECKS =
-      new BenchParameter("checks", "checks to warm up, and as many measured", 3_000, 1, 1_000_000);
+      new BenchParameter(
+          "checks",
+          "number of checks to measure, after an equally long warm-up",
+          3_000,
+          1,
+          1_000_000);
 
   @Override
   public String name() {

@@ -39,9 +39,9 @@ final class StateSize implements Benchmark {
   private static final String TASK = "size";
 
   private static final BenchParameter TASKS =
-      new BenchParameter("tasks", "tasks that are made and run", 10_000, 1, 1_000_000);
+      new BenchParameter("tasks", "number of tasks to create and run", 10_000, 1, 1_000_000);
   private static final BenchParameter WRITERS =
-      new BenchParameter("writers", "nodes that make and run them", 8, 1, 64);
+      new BenchParameter("writers", "number of nodes that create and run tasks", 8, 1, 64);
 
   private static final long SEED = 1;
 
@@ -52,7 +52,7 @@ final class StateSize implements Benchmark {
 
   @Override
   public String description() {
-    return "Tasks and all that became of them as one file: our bundle with and without its"
+    return "File size of tasks with their full history: our bundle with and without its"
         + " signatures, Automerge's save, Yjs's state as an update.";
   }
 

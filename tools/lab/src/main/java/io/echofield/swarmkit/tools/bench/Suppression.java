@@ -67,7 +67,7 @@ final class Suppression implements Benchmark {
   private static final BenchParameter NODES =
       new BenchParameter("nodes", "members of the cell", 1_000, 2, 10_000);
   private static final BenchParameter REPEATS =
-      new BenchParameter("repeats", "members that ask, one after the other", 30, 1, 1_000);
+      new BenchParameter("repeats", "number of members that request entries in turn", 30, 1, 1_000);
 
   @Override
   public String name() {
@@ -76,8 +76,8 @@ final class Suppression implements Benchmark {
 
   @Override
   public String description() {
-    return "Frames with entries for each WANT of one member of a cell of 1,000 that all hold what it"
-        + " lacks, beside uniform timers.";
+    return "Reply frames per WANT request in a cell of 1,000 nodes that could all answer,"
+        + " compared with uniformly random backoff.";
   }
 
   @Override

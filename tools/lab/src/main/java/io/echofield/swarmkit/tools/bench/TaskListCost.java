@@ -57,8 +57,8 @@ final class TaskListCost implements Benchmark {
 
   @Override
   public String description() {
-    return "The first page of a long task list, whole and filtered: how long it takes, how much of"
-        + " that on the node's thread, and how long task add waits while the list is read.";
+    return "Latency and driver thread time for the first page of a long task list, with and"
+        + " without filters, and latency of task add while the list is read.";
   }
 
   @Override

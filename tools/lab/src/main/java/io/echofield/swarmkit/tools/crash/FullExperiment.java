@@ -24,7 +24,7 @@ final class FullExperiment implements Experiment {
   public Optional<String> skipReason() {
     return System.getProperty("user.name").equals("root")
         ? Optional.empty()
-        : Optional.of("it mounts small disks, which only root may");
+        : Optional.of("it needs root to mount small disks");
   }
 
   @Override

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
       "",
       "  kill      kills a writing process, also while it merges or recovers",
       "  syscall   kills it within a system call such as fdatasync (needs strace)",
-      "  power     cuts a simulated disk's power, opens the folders this may leave",
+      "  power     cuts a simulated disk's power, then checks the possible states",
       "  io        makes each I/O operation of a workload fail, once or permanently",
       "  flip      flips one bit anywhere in the folder of a closed store",
       "  rot       worse damage: two bits, lost sectors, truncated or missing files",

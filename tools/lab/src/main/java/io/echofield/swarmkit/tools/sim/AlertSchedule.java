@@ -294,11 +294,11 @@ public final class AlertSchedule {
         case BACK -> {
           checkRecoveryAlert(sender, subject);
           if (reportedAsResolved.contains(sender.node.id() + alert.number() + subject.node.id())) {
-            reportViolation(sender, "said again that " + subject.node.id() + " is back");
+            reportViolation(sender, "reported twice that " + subject.node.id() + " is back");
           }
         }
         case REMOVED -> reportViolation(sender, "reported a removal that did not happen");
-        case LASTS -> reportViolation(sender, "repeated a message within a day");
+        case LASTS -> reportViolation(sender, "repeated an alert within a day");
       }
     }
   }
@@ -321,14 +321,14 @@ public final class AlertSchedule {
                           && !each.flaps()
                           && now - each.sinceMillis() > DETECTION_MILLIS)
               .isPresent()) {
-        reportViolation(sender, "said that " + name + " recovered");
+        reportViolation(sender, "wrongly reported that " + name + " recovered");
       }
       stations.forEach(each -> each.alertMillisByCheck.remove(check));
       return;
     }
     long began = alert.sinceMillis() - VirtualSwarm.WALL_START_MILLIS;
     if (alert.stage() == DueAlert.Stage.LASTS) {
-      reportViolation(sender, "repeated a message within a day");
+      reportViolation(sender, "repeated an alert within a day");
     } else if (fault.isEmpty()
         && meteredDelayMillis(sender, subject) == 0
         && isSteady(sender, subject, began - 60_000)) {
@@ -349,7 +349,7 @@ public final class AlertSchedule {
           && isSteady(sender, other, before - 60_000)
           && Math.max(sender.crashedMillis, other.crashedMillis) < before - SLICE_MILLIS
           && (before < now || other == sender)) {
-        reportViolation(sender, "repeated what " + other.node.id() + " had said of " + name);
+        reportViolation(sender, "duplicated the alert from " + other.node.id() + " about " + name);
       }
     }
     if (alert.untilMillis() == 0) {
@@ -369,7 +369,7 @@ public final class AlertSchedule {
     long began = alert.sinceMillis() - VirtualSwarm.WALL_START_MILLIS;
     if (sender.lastUnreachableMillis.getOrDefault(subject, -1L)
         < began - DETECTION_MILLIS - meteredDelayMillis(sender, subject)) {
-      reportViolation(sender, "reported " + subject.node.id() + ", which was there all the time");
+      reportViolation(sender, "reported " + subject.node.id() + ", which was never absent");
     }
     boolean lasts = alert.untilMillis() == 0;
     // The machine may have been reachable briefly since the incident began.
@@ -418,7 +418,7 @@ public final class AlertSchedule {
         && missing >= 0
         && swarm.nowMillis() - missing > DETECTION_MILLIS + meteredDelayMillis(sender, subject)
         && subject.plannedStopMillis <= sender.lastReachableMillis.getOrDefault(subject, 0L)) {
-      reportViolation(sender, "said that " + subject.node.id() + " is back");
+      reportViolation(sender, "wrongly reported that " + subject.node.id() + " is back");
     }
     stations.forEach(each -> each.absenceAlertMillis.remove(subject));
   }
@@ -442,7 +442,7 @@ public final class AlertSchedule {
           Math.max(sender.crashedMillis, other.crashedMillis) >= before - SLICE_MILLIS;
       if (same && !apart && !crashed && !sentSimultaneously(sender, other, subject)) {
         reportViolation(
-            sender, "repeated what " + other.node.id() + " had said of " + subject.node.id());
+            sender, "duplicated the alert from " + other.node.id() + " about " + subject.node.id());
       }
     }
   }

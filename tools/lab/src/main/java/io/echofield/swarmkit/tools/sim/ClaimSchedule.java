@@ -191,7 +191,7 @@ public final class ClaimSchedule implements SwarmWatcher {
       } else if (swarm.nowMillis() - progressMillis > timeoutMillis) {
         violations.add(
             Texts.format(
-                "%s of %s tasks ran, and some node does not know all as done (%s)",
+                "%s of %s tasks ran, but not every node shows all tasks as done (%s)",
                 ran, tasks.size(), fleet));
         return;
       }

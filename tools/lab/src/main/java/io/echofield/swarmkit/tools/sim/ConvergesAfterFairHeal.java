@@ -20,7 +20,7 @@ final class ConvergesAfterFairHeal extends Checker {
    */
   void awaitConvergence(long withinMillis) {
     if (!simulation().runUntil(simulation().swarm()::converged, withinMillis)) {
-      reportViolation("not equal after " + Times.text(withinMillis) + ": " + differences());
+      reportViolation("not converged after " + Times.text(withinMillis) + ": " + differences());
     } else if (simulation().fullyHealed()) {
       simulation().notifyQuiescence();
     }
@@ -31,7 +31,7 @@ final class ConvergesAfterFairHeal extends Checker {
     if (simulation().swarm().converged()) {
       simulation().notifyQuiescence();
     } else {
-      reportViolation("not equal any more: " + differences());
+      reportViolation("no longer converged: " + differences());
     }
   }
 
@@ -64,6 +64,6 @@ final class ConvergesAfterFairHeal extends Checker {
         return prefix + ": signed to " + one.signedSeq() + " and to " + other.signedSeq();
       }
     }
-    return names + " hold the same entries and see other tasks";
+    return names + " have the same entries but different task states";
   }
 }

@@ -201,7 +201,7 @@ final class DisturbedRepairs {
     web.repairable = true;
     swarm.run(2 * MINUTE);
     web.up |= cancelled;
-    require(swarm.runUntil(() -> web.up, REPAIR_MILLIS_MAX) >= 0, "gave up a repair");
+    require(swarm.runUntil(() -> web.up, REPAIR_MILLIS_MAX) >= 0, "abandoned a repair");
     swarm.run(random.nextLong(35 * SECOND, 3 * MINUTE));
     web.up = false;
     if (random.nextBoolean()) {

@@ -72,12 +72,13 @@ final class EqualIsSilent extends Checker {
     } while (storedEntries() != heldBefore && simulation().swarm().nowMillis() < deadlineMillis);
     SortedMap<Channel, Long> after = sentFramesByChannel();
     if (!after.equals(before)) {
-      String text = "frames beside beacons in " + Times.text(forMillis) + " of equality: ";
+      String text =
+          "frames other than beacons in " + Times.text(forMillis) + " after convergence: ";
       reportViolation(text + before + ", then " + after);
     }
     long beacons = beacons() - beaconsBefore;
     if (beacons > beaconsMax(forMillis)) {
-      String text = " beacons in " + Times.text(forMillis) + " of equality, at most ";
+      String text = " beacons in " + Times.text(forMillis) + " after convergence, at most ";
       reportViolation(beacons + text + beaconsMax(forMillis) + " are needed");
     }
   }

@@ -33,7 +33,7 @@ final class Expectations {
   void check(Statement s) {
     switch (s.word(1)) {
       case "equal" -> convergence.awaitConvergence(time(s, "within"));
-      case "different" -> require(!simulation.swarm().converged(), s, "all nodes hold the same");
+      case "different" -> require(!simulation.swarm().converged(), s, "all nodes have converged");
       case "silent" -> silence.checkSilence(time(s, "for"));
       case "task" -> checkTask(s);
       case "runs" -> checkRuns(s);
@@ -172,7 +172,7 @@ final class Expectations {
     require(
         use.minutePercent() < Numbers.parseLong(s.word(4)),
         s,
-        Texts.format("one minute was %.1f %% busy", use.minutePercent()));
+        Texts.format("the channel was %.1f %% busy in its busiest minute", use.minutePercent()));
   }
 
   private void require(boolean condition, Statement s, String actual) {

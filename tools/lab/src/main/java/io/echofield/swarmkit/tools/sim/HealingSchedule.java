@@ -208,7 +208,7 @@ public final class HealingSchedule {
       if (self.up()
           && self.healthySinceMillis >= 0
           && swarm.nowMillis() - self.healthySinceMillis > RECOVERY_DETECTION_MILLIS) {
-        reportViolation(node, "repaired a service that was well");
+        reportViolation(node, "repaired a healthy service");
       }
       self.lastActionDisruptive = self.serviceRunning || !action.equals("restart");
       if (!self.lastActionDisruptive) {
@@ -228,12 +228,13 @@ public final class HealingSchedule {
               .count();
       if (allSettled(now) && 2 * unhealthy > reachable.size()) {
         reportViolation(
-            node, "acted while " + unhealthy + " of " + reachable.size() + " others were unwell");
+            node, "acted while " + unhealthy + " of " + reachable.size() + " peers were unhealthy");
       }
       reachable.stream()
           .filter(Station::isDisrupting)
           .findFirst()
-          .ifPresent(other -> reportViolation(node, "acted while " + other.node.id() + " did"));
+          .ifPresent(
+              other -> reportViolation(node, "acted at the same time as " + other.node.id()));
     }
 
     private boolean hasSteadyContact(Station one, Station other, long now) {

@@ -58,7 +58,7 @@ class BaselineProgramsTest {
     BaselinePrograms programs = new BaselinePrograms(folder, folder.resolve("cache"), "npm");
     assertThatThrownBy(programs::prepare)
         .isInstanceOf(BaselinePrograms.MissingException.class)
-        .hasMessageContaining("start this by bin/echofield");
+        .hasMessageContaining("run this with bin/echofield");
   }
 
   @Test

@@ -94,7 +94,7 @@ class MeshtasticCellTest {
 
   @ParameterizedTest(name = "{1}")
   @CsvSource({
-    "wait 5m, expect air lora below 5 percent, one minute was",
+    "wait 5m, expect air lora below 5 percent, busy in its busiest minute",
     "mute a lora, expect reachable within 1h, b does not list a",
     "a adds broken for b, expect finished within 1h, a task of a is not done"
   })

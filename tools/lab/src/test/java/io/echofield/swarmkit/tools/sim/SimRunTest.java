@@ -50,7 +50,7 @@ class SimRunTest {
         .satisfies(
             violation -> {
               assertThat(violation.invariant()).isEqualTo(SimRun.UNCAUGHT_EXCEPTION);
-              assertThat(violation.text()).contains("planted", "FallsOver.statementDone");
+              assertThat(violation.text()).contains("planted", "FallsOver.afterStatement");
             });
     assertThat(failure.shortest().orElseThrow().events()).isEmpty();
     assertThat(summary.seedToReport(3)).isEqualTo(2);

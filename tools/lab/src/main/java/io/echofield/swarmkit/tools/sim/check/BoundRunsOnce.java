@@ -37,7 +37,7 @@ final class BoundRunsOnce extends Checker {
     if (!runs.add(new Run(node.number(), incarnation, job.task(), job.gen(), job.term()))) {
       reportViolation(node, "ran term " + job.term() + " of task " + job.task() + " a second time");
     } else if (!isStartDurable(node, job)) {
-      reportViolation(node, "ran task " + job.task() + " before its disk knew that it runs");
+      reportViolation(node, "ran task " + job.task() + " before its start was durable");
     }
   }
 

@@ -20,7 +20,7 @@ final class CancelStays extends TaskWatch {
         after.filter(view -> view.gen() > before.gen() || isCancelledOrDone(view)).isPresent();
     if (before.status() == TaskStatus.CANCELLED && !stays) {
       String now = after.map(view -> view.status().word()).orElse("no longer");
-      reportViolation(node, "saw a task cancelled and now sees it " + now);
+      reportViolation(node, "a cancelled task changed to " + now);
     }
   }
 

@@ -132,7 +132,7 @@ final class ClocksDecideNothing extends Checker {
       Optional<TaskView> without = fold.fold(unstamped, ledger);
       if (!seen.map(ClocksDecideNothing::outcome)
           .equals(without.map(ClocksDecideNothing::outcome))) {
-        reportViolation(node, "task " + key + " is another one without time stamps");
+        reportViolation(node, "task " + key + " has a different state without timestamps");
         return;
       }
     }

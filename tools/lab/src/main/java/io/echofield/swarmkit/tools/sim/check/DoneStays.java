@@ -20,7 +20,7 @@ final class DoneStays extends TaskWatch {
             .isPresent();
     if (before.status() == TaskStatus.DONE && !stays) {
       String now = after.map(view -> view.status().word()).orElse("no longer");
-      reportViolation(node, "saw a task done and now sees it " + now);
+      reportViolation(node, "a finished task changed to " + now);
     }
   }
 }

@@ -115,7 +115,7 @@ final class EverythingBounded extends Checker {
       long bytes = sentBytes(outcome, cell.name());
       // By radio, the node's share is the limit.
       if (bytes > SENT_BYTES_MAX && !cell.limits().radio() && bytes > sentBytesMax(node, cell)) {
-        reportViolation(node, "says " + bytes + " bytes at once on " + cell.name());
+        reportViolation(node, "sent " + bytes + " bytes at once on " + cell.name());
       }
     }
   }
@@ -142,7 +142,7 @@ final class EverythingBounded extends Checker {
   @Override
   public void onSend(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
     if (cell.limits().radio() && !shares.tryConsume(node, cell, frame)) {
-      reportViolation(node, "says more on " + cell.name() + " than its share of it");
+      reportViolation(node, "exceeded its share of the channel on " + cell.name());
     }
   }
 
@@ -175,7 +175,7 @@ final class EverythingBounded extends Checker {
                 + stored.arrival()
                 + " off the outbox of "
                 + cursor.link()
-                + ", which nobody else holds");
+                + ", although no other node stores it");
         return;
       }
     }
@@ -185,7 +185,7 @@ final class EverythingBounded extends Checker {
   public void onEnd() {
     for (VirtualNode node : simulation().running()) {
       if (node.core().rejections().counts().size() > Rejections.REASONS_MAX + 1) {
-        reportViolation(node, "counts refusals under too many reasons");
+        reportViolation(node, "tracks too many distinct refusal reasons");
       }
       for (LinkView link : node.core().links()) {
         if (link.pending() < 0 || link.cursor() > node.core().ledger().arrivals()) {

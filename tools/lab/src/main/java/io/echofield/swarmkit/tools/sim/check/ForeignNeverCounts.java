@@ -33,9 +33,9 @@ final class ForeignNeverCounts extends Checker {
     EntryId id = simulation().swarm().parts().hash().entryId(entry.canonical());
     if (!id.equals(entry.id())) {
       reportViolation(
-          node, "took an entry under the id " + entry.id() + ", which is not that of its bytes");
+          node, "stored an entry with the ID " + entry.id() + ", which does not match its content");
     } else if (verified && isForeign(entry.canonical())) {
-      reportViolation(node, "took the signature on an entry of another swarm for a valid one");
+      reportViolation(node, "accepted the signature on an entry of another swarm");
     }
   }
 
@@ -45,7 +45,7 @@ final class ForeignNeverCounts extends Checker {
         node.store().reader().byPrefix(job.task().bytes(), 1).stream()
             .anyMatch(stored -> isForeign(stored.entry().canonical()));
     if (foreign) {
-      reportViolation(node, "carries out a task of another swarm");
+      reportViolation(node, "ran a task of another swarm");
     }
   }
 

@@ -20,7 +20,7 @@ final class FramesFit extends Checker {
       reportViolation(
           node,
           Texts.format(
-              "%d bytes on %s of %s, which carries %d",
+              "sent %d bytes on %s of %s, whose frame limit is %d",
               frame.size(), channel, cell.name(), cell.limits().frameBytesMax()));
     }
   }

@@ -37,7 +37,7 @@ final class HoldersStop extends Checker {
     if (view.filter(task -> holdsTask(node, job, task)).isEmpty()) {
       String seen = view.map(task -> task.status().word()).orElse("unknown");
       reportViolation(
-          node, "started " + describe(job) + ", which is " + seen + " as its disk shows");
+          node, "started " + describe(job) + ", which is " + seen + " according to its own store");
       return;
     }
     boolean targeted =
@@ -76,7 +76,7 @@ final class HoldersStop extends Checker {
         life.phase() == Phase.RUNNING || rank(job.task(), held.author()) > rank(job.task(), node);
     if (taken && (laterTerm || (sameTerm && wins))) {
       reportViolation(
-          node, "started " + describe(job) + " and knew who holds it: " + held.author());
+          node, "started " + describe(job) + " despite a known claim by " + held.author());
     }
   }
 

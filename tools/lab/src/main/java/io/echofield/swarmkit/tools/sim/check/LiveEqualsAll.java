@@ -45,7 +45,8 @@ final class LiveEqualsAll extends Checker {
       Optional<TaskView> live = ledger.task(key);
       Optional<TaskView> fromHistory = fold.fold(all.history(key, 0, Integer.MAX_VALUE), ledger);
       if (!live.map(fold::canonical).equals(fromHistory.map(fold::canonical))) {
-        reportViolation(node, "task " + key + " looks another from all of its entries");
+        reportViolation(
+            node, "task " + key + " has a different state when computed from its full history");
         return;
       }
     }

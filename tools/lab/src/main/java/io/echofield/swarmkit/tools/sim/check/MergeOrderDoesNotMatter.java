@@ -58,9 +58,9 @@ final class MergeOrderDoesNotMatter extends Checker {
     entries.forEach(stored -> rebuilt.merge(stored.entry()));
     Ledger original = node.core().ledger();
     if (!rebuilt.live().equals(original.live())) {
-      reportViolation(node, "another order of the same entries gives another LIVE");
+      reportViolation(node, "the live set depends on the merge order");
     } else if (!rebuilt.index().hash().equals(original.index().hash())) {
-      reportViolation(node, "another order of the same entries gives other tasks");
+      reportViolation(node, "the task states depend on the merge order");
     }
   }
 }

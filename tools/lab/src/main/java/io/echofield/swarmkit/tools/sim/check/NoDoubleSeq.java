@@ -80,7 +80,8 @@ final class NoDoubleSeq extends Checker {
     for (VirtualNode node : simulation().running()) {
       for (EntryId id : durableEntries) {
         if (!node.store().reader().contains(id)) {
-          reportViolation(node, "an entry that was written is not kept: two with its number?");
+          reportViolation(
+              node, "a written entry is missing; its sequence number may have been reused");
           return;
         }
       }

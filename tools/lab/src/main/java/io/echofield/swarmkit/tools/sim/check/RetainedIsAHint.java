@@ -91,8 +91,7 @@ final class RetainedIsAHint extends Checker {
     boolean same = kept.filter(k -> isNewest(node, channel, k.frame())).isPresent();
     boolean due = mine != null || channel == Channel.BEACON;
     if (due && !same && !hidden && !awaitCorrection(node, cell, channel)) {
-      reportViolation(
-          node, "what " + cell.name() + " keeps of its " + channel + " is not its newest");
+      reportViolation(node, "its retained " + channel + " message on " + cell.name() + " is stale");
     }
   }
 

@@ -106,7 +106,7 @@ final class StepsNeverLower extends Checker {
   private static String describeState(Optional<TaskView> view) {
     return view.map(
             task -> task.status() + " of term " + task.term() + " in generation " + task.gen())
-        .orElse("a task that it does not know");
+        .orElse("an unknown task");
   }
 
   /** Compares a step with an attempt in a stored entry. */
@@ -118,7 +118,8 @@ final class StepsNeverLower extends Checker {
     boolean own = entriesByNode.get(node.number()).contains(held.id());
     boolean starts = life.phase() == Phase.CLAIMED || life.phase() == Phase.RUNNING;
     if (own && seen.term() == life.term() && seen.phase().compareTo(life.phase()) >= 0) {
-      reportViolation(node, "wrote " + life.phase() + " over " + seen.phase() + " in one cell");
+      reportViolation(
+          node, "wrote " + life.phase() + " over " + seen.phase() + " in the same attempt");
     } else if (starts && own && seen.term() > life.term()) {
       reportViolation(node, "began term " + life.term() + " but had written term " + seen.term());
     }

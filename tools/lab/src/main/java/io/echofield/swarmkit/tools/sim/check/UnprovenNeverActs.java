@@ -33,10 +33,9 @@ final class UnprovenNeverActs extends Checker {
             .filter(truth::hasValidSignature)
             .isPresent();
     if (!authorised) {
-      reportViolation(node, "carries out task " + job.task() + ", which no member signed");
+      reportViolation(node, "ran task " + job.task() + ", which no member signed");
     } else if (truth.isRemoved(node.author())) {
-      reportViolation(
-          node, "carries out task " + job.task() + " although it knows that it was removed");
+      reportViolation(node, "ran task " + job.task() + " after learning of its own removal");
     }
   }
 
@@ -56,7 +55,8 @@ final class UnprovenNeverActs extends Checker {
       Optional<TaskView> actual = node.core().ledger().task(key);
       Optional<TaskView> expected = fold.fold(all.history(key, 0, Integer.MAX_VALUE), truth);
       if (!actual.map(fold::canonical).equals(expected.map(fold::canonical))) {
-        reportViolation(node, "task " + key + " is not what its signed entries make it");
+        reportViolation(
+            node, "task " + key + " has a state that does not match its signed entries");
         return;
       }
     }

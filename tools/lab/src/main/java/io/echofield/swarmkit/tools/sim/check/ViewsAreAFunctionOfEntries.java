@@ -50,11 +50,16 @@ final class ViewsAreAFunctionOfEntries extends Checker {
   private void compare(Ledger a, Ledger b, VirtualNode node, VirtualNode other) {
     if (!a.live().equals(b.live())) {
       reportViolation(
-          node, "holds the same entries as " + simulation().nameOf(other) + " but not as LIVE");
+          node,
+          "holds the same entries as "
+              + simulation().nameOf(other)
+              + " but has a different live set");
     } else if (!a.index().hash().equals(b.index().hash())) {
       reportViolation(
           node,
-          "holds the same entries as " + simulation().nameOf(other) + " but sees others tasks");
+          "holds the same entries as "
+              + simulation().nameOf(other)
+              + " but has different task states");
     }
   }
 

@@ -69,15 +69,14 @@ final class Eavesdropper {
       }
       if (read(frame, version -> version < senderKeys.keyVersion())
           .anyMatch(message -> !isRoster(message))) {
-        violation.accept(
-            sender + " has a new key, and wrote more than the roster with an earlier one");
+        violation.accept(sender + " used an outdated key for data other than the roster");
       }
     } else if (senderKeys.encrypted()) {
-      violation.accept(sender + " encrypts, and sent a plain frame");
+      violation.accept(sender + " sent a plaintext frame although encryption is on");
     } else if (read(frame, version -> true)
         .flatMap(Eavesdropper::entries)
         .anyMatch(Eavesdropper::isSecret)) {
-      violation.accept(sender + " passed on in plain text a task that it got encrypted");
+      violation.accept(sender + " forwarded an encrypted task in plaintext");
     }
   }
 

@@ -125,7 +125,9 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     swarm.nodes().forEach(site::start);
     enrol(laptop, Capability.OPERATOR);
     swarm.run(MINUTE + random.nextLong(20 * MINUTE));
-    expect(site.calls() == 0 && site.links() == 0, "a connected fleet has found links");
+    expect(
+        site.calls() == 0 && site.links() == 0,
+        "nodes opened nearby links while the base was reachable");
     killBase();
     site.move(laptop, DEPOT);
     List<VirtualNode> left = new ArrayList<>(vans);
@@ -147,7 +149,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     swarm.run(MINUTE);
     expect(
         site.links() <= 3 * left.size(),
-        site.links() + " links stay among " + left.size() + " nodes");
+        site.links() + " links remain among " + left.size() + " nodes");
   }
 
   private void baseFlaps() {
@@ -165,7 +167,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     }
     // A metered van may regain its contact only when the other hubs have closed.
     swarm.run(2 * Contact.RECOVERED_AFTER_MILLIS + SYNC_MILLIS_MAX);
-    expect(site.links() == 0, site.links() + " found links outlast the return of the base");
+    expect(site.links() == 0, site.links() + " nearby links remain after the base returned");
     checkOrderCompletes(base, swarm.nodes(), "the base returned");
   }
 
@@ -214,12 +216,12 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
               expect(
                   lastContactMillis >= departureWallMillis - VISIT_MILLIS
                       && lastContactMillis <= departureWallMillis + 2_000,
-                  "the age of the carried health is wrong");
+                  "the relayed health report has the wrong age");
             });
     // Only a van that has missed the removal may connect to the removed node; the site checks that.
     expect(
         site.wasCalled(removedNodes.get(0)) || removedNodes.get(0).core().roster().version() == 1,
-        "a removed machine learned something");
+        "a removed machine received a newer roster");
   }
 
   /**

@@ -147,11 +147,16 @@ final class Site {
       }
     }
     if (machine.connectionByLink.size() > Neighbours.CONNECTIONS_MAX) {
-      violation.accept(node + " has " + machine.connectionByLink.size() + " calls");
+      violation.accept(
+          node
+              + " has "
+              + machine.connectionByLink.size()
+              + " hub connections, which exceeds the limit");
     }
     for (HubConnection call : machine.connectionByLink.values()) {
       if (node.core().roster().member(call.hub().node.author()).isEmpty()) {
-        violation.accept(node + " calls " + call.hub().node + ", which it knows to be no member");
+        violation.accept(
+            node + " is connected to " + call.hub().node + ", which is not in its roster");
       }
     }
     if (step.hubOpen()) {

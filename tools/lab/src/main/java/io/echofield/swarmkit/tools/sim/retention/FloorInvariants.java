@@ -137,12 +137,14 @@ final class FloorInvariants implements SwarmWatcher {
                 .filter(floor -> ledger.reader().contains(floor.getKey().id()))
                 .anyMatch(floor -> floor.getValue().forgets(create));
     if (ledger.floor().forgets(create) || named) {
-      reportViolation("%s starts %s, which a floor that it knows has closed", node, key.brief());
+      reportViolation(
+          "%s started %s, although a known retention floor had closed that task",
+          node, key.brief());
     }
     // A floor may discard the DONE entry of a restored node, until that node writes it again.
     Author finisher = knownDone.getOrDefault(node, Map.of()).get(new Run(key, job.gen()));
     if (finisher != null && !restoredAuthors.contains(finisher)) {
-      reportViolation("%s starts %s, which it knew as done", node, key.brief());
+      reportViolation("%s started %s, although it knew that the task was done", node, key.brief());
     }
   }
 
@@ -195,7 +197,7 @@ final class FloorInvariants implements SwarmWatcher {
     Restored stored = node.store().restored();
     Floor floor = stored.floor().floor();
     if (!floor.equals(swarm.node(0).core().ledger().floor())) {
-      reportViolation("%s has another floor than %s", node, swarm.node(0));
+      reportViolation("%s has a different retention floor from %s", node, swarm.node(0));
     }
     SortedMap<LogId, LogState> counted = new TreeMap<>();
     for (StoredEntry each : node.store().reader().arrivals(0, Integer.MAX_VALUE)) {

@@ -292,7 +292,7 @@ public final class RetentionSchedule implements Tamper {
     TaskId own = van.add(van, "noop").orElseThrow();
     swarm.run(SECOND);
     if (van.task(own).orElseThrow().status() != TaskStatus.DONE) {
-      invariants.reportViolation("%s is alone, and its own task waits", van);
+      invariants.reportViolation("%s did not run its own task while disconnected", van);
     }
     swarm.run(5 * MINUTE);
     heal(van);
@@ -384,7 +384,7 @@ public final class RetentionSchedule implements Tamper {
         runWorkload(1);
       }
       if (invariants.floorsWritten() == before) {
-        invariants.reportViolation("the swarm forgets nothing any more");
+        invariants.reportViolation("the swarm has stopped removing old tasks");
       }
     }
     if (settle()) {
@@ -403,7 +403,7 @@ public final class RetentionSchedule implements Tamper {
               .noneMatch(node -> node.core().isPruning() || node.core().hasActiveWork())) {
         return true;
       } else if (swarm.nowMillis() > end) {
-        invariants.reportViolation("the ledgers stay different: %s", differences());
+        invariants.reportViolation("the ledgers did not converge: %s", differences());
       }
     }
     return false;
