@@ -38,7 +38,8 @@ public record CallSignature(
 
   public CallSignature {
     if (caller == Caller.READER && !change.isEmpty()) {
-      throw new IllegalArgumentException(name + " changes state, so it is not for readers");
+      throw new IllegalArgumentException(
+          name + " changes state, so read-only callers cannot use it");
     }
   }
 

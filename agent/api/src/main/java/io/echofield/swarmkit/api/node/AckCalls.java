@@ -237,7 +237,7 @@ final class AckCalls {
     if (!snapshot.info().live()) {
       return new CallRefusal(
           Exit.UNAVAILABLE,
-          snapshot.self().name() + " is not running, so it does not know what is wrong now",
+          snapshot.self().name() + " is not running, so its current problems are unknown",
           "start it: echofield agent run");
     }
     String target = machines.size() == 1 ? joinCommandNames(machines) : "NODE";

@@ -185,7 +185,7 @@ public final class AgentApi implements DeclaredCalls {
         withExitCode(
             CallSignature.of("ack", NODE, text("about"), UNTIL, text("reason"), flag("undo"))
                 .forMachines()
-                .mutating("change which problems are known")
+                .mutating("change which problems are acknowledged")
                 .forLogins(),
             a -> Documents.of("ack", ackCalls.ack(a)).ok()));
   }

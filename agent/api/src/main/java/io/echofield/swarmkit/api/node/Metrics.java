@@ -128,7 +128,7 @@ final class Metrics {
         "echofield_needs_you",
         "Problems that need attention.",
         problems.stream().filter(Problem::needsAttention).count());
-    out.beginFamily("echofield_problem", "1 for each machine of each problem that status lists.");
+    out.beginFamily("echofield_problem", "1 for each current problem and affected machine.");
     problems.stream()
         .flatMap(problem -> problem.parts().stream())
         .flatMap(part -> part.names().stream().map(name -> labels(part, name)))
@@ -224,7 +224,7 @@ final class Metrics {
     out.sample(actionRuns.size() - helped, "helped", "no");
     out.addSingleSample(
         "echofield_running_repairs",
-        "Rules whose action is running or has not proved yet that it helps.",
+        "Rules whose action is running or still being verified.",
         node.healer().episodes().stream()
             .map(Episode::phase)
             .filter(phase -> phase == Phase.ACTS || phase == Phase.VERIFIES)

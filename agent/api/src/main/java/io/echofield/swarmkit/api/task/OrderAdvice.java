@@ -72,7 +72,7 @@ final class OrderAdvice {
               fault,
               "did you mean \""
                   + suggestion.get()
-                  + "\"? For a script that is new there, add --unchecked"));
+                  + "\"? If the script was just added, add --unchecked"));
     } else if (missingConsent.contains("scripts")) {
       Result refused =
           Result.invalid(
@@ -96,7 +96,7 @@ final class OrderAdvice {
     return Result.notice(
         "as last reported, "
             + found.error()
-            + ". The task waits for its return; to let it run, "
+            + ". The task waits until the node is back; to let it run, "
             + found.nextStep());
   }
 
@@ -126,8 +126,8 @@ final class OrderAdvice {
               name + " does not accept upgrades",
               "on "
                   + name
-                  + ", run sudo echofield config accept upgrades=KEY, as tools/package"
-                  + " --sign prints it"));
+                  + ", run sudo echofield config accept upgrades=KEY, with the key printed"
+                  + " by tools/package --sign"));
     }
     String typed = service == null ? "NAME" : service;
     String next =

@@ -274,7 +274,9 @@ public final class TaskCheck {
     return NodeSettings.nodeNamedBy(labels)
         .map(name -> name + " has not been reachable yet: the task waits for it")
         .orElse(
-            "no known node has " + String.join(" and ", labels) + ": the task waits until one has");
+            "no known node has "
+                + String.join(" and ", labels)
+                + ": the task waits for a matching node");
   }
 
   /**

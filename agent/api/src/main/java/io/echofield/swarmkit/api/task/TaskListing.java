@@ -146,8 +146,7 @@ final class TaskListing {
   private static TaskSortKey parseCursor(String text, SwarmNode node) {
     return TaskSortKey.parse(text)
         .or(() -> node.ledger().index().sortKey(new Lookup(node).task(text).id().key()))
-        .orElseThrow(
-            () -> new IllegalArgumentException("no page of tasks ended at \"" + text + "\""));
+        .orElseThrow(() -> new IllegalArgumentException("invalid page cursor \"" + text + "\""));
   }
 
   private static TaskStatus parseStatus(String word) {

@@ -27,19 +27,20 @@ final class TaskSignatures {
     text("on")
         .withHelp(
             "the node that runs it (default: this one); several like \"van-1,van-2\" or \"van-*\""),
-    flag("all").withHelp("every member runs it; with `labels`, every member that has them"),
+    flag("all").withHelp("run the task on all members, or on all that match `labels`"),
     number("batch").withHelp("how many nodes run it at a time; the first failure stops the rest"),
-    flag("any").withHelp("any one node runs it"),
+    flag("any").withHelp("run the task on any one node"),
     stringMap("labels")
-        .withHelp("any one node with these labels runs it, like {\"site\": \"north\"}"),
+        .withHelp("run the task on any one node with these labels, like {\"site\": \"north\"}"),
     number("priority").withHelp("0 to 9, the highest first (default: 4)"),
     number("attempts").withHelp("maximum number of attempts (default: 1)"),
-    number("expires_s").withHelp("seconds after which it no longer starts"),
+    number("expires_s").withHelp("seconds until the task expires and can no longer start"),
     text("after").withHelp("ID of a task that must be done first"),
-    flag("exclusive").withHelp("never repeated once started"),
+    flag("exclusive").withHelp("never run the task again once it has started"),
     flag("risked")
         .withHelp(
-            "permits `exclusive` for any node, although two may run it in a partition, and a reboot of several"),
+            "allow an `exclusive` any-node task, which may run twice during a partition;"
+                + " also allow rebooting several nodes"),
     flag("check").withHelp("fail if the target would refuse the task from this node"),
     flag("unchecked")
         .withHelp(
@@ -54,7 +55,8 @@ final class TaskSignatures {
       CallSignature.of("task.add", NEW_TASK_ARGUMENTS)
           .mutating("add the task")
           .supported(
-              "`id` of the task, which is on this node's disk; perhaps a notice. For several nodes it is the ID of their group")
+              "`id` of the task, now stored on this node's disk, and an optional notice. For"
+                  + " several nodes, the ID of the task group")
           .forLogins();
   static final CallSignature CHECK = CallSignature.of("task.check", NEW_TASK_ARGUMENTS).forLogins();
   static final CallSignature ACTIONS =
@@ -90,12 +92,12 @@ final class TaskSignatures {
           .forReaders();
   static final CallSignature WHY =
       CallSignature.of("why.task", ID)
-          .supported("`code` and `why` of its state, and what to do `next`")
+          .supported("the reason for the task's state (`code`, `why`) and the `next` step")
           .forReaders();
   static final CallSignature APPROVE =
       CallSignature.of("task.approve", ID)
           .mutating("approve the task")
-          .supported("`id`; the task may run")
+          .supported("`id` of the approved task")
           .forLogins();
   static final CallSignature CANCEL =
       CallSignature.of("task.cancel", ID, text("reason").withHelp("recorded in the task's history"))
@@ -105,11 +107,11 @@ final class TaskSignatures {
   static final CallSignature REOPEN =
       CallSignature.of("task.reopen", ID)
           .mutating("reopen the task")
-          .supported("`id`; a finished task runs again");
+          .supported("`id` of the reopened task, which runs again");
   static final CallSignature RETRY =
       CallSignature.of("task.retry", ID)
           .mutating("retry the task")
-          .supported("`id`; a failed task gets one more attempt")
+          .supported("`id` of the failed task, which gets one more attempt")
           .forLogins();
 
   private TaskSignatures() {}

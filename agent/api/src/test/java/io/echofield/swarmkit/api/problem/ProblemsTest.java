@@ -284,7 +284,8 @@ class ProblemsTest {
         .containsEntry("why", name(van) + " is at 96 °C.")
         .containsEntry(
             "next",
-            "Delete files that are no longer needed there. Files of root or other users need a login or a root script.");
+            "Delete files that are no longer needed there. To delete files of root or other"
+                + " users, log in or use a root script.");
     assertThat(rows().get(1))
         .containsEntry("why", "The link reports: connection refused.")
         .extractingByKey("what", STRING)

@@ -175,7 +175,8 @@ class TaskCheckTest {
     begin();
     assertThat(check(base, "frobnicate", Map.of(), List.of("site=west")))
         .isEqualTo(
-            TaskCheck.Result.notice("no known node has site=west: the task waits until one has"));
+            TaskCheck.Result.notice(
+                "no known node has site=west: the task waits for a matching node"));
     assertThat(check(base, "notify", Map.of("text", "x"), List.of("node=van-9")))
         .isEqualTo(
             TaskCheck.Result.notice("van-9 has not been reachable yet: the task waits for it"));
@@ -219,7 +220,7 @@ class TaskCheckTest {
     assertThat(check(one, "notify", Map.of("text", "x"), List.of("site=north")).error())
         .startsWith("it is for " + name + ", which will refuse it");
     assertThat(check(one, "notify", Map.of("text", "x"), List.of("site=south")).notice())
-        .isEqualTo("no known node has site=south: the task waits until one has");
+        .isEqualTo("no known node has site=south: the task waits for a matching node");
     assertThat(check(one, "notify", Map.of("text", "x"), List.of())).isEqualTo(TaskCheck.Result.OK);
   }
 
@@ -228,7 +229,8 @@ class TaskCheckTest {
     begin();
     assertThat(check(base, "notify", Map.of("text", "x"), List.of("site=west")))
         .isEqualTo(
-            TaskCheck.Result.notice("no known node has site=west: the task waits until one has"));
+            TaskCheck.Result.notice(
+                "no known node has site=west: the task waits for a matching node"));
   }
 
   @ParameterizedTest
