@@ -158,7 +158,7 @@ class AlertSettingsTest {
         "to: 'ntfy+http://a:hidden@127.0.0.1/t' |",
         "to: 'ntfy+http://h/hidden' |",
         "to: 'smtp://a@b.c:hidden@h/?to=a@b.c' |",
-        "to: 'https://ntfy.sh/hidden' | ntfy shows the JSON of a webhook as it is",
+        "to: 'https://ntfy.sh/hidden' | ntfy displays webhooks as raw JSON",
         "to: 'https://discord.com/api/webhooks/1/hidden' | expects its own JSON format",
         "to: 'https://discord.com/api/webhooks/1/hidden/slack' |"
       })
@@ -213,7 +213,7 @@ class AlertSettingsTest {
     assertThat(machine.loaded(AgentFlags.none()).obstacles())
         .containsExactly(
             "echo_config.yaml:1:15: everybody on this machine can read the password for ntfy at h"
-                + " here; write the address into a file, and file:/PATH here");
+                + " here; move the address to a file and refer to it as file:/PATH");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
     assertThat(machine.loaded(AgentFlags.none()).obstacles()).isEmpty();
   }

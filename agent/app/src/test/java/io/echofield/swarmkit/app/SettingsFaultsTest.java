@@ -266,8 +266,8 @@ class SettingsFaultsTest {
                 + "and differ in host and port alone; make two links",
             "8:12: links[6].mqtt: this `airtime` leaves less than 1 byte a second at this"
                 + " `rate`; raise one of them",
-            "9:12: links[7].mqtt: `metered` is for links that cost money, and a radio costs "
-                + "airtime; leave out `metered` or `profile: radio`",
+            "9:12: links[7].mqtt: `metered` does not apply to radio links; leave out"
+                + " `metered` or `profile: radio`",
             "10:33: links[8].metered: must be true, false or a monthly budget, not `50`; "
                 + "write it like 50MB a month, 50MB/month or 1.5GB"),
         bad(
@@ -290,9 +290,9 @@ class SettingsFaultsTest {
             "6:5: links[4]: nothing to link to; give mqtt: mqtt://HOST or files: DIR",
             "7:5: links[5]: must be a mapping, not `f`; see the sample",
             "8:12: links[6].mqtt: an option is set both in the address and as a key; remove one",
-            "9:12: links[7].mqtt: a password needs a user name; give that too",
+            "9:12: links[7].mqtt: a password needs a user name; add one",
             "10:12: links[8].mqtt: a swarm's account needs neither user name nor password; "
-                + "leave out these or `swarm`"),
+                + "remove them, or remove `swarm`"),
         bad(
             "how a broker is known",
             """
@@ -314,9 +314,9 @@ class SettingsFaultsTest {
             "4:30: links[2].pin: must be the 43 characters of a broker's key, not `abc`; "
                 + "copy all of them",
             "5:12: links[3].mqtt: `pin` and `ca_file` are for TLS; write mqtts://",
-            "6:12: links[4].mqtt: over TLS a swarm's own broker is known by its key; "
-                + "give that as `pin`",
-            "7:12: links[5].mqtt: a `client_key` needs its certificate; name that as `client_cert`",
+            "6:12: links[4].mqtt: a TLS link to the swarm's own broker needs the broker's"
+                + " key; set `pin`",
+            "7:12: links[5].mqtt: a `client_key` needs its certificate; set `client_cert`",
             "8:12: links[6].mqtt: `client_cert`, `client_key` and `alpn` are for TLS; write wss://",
             "9:12: links[7].http: `alpn` is for links to MQTT brokers; leave it out",
             "10:31: links[8].alpn: must be the name of one protocol, not `a,b`; "
@@ -337,8 +337,8 @@ class SettingsFaultsTest {
             "3:12: links[1].mqtt: must have a port from 1 to 65535, not 99999; correct it",
             "4:12: links[2].mqtt: unknown option `nme`; the nearest known one is `name`",
             "5:12: links[3].mqtt: must not have a lone %; write it as %25",
-            "6:12: links[4].mqtt: must not hold a password; write it into a file (chmod 600) and "
-                + "name that as password_file",
+            "6:12: links[4].mqtt: must not hold a password; write it into a file (chmod 600)"
+                + " and set password_file",
             "7:12: links[5].mqtt: must be an address of a broker; "
                 + "write it like mqtt://192.0.2.7:1883"),
         bad(
@@ -381,14 +381,16 @@ class SettingsFaultsTest {
             """,
             "2:9: remediation.mode: must be one of off, dry-run, approve, auto, not `atuo`; "
                 + "the nearest is `auto`",
-            "4:5: remediation.actions.notify: is built in and fixed; choose another name",
+            "4:5: remediation.actions.notify: is built in and cannot be redefined; choose"
+                + " another name",
             "5:5: remediation.actions: a name must be 1 to 32 characters of a-z, 0-9 and - "
                 + "(not first), not `Bad_Name`; rename it",
             "6:18: remediation.actions.a.handler: must be one of clean-directory, "
                 + "collect-diagnostics, command, notify, poweroff, reboot, restart, not `restart-service`; write one of these words",
             "7:8: remediation.actions.b.handler: is missing; name one of clean-directory, "
                 + "collect-diagnostics, command, notify, poweroff, reboot, restart",
-            "8:41: remediation.actions.c.path: must be fixed, or a task could name any folder; "
+            "8:41: remediation.actions.c.path: must be a constant, or a task could choose"
+                + " any folder; "
                 + "write one path",
             "8:68: remediation.actions.c.older_than: must be a time span like 90s, 5m, 2h or 7d, "
                 + "not `soon`; correct it",
@@ -490,7 +492,7 @@ class SettingsFaultsTest {
         bad(
             "two documents",
             "node_id: a\n---\nnode_id: b",
-            "3:1: a second document; put everything into the first"),
+            "3:1: multiple YAML documents are not supported; merge them"),
         bad(
             "open quote",
             "node_id: \"a\n",
@@ -557,8 +559,8 @@ class SettingsFaultsTest {
         Arguments.of(
             Flag.LINK,
             "https://rover:secret@hq",
-            "--link: must not hold a password; write it into a file (chmod 600) and name that as "
-                + "password_file"),
+            "--link: must not hold a password; write it into a file (chmod 600) and set"
+                + " password_file"),
         Arguments.of(
             Flag.LINK,
             "mqtt://h?profile=slow",
@@ -568,9 +570,7 @@ class SettingsFaultsTest {
             "mqtt://h?swarm=1",
             "--link: swarm: must be true or false, not `1`; write one of these words"),
         Arguments.of(
-            Flag.LINK,
-            "mqtt://h?password_file=p",
-            "--link: a password needs a user name; give that too"),
+            Flag.LINK, "mqtt://h?password_file=p", "--link: a password needs a user name; add one"),
         Arguments.of(
             Flag.LINK, "file://h/x", "--link: must name a folder of this machine; write file:/DIR"),
         Arguments.of(

@@ -156,7 +156,7 @@ final class AgentReload {
       throw new AgentException(
           Exit.CONFIG,
           "a reload cannot change " + String.join(", ", keys) + ", so the node keeps all settings",
-          "restart the agent; the service: sudo systemctl restart echofield");
+          "restart the agent; for the service: sudo systemctl restart echofield");
     }
   }
 

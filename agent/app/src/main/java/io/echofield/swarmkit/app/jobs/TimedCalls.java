@@ -66,7 +66,7 @@ final class TimedCalls implements Executor {
       return CompletableFuture.failedFuture(
           new TimeoutException(
               Texts.format(
-                  "has not ended for %d s; it is started again once it has",
+                  "is still running after %d s and cannot start again until it finishes",
                   secondsSince(earlier.get()))));
     }
     FutureTask<T> task =

@@ -182,7 +182,7 @@ public final class SharedLinksFeature implements Feature {
     CallSignature share = CallSignature.of(CALL, Argument.list("urls"), Argument.flag("replace"));
     return List.of(
         Call.of(
-            share.mutating("set the addresses that members dial while they are cut off"),
+            share.mutating("set the addresses that members connect to while they are cut off"),
             given -> share(given.list("urls"), given.flag("replace"))),
         Call.of(CallSignature.of("link.shared"), given -> state(readCurrentList())));
   }

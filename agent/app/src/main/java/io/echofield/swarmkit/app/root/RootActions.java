@@ -33,7 +33,7 @@ public final class RootActions {
       List.of(PowerHandler.REBOOT, PowerHandler.POWEROFF);
 
   private static final String NEEDS_ROOT_MESSAGE =
-      "it needs root's rights; see \"Actions that need root\" in install.md";
+      "it needs root privileges; see \"Actions that need root\" in install.md";
   private static final long PROBE_SECONDS_MAX = 5;
 
   private final Mounts mounts;

@@ -50,7 +50,7 @@ record RootAnswer(Outcome outcome, String text) {
     }
     throw new RemedyException(
         line.isEmpty()
-            ? "the process with root's rights gave no answer; see journalctl -u 'echofield-root@*'"
+            ? "the root process did not respond; see journalctl -u 'echofield-root@*'"
             : line);
   }
 }

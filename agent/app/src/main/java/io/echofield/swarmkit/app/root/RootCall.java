@@ -43,7 +43,7 @@ final class RootCall {
   /** Sends a control request, such as a probe or a stop, and returns the text of the response. */
   static String sendControlRequest(String request, long deadlineNanos) throws RemedyException {
     RootCall call =
-        find(deadlineNanos).orElseThrow(() -> new RemedyException("cannot call root's process"));
+        find(deadlineNanos).orElseThrow(() -> new RemedyException("cannot call the root process"));
     return RootAnswer.read(call.send(request, deadlineNanos));
   }
 
@@ -56,10 +56,9 @@ final class RootCall {
     try {
       return hasSocket ? sendBySocket(request) : sendBySudo(request, deadlineNanos);
     } catch (ClosedByInterruptException e) {
-      throw new RemedyException("stopped waiting for root's process, which continues", e);
+      throw new RemedyException("stopped waiting for the root process, which is still running", e);
     } catch (IOException e) {
-      throw RemedyException.untried(
-          "cannot call the process with root's rights: " + e.getMessage());
+      throw RemedyException.untried("cannot call the root process: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new RemedyException(FailureText.INTERRUPTED, e);

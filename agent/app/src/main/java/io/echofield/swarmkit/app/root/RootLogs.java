@@ -56,7 +56,7 @@ public final class RootLogs implements LogSource {
     }
     return new RootResults(ROOT)
         .readText(KIND, title)
-        .orElseThrow(() -> new IOException("root's process has left no log"));
+        .orElseThrow(() -> new IOException("the root process returned no log"));
   }
 
   private static String read(String service, long sinceSeconds, int lines)

@@ -193,7 +193,7 @@ public final class RootProcess {
     } catch (IOException | AgentException e) {
       return new RootAnswer(RootAnswer.Outcome.UNTRIED, "refused: " + e.getMessage());
     } catch (RuntimeException e) {
-      return new RootAnswer(RootAnswer.Outcome.FAILED, "failed by a fault of the program: " + e);
+      return new RootAnswer(RootAnswer.Outcome.FAILED, "internal error: " + e);
     }
   }
 
@@ -299,7 +299,10 @@ public final class RootProcess {
     for (Parameter parameter : action.variable()) {
       String value = parameters.getOrDefault(parameter.name(), "");
       if (value.startsWith("-") && !(parameter.kind() instanceof Parameter.OneOf)) {
-        throw refusal("parameter " + parameter.name() + " begins with -, and no one_of lists it");
+        throw refusal(
+            "parameter "
+                + parameter.name()
+                + " begins with -, which is only allowed for values listed in one_of");
       }
     }
   }

@@ -64,7 +64,7 @@ record RootRequest(
     String rest = order ? text.substring(text.indexOf(' ') + 1) : text;
     List<String> lines = new ArrayList<>(List.of(rest.split("\n", -1)));
     if (!lines.remove(lines.size() - 1).isEmpty()) {
-      return new Decoded.Rejected<>("the request has no end");
+      return new Decoded.Rejected<>("the request is incomplete");
     } else if (lines.isEmpty() || !ActionName.isLegal(lines.get(0))) {
       return new Decoded.Rejected<>("the request names no action");
     }
@@ -80,7 +80,7 @@ record RootRequest(
       int end = line.indexOf('=');
       boolean isNamed = end > 0 && NodeProfile.Parameter.isLegalName(line.substring(0, end));
       if (!isNamed || values.put(line.substring(0, end), line.substring(end + 1)) != null) {
-        return new Decoded.Rejected<>("the request has a line that gives no new parameter");
+        return new Decoded.Rejected<>("the request has an invalid or duplicate parameter");
       }
     }
     return new Decoded.Accepted<>(

@@ -94,7 +94,7 @@ class HostJobsTest {
     assertThat(second.checkErrors())
         .singleElement()
         .asString()
-        .contains("has not ended for", "it is started again once it has");
+        .contains("is still running after", "cannot start again until it finishes");
     jobs.stop(0);
   }
 

@@ -52,7 +52,7 @@ public final class SwarmCreation {
     }
     long keep = KeepPoll.taskLimit(arguments, "keep").orElse(KeepPoll.ALL);
     if (keep != KeepPoll.ALL && arguments.flag("no_authority")) {
-      throw new IllegalArgumentException("a swarm without the authority's key cannot forget tasks");
+      throw new IllegalArgumentException("pruning old tasks requires the authority key");
     }
     if (arguments.flag("no_broker") && arguments.number("port", 0, 1, HostPort.PORT_MAX) != 0) {
       throw new IllegalArgumentException("cannot set a port for a node without a broker");

@@ -40,7 +40,7 @@ public final class Secrets {
     } catch (AEADBadTagException e) {
       return Optional.empty();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("AES-GCM is part of every JDK", e);
+      throw new IllegalStateException("unexpected AES-GCM failure", e);
     }
   }
 }

@@ -178,7 +178,8 @@ final class NamedChecksReader {
           section.name(check.value().name())
               + ": after: "
               + (checks.containsKey(after)
-                  ? Wording.quote(after) + " waits for this one too; remove one of them"
+                  ? Wording.quote(after)
+                      + " also depends on this check; remove one of the dependencies"
                   : "there is no named check "
                       + Wording.quote(after)
                       + "; use the name of a configured check"));

@@ -61,7 +61,8 @@ final class ServiceForms {
     if (keys.entry("log").isPresent() != keys.entry("within").isPresent()
         || (log.isPresent() && url.isPresent())) {
       keys.reportError(
-          keys.origin(), keys.name() + ": give url, or log and within, or none of them");
+          keys.origin(),
+          keys.name() + ": set either `url`, or both `log` and `within`, or none of these");
       return Optional.empty();
     }
     ServiceProbe probe = url.map(SourcedValue::value).orElseGet(ServiceProbe.Running::new);

@@ -96,7 +96,7 @@ final class AlertPreflight {
       warnings.add(
           "everybody on this machine can read the password for "
               + destination.name()
-              + " here; write the address into a file, and file:/PATH here");
+              + " here; move the address to a file and refer to it as file:/PATH");
     }
     checkUsage(address, destination, warnings);
   }
@@ -139,7 +139,7 @@ final class AlertPreflight {
             && !destination.method().equals("GET");
     String place = address.host().toLowerCase(Locale.ROOT) + "/" + address.path();
     if (sendsDefaultJson && place.startsWith("ntfy.sh/")) {
-      warnings.add("ntfy shows the JSON of a webhook as it is; write ntfy://ntfy.sh/TOPIC");
+      warnings.add("ntfy displays webhooks as raw JSON; write ntfy://ntfy.sh/TOPIC");
     } else if (sendsDefaultJson && NEEDS_TEMPLATE.matcher(place).matches()) {
       warnings.add(address.name() + " expects its own JSON format; give it a template");
     }

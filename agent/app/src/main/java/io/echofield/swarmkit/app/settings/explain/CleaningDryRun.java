@@ -121,7 +121,7 @@ public final class CleaningDryRun {
   }
 
   private static Preview unknown(String why) {
-    return new Preview(false, "What it would delete is not known: " + why + ".");
+    return new Preview(false, "Cannot determine what it would delete: " + why + ".");
   }
 
   private Optional<String> clean(SortedMap<String, String> parameters) throws RemedyException {

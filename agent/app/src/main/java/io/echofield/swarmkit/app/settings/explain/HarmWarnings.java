@@ -255,7 +255,7 @@ final class HarmWarnings {
         ? Optional.of(
             "remediation.limits permits "
                 + most
-                + " reboots a day, so a fault that no reboot cures keeps the machine restarting; "
+                + " reboots a day, so a persistent problem causes a reboot loop; "
                 + "write `2 per day`")
         : Optional.empty();
   }

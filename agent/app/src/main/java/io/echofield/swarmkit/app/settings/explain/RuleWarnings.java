@@ -70,7 +70,7 @@ final class RuleWarnings {
             plugins.hasAny()
                 ? "`; unless a plugin does, this rule never fires; "
                 : "`, so this rule never fires; ";
-        lines.add("no check gives `" + name + never + adviceFor(name));
+        lines.add("no check reports `" + name + never + adviceFor(name));
       }
     }
     return lines;
@@ -116,7 +116,7 @@ final class RuleWarnings {
                   + until.get()
                   + "` ends the cleaning while `"
                   + term.text()
-                  + "` still holds, so it may delete nothing; let it free more");
+                  + "` still holds, so it may delete nothing; raise the `until` target");
         }
       }
     }

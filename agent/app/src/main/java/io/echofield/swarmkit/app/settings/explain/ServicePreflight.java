@@ -86,11 +86,11 @@ final class ServicePreflight {
                 "/etc/init.d/"
                     + name
                     + " has neither a status nor a pid file, so this node cannot tell a stop from a"
-                    + " crash and starts "
+                    + " crash and will not restart "
                     + name
-                    + " after neither; let its start write the PID to /run/"
+                    + "; make the script write the PID to /run/"
                     + name
-                    + ".pid, and its stop remove that file");
+                    + ".pid on start and remove that file on stop");
           }
         });
     for (Action action : restartedByRules(settings)) {
@@ -100,8 +100,9 @@ final class ServicePreflight {
             "remediation.actions." + action.name(),
             "if you stop "
                 + name
-                + ", this node starts it again, because its script leaves the pid file as a crash"
-                + " does; let its stop remove it (--remove-pidfile, or rm), or type first: echofield"
+                + ", this node starts it again, because its script leaves the pid file"
+                + " behind, which looks like a crash; remove the file on stop"
+                + " (--remove-pidfile, or rm), or type first: echofield"
                 + " agent pause");
       }
     }

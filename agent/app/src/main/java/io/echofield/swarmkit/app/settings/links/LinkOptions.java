@@ -155,7 +155,7 @@ record LinkOptions(Map<Option<?>, Object> valueByOption) {
    */
   Optional<String> contradiction(boolean tls, String tlsScheme) {
     if (has(PASSWORD_FILE) && !has(USER_NAME)) {
-      return Optional.of("a password needs a user name; give that too");
+      return Optional.of("a password needs a user name; add one");
     }
     if (!tls && (has(PIN) || has(CA_FILE))) {
       return Optional.of("`pin` and `ca_file` are for TLS; write " + tlsScheme + "://");
@@ -165,7 +165,7 @@ record LinkOptions(Map<Option<?>, Object> valueByOption) {
           "`client_cert`, `client_key` and `alpn` are for TLS; write " + tlsScheme + "://");
     }
     return has(CLIENT_KEY) && !has(CLIENT_CERT)
-        ? Optional.of("a `client_key` needs its certificate; name that as `client_cert`")
+        ? Optional.of("a `client_key` needs its certificate; set `client_cert`")
         : Optional.empty();
   }
 

@@ -55,7 +55,7 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
     boolean pinned = options.has(PIN);
     if (bySwarm && (options.has(USER_NAME) || options.has(PASSWORD_FILE))) {
       return Optional.of(
-          "a swarm's account needs neither user name nor password; leave out these or `swarm`");
+          "a swarm's account needs neither user name nor password; remove them, or remove `swarm`");
     }
     if (usesSwarmAccount() && (options.has(CLIENT_ID) || options.has(TOPIC_PREFIX))) {
       return Optional.of(
@@ -77,15 +77,14 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
     }
     if (options.isRadio() && options.tariff().isPresent()) {
       return Optional.of(
-          "`metered` is for links that cost money, and a radio costs airtime; leave out `metered` "
-              + "or `profile: radio`");
+          "`metered` does not apply to radio links; leave out `metered` " + "or `profile: radio`");
     }
     if (options.isRadio() && radio().bytesPerSecond() < 1) {
       return Optional.of(
           "this `airtime` leaves less than 1 byte a second at this `rate`; raise one of them");
     }
     return tls && bySwarm && !pinned
-        ? Optional.of("over TLS a swarm's own broker is known by its key; give that as `pin`")
+        ? Optional.of("a TLS link to the swarm's own broker needs the broker's key; set `pin`")
         : Optional.empty();
   }
 

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 record UriOptions(
     Optional<String> userName, Map<String, String> values, List<LinkOptions.Option<?>> parts) {
   static final String PASSWORD_IN_URL_ERROR =
-      "must not hold a password; write it into a file (chmod 600) and name that as password_file";
+      "must not hold a password; write it into a file (chmod 600) and set password_file";
 
   /**
    * Parses the user and query of a URL. Rejects options other than {@code name} and those in {@code

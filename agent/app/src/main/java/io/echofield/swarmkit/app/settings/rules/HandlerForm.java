@@ -168,7 +168,8 @@ record HandlerForm(
   record Fixed(Parameter.Truth kind) implements KindBacked {
     @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
-      return new Decoded.Rejected<>("must be fixed, no task may choose it; write true or false");
+      return new Decoded.Rejected<>(
+          "must be a constant, since tasks may not set it; write true or false");
     }
 
     @Override
@@ -256,7 +257,7 @@ record HandlerForm(
     @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
       return new Decoded.Rejected<>(
-          "must be fixed, or a task could name any folder; write one path");
+          "must be a constant, or a task could choose any folder; write one path");
     }
   }
 

@@ -109,7 +109,8 @@ public final class RemediationReader {
                 + "; rename it");
       } else if (RESERVED_NAMES.contains(name)) {
         section.reportError(
-            entry.at(), section.name(name) + ": is built in and fixed; choose another name");
+            entry.at(),
+            section.name(name) + ": is built in and cannot be redefined; choose another name");
       } else {
         Optional<Action> action =
             section

@@ -216,7 +216,7 @@ public final class ScheduleCheck {
       text +=
           ", "
               + Spans.approximate(delayMillis)
-              + " later on this machine to spread the starts of a fleet";
+              + " later on this machine to stagger start times across the fleet";
     }
     List<String> next = nextRuns(schedule, delayMillis);
     return text + (next.isEmpty() ? "." : ". Next runs: " + String.join(", ", next) + ".");

@@ -237,7 +237,7 @@ public final class SharedLayers {
         SharedReader.read(
             text.source(), text.yaml(), actionByName.values(), ActionName::isLegal, faults);
     if (!faults.isEmpty()) {
-      currentRemarks.add("all is left out: " + faults.inOrder().get(0).line());
+      currentRemarks.add("the whole configuration is ignored: " + faults.inOrder().get(0).line());
       return;
     }
     layer = read.layer();
@@ -427,7 +427,7 @@ public final class SharedLayers {
         || !action.variable().isEmpty()) {
       return Optional.of(action.name() + " is only for this machine's own rules");
     } else if (scripts.has(action.name()) && !local.remediation().actions().contains(action)) {
-      return Optional.of("its action would take the name of the script " + action.name());
+      return Optional.of("its action has the same name as the script " + action.name());
     }
     return switch (action.handler()) {
       case NotifyHandler.NAME, CollectDiagnosticsHandler.NAME -> Optional.empty();

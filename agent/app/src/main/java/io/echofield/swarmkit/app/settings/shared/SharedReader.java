@@ -241,7 +241,7 @@ public final class SharedReader {
       return Optional.of("is only allowed in a machine's own file; remove it");
     }
     return parameter.value() instanceof Yaml.Mapping
-        ? Optional.of("a shared rule has no choices; write one value")
+        ? Optional.of("parameters of a shared rule must be constants; write one value")
         : Optional.empty();
   }
 
@@ -264,7 +264,7 @@ public final class SharedReader {
   private static Optional<String> notSharedReason(String key) {
     if (key.equals("remediation.mode")) {
       return Optional.of(
-          ": each machine's own file sets it; remove it, or give single rules a more careful mode");
+          ": each machine's own file sets it; remove it, or give individual rules a stricter mode");
     } else if (key.equals(SettingKey.ACTIONS.name())) {
       return Optional.of(
           ": is not shared; write the action into its rule, like do: {restart: web}");

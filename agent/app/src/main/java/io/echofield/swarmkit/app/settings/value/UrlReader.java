@@ -66,7 +66,7 @@ public final class UrlReader {
     return proxy.password().isEmpty()
         ? new Decoded.Accepted<>(proxy.toString())
         : new Decoded.Rejected<>(
-            "must not hold a password; write it into a file (chmod 600) and name that as "
+            "must not hold a password; write it into a file (chmod 600) and set "
                 + SettingKey.PROXY_PASSWORD.name());
   }
 }

@@ -155,7 +155,7 @@ public final class YamlReader {
       Event event = events.next();
       if (event instanceof NodeEvent node) {
         if (content != null) {
-          faults.add(originOf(event), "a second document; put everything into the first");
+          faults.add(originOf(event), "multiple YAML documents are not supported; merge them");
           return Optional.empty();
         }
         content = node(node, 1);

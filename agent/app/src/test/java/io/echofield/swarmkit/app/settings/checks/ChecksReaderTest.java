@@ -81,7 +81,7 @@ class ChecksReaderTest {
         "reach: {wan: {after: x}} | reach.wan.any: is missing; add it",
         "reach: {a: {any: h, after: b}} | a: after: there is no named check `b`; use the"
             + " name of a configured check",
-        "reach: {a: {any: h, after: a}} | a: after: `a` waits for this one too; remove one",
+        "reach: {a: {any: h, after: a}} | a: after: `a` also depends on this check; remove one",
         "reach: {a: {any: h, timeout: 1h}} | reach.a.timeout: must be 100ms to 15s, not `1h`",
         "disk: {a-rather-long-name: /x} | its reading a_rather_long_name_inodes_free_pct has more",
         "disk: {degradd: 10%} | disk.degradd: must be an absolute path, not `10%`; write",
@@ -91,7 +91,8 @@ class ChecksReaderTest {
         "service: {a: x.log within 1m} | service.a: must be an absolute path, not `x.log`; write",
         "service: {a: x*.log within 1m} | service.a: must be an absolute path, not `x*.log`; write",
         "disk: {a: /srv/*} | disk.a: must be one path, not a pattern, not `/srv/*`; write it",
-        "service: {a: {log: /x}} | service.a: give url, or log and within, or none of them",
+        "service: {a: {log: /x}} | service.a: set either `url`, or both `log` and `within`,"
+            + " or none of these",
         "{disk: {a: /x}, reach: {a: h}} | reach.a: line 1 has a check of this name; choose another",
       })
   void aMistakeIsReportedWithTheNextStep(String checks, String fault) {

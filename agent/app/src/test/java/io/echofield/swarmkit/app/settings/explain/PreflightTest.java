@@ -112,7 +112,8 @@ class PreflightTest {
     assertThat(ofServices(services, machine))
         .containsExactly(
             "echo_config.yaml:4:31: if you stop ef-web, this node starts it again, because its"
-                + " script leaves the pid file as a crash does; let its stop remove it"
+                + " script leaves the pid file behind, which looks like a crash; remove the"
+                + " file on stop"
                 + " (--remove-pidfile, or rm), or type first: echofield agent pause");
   }
 
@@ -150,9 +151,9 @@ class PreflightTest {
     assertThat(ofServices(services, machine))
         .containsExactly(
             "echo_config.yaml:1:37: /etc/init.d/ef-web has neither a status nor a pid file, so this"
-                + " node cannot tell a stop from a crash and starts ef-web after neither; let its"
-                + " start write the PID to /run/ef-web.pid, and its stop remove that"
-                + " file");
+                + " node cannot tell a stop from a crash and will not restart ef-web; make"
+                + " the script write the PID to /run/ef-web.pid on start and remove that"
+                + " file on stop");
   }
 
   @Test
@@ -194,7 +195,7 @@ class PreflightTest {
   private List<String> ofServices(ServicePreflight services, SettingsFixture machine) {
     Preflight obstacles = new Preflight(path -> false, services, folder);
     List<String> lines = new ArrayList<>(lines(obstacles, machine.loaded(AgentFlags.none())));
-    assertThat(lines.removeIf(line -> line.contains("will fail: it needs root's rights")))
+    assertThat(lines.removeIf(line -> line.contains("will fail: it needs root privileges")))
         .isNotEqualTo(ThisUser.isRoot());
     return lines;
   }

@@ -85,7 +85,7 @@ class RuleSentencesTest {
     assertThat(told("{when: wbe down, do: {restart: web}}").rules().get(0).warnings())
         .singleElement()
         .asString()
-        .contains("no check gives `wbe_up`", "`web_up`", "health.checks.service");
+        .contains("no check reports `wbe_up`", "`web_up`", "health.checks.service");
     assertThat(told("{when: clock_offset > 1, do: {restart: web}}").rules().get(0).warnings())
         .isEmpty();
   }
@@ -110,7 +110,7 @@ class RuleSentencesTest {
                         + until
                         + "` ends the cleaning while `"
                         + when
-                        + "` still holds, so it may delete nothing; let it free more")
+                        + "` still holds, so it may delete nothing; raise the `until` target")
                 : List.of());
   }
 

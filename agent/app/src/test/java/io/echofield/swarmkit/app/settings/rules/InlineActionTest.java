@@ -97,8 +97,10 @@ class InlineActionTest {
         "{restart: ../x} | do.restart: must be the name of a service",
         "{restart: } | do.service: is missing; restart needs it",
         "{clean-directory: /srv/video} | do.older_than: is missing",
-        "{clean-directory: /x/y, older_than: 1d, sure: {default: no}} | do.sure: must be fixed, no task may choose it",
-        "{clean-directory: /x/y, older_than: 1d, sure: {one_of: [true]}} | do.sure: must be fixed, no task may choose it",
+        "{clean-directory: /x/y, older_than: 1d, sure: {default: no}} | do.sure: must be a"
+            + " constant, since tasks may not set it",
+        "{clean-directory: /x/y, older_than: 1d, sure: {one_of: [true]}} | do.sure: must be"
+            + " a constant, since tasks may not set it",
         "{command: reset} | do.command: must begin with the absolute path of a program",
         "{command: /bin/a ; /bin/b} | do.command: has ;, but there is no shell",
         "{command: '/bin/a {port}'} | do.port: is missing, but the command has a placeholder"

@@ -210,7 +210,7 @@ class ConfigCheckIT extends InLab {
     Lab.Result result = lab.run("config", "check", file.toString());
     String said = said(result);
     assertThat(said).contains("It would delete 1 file, 2.0 kB, in " + video);
-    assertThat(said.indexOf("no check gives `wbe_up`"))
+    assertThat(said.indexOf("no check reports `wbe_up`"))
         .isPositive()
         .isLessThan(said.indexOf("this rule would power off while all is well"));
     assertThat(said).endsWith(file + " is valid, with 2 warnings ");
@@ -253,7 +253,7 @@ class ConfigCheckIT extends InLab {
     command.addAll(List.of("config", "check", file.toString()));
     String said = said(lab.runProgram(command));
     assertThat(said)
-        .contains("What it would delete is not known: nobody may not read " + video + ".")
+        .contains("Cannot determine what it would delete: nobody may not read " + video + ".")
         .contains("will fail: nobody may not read " + video + "/old; write as: root")
         .contains("add --now")
         .doesNotContain("rue now:");
