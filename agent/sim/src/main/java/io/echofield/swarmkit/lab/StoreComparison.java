@@ -129,7 +129,7 @@ public final class StoreComparison {
       if (!same) {
         return Optional.of(
             Texts.format(
-                "%s: at place %d is %s instead of %s", label, i, describe(one), describe(other)));
+                "%s: position %d has %s instead of %s", label, i, describe(one), describe(other)));
       }
     }
     return compareValues("number of entries in " + label, found.size(), expected.size());

@@ -71,7 +71,7 @@ final class StoreComparisonTest {
     assertThat(StoreComparison.compareEntries("arrivals", changed, all))
         .get()
         .asString()
-        .startsWith("arrivals: at place 3 is entry " + one.entry().id());
+        .startsWith("arrivals: position 3 has entry " + one.entry().id());
   }
 
   @Test

@@ -78,7 +78,7 @@ final class MemoryLedger implements LedgerReader {
   public List<StoredEntry> byPrefix(Bytes idPrefix, int max) {
     if (idPrefix.size() < EntryId.PREFIX_BYTES || idPrefix.size() > EntryId.BYTES) {
       throw new IllegalArgumentException(
-          "an id prefix has "
+          "an ID prefix must have "
               + EntryId.PREFIX_BYTES
               + " to "
               + EntryId.BYTES
@@ -131,7 +131,7 @@ final class MemoryLedger implements LedgerReader {
   public List<TaskKey> tasksByHexPrefix(String hexDigits, int max) {
     if (!hexDigits.matches("[0-9a-f]{1,16}")) {
       throw new IllegalArgumentException(
-          "a task key begins with 1 to 16 hex digits but was \"" + hexDigits + "\"");
+          "a task key prefix must be 1 to 16 hex digits but was \"" + hexDigits + "\"");
     }
     return live.keySet().stream()
         .filter(key -> key.bytes().hex().startsWith(hexDigits))

@@ -91,7 +91,7 @@ final class QuickEd25519 implements Signer {
     try {
       return MessageDigest.getInstance("SHA-512");
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("SHA-512 is part of every JDK", e);
+      throw new IllegalStateException("SHA-512 is not available", e);
     }
   }
 }

@@ -180,7 +180,7 @@ final class VirtualProcess {
       return;
     }
     if (readOnly && writes) {
-      throw new IllegalStateException("a read-only node writes " + outcome.writes());
+      throw new IllegalStateException("a read-only node tried to write " + outcome.writes());
     }
     if (node.diskFull && writes) {
       enterReadOnlyMode();
@@ -372,7 +372,8 @@ final class VirtualProcess {
       ticksThisMilli = tickMillis == swarm.nowMillis() ? ticksThisMilli + 1 : 0;
       tickMillis = swarm.nowMillis();
       if (ticksThisMilli > TICKS_PER_MILLI_MAX) {
-        throw new IllegalStateException(node + " asks to be woken at once, again and again");
+        throw new IllegalStateException(
+            node + " is in a busy loop: it keeps requesting an immediate wake-up");
       }
       apply(Event.Tick::new);
     } else if (wakeAtMillis < NEVER) {

@@ -120,7 +120,7 @@ public final class VirtualSwarm {
    */
   public VirtualBridge bridge(VirtualCell one, VirtualCell other) {
     if (one == other || one.leadsTo(other, null)) {
-      throw new IllegalArgumentException("bridges join these two already");
+      throw new IllegalArgumentException("these two cells are already bridged");
     }
     VirtualBridge bridge = new VirtualBridge(one, other);
     bridges.add(bridge);
@@ -321,7 +321,7 @@ public final class VirtualSwarm {
     try {
       return Bytes.copyOf(((MessageDigest) trace.clone()).digest()).hex();
     } catch (CloneNotSupportedException e) {
-      throw new IllegalStateException("SHA-256 of the JDK can be cloned", e);
+      throw new IllegalStateException("cannot clone the SHA-256 digest", e);
     }
   }
 
