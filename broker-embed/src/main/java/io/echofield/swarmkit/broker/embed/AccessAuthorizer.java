@@ -52,7 +52,8 @@ final class AccessAuthorizer implements PublishAuthorizer, SubscriptionAuthorize
     if (allowed) {
       output.authorizeSuccessfully();
     } else {
-      output.failAuthorization(SubackReasonCode.NOT_AUTHORIZED, "not yours to read");
+      output.failAuthorization(
+          SubackReasonCode.NOT_AUTHORIZED, "not authorised to subscribe to this topic");
     }
   }
 }

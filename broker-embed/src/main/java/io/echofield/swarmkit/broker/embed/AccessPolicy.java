@@ -75,7 +75,7 @@ final class AccessPolicy {
       return new Refused(Refusal.CLIENT_ID, clientIdRule(account));
     }
     if (applicant.willTopic().filter(will -> !mayPublish(account, will)).isPresent()) {
-      return new Refused(Refusal.RIGHTS, "a will may only go where the client may publish");
+      return new Refused(Refusal.RIGHTS, "not authorised to publish to the will topic");
     }
     return new Admitted(account);
   }

@@ -107,7 +107,7 @@ public final class InProcessBroker implements LocalBroker {
     BrokerTuning.apply();
     EmbeddedHiveMQ broker = build(folders, extension);
     try {
-      stepListener.accept("its program and stored messages");
+      stepListener.accept("its code and stored messages to load");
       startWithTimeout(broker, requested);
       BrokerInternals internals = BrokerInternals.of(broker);
       extension.attach(internals);
