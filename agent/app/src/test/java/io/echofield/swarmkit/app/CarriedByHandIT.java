@@ -70,7 +70,7 @@ class CarriedByHandIT {
       assertThat(names(stick.resolve("echofield")))
           .allMatch(name -> name.matches("(base|van-2)-[0-9a-f]{8}[.][0-9]+[.]bundle"));
 
-      assertThat(asSeenBy(base).get("reason").toString()).contains("entries arrive");
+      assertThat(asSeenBy(base).get("reason").toString()).contains("has sent ledger entries");
       assertThat(problems(base)).noneMatch(what -> what.contains("van-2"));
 
       ok(van, "link.remove", Map.of("name", "stick"));

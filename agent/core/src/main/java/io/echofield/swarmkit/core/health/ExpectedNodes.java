@@ -77,7 +77,7 @@ final class ExpectedNodes {
   Optional<PeerView> view(Author author, long nowWallMillis) {
     String reason =
         hasEntries.test(author)
-            ? "a member whose entries arrive, but no health report"
+            ? "a member that has sent ledger entries but no health report"
             : "a member, but nothing was ever received from it";
     return Optional.ofNullable(members.get(author))
         .map(

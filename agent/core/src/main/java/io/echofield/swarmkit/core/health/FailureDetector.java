@@ -105,8 +105,7 @@ final class FailureDetector {
       return silentView(longer, lastSeen, known);
     }
     if (quiet < -maxAgeMillis) {
-      return silentView(
-          "last reachable at a time that this node's clock has not reached", now, known);
+      return silentView("its last-seen time is in the future by this node's clock", now, known);
     }
     if (peer.report().isEmpty()) {
       return silentView("reachable, but it has not reported its health yet", lastSeen, known);
@@ -171,6 +170,6 @@ final class FailureDetector {
   /** Names the worst readings. */
   private static String reason(HealthReport report) {
     List<String> worst = report.worst(READINGS_MAX).map(ReadingText::of).toList();
-    return worst.isEmpty() ? "by its own report" : String.join(", ", worst);
+    return worst.isEmpty() ? "reported by the node itself" : String.join(", ", worst);
   }
 }

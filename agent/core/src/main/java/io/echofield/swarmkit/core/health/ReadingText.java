@@ -108,7 +108,7 @@ public final class ReadingText {
     String name = reading.name();
     boolean warns =
         isUpDownReading(name) && reading.milli() != 0 && reading.state() == HealthState.DEGRADED;
-    return warns ? subject(name) + " gives a warning" : of(name, reading.milli());
+    return warns ? subject(name) + " reports a warning" : of(name, reading.milli());
   }
 
   /** Like {@link #of(Reading)}, where the state is not known. */

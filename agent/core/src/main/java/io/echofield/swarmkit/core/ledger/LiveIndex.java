@@ -124,7 +124,7 @@ public final class LiveIndex {
   /** Returns the records of hybrid time and ID; call only if {@link #ready}. */
   public FingerprintTree tree() {
     if (!ready) {
-      throw new IllegalStateException("the index of LIVE is not built yet");
+      throw new IllegalStateException("the live set index has not been built yet");
     }
     return tree;
   }

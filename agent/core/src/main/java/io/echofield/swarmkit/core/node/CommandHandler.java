@@ -113,7 +113,7 @@ final class CommandHandler implements Command.Visitor {
                   + ResourceLimits.tasksWorthCancelling(node.ledger)
                       .map(
                           tasks ->
-                              "; cancelling some of its " + tasks + " waiting tasks makes room")
+                              "; cancelling some of its " + tasks + " waiting tasks frees memory")
                       .orElse(""));
       case DISK ->
           new Reply.Refused(
@@ -131,7 +131,7 @@ final class CommandHandler implements Command.Visitor {
       return Optional.of(
           new Reply.Refused(
               Reply.Refused.Kind.INVALID,
-              "an exclusive task has only one attempt; an operator decides what happens after it"));
+              "an exclusive task has only one attempt; an operator decides whether to retry it"));
     } else if (add.exclusive() && add.target().isEmpty() && !add.risked()) {
       return Optional.of(
           new Reply.Refused(
@@ -195,7 +195,7 @@ final class CommandHandler implements Command.Visitor {
                 ? "the task was reopened " + task.gen() + " times, which is the limit"
                 : "the task is "
                     + task.status().word()
-                    + "; only a task that is done, cancelled or finally failed can be reopened");
+                    + "; only a task that is done, cancelled or permanently failed can be reopened");
   }
 
   @Override

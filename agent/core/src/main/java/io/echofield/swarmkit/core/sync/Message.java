@@ -256,7 +256,7 @@ public sealed interface Message {
         boolean ascending = i == 0 || items.get(i - 1).log().compareTo(items.get(i).log()) < 0;
         if (!ascending || !covers(lower, upper, items.get(i).log())) {
           throw new IllegalArgumentException(
-              "heads must ascend within their bounds but do not at " + items.get(i).log());
+              "log head is out of order or out of bounds: " + items.get(i).log());
         }
       }
     }
@@ -326,12 +326,12 @@ public sealed interface Message {
         Bytes upper = ranges.get(i).upper();
         if (before.isEmpty() || (!upper.isEmpty() && upper.compareTo(before) <= 0)) {
           throw new IllegalArgumentException(
-              "ranges must ascend but " + upper + " follows " + before);
+              "ranges must be in ascending order but " + upper + " follows " + before);
         }
       }
       int idBytes = idBytes(ranges);
       if (!ranges.stream().allMatch(range -> range.content().hasIdLength(idBytes))) {
-        throw new IllegalArgumentException("the IDs of one message must have one length");
+        throw new IllegalArgumentException("all IDs in a message must have the same length");
       }
     }
 

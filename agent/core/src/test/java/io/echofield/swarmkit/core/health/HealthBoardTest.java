@@ -309,7 +309,7 @@ class HealthBoardTest {
     assertThat(view(1, T).state()).isEqualTo(PeerState.SILENT);
     assertThat(view(1, T).reason()).isEqualTo("a member, but nothing was ever received from it");
     assertThat(view(2, T).reason())
-        .isEqualTo("a member whose entries arrive, but no health report");
+        .isEqualTo("a member that has sent ledger entries but no health report");
     assertThat(board.presentPeers(T)).isEmpty();
     offer(1, 1, 1, T, HealthState.OK);
     assertThat(view(1, T).state()).isEqualTo(PeerState.OK);

@@ -11,7 +11,7 @@ class ReadingTextTest {
   @CsvSource({
     "nginx_up, 1000, OK, nginx is up",
     "nginx_up, 0, CRITICAL, nginx is down",
-    "nginx_up, 1000, DEGRADED, nginx gives a warning",
+    "nginx_up, 1000, DEGRADED, nginx reports a warning",
     "wan_up, 0, DEGRADED, wan is down",
     "links_up, 0, OK, the network has no link up",
     "links_up, 2000, DEGRADED, the network has 2 of its links up",

@@ -52,8 +52,7 @@ public final class ContinuityCheck {
     } else if (restored.counter(Write.Counter.Name.EPOCH) == 0) {
       return lostEpoch();
     }
-    return newBreak(
-        ContinuityBreak.Kind.RESTORED, "the file continuity is missing beside the store");
+    return newBreak(ContinuityBreak.Kind.RESTORED, "the store's continuity file is missing");
   }
 
   private Optional<ContinuityBreak> findBreak(Continuity saved) {
@@ -79,7 +78,7 @@ public final class ContinuityCheck {
         && saved.nonce() != restored.counter(Write.Counter.Name.NONCE_BEFORE)) {
       return newBreak(
           ContinuityBreak.Kind.RESTORED,
-          "the store and the file continuity beside it are of different times");
+          "the store and its continuity file were saved at different times");
     } else if (saved.epoch() == epoch && seq < saved.ownSeq()) {
       return newBreak(
           ContinuityBreak.Kind.LOST_PARTS,
@@ -91,7 +90,7 @@ public final class ContinuityCheck {
   private Optional<ContinuityBreak> lostEpoch() {
     return newBreak(
         ContinuityBreak.Kind.LOST_PARTS,
-        "the store was damaged and no longer knows what this node wrote last");
+        "the store was damaged and has lost this node's last log position");
   }
 
   private static String describeLogEnd(Continuity saved) {

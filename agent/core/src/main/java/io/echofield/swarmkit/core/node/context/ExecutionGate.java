@@ -35,7 +35,7 @@ public interface ExecutionGate {
       boolean parallel,
       Author self,
       Roster roster) {
-    return new Refuse("this node runs only tasks");
+    return new Refuse("this node cannot run an action without a task");
   }
 
   /**

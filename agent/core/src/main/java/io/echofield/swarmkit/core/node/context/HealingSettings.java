@@ -39,8 +39,7 @@ public record HealingSettings(
     alertTextByAction = Collections.unmodifiableSortedMap(new TreeMap<>(alertTextByAction));
     if (verifyMillis < 1_000 || verifyMillis > 86_400_000) {
       throw new IllegalArgumentException(
-          "an action must have 1 s to 24 h to show that it helps but has "
-              + Spans.exact(verifyMillis));
+          "the verification timeout must be 1 s to 24 h but was " + Spans.exact(verifyMillis));
     }
   }
 }

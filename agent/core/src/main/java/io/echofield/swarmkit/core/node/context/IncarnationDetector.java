@@ -186,7 +186,7 @@ public final class IncarnationDetector {
             ContinuityBreak.Kind.RESTORED,
             now.wallMillis(),
             Texts.format(
-                "a signature of this node's key over entry %d of the log it was writing", seq)));
+                "a conflicting signature with this node's key at entry %d of its log", seq)));
   }
 
   /** Whether a duplicate node is running. */

@@ -99,7 +99,7 @@ public final class PeerClocks {
     }
     long minutes = Math.round(off.getAsLong() / 60_000.0);
     SortedMap<String, String> reasons = new TreeMap<>();
-    reasons.put(READING, "most peers report another time");
+    reasons.put(READING, "most peers report a different time");
     return new Findings(
         List.of(new Reading(READING, minutes * 1_000, HealthState.DEGRADED)), List.of(), reasons);
   }
