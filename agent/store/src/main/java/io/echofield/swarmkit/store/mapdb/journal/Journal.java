@@ -120,7 +120,7 @@ public final class Journal implements AutoCloseable {
       Path segment = segments.get(i);
       if (firstBatchOf(segment) > next) {
         throw StoreFailures.damaged(
-            segment, 0, "it begins after batch " + next + ", which is missing");
+            segment, 0, "the segment starts after batch " + next + ", which is missing");
       }
       SegmentReader.ReadResult end =
           SegmentReader.read(disk, segment, scrubber, skippingThrough(afterBatch, sink));
@@ -130,7 +130,9 @@ public final class Journal implements AutoCloseable {
         throw StoreFailures.damaged(
             segment,
             end.offset(),
-            Texts.format("batch %d cannot be read but batch %d can", end.nextBatch(), later));
+            Texts.format(
+                "batch %d is unreadable, although the later batch %d is intact",
+                end.nextBatch(), later));
       }
       if (end.trailingBytes() > 0) {
         warnings.accept(

@@ -74,8 +74,7 @@ public final class FormatFile {
     Optional<String> text = text(folder, scrubber);
     Matcher line = LINE.matcher(text.orElse(""));
     if (!line.matches()) {
-      throw StoreFailures.damaged(
-          folder.format(), 0, "it does not state the version of the folder's layout");
+      throw StoreFailures.damaged(folder.format(), 0, "the file contains no format version");
     }
     int found = Integer.parseInt(line.group(1));
     if (found > NEWEST_VERSION) {
@@ -83,7 +82,7 @@ public final class FormatFile {
           StoreException.Reason.TOO_NEW,
           Texts.format(
               "the data folder %s has format %d but this release supports formats up to %d:"
-                  + " use a newer one",
+                  + " use a newer release",
               folder.root(), found, NEWEST_VERSION));
     }
     if (found < FIRST_VERSION) {

@@ -122,7 +122,8 @@ public final class LaterJournals {
     }
     return Optional.of(
         Texts.format(
-            "tasks of up to %d earlier start%s may be missing, since the next one overwrote files in %s; peers resend what they have",
+            "tasks of up to %d earlier start%s may be missing, because a later start"
+                + " overwrote files in %s; peers resend what they have",
             lost, lost == 1 ? "" : "s", folder.root()));
   }
 

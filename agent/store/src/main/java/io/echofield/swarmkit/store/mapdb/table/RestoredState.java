@@ -61,12 +61,12 @@ public final class RestoredState implements Write.Visitor<Boolean> {
 
   @Override
   public Boolean append(Write.Append append) {
-    throw new IllegalStateException("entries are not state");
+    throw new IllegalStateException("unexpected ledger entry in the state table");
   }
 
   @Override
   public Boolean live(Write.Live decided) {
-    throw new IllegalStateException("live lists are not state");
+    throw new IllegalStateException("unexpected live list in the state table");
   }
 
   @Override
@@ -98,7 +98,7 @@ public final class RestoredState implements Write.Visitor<Boolean> {
 
   @Override
   public Boolean forgetPeer(Write.ForgetPeer forgetPeer) {
-    throw new IllegalStateException("a removal is never stored");
+    throw new IllegalStateException("unexpected removal in the state table");
   }
 
   @Override
@@ -121,6 +121,6 @@ public final class RestoredState implements Write.Visitor<Boolean> {
 
   @Override
   public Boolean remove(Write.Remove remove) {
-    throw new IllegalStateException("entries are not state");
+    throw new IllegalStateException("unexpected ledger entry in the state table");
   }
 }

@@ -99,8 +99,7 @@ final class EntriesCheck {
             });
     if (indexed != expected) {
       faults.add(
-          "the index of " + name,
-          Texts.format("it lists %d entries, but should list %d", indexed, expected));
+          "the index of " + name, Texts.format("found %d entries, expected %d", indexed, expected));
     }
   }
 }

@@ -71,7 +71,8 @@ final class LiveCheck {
       faults.add(
           "the digest of live entries",
           Texts.format(
-              "it covers %d entries, but the lists have %d", digest.count(), counted.count()));
+              "the digest covers %d entries, but the live lists contain %d",
+              digest.count(), counted.count()));
     }
   }
 
@@ -84,7 +85,7 @@ final class LiveCheck {
       faults.add(
           "task " + task,
           Texts.format(
-              "its history selects %d live entries, but the list has %d",
+              "the task's history has %d live entries, but its live list has %d",
               expected.length, live.length));
     }
     return Arrays.stream(live).mapToObj(tables::entry).map(stored -> stored.entry().id()).toList();

@@ -66,7 +66,8 @@ final class LogsCheck {
     if (entryCount != totalEntries) {
       faults.add(
           "the logs",
-          Texts.format("they have %d entries but there are %d", entryCount, totalEntries));
+          Texts.format(
+              "%d entries belong to logs, but the store contains %d", entryCount, totalEntries));
     }
   }
 
@@ -103,7 +104,7 @@ final class LogsCheck {
       faults.add(
           "log " + name(state.log()),
           Texts.format(
-              "its state counts %d entries up to %d, but there are %d up to %d",
+              "expected %d entries up to sequence number %d, found %d up to %d",
               state.count(), state.maxSeq(), counted.count(), counted.maxSeq()));
     }
     long prefix = counted.held().contiguousEndAfter(mark.seq(), counted.maxSeq());
@@ -111,7 +112,7 @@ final class LogsCheck {
       faults.add(
           "log " + name(state.log()),
           Texts.format(
-              "its head signature covers %d entries, but only the first %d are held",
+              "the head signature covers %d entries, but only the first %d are stored",
               proof.get().seq(), prefix));
     }
   }
@@ -133,10 +134,12 @@ final class LogsCheck {
     if (!proof.chain().equals(chain)) {
       faults.add(
           "log " + name(log),
-          Texts.format("its head signature at %d covers other entries", proof.seq()));
+          Texts.format(
+              "the head signature at entry %d does not match the stored entries", proof.seq()));
     } else if (!proof.publicKey().isEmpty() && !isValidSignature(log.author(), proof)) {
       faults.add(
-          "log " + name(log), Texts.format("its head signature at %d is not valid", proof.seq()));
+          "log " + name(log),
+          Texts.format("the head signature at entry %d is not valid", proof.seq()));
     }
   }
 

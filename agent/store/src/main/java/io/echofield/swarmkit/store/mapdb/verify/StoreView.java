@@ -247,7 +247,9 @@ public final class StoreView implements AutoCloseable {
 
     private void reportGapBefore(long found, Path at) {
       if (found > nextBatch) {
-        addFault(at, Texts.format("batches %d to %d are missing before it", nextBatch, found - 1));
+        addFault(
+            at,
+            Texts.format("batches %d to %d are missing before this file", nextBatch, found - 1));
         nextBatch = found;
       }
     }

@@ -92,7 +92,7 @@ final class MapDbStoreFolderTest {
       assertThat(folder.resolve("format")).hasContent(FormatFile.text(FormatFile.FIRST_VERSION));
       newer.commit(List.of(known, next));
     }
-    assertRefused(store(folder, "alpha"), StoreException.Reason.TOO_NEW, "use a newer one");
+    assertRefused(store(folder, "alpha"), StoreException.Reason.TOO_NEW, "use a newer release");
   }
 
   @Test

@@ -105,7 +105,7 @@ final class StoreCareTest {
               new Write.Log(new LogState(log.log(), log.held(), 7, log.sum(), log.proof()))));
     }
     assertThat(check().faults().toString())
-        .contains("the digest of live entries", "log ", "its state counts 7 entries");
+        .contains("the digest of live entries", "log ", "expected 7 entries");
   }
 
   @Test
