@@ -209,8 +209,7 @@ class RecordsIT {
     assertThat(summary(base, "swarm-notices", Map.of("sends", "yes")))
         .isEqualTo("base sends alerts");
     assertThat(summary(base, "swarm-alarm", Map.of())).isEqualTo("an alert was sent");
-    assertThat(summary(base, "swarm-notify", Map.of("text", "hot")))
-        .isEqualTo("alert of a rule: hot");
+    assertThat(summary(base, "swarm-notify", Map.of("text", "hot"))).isEqualTo("rule alert: hot");
     assertThat(summary(base, "swarm-group", Map.of("action", "restart")))
         .isEqualTo("tasks for several machines: restart");
     assertThat(summary(base, "swarm-group-part", Map.of()))
@@ -236,9 +235,9 @@ class RecordsIT {
                 base,
                 "swarm-presence",
                 Map.of("machine", key, "is", "later", "until", "9".repeat(30))))
-        .isEqualTo("news about the presence of base");
+        .isEqualTo("presence update for base");
     assertThat(summary(base, "swarm-presence", Map.of()))
-        .isEqualTo("news about the presence of a machine");
+        .isEqualTo("presence update for a machine");
   }
 
   /** The expected values are those of release 3775dedd. */

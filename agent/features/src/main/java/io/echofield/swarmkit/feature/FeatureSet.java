@@ -38,7 +38,8 @@ public final class FeatureSet {
     for (Feature feature : features) {
       for (Call call : feature.calls()) {
         if (calls.put(call.signature().name(), call) != null) {
-          throw new IllegalStateException("two features answer " + call.signature().name());
+          throw new IllegalStateException(
+              "two features handle the call " + call.signature().name());
         }
       }
     }
@@ -83,7 +84,8 @@ public final class FeatureSet {
     for (Feature feature : features) {
       Row fields = feature.extraFields(answer).map(JsonRecords::write).orElseGet(Row::new);
       if (!Collections.disjoint(all.keySet(), fields.keySet())) {
-        throw new IllegalStateException("two features add one of " + fields.keySet());
+        throw new IllegalStateException(
+            "two features add the same field, one of " + fields.keySet());
       }
       all.putAll(fields);
     }

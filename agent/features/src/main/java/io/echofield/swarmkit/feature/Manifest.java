@@ -33,7 +33,7 @@ public record Manifest(long size, Bytes hashes) {
       ByteBuffer bytes = ByteBuffer.allocate(length);
       while (bytes.hasRemaining()) {
         if (file.read(bytes, offset + bytes.position()) < 0) {
-          throw new EOFException("it has become shorter");
+          throw new EOFException("the file was truncated");
         }
       }
       return Bytes.copyOf(bytes.array());

@@ -66,7 +66,7 @@ public final class OpenFolder implements Closeable {
     PosixFileAttributes found = attributes(name).orElseThrow(() -> notFound(name));
     if (!found.isDirectory()) {
       String advice = create && found.isRegularFile() ? "; to replace it, use --as NAME" : "";
-      throw new IOException(path.resolve(name) + " is a link or no folder" + advice);
+      throw new IOException(path.resolve(name) + " is a link or is not a folder" + advice);
     }
     return new OpenFolder(
         path.resolve(name), stream.newDirectoryStream(Path.of(name), LinkOption.NOFOLLOW_LINKS));
@@ -179,7 +179,7 @@ public final class OpenFolder implements Closeable {
     if (missing > 0 && free - missing < reserve) {
       throw new IOException(
           Texts.format(
-              "no room for %s in %s: %s are free, and transfers leave %s",
+              "no room for %s in %s: %s are free, and %s must stay free",
               Texts.size(size), folder, Texts.size(free), Texts.size(reserve)));
     }
   }

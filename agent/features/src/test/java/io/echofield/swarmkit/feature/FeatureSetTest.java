@@ -64,6 +64,6 @@ class FeatureSetTest {
   void twoFeaturesCannotAnswerTheSameCall() {
     List<Feature> both = List.of(feature("a", "same"), feature("b", "same"));
 
-    assertThatThrownBy(() -> new FeatureSet(both)).hasMessage("two features answer same");
+    assertThatThrownBy(() -> new FeatureSet(both)).hasMessage("two features handle the call same");
   }
 }

@@ -50,7 +50,7 @@ final class AlertRecords {
           type(
               RuleNotification.ACTION,
               RuleNotification::of,
-              facts -> "alert of a rule" + facts.withPrefix(": ", "text")));
+              facts -> "rule alert" + facts.withPrefix(": ", "text")));
 
   private AlertRecords() {}
 
@@ -105,8 +105,8 @@ final class AlertRecords {
       case "known" ->
           "a problem of "
               + machine
-              + (until.isEmpty() ? " needs a person again" : " is known" + until);
-      default -> "news about the presence of " + machine;
+              + (until.isEmpty() ? " needs attention again" : " is known" + until);
+      default -> "presence update for " + machine;
     };
   }
 }

@@ -43,7 +43,7 @@ record AlertTimes(ZoneId zone) {
     Alert last = notices.get(notices.size() - 1);
     StringBuilder text = new StringBuilder();
     text.append(notices.size())
-        .append(" messages waited since ")
+        .append(" messages queued since ")
         .append(format(notices.get(0).time(), now))
         .append(": ");
     for (int i = 0; i < notices.size(); i++) {

@@ -95,8 +95,7 @@ final class IncidentTexts {
                   + since
                   + (one ? " and has not come back" : " and have not come back")
                   + battery;
-          case LATE ->
-              names + " should be back since " + since + ", and nothing has been heard of it";
+          case LATE -> names + " should be back since " + since + ", but is still silent";
           case CRITICAL ->
               describeCritical(alert)
                   + (first.flapping() ? ", on and off since " : ", since ")
@@ -153,7 +152,7 @@ final class IncidentTexts {
                   .map(RepairNote::reading)
                   .map(ReadingText::subject)
                   .orElse(stalled.action())
-              + " does not help: echofield why task "
+              + " did not help: echofield why task "
               + task;
       case FAILED ->
           "the task "

@@ -65,7 +65,7 @@ final class RuleTexts {
     for (int i = alerts.size() - 1; i >= 0; i--) {
       counts.merge(line(alerts.get(i), names), 1, Integer::sum);
     }
-    StringBuilder text = new StringBuilder(alerts.size() + " alerts of rules since " + since);
+    StringBuilder text = new StringBuilder(alerts.size() + " rule alerts since " + since);
     int left = alerts.size();
     for (Map.Entry<String, Integer> each : counts.entrySet()) {
       String often = each.getValue() == 1 ? "" : " (" + each.getValue() + " times)";

@@ -114,7 +114,7 @@ public final class BundleImporter {
           file + " is encrypted with a key of the swarm that this node does not have",
           mayImportRoster
               ? "if this node is still a member, connect it to another one, or import a complete export"
-              : "if the key is new, the file may bring it: echofield sync import");
+              : "if the key is new, the file may contain it: echofield sync import");
     }
     boolean nameless = name.equals(head.manifest().maker().toString());
     // The name in the file is used only for display, and only in an open swarm; closed swarms have

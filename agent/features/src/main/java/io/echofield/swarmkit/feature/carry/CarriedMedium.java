@@ -36,7 +36,7 @@ final class CarriedMedium {
 
   private static final long BACKOFF_MILLIS_MAX = 600_000;
 
-  private static final String KEEP_INSERTED_ADVICE = "leave the drive in";
+  private static final String KEEP_INSERTED_ADVICE = "do not remove the drive";
 
   // Set at construction.
   private final Path mountPoint;

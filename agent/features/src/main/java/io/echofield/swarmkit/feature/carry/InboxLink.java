@@ -149,7 +149,7 @@ public final class InboxLink extends RecordingLink {
   public void markUnknown() {
     if (recorder.state() == State.UP) {
       recorder.setState(
-          State.CONNECTING, "reading the files at " + mountPoint, "leave the drive in");
+          State.CONNECTING, "reading the files at " + mountPoint, "do not remove the drive");
     }
   }
 

@@ -69,8 +69,7 @@ final class RepairEventFinder {
     String name = node.nameOf(entry.author());
     long at = entry.hlc().wallMillis();
     if (entry.body() instanceof Body.Cancel) {
-      String text =
-          "%s was well again before it did anything: %s.".formatted(name, rule.condition());
+      String text = "%s recovered before any repair ran: %s.".formatted(name, rule.condition());
       return task.attempts() == 0 && task.gen() == 0
           ? Optional.of(FleetEvent.of(at, CANCELLED_STATE, List.of(name), text, true))
           : Optional.empty();

@@ -77,7 +77,7 @@ final class GroupCreation {
     try {
       runner.begin(group);
     } catch (CallRefusal e) {
-      notices.add("some tasks follow later: " + e.getMessage());
+      notices.add("some tasks will be added later: " + e.getMessage());
     }
     return answer(
         group.plan(),

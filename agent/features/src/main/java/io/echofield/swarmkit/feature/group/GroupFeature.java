@@ -64,7 +64,7 @@ final class GroupFeature implements Feature, TaskGroups {
     Optional<GroupReader> group = GroupReader.of(client, hooks, head.id().key());
     return requireGroup(
         group,
-        "this node does not have all of that group yet",
+        "this node has not received the whole group yet",
         "try again later, or on the node that added it");
   }
 

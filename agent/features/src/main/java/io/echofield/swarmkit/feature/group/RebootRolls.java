@@ -35,7 +35,7 @@ final class RebootRolls implements GroupHook {
         switch (stage) {
           case NOT_STARTED ->
               hasJustStarted(core, task)
-                  ? Optional.of("reboots only 10 min after its start")
+                  ? Optional.of("waits for 10 min of uptime before rebooting")
                   : Optional.empty();
           case RUNNING -> Optional.empty();
           case UNCONFIRMED -> Optional.of("rebooting");

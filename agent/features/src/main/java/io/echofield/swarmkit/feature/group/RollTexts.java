@@ -80,7 +80,8 @@ final class RollTexts implements ExecutionHook {
     }
     return (parameters, dryRun, deadlineNanos) -> {
       if (!mayRun(job.task().key(), action.fixed().get(SharedScript.TEXT))) {
-        throw RemedyException.untried("not run: the roll has not tried this text of the script");
+        throw RemedyException.untried(
+            "not run: the roll has not tested this version of the script");
       }
       return handler.run(parameters, dryRun, deadlineNanos);
     };

@@ -69,7 +69,8 @@ public final class CopyReport {
         if (gapReason == HistoryGap.METERED) {
           String cost =
               Texts.format(
-                  " Each day costs up to about 37 kB; --since asks for fewer. To fetch up to %d kB:",
+                  " Each day costs up to about 37 kB; use --since to fetch fewer days. To"
+                      + " fetch up to %d kB:",
                   bytes / 1_000);
           row.put("why", gapReason.sentence(name) + cost);
           row.put("bytes", estimateBytes(window));

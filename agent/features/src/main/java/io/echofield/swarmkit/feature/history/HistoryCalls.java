@@ -74,7 +74,7 @@ final class HistoryCalls {
     Optional<SortedSet<String>> others =
         report.addPoints(reading.get(), seconds * 1_000, points, document);
     if (others.isPresent() && other.isEmpty()) {
-      throw unknownReading("this node has never had", reading.get(), "", others.get());
+      throw unknownReading("this node has never recorded", reading.get(), "", others.get());
     } else if (others.isPresent() && !others.get().isEmpty()) {
       String name = other.get().name();
       throw unknownReading(name + " has not sent", reading.get(), " --on " + name, others.get());

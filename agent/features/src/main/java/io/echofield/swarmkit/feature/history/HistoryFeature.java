@@ -42,15 +42,16 @@ final class HistoryFeature implements Feature {
         Call.of(
             CallSignature.of("health.history", ARGUMENTS)
                 .supported(
-                    "`periods` with a fault, newest first; for a reading its points over time; for another node"
-                        + " also which times are missing")
+                    "`periods` with a problem, newest first; the data points of a reading,"
+                        + " if one is given; for another node, also the gaps in its history")
                 .forReaders(),
             given -> calls.answer(given, false)),
         Call.of(
             CallSignature.of("health.fetch", ARGUMENTS)
-                .mutating("fetch the history, also over metered links")
+                .mutating("fetch the history, even over metered links")
                 .supported(
-                    "`periods` and the rest as for health.history, of a node that you name; also asks over metered links"),
+                    "`periods` and the other fields of health.history for the given node,"
+                        + " fetched even over metered links"),
             given -> calls.answer(given, true)));
   }
 

@@ -46,7 +46,7 @@ final class PauseCalls {
       throw new CallRefusal(
           Exit.FAILED,
           "the swarm of %s is open, so nobody can pause it for all nodes".formatted(node.name()),
-          "type on each node: echofield " + (paused ? "agent pause" : "agent resume"));
+          "run on each node: echofield " + (paused ? "agent pause" : "agent resume"));
     }
     Pause pause = parsePause(arguments);
     boolean before = isSwarmPaused();
@@ -150,7 +150,10 @@ final class PauseCalls {
     Optional<String> check = request.service().map(this::resolveCheck);
     Optional<Pause> pause = request.pause().filter(one -> !one.isExpired(pauses.now()));
     if (pauses.isLocal(check)) {
-      throw new CallRefusal(Exit.DENIED, "it was paused on the machine itself, and stays so", "");
+      throw new CallRefusal(
+          Exit.DENIED,
+          "it was paused on the machine itself, so the pause cannot be" + " changed remotely",
+          "");
     } else if (pause.isPresent()) {
       pauses.beginRequested(check, pause.get());
       if (check.isEmpty()) {
@@ -185,7 +188,7 @@ final class PauseCalls {
     }
     throw new CallRefusal(
         Exit.FAILED,
-        node.name() + " has no check of " + Wording.quote(name),
+        node.name() + " has no check for " + Wording.quote(name),
         known.isEmpty()
             ? "pause the whole node: echofield agent pause"
             : "available checks: " + String.join(", ", known));

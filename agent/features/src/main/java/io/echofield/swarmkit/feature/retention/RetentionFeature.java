@@ -144,7 +144,7 @@ final class RetentionFeature implements Feature {
       }
       return Optional.of(
           new Suggestion(
-              "every machine keeps all finished tasks for ever, and there are many",
+              "the ledger is large, and every machine keeps all finished tasks for ever",
               "echofield swarm keep 100000"));
     }
     List<String> names =

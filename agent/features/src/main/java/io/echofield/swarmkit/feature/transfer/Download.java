@@ -259,7 +259,7 @@ abstract class Download {
 
   private void onMismatch() throws IOException {
     if (++mismatches >= MISMATCHES_MAX || size == 0) {
-      throw new IOException("the file changed while it was sent; ask again");
+      throw new IOException("the file changed during the transfer; try again");
     }
     restart();
   }

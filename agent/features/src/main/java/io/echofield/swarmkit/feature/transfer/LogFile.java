@@ -133,7 +133,7 @@ final class LogFile {
     if (!Files.isSymbolicLink(at)) {
       return at;
     } else if (!Files.exists(at)) {
-      throw new IOException(at + " is a link to no file that the node can see");
+      throw new IOException(at + " is a symbolic link whose target is missing or inaccessible");
     }
     Path real = at.toRealPath();
     if (real.startsWith(at.getParent())) {
@@ -146,7 +146,9 @@ final class LogFile {
       boolean isShared = !part.equals(at) && (mode & 022) != 0 && (mode & 01000) == 0;
       if (isShared || !attributes.get("uid").equals(0)) {
         throw new IOException(
-            at + " leads out of its folder, and not only root can change it; accept its target");
+            at
+                + " points outside its folder and can be changed by non-root users; accept"
+                + " its target instead");
       }
     }
     return resolveLinks(at.resolveSibling(Files.readSymbolicLink(at)));

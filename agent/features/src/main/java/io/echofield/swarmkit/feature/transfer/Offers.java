@@ -172,7 +172,8 @@ final class Offers implements AutoCloseable {
     FileChannel file = folders.read(path);
     close(openFiles.put(transfer, file));
     if (file.size() > TransferMessage.FILE_BYTES_MAX) {
-      throw new IOException("it has " + Texts.size(file.size()) + ", and a transfer at most 4 GiB");
+      throw new IOException(
+          "the file is " + Texts.size(file.size()) + "; the transfer limit is 4 GiB");
     }
     String attributes =
         TransferTexts.attributes(
@@ -240,7 +241,7 @@ final class Offers implements AutoCloseable {
           .filter(source -> source.transfer().reader().equals(request.from()))
           .filter(source -> source.transfer().attempt() == request.attempt());
     }
-    Bytes file = put.file().orElseThrow(() -> new IOException("the task names no file"));
+    Bytes file = put.file().orElseThrow(() -> new IOException("the task does not specify a file"));
     Optional<Manifest> known = lastPut.filter(last -> last.id().equals(file)).map(Source::manifest);
     Manifest manifest =
         known.or(() -> spool.manifest(file)).orElseThrow(() -> new IOException("it is gone"));

@@ -62,7 +62,7 @@ final class OutputTexts {
           case GET ->
               JSON.std.asString(
                   JsonRecords.write(folders.list(transfer.parameter(Transfer.FOLDER))));
-          case PUT -> throw new IllegalStateException("a put has no text");
+          case PUT -> throw new IllegalStateException("a put transfers a file, not text");
         };
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(packed)) {
@@ -130,7 +130,8 @@ final class OutputTexts {
   }
 
   private String output(String id) throws IOException {
-    TaskView known = task(id).orElseThrow(() -> new IOException("it does not know that task"));
+    TaskView known =
+        task(id).orElseThrow(() -> new IOException("the task is unknown on that machine"));
     String gone = result(known).startsWith(OneLine.TRUNCATION_MARKER) ? TransferTexts.NOT_KEPT : "";
     return storedOutput(known).orElse(gone + result(known));
   }

@@ -47,7 +47,7 @@ final class TaskDownload extends Download {
     destinations.check(transfer, destination);
     if (transfer.kind() == TransferKind.PUT) {
       expect(
-          transfer.file().orElseThrow(() -> new IOException("the task names no file")),
+          transfer.file().orElseThrow(() -> new IOException("the task does not specify a file")),
           transfer.numberParameter(Transfer.SIZE, 0, TransferMessage.FILE_BYTES_MAX));
     } else if (destinations.isFetched(transfer)) {
       destinations.onComplete(transfer);
@@ -150,10 +150,10 @@ final class TaskDownload extends Download {
   @Override
   String goneReason() {
     if (transfer.isInput()) {
-      return "the sender no longer has it; run the command again";
+      return "the sender no longer has the input; run the command again";
     }
     return transfer.kind() == TransferKind.PUT
         ? "the sender no longer has the file; put it again"
-        : "it was removed or cut while it was sent; ask again";
+        : "the file was removed or truncated during the transfer; try again";
   }
 }

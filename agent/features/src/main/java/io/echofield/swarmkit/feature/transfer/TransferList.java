@@ -139,7 +139,7 @@ final class TransferList {
           switch (waits.get()) {
             case NARROW -> "waits for a broker or HTTP link";
             case METERED -> "waits for a link that is not metered";
-            case BUDGET -> "waits, because a link's budget is too small";
+            case BUDGET -> "waits for a link with enough data budget";
             case AWAY, GONE, UNKNOWN -> waits.get().name().toLowerCase(Locale.ROOT);
           };
       return percent.isEmpty() ? why : why + " (" + percent + ")";

@@ -423,7 +423,7 @@ final class TransferRunner implements AutoCloseable {
 
   private Download.End resultOfReceipt(Transfer transfer, Receipt receipt) {
     if (!receipt.error().isEmpty()) {
-      return new Download.End(false, "its reader gave up: " + receipt.error());
+      return new Download.End(false, "the receiver gave up: " + receipt.error());
     }
     Optional<Offers.Source> source = offers.preparedSource(transfer.key());
     String size = source.map(Offers.Source::summary).orElse("");

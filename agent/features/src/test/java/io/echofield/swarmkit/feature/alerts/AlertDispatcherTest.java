@@ -161,7 +161,7 @@ class AlertDispatcherTest {
     dispatcher.deliver(action -> false);
     assertThat(arrived).hasSize(DestinationWorker.MESSAGES_PER_HOUR_MAX + 1);
     assertThat(arrived.get(DestinationWorker.MESSAGES_PER_HOUR_MAX))
-        .startsWith("phone: 10 messages waited since ")
+        .startsWith("phone: 10 messages queued since ")
         .contains("alarm 21; alarm 22; ");
   }
 
@@ -194,7 +194,7 @@ class AlertDispatcherTest {
         .satisfiesExactly(
             text -> assertThat(text).startsWith("mail: silent"),
             text -> assertThat(text).startsWith("mail: back"),
-            text -> assertThat(text).startsWith("mail: 200 messages waited"));
+            text -> assertThat(text).startsWith("mail: 200 messages queued"));
   }
 
   @Test
@@ -209,7 +209,7 @@ class AlertDispatcherTest {
     assertThat(arrived)
         .singleElement()
         .asString()
-        .startsWith("phone: 3 messages waited since 21 Dec");
+        .startsWith("phone: 3 messages queued since 21 Dec");
   }
 
   @Test

@@ -185,7 +185,7 @@ class IncidentTextsTest {
     assertThat(begun(StalledTask.Kind.APPROVAL))
         .isEqualTo("van-2: clean-video waits for your approval: echofield task approve 2eea1f53");
     assertThat(begun(StalledTask.Kind.REPAIR))
-        .isEqualTo("van-2: the repair of the disk does not help: echofield why task 2eea1f53");
+        .isEqualTo("van-2: the repair of the disk did not help: echofield why task 2eea1f53");
     assertThat(begun(StalledTask.Kind.FAILED))
         .isEqualTo(
             "van-2: the task clean-video has failed, no such folder: echofield why task 2eea1f53");
@@ -257,7 +257,7 @@ class IncidentTextsTest {
     assertThat(text(Stage.BEGUN, Kind.OFF, "", List.of(van), List.of(), 0, 1))
         .isEqualTo("van-2 switched itself off at 02:10, battery 4 %");
     assertThat(text(Stage.BEGUN, Kind.LATE, "", List.of(van), List.of(), 0, 1))
-        .isEqualTo("van-2 should be back since 02:10, and nothing has been heard of it");
+        .isEqualTo("van-2 should be back since 02:10, but is still silent");
   }
 
   @Test

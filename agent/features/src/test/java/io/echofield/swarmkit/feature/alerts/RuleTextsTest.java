@@ -53,9 +53,9 @@ class RuleTextsTest {
   @Test
   void aSummaryNamesEachTextOnceAndCountsWhatDoesNotFit() {
     assertThat(text(60, List.of(said("hot"), said("hot"), said("dry"))))
-        .isEqualTo("3 alerts of rules since 02:10. van: dry; van: hot (2 times)");
+        .isEqualTo("3 rule alerts since 02:10. van: dry; van: hot (2 times)");
     assertThat(text(60, IntStream.range(0, 1_000).mapToObj(i -> said("x".repeat(i))).toList()))
         .hasSizeLessThanOrEqualTo(Alert.TEXT_CHARACTERS_MAX)
-        .matches("1000 alerts of rules since 02:10. van: x+\u2026 \\(\\d+ times\\); and \\d+ more");
+        .matches("1000 rule alerts since 02:10. van: x+\u2026 \\(\\d+ times\\); and \\d+ more");
   }
 }

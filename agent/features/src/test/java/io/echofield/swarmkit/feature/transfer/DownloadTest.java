@@ -263,7 +263,7 @@ class DownloadTest {
     damage = part -> part.size() > damagedFromSize ? TestNode.random(0, part.size()) : part;
     Download download = put(1, BASE, "a", TestNode.random(1, 50_000));
     runUntilEnd(download);
-    assertThat(download.end().orElseThrow().text()).contains("changed while it was sent");
+    assertThat(download.end().orElseThrow().text()).contains("changed during the transfer");
     assertThat(maps.resolve("a")).doesNotExist();
   }
 

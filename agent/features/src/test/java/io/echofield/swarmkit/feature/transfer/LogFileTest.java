@@ -88,6 +88,6 @@ class LogFileTest {
     }
     Files.setAttribute(log.getParent(), "unix:mode", 0775);
 
-    assertThatThrownBy(() -> last(5)).hasMessageContaining("leads out of its folder");
+    assertThatThrownBy(() -> last(5)).hasMessageContaining("points outside its folder");
   }
 }

@@ -204,10 +204,12 @@ class PagesTest {
         """;
     assertThat(
             SyncFormatter.inboxes(
-                doc(inbox.formatted("connecting", "writing to /media/stick", "leave the drive in")),
+                doc(
+                    inbox.formatted(
+                        "connecting", "writing to /media/stick", "do not remove the drive")),
                 PLAIN,
                 NOW))
-        .endsWith("stick: writing to /media/stick; leave the drive in")
+        .endsWith("stick: writing to /media/stick; do not remove the drive")
         .noneMatch(line -> line.contains("unmount"));
     assertThat(SyncFormatter.inboxes(doc(inbox.formatted("up", "b is damaged", "x")), PLAIN, NOW))
         .endsWith(

@@ -100,7 +100,7 @@ class GroupOutcomesIT {
     Files.delete(pause);
     assertThat(awaitOnlyProblem("stopped: it failed on van-2").text("code"))
         .isEqualTo("roll-stopped");
-    assertThat(texts(id).get(1)).contains("has not tried this text");
+    assertThat(texts(id).get(1)).contains("has not tested this version");
     type("task retry " + id + " --wait");
     assertThat(texts(id)).containsExactly("corrected", "third");
   }

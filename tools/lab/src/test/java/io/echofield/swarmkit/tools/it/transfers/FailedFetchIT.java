@@ -37,7 +37,7 @@ class FailedFetchIT {
 
       Lab.Result failed = fleet.type("task show " + id + " --wait");
       assertThat(failed.exit()).as("%s", failed).isEqualTo(Exit.FAILED);
-      assertThat(failed.err()).contains("its reader gave up");
+      assertThat(failed.err()).contains("the receiver gave up");
 
       Files.deleteIfExists(obstacle);
       assertThat(fleet.type("task retry " + id).exit()).isZero();

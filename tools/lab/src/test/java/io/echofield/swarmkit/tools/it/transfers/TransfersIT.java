@@ -232,7 +232,7 @@ class TransfersIT {
       Files.write(file, new byte[20_000_000], StandardOpenOption.WRITE);
       cable.limitRate(0);
       assertThat(fleet.type("task output " + id + " --wait").err())
-          .contains("changed while it was sent");
+          .contains("changed during the transfer");
       await(PATIENCE).until(() -> namesIn(fleet.file(BASE, "data/transfers")).isEmpty());
     }
   }
