@@ -149,7 +149,7 @@ answers $'open\nuser=--force' 'untried refused: *must not begin with -'
 answers $'reset\nport=--force' 'failed /usr/bin/id failed*'
 answers $'reset\nport=b' 'untried refused: *must be one of*'
 answers foreign 'untried refused: root must not use /srv/open/off.sh: *'
-answers sweep 'failed root follows no link to /srv/open/link/log; name /srv/private/log'
+answers sweep 'failed root does not follow symbolic links in /srv/open/link/log; name /srv/private/log'
 answers clean 'done deleted 1 file*'
 printf '\0\0' >/var/lib/echofield-root/clean
 touch /srv/private/log/old

@@ -138,7 +138,7 @@ final class PluginNumbers {
     if (!excessLabels.isEmpty()) {
       causes.add(
           Texts.format(
-              "a plugin has at most %d numbers: %s", NUMBERS_MAX, abbreviate(excessLabels)));
+              "a plugin may report at most %d values: %s", NUMBERS_MAX, abbreviate(excessLabels)));
     }
     if (!invalidLabels.isEmpty()) {
       causes.add("not a number, or too large: " + abbreviate(invalidLabels));

@@ -106,7 +106,7 @@ final class ResourcePressure {
                 >= MEMORY_STALL_THRESHOLD
             : (now.faults() - before.faults()) / seconds >= FAULTS_PER_SECOND;
     return isShort && Services.memoryBytes(service) < SERVICE_SHARE_THRESHOLD * memoryBytes()
-        ? Optional.of("programs wait for memory")
+        ? Optional.of("processes are waiting for memory")
         : Optional.empty();
   }
 

@@ -97,7 +97,7 @@ final class ScheduledCheck implements DetailedCheck {
       if (!isHealthy(lastFindings)
           && dependency.isPresent()
           && dependency.get().isDown(deadlineNanos)) {
-        lastFindings = waitingFindings("not judged while " + dependency.get().name + " is down");
+        lastFindings = waitingFindings("not evaluated while " + dependency.get().name + " is down");
       }
     } catch (CheckException e) {
       lastFailure = Optional.of(e);

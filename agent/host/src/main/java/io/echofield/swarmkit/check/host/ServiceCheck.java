@@ -107,7 +107,7 @@ final class ServiceCheck implements DetailedCheck {
               now ->
                   switch (now.state()) {
                     case STOPPED, UNREPORTED ->
-                        stoppedFindings("stopped, it seems: " + now.reason());
+                        stoppedFindings("apparently stopped: " + now.reason());
                     case STARTING ->
                         now.restartLoop().isEmpty() ? detail("_starting", now.reason()) : probed;
                     case RUNS, IDLE, DOWN, FAILING, UNKNOWN -> probed;
@@ -194,7 +194,7 @@ final class ServiceCheck implements DetailedCheck {
       reason = isHalted && !fault.isEmpty() ? fault : reason;
     }
     return service.state() == Service.State.STOPPED
-        ? stoppedFindings("stopped, it seems: " + reason)
+        ? stoppedFindings("apparently stopped: " + reason)
         : up(ServiceProber.Result.fault(reason));
   }
 

@@ -65,7 +65,7 @@ final class MailSender implements DeliveryService {
             .filter(each -> receiver.isEmpty() || each.equals(receiver))
             .toList();
     if (recipients.isEmpty()) {
-      return "not sent: the receiver was removed";
+      return "not sent: the recipient was removed";
     }
     Optional<String> name = HeloName.find();
     Attempt attempt = attempt(to, alert, recipients, name);
@@ -177,9 +177,9 @@ final class MailSender implements DeliveryService {
             + replies.stream().filter(reply -> !reply.isRefusal()).count()
             + " of "
             + recipients.size()
-            + " receivers; "
+            + " recipients; "
             + (worst.get().isPermanent() ? "refused" : "deferred")
-            + " for receiver "
+            + " for recipient "
             + (replies.indexOf(worst.get()) + 1)
             + ": "
             + redactReply(worst.get().text(), to),
@@ -219,7 +219,7 @@ final class MailSender implements DeliveryService {
     if (refusal.isPresent()) {
       Reply reply = refusal.get();
       String whom =
-          receiver.isEmpty() ? "" : " for receiver " + (allRecipients(to).indexOf(receiver) + 1);
+          receiver.isEmpty() ? "" : " for recipient " + (allRecipients(to).indexOf(receiver) + 1);
       String what =
           e instanceof AuthenticationFailedException ? "user or password" : "the mail" + whom;
       return new DeliveryException(

@@ -77,7 +77,7 @@ public final class Template {
   private static final Pattern JSON_FIELD = Pattern.compile("=(?:\\[\\s*)?\\{\\s*\"[^&]*$");
 
   private static final String FOREIGN_PLACEHOLDER_ERROR =
-      "has a placeholder of another tool; write {text} for the alert, and no variables";
+      "uses another tool's placeholder syntax; write {text} for the alert, and no variables";
 
   /**
    * Matches characters that are special in Markdown, some of them only at the start of the text.

@@ -113,7 +113,7 @@ public final class CleanDirectoryHandler implements RemediationHandler {
     Path folder = CleanableFolder.validatePath(path, dataFolder, home);
     if (ProgramHandler.isAsRoot(parameters) && !folder.equals(Path.of(path))) {
       // Root must not follow a symbolic link that other users could redirect.
-      throw OneLine.failure("root follows no link to " + path + "; name " + folder);
+      throw OneLine.failure("root does not follow symbolic links in " + path + "; name " + folder);
     }
     requireMounted(Path.of(path), folder);
     NeededFiles needed = CleanableFolder.findNeededFiles(path, folder, dataFolder, deadlineNanos);
@@ -127,7 +127,7 @@ public final class CleanDirectoryHandler implements RemediationHandler {
     }
     if (olderThan > 0 && !WallTime.isPlausible(clock.millis())) {
       throw OneLine.failure(
-          "deleted nothing in " + folder + ": the clock is not set, so no age is known");
+          "deleted nothing in " + folder + ": the clock is not set, so file ages are unknown");
     }
     FolderCleanup sweep =
         new FolderCleanup(
@@ -194,8 +194,7 @@ public final class CleanDirectoryHandler implements RemediationHandler {
       throw OneLine.failure(nothing + folder + ", " + sweep.describeKept() + why);
     }
     if (holder.isPresent() && holder.get().bytes() > sweep.deletedBytes() / 2) {
-      throw OneLine.failure(
-          sweep.result() + ", but the space did not come back: " + holder.get().text());
+      throw OneLine.failure(sweep.result() + ", but no space was freed: " + holder.get().text());
     }
   }
 

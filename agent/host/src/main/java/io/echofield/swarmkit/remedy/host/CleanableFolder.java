@@ -88,7 +88,7 @@ public final class CleanableFolder {
       throw refusal(text, "it must be absolute and without . or ..");
     }
     if (Files.isSymbolicLink(path)) {
-      throw refusal(text, "it is a symbolic link; name the folder that it leads to");
+      throw refusal(text, "it is a symbolic link; specify its target");
     }
     if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
       throw refusal(text, "there is no such folder");
@@ -193,17 +193,17 @@ public final class CleanableFolder {
       return Optional.of("it belongs to the system; name a folder with files of your own");
     }
     if (folder.getNameCount() < 2 && !folder.equals(SYSTEM_TEMP)) {
-      return Optional.of("it is the root or a folder directly below it; name one further below");
+      return Optional.of("it is the root or a folder directly below it; specify a subfolder");
     }
     if (folder.equals(VAR_LIB)) {
-      return Optional.of("it has the data of many programs; name the folder of one of them");
+      return Optional.of("it holds the data of many programs; specify one program's folder");
     }
     if (HOME_ROOTS.contains(folder.getParent()) || home.startsWith(folder)) {
-      return Optional.of("it is a home folder or holds one; name one further below");
+      return Optional.of("it is a home folder or holds one; specify a subfolder");
     }
     boolean isOther = folder.startsWith(dataFolder) && !folder.startsWith(dataFolder.resolve(TEMP));
     return dataFolder.startsWith(folder) || isOther
-        ? Optional.of("it holds this node's own data; clean-own-temp cleans what may go of it")
+        ? Optional.of("it holds this node's own data; use clean-own-temp for its temporary files")
         : Optional.empty();
   }
 

@@ -36,7 +36,7 @@ final class FileAge {
     Map<String, Object> now =
         Files.readAttributes(path, "unix:ctime,fileKey", LinkOption.NOFOLLOW_LINKS);
     if (!attributes.fileKey().equals(now.get("fileKey"))) {
-      throw new IOException(path + " was swapped while it was looked at");
+      throw new IOException(path + " was replaced while being inspected");
     }
     FileTime modified = attributes.lastModifiedTime();
     FileTime created = attributes.creationTime();

@@ -109,7 +109,7 @@ final class FolderCleanup {
     Path top = topReadableAncestor();
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(top)) {
       if (!(stream instanceof SecureDirectoryStream<Path> secure)) {
-        throw new IOException("this system has no safe way to walk a folder");
+        throw new IOException("this system does not support secure directory traversal");
       }
       descend(secure, top);
     }
@@ -327,7 +327,7 @@ final class FolderCleanup {
         Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     if (!inside.fileKey().equals(outside.fileKey())) {
       opened.close();
-      throw new IOException(path + " was swapped while it was opened");
+      throw new IOException(path + " was replaced while being opened");
     }
     return opened;
   }

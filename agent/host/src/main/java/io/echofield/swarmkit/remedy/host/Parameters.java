@@ -32,7 +32,7 @@ final class Parameters {
   static long spanMillis(SortedMap<String, String> parameters, String name) throws RemedyException {
     OptionalLong millis = TimeSpan.millis(required(parameters, name));
     return millis.orElseThrow(
-        () -> new RemedyException(FailureText.parameter(name, "is no time span")));
+        () -> new RemedyException(FailureText.parameter(name, "is not a valid duration")));
   }
 
   static boolean flag(SortedMap<String, String> parameters, String name) throws RemedyException {

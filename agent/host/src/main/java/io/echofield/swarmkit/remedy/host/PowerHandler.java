@@ -65,7 +65,7 @@ public final class PowerHandler implements RemediationHandler {
       throw OneLine.failure(
           text
               + (result.timedOut()
-                  ? " did not end in time"
+                  ? " timed out"
                   : " failed, exit code " + result.exit() + ": " + result.output().strip()));
     }
     return OneLine.result("asked for " + operation + " by " + text);
@@ -87,7 +87,7 @@ public final class PowerHandler implements RemediationHandler {
       }
     }
     throw new RemedyException(
-        "found no program for it; name one: {" + operation + ": /path/of/a/program}");
+        "no suitable program found; specify one: {" + operation + ": /path/of/a/program}");
   }
 
   private static void sync(long deadlineNanos) throws RemedyException {

@@ -97,8 +97,8 @@ public final class ProgramHandler implements RemediationHandler {
       throws RemedyException {
     String last = ended.lastLine().isEmpty() ? "" : ": " + ended.lastLine();
     if (ended.timedOut()) {
-      String hint = daemon ? "; it must start its daemon in the background, and end" : "";
-      throw OneLine.failure(program + " did not end in time and was killed" + hint + last);
+      String hint = daemon ? "; it must start its daemon in the background and exit" : "";
+      throw OneLine.failure(program + " timed out and was killed" + hint + last);
     }
     if (ended.exit() != 0) {
       throw OneLine.failure(program + " failed with exit code " + ended.exit() + last);

@@ -66,7 +66,7 @@ public final class RestartHandler implements RemediationHandler {
             () ->
                 RemedyException.untried(
                     OneLine.result(
-                        "nothing here is called "
+                        "cannot find "
                             + name
                             + ": no unit, init script, container or network interface")));
   }

@@ -172,7 +172,7 @@ public record ScriptFolder(Path path) {
     }
     // Reading a pipe would block for ever.
     if (!Files.isRegularFile(file)) {
-      throw new IOException(file + " is no file; remove it");
+      throw new IOException(file + " is not a regular file; remove it");
     } else if ((mode(file) & ANY_EXECUTE) == 0) {
       throw new IOException(
           file + " is not executable; type: " + ThisUser.chmodCommand("a+rx", file));

@@ -99,7 +99,8 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
     } else if (key.equals(ProgramHandler.RUN_AS)) {
       return value.equals(ProgramHandler.ROOT)
           ? new Decoded.Accepted<>(new ScriptHeader(help, true, timeoutMillis))
-          : new Decoded.Rejected<>("write `# as: root`, or remove the line for the node's user");
+          : new Decoded.Rejected<>(
+              "write `# as: root`, or remove the line to run as the node's user");
     }
     if (value.equalsIgnoreCase("none")) {
       return new Decoded.Accepted<>(new ScriptHeader(help, asRoot, ScriptTimeout.NONE_MILLIS));

@@ -152,7 +152,8 @@ class PluginCheckTest {
     assertThat(found.details()).hasSize(details);
     assertThat(found.reasons().get("clock_up")).isEqualTo(reason);
     assertThat(found.reasons().get("clock_left_out"))
-        .isEqualTo(reason == null ? null : "a plugin has at most 32 numbers: cell33 and 7 more");
+        .isEqualTo(
+            reason == null ? null : "a plugin may report at most 32 values: cell33 and 7 more");
   }
 
   @Test

@@ -63,7 +63,8 @@ class ResourcePressureTest {
   void memoryThrashingIsAShortage() throws IOException {
     ResourcePressure.Snapshot before = secondAgo();
     pressure("memory", MINUTE);
-    assertThat(shortage.shortageSince(before, service())).contains("programs wait for memory");
+    assertThat(shortage.shortageSince(before, service()))
+        .contains("processes are waiting for memory");
   }
 
   @Test
@@ -73,7 +74,8 @@ class ResourcePressureTest {
     ResourcePressure.Snapshot before = secondAgo();
     assertThat(shortage.shortageSince(before, service())).isEmpty();
     write("vmstat", "pgfault 900\npgmajfault 900000\n");
-    assertThat(shortage.shortageSince(before, service())).contains("programs wait for memory");
+    assertThat(shortage.shortageSince(before, service()))
+        .contains("processes are waiting for memory");
     running(9);
     assertThat(shortage.shortageSince(secondAgo(), service()))
         .contains("8 programs share 2 processors");

@@ -85,7 +85,7 @@ class ScheduledCheckTest {
     cycle++;
     Findings found = webCheck.look(cycle);
     assertThat(found.readings()).isEmpty();
-    assertThat(found.reasons()).containsEntry("web_waits", "not judged while db is down");
+    assertThat(found.reasons()).containsEntry("web_waits", "not evaluated while db is down");
     dbCheck.look(cycle);
     assertThat(db.looks).as("one look in each cycle").isEqualTo(2);
     web.up = true;

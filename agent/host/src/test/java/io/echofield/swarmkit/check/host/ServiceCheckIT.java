@@ -69,7 +69,7 @@ class ServiceCheckIT {
     Findings stopped = look(check);
     assertThat(stopped.readings())
         .containsExactly(new Reading("web_stopped", 1_000, HealthState.DEGRADED));
-    assertThat(stopped.reasons().get("web_stopped")).startsWith("stopped, it seems");
+    assertThat(stopped.reasons().get("web_stopped")).startsWith("apparently stopped");
   }
 
   @Test

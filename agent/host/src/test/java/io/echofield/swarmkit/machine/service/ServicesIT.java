@@ -143,7 +143,7 @@ class ServicesIT {
   void aStartThatOnlyWaitsIsKilled() throws Exception {
     machine.writeProgram("etc/init.d/bad", "case $1 in start) while :; do sleep 0.2; done ;; esac");
     assertThatThrownBy(() -> services.restart("bad", in(3)))
-        .hasMessageEndingWith("etc/init.d/bad start did not end in time and was killed");
+        .hasMessageEndingWith("etc/init.d/bad start timed out and was killed");
   }
 
   @Test

@@ -169,7 +169,7 @@ class MailSenderIT {
     String address = "smtp://127.0.0.1:" + plain.port() + "/?from=a@b.c&to=no@b.c,yes@b.c";
     int before = plain.mails().size();
     DeliveryException e = refused(address);
-    assertThat(e).hasMessageContaining("for 1 of 2 receivers; refused for receiver 1: 550 5.1.1");
+    assertThat(e).hasMessageContaining("for 1 of 2 recipients; refused for recipient 1: 550 5.1.1");
     assertThat(e.outcome()).isEqualTo(Outcome.PARTLY_REFUSED);
     assertThat(e.deferredRecipients()).isEmpty();
     assertThat(plain.mails()).hasSize(before + 1);

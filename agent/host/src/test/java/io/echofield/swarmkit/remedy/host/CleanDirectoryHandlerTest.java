@@ -226,7 +226,7 @@ class CleanDirectoryHandlerTest {
 
   @ParameterizedTest(name = "{0}={1}")
   @CsvSource({
-    "older_than, soon, no time span",
+    "older_than, soon, not a valid duration",
     "recursive, maybe, true or false",
     "sure, maybe, true or false",
     "max_files, 0, 1 to 100000",
@@ -272,7 +272,8 @@ class CleanDirectoryHandlerTest {
         new TreeMap<>(Map.of("path", spool.toString(), "older_than", "1s"));
     assertThatThrownBy(() -> early.run(parameters, false, Long.MAX_VALUE))
         .isInstanceOf(RemedyException.class)
-        .hasMessage("deleted nothing in " + spool + ": the clock is not set, so no age is known");
+        .hasMessage(
+            "deleted nothing in " + spool + ": the clock is not set, so file ages are unknown");
     assertThat(left()).containsExactly("old");
   }
 

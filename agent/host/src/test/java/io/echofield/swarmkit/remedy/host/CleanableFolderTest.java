@@ -101,7 +101,7 @@ class CleanableFolderTest {
   @CsvSource({
     "/usr/share/x, belongs to the system",
     "/var/spool/cron/crontabs, belongs to the system",
-    "/var/lib, has the data of many programs",
+    "/var/lib, holds the data of many programs",
     "/data, directly below it",
     "/home/me, home folder",
     "/var/lib/echofield/keys, own data"

@@ -147,7 +147,7 @@ class FullDiskCausesIT {
         "4.0 MB of deleted files are held open by " + other.pid() + " sleep, restart it";
     assertThatThrownBy(() -> clean(later))
         .hasMessageStartingWith("deleted 1 file, 4.0 MB")
-        .hasMessageEndingWith("but the space did not come back: " + holder);
+        .hasMessageEndingWith("but no space was freed: " + holder);
     assertThatThrownBy(() -> clean(later)).hasMessageEndingWith("kept 0; " + holder);
   }
 

@@ -50,8 +50,7 @@ class RestartHandlerIT {
   void unknownTargetsAndTheLoopbackAreRefused(@TempDir Path root) {
     assertThatThrownBy(() -> run(root, "ef-none", true))
         .isInstanceOf(RemedyException.class)
-        .hasMessage(
-            "nothing here is called ef-none: no unit, init script, container or network interface");
+        .hasMessage("cannot find ef-none: no unit, init script, container or network interface");
     assertThatThrownBy(() -> run(root, "lo", false))
         .hasMessage("lo is the loopback, which this machine itself needs");
   }
