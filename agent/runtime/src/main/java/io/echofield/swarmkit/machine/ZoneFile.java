@@ -80,7 +80,7 @@ final class ZoneFile {
     int types = bytes.getInt();
     int nameBytes = bytes.getInt();
     if (leapSeconds != 0) {
-      throw new DateTimeException("Java has no leap seconds");
+      throw new DateTimeException("leap seconds are not supported");
     }
     int indexesAt = bytes.position() + changes * timeBytes;
     int typesAt = indexesAt + changes;

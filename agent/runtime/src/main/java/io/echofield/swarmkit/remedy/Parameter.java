@@ -234,7 +234,7 @@ public record Parameter(String name, Kind kind, Optional<String> defaultValue, S
     @Override
     public Optional<String> fault(String value) {
       return DOTS.matcher(value).matches()
-          ? Optional.of("must stay below its folder, without . or ..")
+          ? Optional.of("must be a path inside its folder, without . or ..")
           : new Argument(bytesMax).fault(value);
     }
 

@@ -54,7 +54,7 @@ public final class Ed25519Keys {
       }
       return pair;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("Ed25519 is part of every JDK since 15", e);
+      throw new IllegalStateException("this JDK does not support Ed25519", e);
     }
   }
 

@@ -90,7 +90,7 @@ public final class PrivateFiles {
         String text = PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
         throw new KeyException(
             path
-                + " is open to others ("
+                + " is accessible to other users ("
                 + text
                 + "); if nobody else can have read it, type: "
                 + ThisUser.chmodCommand(mode, path));

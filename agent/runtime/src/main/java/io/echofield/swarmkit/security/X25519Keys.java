@@ -62,7 +62,7 @@ public final class X25519Keys {
     try {
       return agree(secret, BASE);
     } catch (InvalidKeyException e) {
-      throw new IllegalStateException("every secret has a public key", e);
+      throw new IllegalStateException("cannot derive the public key", e);
     }
   }
 
@@ -87,7 +87,7 @@ public final class X25519Keys {
     } catch (InvalidKeyException e) {
       throw e;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("X25519 is part of every JDK since 11", e);
+      throw new IllegalStateException("this JDK does not support X25519", e);
     }
   }
 

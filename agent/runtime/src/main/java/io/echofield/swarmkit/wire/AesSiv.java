@@ -132,6 +132,6 @@ public final class AesSiv {
   }
 
   private static IllegalStateException aesUnavailable(GeneralSecurityException e) {
-    return new IllegalStateException("AES is part of every JDK", e);
+    return new IllegalStateException("this JDK does not support AES", e);
   }
 }

@@ -94,7 +94,7 @@ public final class BundleCheck {
         if (end || record.field() == BundleRecord.CHECKPOINT_FIELD_NUMBER) {
           BundleReader.Intact signed =
               BundleRecords.signature(BundleEnd.parseFrom(record.body()), before);
-          Limits.require(isSignedByMaker(signed), "it was not signed by its maker");
+          Limits.require(isSignedByMaker(signed), "it was not signed by its creator");
           validLength = records.offset();
           if (end) {
             records.requireEnd();

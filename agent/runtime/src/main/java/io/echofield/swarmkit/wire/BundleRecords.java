@@ -75,7 +75,7 @@ final class BundleRecords {
     Limits.require(
         encrypted || manifest.getVersion() == BundleFormat.VERSION,
         Texts.format(
-            "it has version %d, this program knows %d",
+            "it has version %d, this program supports %d",
             Integer.toUnsignedLong(manifest.getVersion()), BundleFormat.ENCRYPTED_VERSION));
     return new BundleHead(
         new SwarmId(Limits.fixedBytes(manifest.getSwarmId(), SwarmId.BYTES, "swarm id")),

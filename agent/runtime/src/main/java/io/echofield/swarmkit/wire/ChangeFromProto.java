@@ -52,7 +52,7 @@ final class ChangeFromProto {
 
   private static Write live(LiveOf proto) throws InvalidBytes {
     ByteString ids = proto.getEntries();
-    Limits.require(ids.size() % EntryId.BYTES == 0, "live ids cut short");
+    Limits.require(ids.size() % EntryId.BYTES == 0, "live ids truncated");
     List<EntryId> entries = new ArrayList<>(ids.size() / EntryId.BYTES);
     for (int at = 0; at < ids.size(); at += EntryId.BYTES) {
       entries.add(new EntryId(Limits.bytes(ids.substring(at, at + EntryId.BYTES))));

@@ -47,7 +47,7 @@ public final class EntryWire implements EntryCodec {
     Entry entry =
         Decoding.orThrow(
             decode(canonical),
-            reason -> new IllegalArgumentException("entry breaks a limit: " + reason));
+            reason -> new IllegalArgumentException("entry violates a limit: " + reason));
     if (!entry.body().equals(draft.body())) {
       throw new IllegalArgumentException(
           "entry cannot be encoded: strings must be valid Unicode, attempts 1 to "

@@ -105,7 +105,7 @@ final class MessageFromProto {
           proto.getName().isEmpty() || NodeId.isLegal(proto.getName()), "node name illegal");
       far.add(
           new Message.Beacon.RelayedReport(
-              Limits.author(proto.getAuthor(), "key id of a far node"),
+              Limits.author(proto.getAuthor(), "key id of a relayed node"),
               stamp(proto.getSession(), proto.getCounter()),
               Limits.unsigned(proto.getAgeSeconds()),
               proto.getName(),

@@ -205,7 +205,7 @@ public final class ProfileWire {
       Limits.require(NodeProfile.Parameter.isLegalName(proto.getName()), "parameter name illegal");
       Limits.require(
           parameters.stream().noneMatch(other -> other.name().equals(proto.getName())),
-          "a parameter comes twice");
+          "duplicate parameter");
       parameters.add(
           new NodeProfile.Parameter(
               proto.getName(),

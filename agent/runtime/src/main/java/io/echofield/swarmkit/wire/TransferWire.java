@@ -90,7 +90,7 @@ public final class TransferWire {
   }
 
   private Bytes decrypt(Bytes packet) throws InvalidBytes {
-    Limits.require(FrameCipher.isTransfer(packet), "no packet of a transfer");
+    Limits.require(FrameCipher.isTransfer(packet), "not a transfer packet");
     Bytes encrypted = packet.slice(FrameCipher.TRANSFER_PREFIX.size(), packet.size());
     FrameKeys now = keys.get();
     return Stream.concat(Stream.of(now.current()), now.accepted().stream())

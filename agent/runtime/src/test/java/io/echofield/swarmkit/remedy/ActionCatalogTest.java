@@ -79,11 +79,11 @@ class ActionCatalogTest {
     "truth, 1, must be true or false",
     "below, .a/b..c/d-1.txt, ''",
     "below, -a, must not begin with -",
-    "below, ., 'must stay below its folder, without . or ..'",
-    "below, .., 'must stay below its folder, without . or ..'",
-    "below, ../../etc, 'must stay below its folder, without . or ..'",
-    "below, a/.., 'must stay below its folder, without . or ..'",
-    "below, a/../../b, 'must stay below its folder, without . or ..'",
+    "below, ., 'must be a path inside its folder, without . or ..'",
+    "below, .., 'must be a path inside its folder, without . or ..'",
+    "below, ../../etc, 'must be a path inside its folder, without . or ..'",
+    "below, a/.., 'must be a path inside its folder, without . or ..'",
+    "below, a/../../b, 'must be a path inside its folder, without . or ..'",
     "word, blue, ''",
     "word, green, 'must be one of red, blue'"
   })

@@ -52,7 +52,7 @@ final class BundleCheckTest {
     byte[] bundle = bundle();
     BundleCheck.Extent extent = check(bundle, TestKeys.of(2).publicKey());
     assertThat(extent.validBytes()).isZero();
-    assertThat(extent.fault().orElseThrow().reason()).isEqualTo("it was not signed by its maker");
+    assertThat(extent.fault().orElseThrow().reason()).isEqualTo("it was not signed by its creator");
     assertThat(taken(bundle, 0)).isEmpty();
   }
 

@@ -77,9 +77,9 @@ class InitScriptsIT {
     assertThat(service.state()).isEqualTo(State.DOWN);
     assertThat(service.reason())
         .matches(
-            "no python3? process; its number "
+            "no python3? process; its PID "
                 + other.pid()
-                + " is sleep now, started [0-2][0-9]:[0-5][0-9] UTC");
+                + " now belongs to sleep, started [0-2][0-9]:[0-5][0-9] UTC");
 
     Services.RestartResult restarted = services.restart("ef-web", Waits.ampleDeadlineNanos());
     assertThat(restarted.service().state()).isEqualTo(State.RUNS);

@@ -155,9 +155,9 @@ class ServicesIT {
     assertThat(service.state()).isEqualTo(State.DOWN);
     assertThat(service.reason())
         .matches(
-            "no python3 process; its number "
+            "no python3 process; its PID "
                 + other.pid()
-                + " is sleep now, started [0-2][0-9]:[0-5][0-9] UTC");
+                + " now belongs to sleep, started [0-2][0-9]:[0-5][0-9] UTC");
     Services.RestartResult after = services.restart("ef-web", Waits.ampleDeadlineNanos());
     assertThat(after.service().state()).isEqualTo(State.RUNS);
     Path old = Path.of(machine.pidFile() + ".old");

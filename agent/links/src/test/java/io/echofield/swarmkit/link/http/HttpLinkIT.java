@@ -119,7 +119,7 @@ class HttpLinkIT extends HttpEnds {
     Bytes other = Bytes.ofHex("00".repeat(32));
     End b = new End("b", address, HubTestKeys.SWARM, Optional.of(Tls.pinned(other)));
     // Perhaps nothing listens yet: the hub may still be taking its new certificate.
-    String reason = "has another key than this link expects";
+    String reason = "has a key that does not match this link's pin";
     await(SOON).until(() -> b.link.status().reason().contains(reason));
     End c = new End("c", "http" + address.substring(5), HubTestKeys.SWARM, Optional.empty());
     await(SOON).until(() -> c.link.status().state() == State.DOWN);

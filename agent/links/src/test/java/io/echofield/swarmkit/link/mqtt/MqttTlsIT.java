@@ -70,7 +70,7 @@ class MqttTlsIT {
           .isEqualTo(
               "the broker at 127.0.0.1:"
                   + broker.port()
-                  + " has another key than this link expects");
+                  + " has a key that does not match this link's pin");
       assertThat(status.next()).contains("new pin");
       assertThat(passwords).as("asked for after the key was checked only").hasValue(0);
     }

@@ -101,7 +101,7 @@ public final class Tls {
     try {
       context = context(null, managers);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("TLS is part of every JDK", e);
+      throw new IllegalStateException("this JDK does not support TLS", e);
     }
     return new Tls(
         () -> managers, () -> context, Optional.empty(), Optional.empty(), Optional.of(check));

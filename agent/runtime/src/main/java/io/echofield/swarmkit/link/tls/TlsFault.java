@@ -70,7 +70,7 @@ public record TlsFault(String reason, String next) {
     }
     if (has(e, WrongKeyException.class)) {
       return fault(
-          "the " + server + " at " + address + " has another key than this link expects",
+          "the " + server + " at " + address + " has a key that does not match this link's pin",
           "check the address; if the " + server + " was set up again, give the link its new pin");
     }
     if (has(e, CertificateExpiredException.class)

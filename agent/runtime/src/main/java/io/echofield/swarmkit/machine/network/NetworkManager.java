@@ -74,7 +74,7 @@ record NetworkManager(List<String> downCommand, List<String> upCommand) {
       throw new IOException(
           String.join(" ", command)
               + (ended.timedOut()
-                  ? " did not end in time"
+                  ? " timed out"
                   : " failed with exit code " + ended.exit() + ": " + ended.lastLine()));
     }
   }

@@ -86,7 +86,7 @@ final class Containers implements ServiceManager {
       return Optional.empty();
     }
     if (ended.timedOut() || status.isEmpty()) {
-      throw new IOException(program + " gives no answer: " + ended.lastLine());
+      throw new IOException(program + " did not respond: " + ended.lastLine());
     }
     if (status.get().equals("running")) {
       Optional<ProcessTable.Stat> main =
@@ -141,7 +141,7 @@ final class Containers implements ServiceManager {
           program
               + " restart "
               + name
-              + (ended.timedOut() ? " did not end in time" : " failed: " + ended.lastLine()));
+              + (ended.timedOut() ? " timed out" : " failed: " + ended.lastLine()));
     }
     return "";
   }

@@ -89,7 +89,7 @@ final class InitScripts implements ServiceManager {
     Service service = currentState(name, script, deadlineNanos);
     return Optional.of(
         service.state() != Service.State.RUNS && isScriptRunning(script, service)
-            ? service(name, Service.State.STARTING, "its script is at work")
+            ? service(name, Service.State.STARTING, "its init script is running")
             : service);
   }
 
@@ -104,7 +104,7 @@ final class InitScripts implements ServiceManager {
     }
     if (!runsStatusCommand) {
       return known.state() == Service.State.UNREPORTED
-          ? service(name, Service.State.UNKNOWN, "only its script can tell")
+          ? service(name, Service.State.UNKNOWN, "only its init script knows its state")
           : known;
     }
     Service scriptState = stateFromScript(known, script, deadlineNanos);
@@ -226,7 +226,7 @@ final class InitScripts implements ServiceManager {
       ended = launch(name, script, startTime, deadlineNanos, end);
     }
     if (ended.timedOut()) {
-      throw new IOException(script + " start did not end in time and was killed");
+      throw new IOException(script + " start timed out and was killed");
     }
     if (ended.exit() != 0) {
       throw new IOException(startFailureMessage(script, ended));
@@ -384,7 +384,7 @@ final class InitScripts implements ServiceManager {
       throws IOException {
     Optional<Long> number = file.pid();
     if (number.isEmpty()) {
-      return downService(name, file.path() + " holds no process number");
+      return downService(name, file.path() + " contains no PID");
     }
     long pid = number.get();
     Optional<ProcessTable.Stat> found = ProcessTable.stat(pid).filter(stat -> !stat.isDead());
@@ -450,7 +450,7 @@ final class InitScripts implements ServiceManager {
     long ageMillis = ProcessTable.ageMillis(other);
     Instant startTime = Instant.now().minusMillis(ageMillis);
     return Texts.format(
-        "no %s process; its number %d is %s now, started %s",
+        "no %s process; its PID %d now belongs to %s, started %s",
         program,
         other.pid(),
         other.name(),

@@ -78,7 +78,7 @@ record PidFile(Path path) {
     if (isAgentOrAncestor(process)) {
       return "it runs this agent";
     }
-    return isTrusted(process) ? "the clock was set since" : "others may write " + path;
+    return isTrusted(process) ? "the clock has been changed" : "others may write " + path;
   }
 
   /**

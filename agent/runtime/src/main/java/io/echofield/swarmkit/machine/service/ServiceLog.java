@@ -96,7 +96,7 @@ public final class ServiceLog {
       throws IOException, InterruptedException {
     Program.Result ended = Program.runVerbose(command, deadlineNanos);
     if (ended.timedOut() || ended.exit() != 0) {
-      String why = ended.timedOut() ? "it takes too long; ask for less" : ended.lastLine();
+      String why = ended.timedOut() ? "timed out; request fewer lines" : ended.lastLine();
       throw new IOException("cannot read the log of " + name + ": " + why);
     }
     return ended.output();

@@ -91,7 +91,7 @@ final class SystemdUnits implements ServiceManager {
         systemctl(deadlineNanos, "show", "--property=" + UnitReport.PROPERTIES, "--", name);
     UnitReport unit = UnitReport.parse(ended.output());
     if (ended.timedOut() || unit.value("ActiveState").isEmpty()) {
-      throw new IOException("systemctl gives no answer: " + ended.lastLine());
+      throw new IOException("systemctl did not respond: " + ended.lastLine());
     }
     if (unit.value("LoadState").equals("not-found")) {
       return Optional.empty();
@@ -195,7 +195,7 @@ final class SystemdUnits implements ServiceManager {
           Service.State.STOPPED,
           "it is masked; to allow its start, " + unmaskAdvice(name));
     } else if (load.equals("bad-setting") || load.equals("error")) {
-      String hint = "its unit file has a mistake; type: systemctl status " + name;
+      String hint = "its unit file is invalid; type: systemctl status " + name;
       return withState(service, Service.State.STOPPED, hint);
     }
     List<String> triggers = activeTriggers(unit, deadlineNanos);
@@ -287,9 +287,7 @@ final class SystemdUnits implements ServiceManager {
       throw new IOException(
           "systemctl restart "
               + name
-              + (ended.timedOut()
-                  ? " did not end in time"
-                  : " failed: " + firstLine(ended.output()))
+              + (ended.timedOut() ? " timed out" : " failed: " + firstLine(ended.output()))
               + (ended.output().contains(" is masked.")
                   ? " To allow it, " + unmaskAdvice(name)
                   : ""));

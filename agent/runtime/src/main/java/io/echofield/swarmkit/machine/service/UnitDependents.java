@@ -198,7 +198,7 @@ final class UnitDependents {
     words.addAll(names);
     Program.Result ended = systemctl.run(deadlineNanos, words.toArray(String[]::new));
     if (ended.timedOut()) {
-      throw new IOException("systemctl gives no answer about the units that depend on " + service);
+      throw new IOException("systemctl did not list the units that depend on " + service);
     }
     return ended.output();
   }

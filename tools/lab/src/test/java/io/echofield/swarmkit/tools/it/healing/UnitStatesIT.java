@@ -31,7 +31,7 @@ class UnitStatesIT extends InLab {
       broken: FAILING failed: exit code 1
       backup: RUNS waits for backup.timer
       shut: STOPPED it is masked; to allow its start, type: sudo systemctl unmask shut
-      odd: STOPPED its unit file has a mistake; type: systemctl status odd
+      odd: STOPPED its unit file is invalid; type: systemctl status odd
       old: RUNS active \\(running\\)
       check: idle_up 1 ok, idle_procs 0 ok, idle_mb 0 ok, idle_starts 0 ok
       then idle: IDLE idle.socket starts it when needed
@@ -39,7 +39,7 @@ class UnitStatesIT extends InLab {
       then broken: FAILING failed: exit code 1
       stopped: STOPPED inactive \\(dead\\)
       restart: .* Unit shut.service is masked. To allow it, type: sudo systemctl unmask shut
-      killed: DOWN no tail process; its number [0-9]+ is sleep now, started [0-9:]{5} UTC
+      killed: DOWN no tail process; its PID [0-9]+ now belongs to sleep, started [0-9:]{5} UTC
       restarted: RUNS active \\(running\\)
       remark: its old pid file is /run/old.pid.old now, other lives: true
       with vpn: done RUNS RUNS RUNS, spare waits for spare.timer
