@@ -47,7 +47,7 @@ final class Volume {
     } else if (!device(folder).equals(device) && Files.notExists(root) && !disk.isInFstab()) {
       // The USB drive may have been removed, leaving its mount point, or replaced by an unrelated
       // one.
-      throw new FileSystemException(folder.toString(), null, "is another, empty volume");
+      throw new FileSystemException(folder.toString(), null, "is now on a different, empty volume");
     }
   }
 

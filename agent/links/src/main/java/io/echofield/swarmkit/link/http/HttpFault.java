@@ -220,8 +220,8 @@ record HttpFault(String reason, String advice, boolean isPersistent, Optional<St
       case FULL -> temporary("the node at " + address + " has too many connections", "");
       case MALFORMED ->
           persistent(
-              "the node at " + address + " has another version of this link",
-              "update the older one of the two");
+              "the node at " + address + " uses a different version of the link protocol",
+              "upgrade the older node");
       case DONE -> throw new IllegalArgumentException("no fault");
     };
   }

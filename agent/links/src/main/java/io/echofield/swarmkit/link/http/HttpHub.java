@@ -40,7 +40,7 @@ public final class HttpHub extends RecordingLink {
 
   private static final Logger log = LoggerFactory.getLogger(HttpHub.class);
 
-  private static final String NO_CALLER = "no neighbour is calling";
+  private static final String NO_CALLER = "no nearby node is connected";
 
   private static final long POLL_MILLIS = 1_000;
 

@@ -92,14 +92,17 @@ final class RadioWatch {
     String slower =
         throttle.slowdown() == 1
             ? ""
-            : "; this node sends at " + FRACTION_NAMES.get(throttle.slowdown()) + " of its pace";
+            : "; this node sends at "
+                + FRACTION_NAMES.get(throttle.slowdown())
+                + " of its normal rate";
     String duty = Reading.decimal(Math.round(1_000 * throttle.dutyPercent())) + " %";
     if (dutyCycleExceeded) {
       notes.put(
-          "the radio has used its " + duty + " of this hour", "wait, or " + FASTER_PRESET_ADVICE);
+          "the radio has used its " + duty + " airtime for this hour",
+          "wait, or " + FASTER_PRESET_ADVICE);
     } else if (throttle.isNearDutyCycle(load.getSent())) {
       notes.put(
-          "the radio has used most of its " + duty + " of this hour" + slower,
+          "the radio has used most of its " + duty + " airtime for this hour" + slower,
           "wait, or " + FASTER_PRESET_ADVICE);
     } else if (load.getBusy() >= AirtimeThrottle.BUSY_PERCENT) {
       notes.put(

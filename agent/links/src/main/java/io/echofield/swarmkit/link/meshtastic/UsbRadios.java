@@ -46,7 +46,7 @@ final class UsbRadios {
     if (radios.isEmpty()) {
       throw RadioFault.absent(
           "no Meshtastic radio on USB",
-          "plug it in with a data cable; if it is, name its port: meshtastic: /dev/ttyACM0");
+          "plug it in with a data cable, or specify its port: meshtastic: /dev/ttyACM0");
     } else if (radios.size() > 1) {
       throw RadioFault.absent(
           radios.size() + " devices on USB may be radios",

@@ -306,7 +306,7 @@ public final class BrokerProbe {
           "message size",
           "a message of " + bytes + " bytes does not come back",
           Verdict.LIMITED,
-          "raise the broker's limit for messages; nodes find a size that passes");
+          "raise the broker's limit for messages; nodes adapt their message size");
     } else if (bytes == LinkLimits.LAN_FRAME_BYTES) {
       add("message size", bytes + " bytes pass", Verdict.GOOD, "");
     }

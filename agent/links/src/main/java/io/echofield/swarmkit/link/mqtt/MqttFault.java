@@ -46,7 +46,7 @@ record MqttFault(String reason, String advice, boolean isPersistent, Optional<St
   static final MqttFault DROPPED =
       temporary("the connection was lost before the broker answered", "");
   static final MqttFault TOO_LARGE =
-      temporary("the broker accepts only smaller messages; the node now sends those", "");
+      temporary("the broker limits the message size; the node now sends smaller messages", "");
   static final MqttFault SUSPENDED = temporary("this node hangs", "check its disk");
 
   MqttFault(String reason, String advice, boolean isPersistent) {

@@ -200,7 +200,7 @@ final class PacketLimiter extends InputStream {
     }
     while (headerCollected < 2 || (header[headerCollected - 1] & 0x80) != 0) {
       if (headerCollected == header.length) {
-        throw new IOException("packet length is not MQTT");
+        throw new IOException("invalid MQTT packet length");
       }
       int next = input.read();
       if (next < 0) {

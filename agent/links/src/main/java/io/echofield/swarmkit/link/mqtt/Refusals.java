@@ -76,7 +76,7 @@ final class Refusals {
     return other.isEmpty()
         ? persistent(
             broker + " no longer serves this node", "ask its administrator for the new address")
-        : persistent(broker + " sends this node to " + other, "give the link that address");
+        : persistent(broker + " redirects this node to " + other, "give the link that address");
   }
 
   /** Adds the broker's own reason, if it gave one. */

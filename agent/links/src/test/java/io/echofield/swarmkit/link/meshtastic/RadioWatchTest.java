@@ -45,11 +45,13 @@ class RadioWatchTest {
       assertThat(watch.recordLoad(Load.newBuilder().setBusy(41.2f).build())).isTrue();
     }
     assertThat(reasons(0))
-        .containsExactly("the channel is 41 % busy; this node sends at a quarter of its pace");
+        .containsExactly(
+            "the channel is 41 % busy; this node sends at a quarter of its" + " normal rate");
     assertThat(watch.recordLoad(Load.newBuilder().setBusy(Float.NaN).setSent(9).build())).isTrue();
     assertThat(reasons(0))
         .containsExactly(
-            "the radio has used most of its 10 % of this hour; this node sends at an eighth of its pace");
+            "the radio has used most of its 10 % airtime for this hour; this node sends at"
+                + " an eighth of its normal rate");
   }
 
   private List<String> reasons(long nowMono) {

@@ -234,7 +234,8 @@ class BrokersAsTheyAreIT {
     try (ServerSocket broker = refusing(moved)) {
       End a = new End("node-a", settings(broker.getLocalPort()));
       await(SOON).until(() -> a.link.status().state() == State.DOWN);
-      assertThat(a.link.status().reason()).endsWith("sends this node to mast-2:8883: \"tidy up\"");
+      assertThat(a.link.status().reason())
+          .endsWith("redirects this node to mast-2:8883: \"tidy up\"");
       assertThat(a.link.status().next()).isEqualTo("give the link that address");
     }
   }

@@ -33,7 +33,7 @@ class MeshtasticIT extends InLab {
 
       radios.set("a", Map.of("rebroadcast_mode", "ALL"));
       radios.call(Map.of("do", "busy", "percent", 45));
-      awaitReason(van, "an eighth of its pace");
+      awaitReason(van, "an eighth of its normal rate");
       assertThat(lab.run("link", "list").out())
           .containsPattern("radio is up: the channel is [0-9]+ % busy");
       assertThat(lab.run("doctor").out()).containsPattern("link radio +note +up: the channel is");

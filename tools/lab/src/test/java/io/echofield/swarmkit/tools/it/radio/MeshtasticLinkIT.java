@@ -325,7 +325,7 @@ class MeshtasticLinkIT {
     int usual = share(end);
 
     radios.call(Map.of("do", "busy", "percent", 45));
-    end.says("UP the channel is [0-9]+ % busy; this node sends at an eighth of its pace");
+    end.says("UP the channel is [0-9]+ % busy; this node sends at an eighth of its normal rate");
     assertThat(share(end)).isEqualTo(usual / 8);
     radios.call(Map.of("do", "busy", "percent", 0));
     patiently().until(() -> share(end) == usual);
@@ -333,7 +333,7 @@ class MeshtasticLinkIT {
 
     radios.tell("spend", "a", Map.of("percent", 10.5));
     assertThat(end.send()).isTrue();
-    assertThat(end.says("UP the radio has used its 10 % of this hour")).startsWith("wait");
+    assertThat(end.says("UP the radio has used its 10 % airtime for this hour")).startsWith("wait");
     assertThat(end.send()).isFalse();
     assertThat(show("a").doc("refused").number("duty_cycle")).isEqualTo(1);
   }
