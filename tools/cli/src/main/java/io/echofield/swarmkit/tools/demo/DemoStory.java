@@ -127,7 +127,7 @@ final class DemoStory {
     Predicate<List<DemoSnapshot>> critical =
         snapshots -> snapshots.get(0).stateOf(shopNode).equals("critical");
     Predicate<List<DemoSnapshot>> repaired = snapshots -> repairTask(snapshots.get(0)).isPresent();
-    if (critical.test(await("the trouble is seen", critical.or(repaired)))) {
+    if (critical.test(await("the service failure is detected", critical.or(repaired)))) {
       narrate(
           Texts.format(
               "%s sees %s as critical. %d orders are waiting.",
@@ -159,10 +159,10 @@ final class DemoStory {
     narrate(
         "Disconnected %s. It reconnects in %s."
             .formatted(name, TimeText.tenths(options.cutMillis())));
-    add(swarm.last(), swarm.last(), "cut-off", "alone, and still at work");
-    add(swarm.last(), swarm.first(), "cut-off", "for later, from the far side");
-    add(swarm.first(), swarm.last(), "rest", "for later, from the near side");
-    add(swarm.nodes().get(1), swarm.first(), "rest", "the rest goes on");
+    add(swarm.last(), swarm.last(), "cut-off", "runs on the disconnected node");
+    add(swarm.last(), swarm.first(), "cut-off", "queued by the disconnected node");
+    add(swarm.first(), swarm.last(), "rest", "queued for the disconnected node");
+    add(swarm.nodes().get(1), swarm.first(), "rest", "runs on a connected node");
     narrate("Added 2 tasks on " + name + " and 2 on the others.");
     await(
         "the sides differ",
@@ -206,7 +206,7 @@ final class DemoStory {
     StepTimeout progress = new StepTimeout(elapsedMillis());
     Optional<String> id = from.addNotify(target.name(), text);
     while (id.isEmpty()) {
-      pause(progress, poll(snapshots -> false), from.name() + " takes a task");
+      pause(progress, poll(snapshots -> false), from.name() + " accepts a task");
       id = from.addNotify(target.name(), text);
     }
     report.tasks.add(new DemoTask(id.get(), "notify", from.name(), target.name(), side));

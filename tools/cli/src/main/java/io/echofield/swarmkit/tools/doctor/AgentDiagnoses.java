@@ -192,8 +192,11 @@ public final class AgentDiagnoses {
       return List.of(
           Diagnosis.note(
               ADDRESS,
-              found + "; " + MessageCatalog.joinNames(gone) + " can return by a shared address",
-              "check that one of them leads here",
+              found
+                  + "; "
+                  + MessageCatalog.joinNames(gone)
+                  + " can reconnect through a shared address",
+              "check that a shared address points to this machine",
               "echofield link share"));
     }
     // If some peers have reconnected, the rest may be missing for unrelated reasons.

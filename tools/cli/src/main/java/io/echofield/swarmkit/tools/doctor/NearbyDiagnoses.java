@@ -55,7 +55,7 @@ final class NearbyDiagnoses {
         ? Diagnosis.note(
             NEARBY,
             found + "; no neighbour is connected",
-            "neighbours need the consent nearby too, and firewalls must let UDP and TCP port 8480 pass",
+            "neighbours must also accept nearby, and firewalls must let UDP and TCP port 8480 pass",
             "")
         : Diagnosis.ok(NEARBY, found);
   }

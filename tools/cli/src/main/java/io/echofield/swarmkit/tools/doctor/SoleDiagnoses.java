@@ -13,7 +13,7 @@ public final class SoleDiagnoses {
           "orders",
           Diagnosis.note(
               "orders",
-              "only this machine can give them",
+              "only this machine can give orders",
               "make a second machine an operator",
               "echofield swarm operator NODE"),
           "alerts",

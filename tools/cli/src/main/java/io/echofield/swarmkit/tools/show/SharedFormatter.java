@@ -134,8 +134,8 @@ public final class SharedFormatter {
       String why =
           ignored.text("why").equals("no-operator")
               ? ignored.text("by") + " is not an operator."
-              : "another operator has shared others meanwhile. Share them again if they"
-                  + " should apply.";
+              : "another operator has since shared different settings. Share these again to"
+                  + " apply them.";
       lines.add("").addParagraph("Ignored: " + title(ignored, now) + ": " + why);
     }
     return lines.toList();
@@ -180,7 +180,7 @@ public final class SharedFormatter {
         nodes.isEmpty()
             ? NO_MATCHING_MEMBER
             : "Applied on " + appliedCount(settings) + " of " + machines);
-    lines.addIf(!settings.flag("complete"), "Parts of the text have not arrived here yet.");
+    lines.addIf(!settings.flag("complete"), "Parts of these settings have not arrived here yet.");
     // Group machines with the same status on one line.
     Map<String, List<String>> groups = new LinkedHashMap<>();
     for (AnswerFields node : nodes) {

@@ -126,7 +126,7 @@ public final class StatusFormatter {
     // The outbox count excludes links that have no peer to confirm entries.
     long most = status.links().stream().mapToLong(LinkRow::owed).max().orElse(0);
     if (most > status.outbox()) {
-      ledger += " for peers, " + most + " on a link without any";
+      ledger += " for peers, " + most + " on a link without peers";
     }
     String twice = ", " + Plural.of(status.doubleRuns(), "task") + " ran on two nodes";
     return status.doubleRuns() == 0 ? ledger : ledger + twice;

@@ -368,7 +368,7 @@ public final class SwarmFormatter {
         .add("The other members apply this as soon as a link reaches them.")
         .addIf(
             answer.authority() && !answer.stolen(),
-            "What it shared and ordered stays valid, even if it has not arrived here yet.")
+            "Its shared settings and orders stay valid, even those not received here yet.")
         .addIf(
             answer.authority(),
             "It has the authority key, which cannot be revoked. If it was stolen, only a new",
@@ -575,7 +575,7 @@ public final class SwarmFormatter {
     List<String> next = new ArrayList<>();
     start.ifPresent(command -> next.add(command + "#start this node"));
     next.add("echofield node list#see which members are back");
-    next.add("echofield swarm invite --uses 20#a line for those that have no link here");
+    next.add("echofield swarm invite --uses 20#invite members that cannot reconnect");
     next.add("echofield swarm remove NODE#remove the lost machine");
     answer.moved().map(SwarmFormatter::earlierTaskLines).ifPresent(lines::addAll);
     return lines.addSection(nextSteps(next)).toList();

@@ -78,7 +78,8 @@ class PagesTest {
         .containsExactly(
             "base is ok, score 100 of 100",
             "  swarm   north, closed, roster version 0",
-            "  ledger  9f86d081, 1 task under way, 11 entries pending for peers, 41 on a link without any",
+            "  ledger  9f86d081, 1 task under way, 11 entries pending for peers, 41 on a"
+                + " link without peers",
             "  folder  /d",
             "",
             "NODE  STATE   SINCE  HEARD  LINK   REASON",

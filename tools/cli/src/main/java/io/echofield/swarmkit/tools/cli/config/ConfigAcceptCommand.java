@@ -186,9 +186,9 @@ public final class ConfigAcceptCommand extends Subcommand {
           kind.word(),
           items.isEmpty() ? "no" : named,
           switch (kind) {
-            case REPAIRS -> "restart these by shared rules";
+            case REPAIRS -> "share rules that restart these services";
             case LOGS -> "fetch these logs";
-            case FILES -> "get and put files there";
+            case FILES -> "transfer files in these folders";
             case UPGRADES -> "install signed packages";
           });
     }

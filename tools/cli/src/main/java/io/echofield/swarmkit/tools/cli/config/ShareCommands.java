@@ -115,7 +115,7 @@ public final class ShareCommands {
     static SharedContent readContent(Path file) {
       String yaml = readText(file, SharedText.BYTES_MAX, "32 kB", "remove comments");
       SortedMap<String, String> scripts = new TreeMap<>();
-      String sizeAdvice = "let a short script fetch the rest";
+      String sizeAdvice = "share a short script that downloads the rest";
       for (ScriptList.Script script : ScriptList.parse(file.toString(), yaml)) {
         Path path = file.resolveSibling(PathArgument.parse(script.path()));
         if (!Files.exists(path)) {

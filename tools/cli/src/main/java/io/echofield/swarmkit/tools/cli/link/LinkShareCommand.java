@@ -74,7 +74,7 @@ public final class LinkShareCommand extends Subcommand {
           lines,
           doc,
           "dropped",
-          "Members drop these now. One that has no other link needs a new invitation:");
+          "Members drop these addresses now. Those with no other link must be reinvited:");
       if (!doc.texts("dropped").isEmpty()) {
         lines.add("They also drop any address that they have kept from an earlier list.");
       }
@@ -93,7 +93,9 @@ public final class LinkShareCommand extends Subcommand {
             url ->
                 lines.addAll(
                     Paragraph.lines(
-                        url + " now expects another key. Without ?pin=KEY, that is the base's.")));
+                        url
+                            + " now expects another key. The default, without ?pin=KEY, is the"
+                            + " base's key.")));
     addNodeSentence(lines, doc, "applied", "Received by %s.");
     addNodeSentence(
         lines,

@@ -63,7 +63,7 @@ public final class SwarmCommands {
       description = {
         "Removes a machine from the swarm.",
         "The swarm gets a new key, the machine's broker account is deleted, and members ignore",
-        "what it writes from now on. Each member applies this as soon as it reaches it over a",
+        "what it writes from now on. Each member applies this as soon as the change arrives over a",
         "link. If the machine has the authority key, everything it shared and ordered stays valid,",
         "including entries that have not arrived here yet. Only a join on that machine"
             + " undoes a removal, so at a",
