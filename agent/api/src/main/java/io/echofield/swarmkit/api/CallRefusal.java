@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-/** Ends a call with an error. The caller gets it as the answer. */
+/** Thrown to fail an API call. The caller receives an error response. */
 public class CallRefusal extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -42,7 +42,9 @@ public final class Documents {
     return WallTime.isPlausible(wallMillis) ? Optional.of(time(wallMillis)) : Optional.empty();
   }
 
-  /** Returns an age in seconds, unless the clock was not set at that time. */
+  /**
+   * Returns the age of a timestamp in seconds; empty if it was taken while the clock was not set.
+   */
   public static Optional<Long> age(long wallMillis, long nowMillis) {
     return WallTime.isPlausible(wallMillis)
         ? Optional.of(Math.max(0, (nowMillis - wallMillis) / 1_000))

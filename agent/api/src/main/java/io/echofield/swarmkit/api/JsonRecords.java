@@ -22,8 +22,8 @@ import java.util.Optional;
  * {@code Object} (any JSON value), or an {@code Optional}, {@code List} or {@code Map} of those. An
  * empty {@code Optional} is left out.
  *
- * <p>An enum constant is written in lower case. Each enum needs a constant {@code UNKNOWN}, which
- * is read for a missing or unknown word.
+ * <p>An enum constant is written in lower case. Each enum needs a constant {@code UNKNOWN}, to
+ * which missing or unrecognised values are mapped.
  *
  * <p>A component whose name would be a keyword ends with an underscore: {@code default_}.
  *
@@ -31,8 +31,8 @@ import java.util.Optional;
  */
 public final class JsonRecords {
   /**
-   * Marks a record whose fields are written into the object that contains it. An {@code Optional}
-   * of it is read as present if any of its fields is.
+   * Marks a record whose fields are flattened into the enclosing JSON object. An optional inlined
+   * record is present if any of its fields is present.
    */
   public interface Inlined {}
 

@@ -43,7 +43,7 @@ public final class Lookup {
   /**
    * Finds the task whose ID begins with these digits.
    *
-   * @throws CallRefusal if there is none, or more than one
+   * @throws CallRefusal if no task or more than one task matches
    */
   public TaskView task(String input) {
     String prefix = input.toLowerCase(Locale.ROOT);
@@ -84,7 +84,7 @@ public final class Lookup {
     return found;
   }
 
-  /** Returns all nodes that this one knows, including itself and removed ones. */
+  /** Returns all known nodes, including this node and removed members. */
   public Stream<Author> allNodes() {
     SortedSet<Author> all = new TreeSet<>(node.roster().revoked().keySet());
     node.roster().members().forEach(member -> all.add(member.author()));
@@ -108,7 +108,7 @@ public final class Lookup {
   /**
    * Finds the node with this name or key, ignoring case.
    *
-   * @throws IllegalArgumentException if there is none, or more than one
+   * @throws IllegalArgumentException if no node or more than one node matches
    */
   public Author node(String name, NodeId ownName) {
     if (ownName.text().equalsIgnoreCase(name)) {

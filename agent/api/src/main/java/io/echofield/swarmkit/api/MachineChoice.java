@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  *
  * @param names names, keys and patterns with {@code *} or {@code ?}; a leading {@code !} excludes
  *     the matching machines
- * @param labels that each machine must have
+ * @param labels the labels that each machine must have
  */
 public record MachineChoice(boolean all, List<String> names, SortedMap<String, String> labels) {
   private static final String EXCLUDE_PREFIX = "!";
@@ -37,7 +37,10 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
   }
 
-  /** Reads the arguments of a call. Released calls have {@code node} in place of {@code on}. */
+  /**
+   * Parses the machine selection of a call. Accepts {@code node} as an alias of {@code on}, for
+   * compatibility.
+   */
   public static MachineChoice of(Arguments arguments) {
     List<String> names =
         Stream.of("on", "node")
@@ -90,7 +93,7 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
   /**
    * Resolves this selection to machines. Must be called on the driver thread.
    *
-   * @throws CallRefusal if a name or pattern, or the whole choice, matches none
+   * @throws CallRefusal if a name or pattern, or the whole choice, matches no machine
    */
   public Matched resolve(SwarmNode node) {
     List<String> wanted = names.stream().filter(name -> !name.startsWith(EXCLUDE_PREFIX)).toList();

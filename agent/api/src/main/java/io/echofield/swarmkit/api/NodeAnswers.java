@@ -13,7 +13,7 @@ public final class NodeAnswers {
   private NodeAnswers() {}
 
   /**
-   * Returns the answer, or throws the exception with which the node answered.
+   * Waits for the node's result and returns it, or rethrows the node's exception.
    *
    * @throws IllegalStateException if no answer comes within 30 s
    */

@@ -99,8 +99,8 @@ public final class NodeClient {
   }
 
   /**
-   * Like {@link #forEachTask}, for the {@code TaskIndex.records} that are computed so far. One for
-   * which {@code applies} returns false is not listed again until its task changes.
+   * Like {@link #forEachTask}, for the {@code TaskIndex.records} that are computed so far. A record
+   * for which {@code applies} returns false is not listed again until its task changes.
    */
   public void forEachRecord(ActionName action, BiPredicate<SwarmNode, TaskView> applies) {
     TaskFilter filter = TaskFilter.of(action);
@@ -213,7 +213,7 @@ public final class NodeClient {
     };
   }
 
-  /** Returns the answer for a store that refused to read or write. */
+  /** Converts a failed store read or write to an error response. */
   public static ApiAnswer toErrorAnswer(StoreRefusedException e) {
     return switch (e.reason()) {
       case NO_SPACE -> ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), FREE_SPACE_ADVICE);

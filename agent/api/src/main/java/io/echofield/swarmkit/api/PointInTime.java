@@ -55,8 +55,8 @@ public final class PointInTime {
   }
 
   /**
-   * Reads a date and time with its zone, which means the same on each machine and on each day:
-   * {@code 2026-12-24T18:00:00Z}, {@code 2026-12-24 19:00+01:00}.
+   * Parses an absolute date and time with a zone offset, such as {@code 2026-12-24T18:00:00Z} or
+   * {@code 2026-12-24 19:00+01:00}.
    */
   public static Optional<Instant> parseWithZone(String text) {
     String iso = text.strip().replace(' ', 'T');

@@ -8,8 +8,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
 /**
- * Formats the times at which machines should be back. {@link #formatFull} is for the answer to a
- * command with a time, {@link #text} for sentences and tables.
+ * Formats the expected return times of absent machines. Use {@link #formatFull} to confirm a time
+ * that the user entered, and {@link #text} in sentences and tables.
  */
 public final class ReturnTimeFormat {
   private static final int WEEK_DAYS = 6;

@@ -20,7 +20,7 @@ public final class Row extends LinkedHashMap<String, Object> {
     return this;
   }
 
-  /** Adds a field. An {@link Optional} adds its value, or nothing. */
+  /** Adds a field. An {@link Optional} is unwrapped, and omitted if empty. */
   public Row with(String name, Object value) {
     Optional<?> given = value instanceof Optional<?> maybe ? maybe : Optional.of(value);
     given.ifPresent(present -> put(name, present));

@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class ApiServer implements AutoCloseable {
   /**
-   * Largest request body in bytes; a larger one gets status 413. The largest real one holds a
-   * membership with a long roster.
+   * Maximum size of a request body in bytes; larger requests get status 413. Sized for a membership
+   * file with a long roster.
    */
   static final int BODY_BYTES_MAX = 2_097_152;
 
@@ -128,8 +128,8 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /**
-   * Completes the current answers, then closes all connections. Never called from a thread that
-   * answers a call: it would wait for itself.
+   * Finishes pending responses, then closes all connections. Must not be called from a handler
+   * thread, which would wait for itself.
    */
   @Override
   public void close() {

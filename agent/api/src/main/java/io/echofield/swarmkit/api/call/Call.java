@@ -55,7 +55,7 @@ public final class Call {
   /** Handles a call. Never invoked on the driver thread. */
   public interface Handler {
     /**
-     * Returns the document of the answer, which begins as {@code Documents.of(NAME)}.
+     * Returns the response document, built from {@code Documents.of(NAME)}.
      *
      * @throws CallRefusal with an exit code and the next step
      * @throws IllegalArgumentException if an argument is wrong
@@ -122,7 +122,7 @@ public final class Call {
         });
   }
 
-  /** Returns the handler's answer, or its refusal as an error. */
+  /** Invokes the handler, and converts a refusal to an error response. */
   public ApiAnswer answer(Map<String, Object> arguments) {
     try {
       return handler.apply(new Arguments(arguments));

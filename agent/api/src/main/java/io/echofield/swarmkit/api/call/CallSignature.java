@@ -142,7 +142,10 @@ public record CallSignature(
     return new CallSignature(name, List.of(arguments), "", "", true, Caller.TOKEN_ONLY);
   }
 
-  /** Marks a call that changes something, such as {@code cancel the task}, for dry runs. */
+  /**
+   * Marks the call as changing state. Dry runs print {@code effect}, such as {@code cancel the
+   * task}.
+   */
   public CallSignature mutating(String effect) {
     return new CallSignature(name, arguments, answer, effect, false, caller);
   }
@@ -184,7 +187,7 @@ public record CallSignature(
         caller);
   }
 
-  /** Returns the answer of a dry run that only names the change. */
+  /** Returns the default dry-run response, which only describes the change. */
   public Row dryRunAnswer() {
     return Documents.of("dry-run").with("would", change);
   }

@@ -115,7 +115,7 @@ public final class CheckedCall {
         Exit.USAGE, "this agent does not know the call " + shown, next + "update the agent");
   }
 
-  /** Returns what to do about an error that an argument may have caused; else an empty string. */
+  /** Returns advice for an error that a bad argument may have caused, or an empty string. */
   private String advice(ApiAnswer refusal) {
     String error = String.valueOf(refusal.document().get("error"));
     Optional<Argument> cause =

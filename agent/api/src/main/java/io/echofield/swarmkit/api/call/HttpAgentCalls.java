@@ -110,7 +110,7 @@ public final class HttpAgentCalls implements AgentCalls {
   }
 
   /**
-   * Returns the error of a call that changes something and was sent, but not answered.
+   * Returns the error for a state-changing call that was sent but got no response.
    *
    * @param reason why there is no answer
    */

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Reads the arguments of a call from the query of a URL. */
 public final class UrlArguments {
-  /** One part of a query. It has no value unless it has a name and an equals sign. */
+  /** A query parameter. The value is empty unless the parameter has the form {@code name=value}. */
   record Part(String name, Optional<String> value) {}
 
   private UrlArguments() {}

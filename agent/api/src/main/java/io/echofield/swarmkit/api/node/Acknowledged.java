@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The answer of {@code ack}.
  *
- * @param node the machine, if there is only one; else there are {@code nodes}
+ * @param node the machine's name; empty if several machines are listed in {@code nodes}
  * @param undo the command that withdraws the acknowledgement
  * @param leftOut the other problems of these machines
  */

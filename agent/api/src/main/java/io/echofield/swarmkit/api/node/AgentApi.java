@@ -372,8 +372,8 @@ public final class AgentApi implements DeclaredCalls {
   }
 
   /**
-   * Returns the answer of {@code overview}, without what features add; empty while the store is
-   * down.
+   * Returns the answer of {@code overview}, without the fields added by features; empty while the
+   * store is down.
    *
    * @param quick whether to process changed tasks for at most one step, so that the task counts may
    *     be missing

@@ -12,11 +12,11 @@ public enum BrokerPhase {
   RUNNING,
   RESTARTING,
   STOPPED,
-  /** It could not start, for a known kind of reason. */
+  /** The broker failed to start for a recognised reason. */
   FAILED,
-  /** Its start threw an unexpected exception. */
+  /** The broker threw an unexpected exception during startup. */
   BROKEN,
-  /** The text is from a newer version. */
+  /** An unrecognised state, reported by a newer version. */
   UNKNOWN;
 
   /** Reads a text that {@link #word}, {@link #at} or {@link #because} wrote. */

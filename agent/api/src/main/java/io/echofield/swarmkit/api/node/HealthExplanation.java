@@ -27,7 +27,7 @@ public record HealthExplanation(
       Optional<List<String>> elsewhere,
       Optional<String> since) {}
 
-  /** What a rule does about a reading, and what it tried before. */
+  /** A rule that watches a reading, with its current state and earlier repair attempts. */
   public record Watcher(
       String rule,
       String phase,

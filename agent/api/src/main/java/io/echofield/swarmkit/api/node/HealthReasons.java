@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Explains why this node is unhealthy, and what its rules do about it. Called on the driver thread.
  */
 final class HealthReasons {
-  /** Readings about the repairs themselves, with their meaning. */
+  /** Descriptions of the readings that report repair activity, by reading name. */
   static final Map<String, String> REPAIR_READING_HELP =
       Map.of(
           Turn.READING,

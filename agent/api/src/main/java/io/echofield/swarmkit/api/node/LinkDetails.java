@@ -31,7 +31,7 @@ public record LinkDetails(
       BigDecimal allSeconds) {}
 
   /**
-   * What a radio reports; see {@link RadioState}.
+   * The state reported by a radio; see {@link RadioState}.
    *
    * @param removeChannel the command that removes a channel which this node added
    */

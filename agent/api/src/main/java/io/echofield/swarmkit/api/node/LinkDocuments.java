@@ -122,7 +122,7 @@ final class LinkDocuments {
         : "sent, but not confirmed by any node yet";
   }
 
-  /** Returns the link of this name, or the only link. */
+  /** Returns the named link. The name may be omitted if the node has only one link. */
   private Link link(Optional<String> name) {
     String names =
         links.stream().map(Link::name).map(LinkName::text).collect(Collectors.joining(", "));

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param next the suggested next step; may be empty
  * @param owed the same as {@code pending}, under the older name that all versions send
- * @param listeners the peers that are reachable on it
+ * @param listeners the peers that are reachable over this link
  */
 public record LinkRow(
     String name,
@@ -28,13 +28,13 @@ public record LinkRow(
   public static final String UP = "up";
   public static final String DOWN = "down";
 
-  /** The reason and next step of every link of a stopped node. */
+  /** The reason shown for every link while the node is stopped. */
   public static final String NO_AGENT = "no agent runs";
 
   public static final String START_COMMAND = "echofield agent run";
 
   /**
-   * What a link has carried since the node started.
+   * The traffic on a link since the node started.
    *
    * @param since when the link entered its current state
    * @param found whether the link was discovered rather than configured

@@ -75,7 +75,7 @@ final class Metrics {
     return metrics.out.toString();
   }
 
-  /** Returns the metrics that need no store. */
+  /** Returns the metrics that are available while the store is down. */
   static String withoutStore(AgentInfo info, List<LinkStatus> links, int storeFaults) {
     Metrics metrics = new Metrics(info, links);
     metrics.writeTraffic();

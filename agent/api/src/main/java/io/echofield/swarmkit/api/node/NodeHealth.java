@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * The answer of {@code health.show} and {@code health run}. Score and time are missing until the
  * node has reported.
  *
- * @param faults the checks that failed; known only of this node
+ * @param faults the checks that failed; only available for the local node
  */
 public record NodeHealth(
     String node,

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A machine in an answer, as this node sees it.
+ * A machine's state as seen by this node, for API responses.
  *
  * @param key the key ID; empty for a machine that is only named in the configuration
  * @param since when the machine entered its current state
- * @param ageS the age of its newest message
+ * @param ageS the age of the node's latest message, in seconds
  * @param via the node that relayed the machine's report
- * @param link the link on which it was reachable last
+ * @param link the link over which the node was last reachable
  */
 public record NodeRow(
     String node,
@@ -33,7 +33,7 @@ public record NodeRow(
   /**
    * The values of a node's health report; missing until it has sent one.
    *
-   * @param ledger the beginning of its ledger hash
+   * @param ledger a prefix of the node's ledger hash
    * @param uptimeS seconds since the agent started
    * @param machineUptimeS seconds since the machine booted
    * @param reportAgeS the age of these values; most messages carry no report
@@ -51,7 +51,7 @@ public record NodeRow(
   /**
    * Rarely changing information that a node publishes about itself.
    *
-   * @param page the address of its dashboard
+   * @param page the address of the node's dashboard
    * @param remediation the node's remediation mode
    * @param accepts the consent keywords that the node accepts; absent if it does not publish them
    * @param needs the consent keywords that shared settings require and the node has not accepted

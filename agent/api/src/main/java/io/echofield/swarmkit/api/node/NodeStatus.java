@@ -35,7 +35,7 @@ public record NodeStatus(
     Senders senders,
     List<ProblemRow.WithCommand> problems) {
 
-  /** The node's swarm. Only an open one has a notice and a next step. */
+  /** The node's swarm. The notice and next step are only set for an open swarm. */
   public record Swarm(
       String name,
       boolean open,

@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param counts the number of machines in each state
  * @param needs the number of problems that need attention
- * @param nodes all machines by name, this one among them
+ * @param nodes all machines, including this node, sorted by name
  * @param tasks the task counts; absent while the node is still reading its tasks
  * @param owed the same as {@code pending}, under the older name that all versions send
  */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A reading in an answer.
+ * A health reading in an API response.
  *
  * @param degraded the threshold for the degraded state; this and {@code critical} are present only
  *     for some of this node's own readings

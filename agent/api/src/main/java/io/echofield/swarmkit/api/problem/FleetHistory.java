@@ -73,14 +73,14 @@ public final class FleetHistory {
   private long startedMillis;
   private long clockOffsetMillis;
 
-  /** Restores what an earlier process stored. */
+  /** Restores the history saved before the last restart. */
   public void restore(SavedState saved) {
     restoredPeriods.putAll(saved.periods());
     restoredPeriods.values().removeIf(period -> !WallTime.isPlausible(period.sinceMillis()));
     links.restore(saved.lastLinks());
   }
 
-  /** Takes a snapshot; returns what to store if a state changed since the last call. */
+  /** Takes a snapshot, and returns the state to persist if anything changed since the last call. */
   public Optional<SavedState> recordStateChanges(
       SwarmNode node, List<LinkStatus> statuses, long nowMillis) {
     List<PeerView> unused = update(node, statuses, nowMillis);
@@ -226,11 +226,12 @@ public final class FleetHistory {
   }
 
   /**
-   * Stores and returns the present period.
+   * Records and returns the current state period.
    *
    * @param now the period as observed by this process; {@code watched} applies only if the state is
    *     new
-   * @param isFresh whether the state is certain enough to end a period of an earlier process
+   * @param isFresh whether the state is reliable enough to replace a period saved before the
+   *     restart
    */
   private StatePeriod recordPeriod(String key, StatePeriod now, boolean isFresh) {
     StatePeriod old = restoredPeriods.get(key);
@@ -255,12 +256,15 @@ public final class FleetHistory {
     return "link " + link.name();
   }
 
-  /** Returns the present period of a machine; this node has none before its first report. */
+  /**
+   * Returns how long a machine has been in its current state; empty for this node before its first
+   * report.
+   */
   public Optional<StatePeriod> of(Author machine) {
     return Optional.ofNullable(periods.get(machine.toString()));
   }
 
-  /** Returns the present period of a bad reading. */
+  /** Returns how long an unhealthy reading has been in its current state. */
   Optional<StatePeriod> of(Author machine, Reading reading) {
     return Optional.ofNullable(periods.get(machine + " " + reading.name()));
   }

@@ -2,6 +2,6 @@ package io.echofield.swarmkit.api.problem;
 
 /** A problem in an answer, with commands for the user to type. */
 public interface HasCommands {
-  /** Returns a copy whose commands for this node have these options. */
+  /** Returns a copy with these command-line options added to the commands that run on this node. */
   HasCommands withOptions(String options);
 }

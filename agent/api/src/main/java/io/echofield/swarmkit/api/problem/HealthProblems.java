@@ -277,7 +277,7 @@ final class HealthProblems {
         List.of(machine.name(), reading.name()), ReadingReasons.of(machine.name(), reading));
   }
 
-  /** Whether a repair lacked consent at its last attempt, and still does. */
+  /** Whether a repair was refused for lack of consent, and that consent is still missing. */
   private boolean isRefused(RepairInProgress repair, Problem.Machine machine) {
     return FailureText.read(repair.failure()).is(FailureText.Kind.NOT_COVERED)
         && MissingConsent.forUncoveredService(repair.failure())
@@ -304,7 +304,7 @@ final class HealthProblems {
         : reason;
   }
 
-  /** Returns what this node knows about the cause of one of its own readings. */
+  /** Returns the cause of a local reading's state, if known. */
   private Optional<Reason> cause(Reading reading) {
     return node.readOnly()
         .filter(why -> why.cause().reading().equals(reading.name()))
@@ -380,7 +380,7 @@ final class HealthProblems {
     return first;
   }
 
-  /** Returns the failed task of a schedule's reading. */
+  /** Returns the failed task that a schedule's health reading refers to. */
   private Optional<StalledTask> failedRun(Author author, Reading reading) {
     Optional<String> schedule = ScheduleReading.FAILURES.schedule(reading);
     return stalledTasks.stream()
@@ -416,7 +416,7 @@ final class HealthProblems {
         machine);
   }
 
-  /** Returns the problem of a task that belongs to no other problem. */
+  /** Returns a separate problem for a stalled task that no other problem covers. */
   private Problem stalledTaskProblem(StalledTask stalled) {
     Problem.Machine machine = snapshot.machine(stalled.machine());
     ProblemCode code =

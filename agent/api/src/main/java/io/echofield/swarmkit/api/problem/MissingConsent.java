@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the consent for lack of which a machine has refused a task. */
+/** Determines which consent was missing when a machine refused a task. */
 public final class MissingConsent {
   private MissingConsent() {}
 
@@ -74,7 +74,10 @@ public final class MissingConsent {
                     || given.contains(wanted[wanted.length - 1]));
   }
 
-  /** Returns the word for a reason of {@link FailureText#notCovered}. */
+  /**
+   * Returns the {@code config accept} argument that resolves a {@link FailureText#notCovered}
+   * failure.
+   */
   static Optional<String> forUncoveredService(String reason) {
     return repairsKeyword(FailureText.read(reason).subject(), reason);
   }

@@ -91,7 +91,7 @@ public final class NodeSnapshot {
     return history.alertIndex();
   }
 
-  /** Returns a problem's acknowledgement, if it applies and the problem is no worse. */
+  /** Returns a problem's acknowledgement, if it applies and the problem has not worsened since. */
   public Optional<Acknowledgement> acknowledgement(
       Problem.Machine machine, String subject, HealthState level) {
     return alertIndex().findAcknowledged(node, machine.id(), subject, level, nowMillis);

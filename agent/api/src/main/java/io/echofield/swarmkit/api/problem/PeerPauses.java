@@ -22,7 +22,7 @@ public final class PeerPauses {
     this.alertIndex = alertIndex;
   }
 
-  /** Returns the pause of a whole machine, during which it starts no task. */
+  /** Returns a peer's machine-wide pause, during which the peer starts no tasks. */
   public Optional<Reason> ofMachine(PeerView view) {
     return view.report()
         .flatMap(report -> report.reading(HealthReport.PAUSE))

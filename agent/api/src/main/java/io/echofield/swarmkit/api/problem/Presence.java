@@ -84,7 +84,7 @@ public final class Presence {
     return of(view.author(), lateSince(view));
   }
 
-  /** Returns what this node has announced about itself. */
+  /** Returns the absence that this node has announced for itself. */
   public Absence ofSelf(Author self) {
     return of(Optional.of(self), OptionalLong.empty());
   }
@@ -100,7 +100,7 @@ public final class Presence {
     return wallMillis.stream().mapToObj(Documents::time).findFirst();
   }
 
-  /** Returns the row that names the machines of which {@link #isAway} is true. */
+  /** Returns a summary of the machines that are away; see {@link #isAway}. */
   public Away describeAway(List<PeerView> away) {
     List<Reason> sentences = new ArrayList<>();
     List<PeerView> others = new ArrayList<>();

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.text.Reason;
 
 /**
  * A kind of problem. An enum implements it, and {@code problems.properties} in the enum's package
- * has the messages. Programs and alerts use the codes, so a released one keeps its name.
+ * has the messages. Programs and alerts use the codes, so released codes must not be renamed.
  */
 public interface ProblemKind extends Reason.Code {
   /** Returns who must act on the problem. */

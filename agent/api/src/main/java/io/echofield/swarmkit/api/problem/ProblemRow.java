@@ -89,7 +89,7 @@ public record ProblemRow(
     if (!isForHere || !text.endsWith(command.get())) {
       return text;
     }
-    // What follows "--" belongs to the remote command.
+    // Arguments after "--" belong to the remote command.
     int dashes = text.indexOf(" -- ", text.length() - command.get().length());
     return dashes < 0
         ? text + options

@@ -176,7 +176,7 @@ public final class Problems {
     return merged;
   }
 
-  /** Returns the rows of {@code problems}, each with an ID of its own. */
+  /** Returns the rows of {@code problems}, each with a unique ID. */
   public static List<ProblemRow> rows(List<Problem> problems, long nowMillis) {
     Map<String, Integer> countById = new LinkedHashMap<>();
     List<ProblemRow> rows = new ArrayList<>();

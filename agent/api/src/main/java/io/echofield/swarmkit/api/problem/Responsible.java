@@ -8,7 +8,7 @@ public enum Responsible implements Reason.Code {
   NOBODY,
   /** A person at this node. */
   YOU,
-  /** A person at the other machine that has the problem, or logged in there. */
+  /** A person with physical or shell access to the affected remote machine. */
   ON_SITE,
   /** A person at a node that is an operator of the swarm. */
   OPERATOR

@@ -69,7 +69,10 @@ public record MemberAnswer(State state, String detail) {
     return answers;
   }
 
-  /** Writes this node's answer, unless the ledger has it. Returns false if the node refused. */
+  /**
+   * Writes this node's answer unless it is already in the ledger. Returns false if the write is
+   * refused.
+   */
   public boolean publish(TaskKey record, NodeClient client) {
     return client.query(
             node ->

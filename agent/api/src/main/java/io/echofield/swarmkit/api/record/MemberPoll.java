@@ -33,7 +33,8 @@ public final class MemberPoll {
   private final List<TaskKey> questions;
 
   /**
-   * Reads the questions; {@code TaskIndex.recentNext} must have returned true.
+   * Loads the recent poll questions from the ledger. {@code TaskIndex.recentNext} must have
+   * returned true.
    *
    * @param question the record type of the questions
    * @param answer the text of an answering note
@@ -67,7 +68,7 @@ public final class MemberPoll {
     return due ? Optional.of(new Command.AddNote(questions.get(0), answer)) : Optional.empty();
   }
 
-  /** Returns the other members of which there is no verified answer. */
+  /** Returns the other members that have not sent a verified answer. */
   public List<Author> membersWithoutAnswer() {
     Set<Author> responders =
         answers()

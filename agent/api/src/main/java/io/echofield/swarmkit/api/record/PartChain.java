@@ -58,8 +58,8 @@ public record PartChain(
   }
 
   /**
-   * Writes all parts but the first, beginning with the last, so that none is without its successor.
-   * Returns the first part, for the caller to write.
+   * Writes all parts except the first in reverse order, so that no part refers to a missing
+   * successor. Returns the first part, which the caller must write.
    */
   public Map<String, String> writeRest(
       List<SortedMap<String, String>> parts, Function<Map<String, String>, TaskKey> write) {
@@ -69,7 +69,7 @@ public record PartChain(
     return parts.get(0);
   }
 
-  /** Reads the chain that begins in a task. */
+  /** Reads all parts of the chain that starts at the given task. */
   public ReadResult follow(TaskView first, Function<TaskKey, Optional<TaskView>> tasks) {
     TaskKey own = first.id().key();
     return follow(

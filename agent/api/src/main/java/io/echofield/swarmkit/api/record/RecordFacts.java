@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The parameters of a released type's record, for its summary. Any node may have written them, so
- * each value may be missing or unknown.
+ * The parameters used to summarise a record in a format of an earlier release. Any node may have
+ * written them, so each value may be missing or unknown.
  *
  * @param authorName the name of the author
  */

@@ -44,9 +44,12 @@ public record RecordType<T>(
   /** Name of the task parameter that holds {@link RecordVersion#number}. */
   public static final String NUMBER = "number";
 
-  /** Who may write a type. Readers ignore the records of all others. */
+  /** The nodes that may write records of a type. Records from other authors are ignored. */
   public enum Writers {
-    /** A subject has one value, which any operator replaces. An open swarm has no operators. */
+    /**
+     * Each subject has a single value, which any operator may replace. An open swarm has no
+     * operators.
+     */
     OPERATORS,
     /** Each member has its own value for a subject, until it is removed from the swarm. */
     MEMBERS
@@ -125,7 +128,7 @@ public record RecordType<T>(
     return new RecordType<>(action, name, writers, hasNumbers, reader, summary, Optional.of(rule));
   }
 
-  /** Whether a task has this type, whoever wrote it. */
+  /** Whether a task is a record of this type, regardless of its author. */
   public boolean matches(TaskView task) {
     return name.isEmpty()
         ? task.body().action().equals(action) && !InternalTasks.isTyped(task.body())
@@ -168,15 +171,15 @@ public record RecordType<T>(
         value);
   }
 
-  /** Returns the {@link #NUMBER} of a task; 0 if it has no legal one. */
+  /** Returns the {@link #NUMBER} of a task; 0 if it is missing or invalid. */
   public static long number(TaskView task) {
     String text = task.body().spec().parameters().getOrDefault(NUMBER, "");
     return text.matches("[1-9][0-9]{0,8}") ? Long.parseLong(text) : 0;
   }
 
   /**
-   * Returns the records among the latest tasks with this type's action, the winner first. On the
-   * driver thread, after {@code TaskIndex.recentNext}.
+   * Returns the recent records of this type, newest first. Call on the driver thread, after {@code
+   * TaskIndex.recentNext}.
    */
   public List<StoredRecord<T>> recent(SwarmNode node, int tasksMax) {
     TaskFilter filter = TaskFilter.of(action);

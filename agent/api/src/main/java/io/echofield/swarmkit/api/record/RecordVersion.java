@@ -30,7 +30,7 @@ public interface RecordVersion {
   /** Returns the key of the task that stores the record. */
   TaskKey key();
 
-  /** Returns the number for the successor of the newest record. */
+  /** Returns the version number for the next record. */
   static long nextNumber(Optional<? extends RecordVersion> newest) {
     return Math.min(NUMBER_MAX, newest.map(RecordVersion::number).orElse(0L) + 1);
   }

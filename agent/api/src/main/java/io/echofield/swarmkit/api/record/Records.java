@@ -32,8 +32,8 @@ public final class Records {
   }
 
   /**
-   * Returns the newest record of each subject; if each member has its own, the newest of each
-   * member. They are sorted by subject, then by the name of the author.
+   * Returns the newest record for each subject, or for each subject and member if the type is
+   * per-member. Sorted by subject, then by author name.
    */
   public <T> List<StoredRecord<T>> current(RecordType<T> type) {
     boolean isPerMember = type.writers() == RecordType.Writers.MEMBERS;
@@ -70,8 +70,8 @@ public final class Records {
   }
 
   /**
-   * Stores a value durably, unless the subject has it already. All members get it, also those that
-   * are away now.
+   * Stores a subject's value durably, unless it is unchanged. The value is replicated to all
+   * members, including those that are offline now.
    *
    * @param subject up to 128 bytes; may be empty
    * @param value the value to store, at most 32 kB

@@ -162,7 +162,10 @@ public final class RuleReasons {
         .orElse(waits);
   }
 
-  /** Returns the pause or limit that delays the action longest, if it waits for one of them now. */
+  /**
+   * Returns the longest delay of the rule's action, if a pause or rate limit is currently holding
+   * the action back.
+   */
   private Optional<Healer.Delay> longestDelay(Episode episode, Reason localReason) {
     List<Healer.Delay> timed =
         Stream.of(

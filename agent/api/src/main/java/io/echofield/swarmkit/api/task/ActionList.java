@@ -7,7 +7,7 @@ import java.util.Optional;
  * The answer of {@code task.actions}.
  *
  * @param remediation the node's remediation mode, if it has reported one
- * @param complete false if the node has further actions
+ * @param complete false if the list of actions is truncated
  */
 public record ActionList(
     String node, Optional<String> remediation, boolean complete, List<ActionRow> actions) {

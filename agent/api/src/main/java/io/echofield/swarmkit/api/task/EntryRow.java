@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * An entry of the ledger, in a task's history or in an outbox.
  *
- * @param entry the first digits of its ID
- * @param proven whether its signature is verified
+ * @param entry a prefix of the entry's ID
+ * @param proven whether the entry's signature is verified
  * @param sentence a description of what happened; present only in a history, and not sent by
  *     earlier releases
  */

@@ -21,9 +21,8 @@ import java.util.function.Function;
  * Answers the calls that name a task or group by its ID. Thread-safe, but must not be called on the
  * driver thread.
  *
- * <p>A task that was pruned from the ledger comes from the archive and cannot be changed; any other
- * comes from the ledger. In both, the head of a group stands for the whole group, except in its
- * history.
+ * <p>Pruned tasks are read from the archive and cannot be changed; all others are read from the
+ * ledger. The ID of a group's head task refers to the whole group, except in history queries.
  */
 final class NamedTasks {
   private final NodeClient client;

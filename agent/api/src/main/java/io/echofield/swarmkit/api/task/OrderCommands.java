@@ -3,8 +3,11 @@ package io.echofield.swarmkit.api.task;
 import io.echofield.swarmkit.remedy.Action;
 import java.util.Optional;
 
-/** Knows the orders that people give with a command other than {@code task add}. */
+/** Provides examples for orders that have a dedicated command instead of {@code task add}. */
 public interface OrderCommands {
-  /** Returns an example of that command, without {@code --on}; empty for any other action. */
+  /**
+   * Returns an example of the action's dedicated command, without {@code --on}; empty if the action
+   * has none.
+   */
   Optional<String> example(Action action);
 }

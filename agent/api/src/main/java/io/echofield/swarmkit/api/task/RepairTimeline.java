@@ -83,7 +83,7 @@ final class RepairTimeline {
       time = Documents.time(first.entry().hlc().wallMillis());
     }
 
-    /** Takes the action from an entry's text, and returns the rest. */
+    /** Records the action named in an outcome, and returns the remaining text. */
     Optional<String> read(RepairNote.Outcome outcome) {
       action = outcome.action().or(() -> action);
       return Documents.unlessEmpty(outcome.text());
@@ -125,7 +125,7 @@ final class RepairTimeline {
   }
 
   /**
-   * Returns the action of an attempt whose entries do not name it yet: most likely the rule's next
+   * Guesses the action of an attempt that has not recorded one yet: most likely the rule's next
    * step.
    */
   private String guessAction(String previousAction) {

@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /**
  * The status of a task in an answer: a {@link TaskStatus} of the ledger, or one that also depends
- * on the time, on other tasks or on the roster. The names are released JSON.
+ * on the time, on other tasks or on the roster. The names are part of the JSON API.
  */
 public enum ReportedStatus {
   OPEN,
@@ -14,17 +14,17 @@ public enum ReportedStatus {
   FAILED,
   DONE,
   CANCELLED,
-  /** It is cancelled, but may still run. Only for display: JSON has a flag instead. */
+  /** The task is cancelled, but may still run. Only for display: JSON has a flag instead. */
   CANCELLING,
-  /** A machine of a group has not started it yet. */
+  /** A machine in a group has not started its task yet. */
   WAITING,
-  /** It did not start in time. */
+  /** The task expired before it started. */
   EXPIRED,
-  /** The task that must be done first never will be. */
+  /** The task depends on another task that will never complete. */
   BLOCKED,
-  /** Its machine is no longer a member. */
+  /** The task's target machine is no longer a member. */
   REMOVED,
-  /** The ledger no longer has it, but its output is still stored. */
+  /** The task was pruned from the ledger, but its output is still stored. */
   FORGOTTEN,
   /** The agent sent no status, or one that this version does not know. */
   UNKNOWN;
@@ -40,7 +40,7 @@ public enum ReportedStatus {
     };
   }
 
-  /** Returns whether the task runs, or is still to run. */
+  /** Returns whether the task is running or waiting to run. */
   public boolean isUnfinished() {
     return this == OPEN || this == CLAIMED || this == WAITING || this == RUNNING;
   }

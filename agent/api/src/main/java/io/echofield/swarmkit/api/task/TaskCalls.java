@@ -90,7 +90,7 @@ public final class TaskCalls {
   /** The task that a dry run would change. */
   private record Affected(String id, ReportedStatus status) {}
 
-  /** Returns a call that changes one task. Its dry run finds that task. */
+  /** Returns a call that changes one task. A dry run only looks the task up. */
   private static Call mutatingCall(CallSignature signature, Call.RecordHandler answer) {
     return Call.ofRecord(signature, answer)
         .withDryRun(

@@ -67,7 +67,7 @@ public final class TaskChanges {
     return other;
   }
 
-  /** Returns the changes in the next entries. */
+  /** Reads the next batch of ledger entries and returns their task changes. */
   public List<Map<String, Object>> next(SwarmNode node) {
     long newest = node.ledger().arrivals();
     // After a store failure, the ledger may also have fewer entries than before.
@@ -140,7 +140,7 @@ public final class TaskChanges {
             Documents.time(wallMillis)));
   }
 
-  /** The fields of a document. */
+  /** The JSON fields of a task change event. */
   private record TaskEvent(
       String id,
       String action,

@@ -52,7 +52,7 @@ public final class TaskCheck {
    * The result of a check.
    *
    * @param exit the exit code; {@link Exit#OK} if there is no error
-   * @param error why no node could run the task; empty if one may
+   * @param error why no node can run the task; empty if some node may be able to
    * @param nextStep the suggested next step after an error
    * @param notice a warning that does not prevent adding the task; may be empty
    */
@@ -199,8 +199,8 @@ public final class TaskCheck {
   }
 
   /**
-   * Returns whether an action changes something. Profiles have no risk class, but most actions have
-   * the same on all nodes.
+   * Returns whether an action has side effects. Peer profiles omit the risk class, but it is
+   * usually the same on all nodes.
    */
   private boolean hasSideEffects(ActionName action, NodeProfile profile) {
     return ownActions
@@ -256,7 +256,7 @@ public final class TaskCheck {
         () -> unknownAction("no known node" + messagePrefix + " has an", task, names, ""));
   }
 
-  /** Handles a task whose labels no possible node is known to have. */
+  /** Checks a task whose labels match no known candidate node. */
   private Result checkUnmatchedLabels(Command.AddTask task) {
     Optional<String> refusing =
         node.board().peers().stream()
@@ -280,7 +280,8 @@ public final class TaskCheck {
   }
 
   /**
-   * Returns the nodes that may run this node's tasks, itself first: in an open swarm only itself.
+   * Returns the nodes that may run this node's tasks, starting with this node. In an open swarm
+   * there are no others.
    */
   private List<Author> candidates() {
     TreeSet<Author> candidates = new TreeSet<>();
@@ -361,7 +362,7 @@ public final class TaskCheck {
         .orElse("all: ");
   }
 
-  /** Returns what is wrong with the parameters; unknown ones come first. */
+  /** Validates an action's parameters, reporting unknown parameters first. */
   private static Result checkAction(Action action, Map<String, String> given, String all) {
     List<String> names = action.variable().stream().map(Parameter::name).toList();
     for (String name : given.keySet()) {

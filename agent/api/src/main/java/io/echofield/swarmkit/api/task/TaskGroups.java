@@ -28,8 +28,8 @@ public interface TaskGroups {
     TaskChanged reopen();
 
     /**
-     * Returns the arguments of a task for one machine, changed so that it waits for that machine's
-     * task of this group.
+     * Returns the arguments of a single-machine task, with a dependency on that machine's task in
+     * this group.
      */
     Arguments afterOwnTask(Arguments arguments);
   }
@@ -50,9 +50,9 @@ public interface TaskGroups {
    */
   ListPage<TaskRow> page(Optional<TaskSortKey> after, int limit);
 
-  /** Adds a group, unless an earlier call with the same request did. */
+  /** Adds a task group, unless a call with the same request ID already added it. */
   TaskAdded.OfGroup add(Arguments arguments);
 
-  /** Checks what {@link #add} would do. */
+  /** Performs a dry run of {@link #add}. */
   TaskAdded.OfGroup check(Arguments arguments);
 }

@@ -8,8 +8,7 @@ import java.util.Optional;
  *
  * @param counts the task counts of the entire ledger; absent for the archive and in answers of the
  *     first release
- * @param next the argument {@code after} for the next page; a command passes it on as it is. Empty
- *     on the last page
+ * @param next the opaque cursor to pass as {@code after} for the next page; empty on the last page
  */
 public record TaskList(
     Optional<Boolean> archived,

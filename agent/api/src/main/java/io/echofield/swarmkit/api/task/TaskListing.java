@@ -55,7 +55,7 @@ final class TaskListing {
     if (arguments.flag("archived")) {
       return fromArchive(arguments, limit);
     }
-    // Brings the node's list of tasks up to date, in steps that do not hold its thread for long.
+    // Update the task index in small steps, to avoid blocking the driver thread.
     client.repeatUntilIndexed(node -> node.ledger().index().advanceAll());
     Optional<String> after = arguments.optionalText("after");
     boolean internal = !arguments.flag("hide_internal");

@@ -21,7 +21,7 @@ final class TaskOrder {
     this.nowMillis = nowMillis;
   }
 
-  /** Returns whether the task's time ran out before it was done, so that no node starts it. */
+  /** Returns whether the task expired before it was done. No node starts an expired task. */
   boolean isExpired(TaskView task) {
     return node.isExpired(task, nowMillis)
         && !task.isSettled()
@@ -29,7 +29,7 @@ final class TaskOrder {
   }
 
   /**
-   * Returns the task that blocks this one until a person acts: it must be done first, but was
+   * Returns the prerequisite that blocks a task until a person intervenes, because it was
    * cancelled, failed permanently or expired.
    */
   Optional<TaskView> blocker(TaskView task) {

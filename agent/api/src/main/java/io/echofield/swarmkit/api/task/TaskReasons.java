@@ -141,7 +141,7 @@ final class TaskReasons {
             unaware.filter(view -> !view.state().isReachable()).map(PeerView::label).orElse(""));
   }
 
-  /** Adds the script that runs on a task's node, if there is one. */
+  /** Adds the job that blocks the task's target node, if any, to the reason. */
   private Reason withJobAhead(TaskView task, Reason reason) {
     if (!BlockingJobs.isJob(task)) {
       return reason;
@@ -256,7 +256,7 @@ final class TaskReasons {
         .orElse("an operator");
   }
 
-  /** Returns a reason if a task that must be done first is not done. */
+  /** Returns a reason if the task is waiting for an unfinished prerequisite. */
   private Optional<Reason> explainDependency(TaskView task) {
     Optional<TaskId> id = task.prerequisite();
     Optional<TaskStatus> status = order.predecessor(task).map(TaskView::status);
@@ -322,7 +322,10 @@ final class TaskReasons {
         .orElseGet(() -> withJobAhead(task, TaskCode.TARGET_NOT_STARTED.reason()));
   }
 
-  /** Whether a target has asked for the time, and cannot be expected to have the answer. */
+  /**
+   * Whether the target node has requested the current time and is probably still waiting for the
+   * reply.
+   */
   private boolean waitsForTime(TaskView task, Author target) {
     return ClockNotes.awaitsAnswer(task, target)
         || (ClockNotes.hasAsked(task, target)
@@ -333,7 +336,10 @@ final class TaskReasons {
                 .isEmpty());
   }
 
-  /** Returns why a reachable peer does not start a task, in the order in which it decides. */
+  /**
+   * Returns why a reachable peer has not started a task, checking the causes in the same order as
+   * the peer.
+   */
   private Optional<Reason> explainDeferral(TaskView task, PeerView peer) {
     String mode = peer.author().flatMap(node::profile).map(NodeProfile::remediation).orElse("");
     boolean changes = !ActionCatalog.isHarmless(task.body().action());
@@ -411,7 +417,10 @@ final class TaskReasons {
         : List.of();
   }
 
-  /** Adds a reachable peer that has a task's labels, or the fact that no known node has them. */
+  /**
+   * Extends the reason with a reachable peer that matches the task's labels, or notes that no known
+   * node matches.
+   */
   private Reason withCandidate(TaskView task, Reason open, Optional<Reason> localReason) {
     if (localReason.filter(why -> why.is(WaitCode.WAIT_LABEL)).isEmpty()) {
       return open;

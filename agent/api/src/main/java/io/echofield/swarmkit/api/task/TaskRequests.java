@@ -111,7 +111,7 @@ public final class TaskRequests {
     return new TaskAdded(task.id(), task.notice(), Optional.of(addedBefore));
   }
 
-  /** Returns the task that this node added with a salt, if it is among its newest entries. */
+  /** Searches this node's newest entries for a task with the given salt. */
   private Optional<TaskId> find(Bytes salt) {
     List<LogState> logs =
         client.query(

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param attempts the attempt counters; empty for a group
  * @param reason the reason for the status, as stored in the ledger
  * @param summary a description of an internal task
- * @param why the state as a sentence
+ * @param why a sentence that explains the task's state
  * @param code the machine-readable code of the state; not sent by earlier releases
  * @param findings details of a single task's state; empty for a group
  * @param counts the machines of a group by status; empty for a single task
@@ -51,7 +51,7 @@ public record TaskRow(
    * Details of a single task's state, as computed by this node.
    *
    * @param fields the values of the placeholders in the message for {@code code}
-   * @param proven whether a member has signed it
+   * @param proven whether a member has signed the task
    */
   public record Findings(
       Map<String, Object> fields,
@@ -61,7 +61,7 @@ public record TaskRow(
       boolean expired)
       implements Inlined {}
 
-  /** The earlier task that keeps this one from ever starting, and a sentence about it. */
+  /** The prerequisite that permanently blocks a task, with an explanation. */
   public record Blocker(String blockedBy, Optional<String> blocked) implements Inlined {}
 
   /**
@@ -96,7 +96,7 @@ public record TaskRow(
     return findings.filter(Findings::expired).isPresent();
   }
 
-  /** Returns why the task can never start, if an earlier one is the cause. */
+  /** Returns why the task can never start, if a prerequisite blocks it. */
   public Optional<String> blocked() {
     return blocker.flatMap(Blocker::blocked);
   }

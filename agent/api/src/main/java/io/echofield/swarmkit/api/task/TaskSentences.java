@@ -98,7 +98,7 @@ final class TaskSentences implements Body.Visitor<String> {
         .isPresent();
   }
 
-  /** Returns whether the author has tried it before, in the same generation. */
+  /** Returns whether the author has attempted the task before, in the same generation. */
   private boolean isRepeated(Optional<Entry> last, Body.Life life) {
     return last.filter(earlier -> earlier.author().equals(author))
         .map(earlier -> (Body.Life) earlier.body())

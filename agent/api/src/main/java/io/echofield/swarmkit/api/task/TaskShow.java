@@ -15,7 +15,7 @@ public record TaskShow(Details task, Optional<List<Machine>> machines, Optional<
    *
    * @param execution the execution details; empty for a group
    * @param group the ID of the group that a single task belongs to
-   * @param next what to do about a group
+   * @param next the suggested next step for a group
    */
   public record Details(
       TaskRow row,
@@ -40,8 +40,8 @@ public record TaskShow(Details task, Optional<List<Machine>> machines, Optional<
    * @param id the ID of the machine's task, once it has one
    * @param transfer the ID of the task that is still transferring the machine's package
    * @param code the reason code of the machine's task, while that is waiting or being cancelled
-   * @param seconds how long its last attempt took, or has been running
-   * @param text its state in a few words
+   * @param seconds the duration of the machine's last or current attempt
+   * @param text a short description of the machine's state
    */
   public record Machine(
       String node,

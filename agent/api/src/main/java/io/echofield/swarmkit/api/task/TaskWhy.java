@@ -38,7 +38,10 @@ public record TaskWhy(
   /** The claim of a node on the task. */
   public record Lease(String holder, String leaseUntil, boolean leaseLost) implements Inlined {}
 
-  /** The rule, what it saw when it fired, and the attempts in the order in which they began. */
+  /**
+   * A repair: its rule, the readings that triggered the rule, and the attempts in chronological
+   * order.
+   */
   public record Repair(String rule, String fired, List<Attempt> attempts) implements Inlined {}
 
   /** One attempt at a repair. */
