@@ -10,7 +10,7 @@ import java.util.function.Function;
 /**
  * Settings of a link to another node's HTTP hub.
  *
- * @param port 1 to 65,535
+ * @param port the TCP port, 1 to 65,535
  * @param path the hub's path prefix behind a reverse proxy: empty, or with a leading and no
  *     trailing slash
  * @param userName the user name, if a reverse proxy requires a login

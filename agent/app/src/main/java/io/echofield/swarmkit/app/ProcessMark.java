@@ -90,7 +90,7 @@ public record ProcessMark(long pid, String start) {
 
   /**
    * Returns whether the process has ended but its parent has not reaped it. In a container it may
-   * stay so for ever.
+   * remain a zombie indefinitely.
    */
   private static boolean isZombie(ProcessHandle process) {
     try {

@@ -281,7 +281,7 @@ public final class RunningAgents {
     }
   }
 
-  /** Removes a dead agent's record; if that fails, it is ignored again next time. */
+  /** Removes a dead agent's record. Failure is harmless, since stale records are ignored. */
   private static void remove(Path file) {
     try {
       Files.deleteIfExists(file);

@@ -84,7 +84,7 @@ public record Settings(
     requireRange("max age", maxAgeMillis, Bounds.MAX_AGE_MILLIS_MIN);
   }
 
-  /** Leaves the settings in {@link #features} at their defaults. */
+  /** Creates settings with default values for {@link #features}. */
   public Settings(
       NodeId nodeId,
       Path dataDir,

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param programs whether shared settings may run programs and delete files
  * @param keep keys or key prefixes, as in {@code config show}, that shared settings cannot override
- * @param own the settings of the machine without shared ones; empty if none were added
+ * @param own the machine's local settings; empty if no shared settings were applied
  * @param scripts whether shared settings may add scripts and schedules
  * @param repairs the services that shared rules may restart even in dry-run mode
  */
@@ -18,7 +18,7 @@ public record SharingSetting(
     Optional<Settings> own,
     boolean scripts,
     List<String> repairs) {
-  /** Name of the setting that allows programs and deletion. */
+  /** Name of the setting that allows shared configurations to run programs and delete files. */
   public static final String PROGRAMS = "accept.shared_programs";
 
   public static final SharingSetting USUAL = new SharingSetting(false, List.of(), Optional.empty());
@@ -33,7 +33,7 @@ public record SharingSetting(
     this(programs, keep, own, false, List.of());
   }
 
-  /** Whether the machine keeps its own value of a key. */
+  /** Whether the local value of a key is protected from shared settings. */
   public boolean keeps(String key) {
     return keep.stream().anyMatch(kept -> key.equals(kept) || key.startsWith(kept + "."));
   }

@@ -100,7 +100,7 @@ public final class AgentRecord {
             reason -> Optional.empty());
   }
 
-  /** Returns false only if the folder is known to belong to someone else. */
+  /** Whether the user may be the owner of the data folder; false only if another owner is known. */
   private static boolean mayOwn(UserPrincipal otherUser, Path dataDir) {
     try {
       return Files.getOwner(dataDir).equals(otherUser);

@@ -35,7 +35,7 @@ public final class ApiToken {
   /**
    * Creates a new token and writes it to its file with mode 0600. The previous one becomes invalid.
    *
-   * @throws IOException if it cannot be written
+   * @throws IOException if the token file cannot be written
    */
   public static ApiToken renew(Path dataDir, SecureRandom random) throws IOException {
     ApiToken token = new ApiToken(Secrets.random(random, TOKEN_BYTES).hex());

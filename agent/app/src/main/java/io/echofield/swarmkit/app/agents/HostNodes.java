@@ -43,8 +43,8 @@ public record HostNodes(Optional<Path> ownFolder, List<String> candidateNames) {
   }
 
   /**
-   * Returns the last name of the node in a folder. Empty if it is unknown, or the name of another
-   * host: a clone must get its own name.
+   * Returns the most recent name of the node in a folder. Empty if the name is unknown or belongs
+   * to another host, since a clone needs its own name.
    */
   public static Optional<NodeId> lastNodeName(Path folder, MachineIdentity machine) {
     return ContinuityText.readFrom(folder)

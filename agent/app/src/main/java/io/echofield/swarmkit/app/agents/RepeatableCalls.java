@@ -18,7 +18,10 @@ public final class RepeatableCalls {
 
   private RepeatableCalls() {}
 
-  /** Writes the file. Without it, commands only warn more often, so a failure is ignored. */
+  /**
+   * Writes the list of calls that are safe to retry. A failure is ignored, since it only causes
+   * extra warnings.
+   */
   public static void write(Path tokenFile, Stream<CallSignature> calls) {
     String names =
         calls

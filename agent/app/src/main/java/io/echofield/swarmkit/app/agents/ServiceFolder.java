@@ -49,13 +49,13 @@ public record ServiceFolder(Path path) {
     }
   }
 
-  /** Returns the file with the copy of the token for a record. */
+  /** Returns the path of the token copy that belongs to an agent record. */
   public static Path tokenFile(Path record) {
     return record.resolveSibling(record.getFileName() + SUFFIX_TOKEN);
   }
 
   /**
-   * Returns who may call the agents of this folder, if this user may not.
+   * Describes who has access to the service's agents, if the current user does not.
    *
    * @return empty if the current user has access, or the folder does not exist
    */

@@ -109,7 +109,8 @@ final class AgentReload {
     }
     SettingsResult.Loaded loaded = (SettingsResult.Loaded) result;
     List<Fault> faults = new ArrayList<>(ClientKeyFaults.of(loaded.settings(), loaded.chosen()));
-    // Errors with which the node started must not block other changes, such as withdrawn consent.
+    // Only new errors are rejected, so that errors tolerated at startup cannot block changes such
+    // as withdrawing consent.
     faults.addAll(ToleratedErrors.newErrors(agent.configured(), loaded.settings()));
     if (!faults.isEmpty()) {
       throw configError(faults);

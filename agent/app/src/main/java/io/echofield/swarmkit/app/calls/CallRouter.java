@@ -94,7 +94,7 @@ public final class CallRouter implements DeclaredCalls {
         .orElseGet(() -> previewWithMachines(call.signature(), arguments));
   }
 
-  /** Lists the machines of a dry run, if the call names several. */
+  /** Returns a dry-run response, listing the target machines if the call selects several. */
   private ApiAnswer previewWithMachines(CallSignature signature, Map<String, Object> arguments) {
     Row preview = signature.dryRunAnswer();
     MachineChoice choice = MachineChoice.of(new Arguments(arguments));
@@ -152,7 +152,9 @@ public final class CallRouter implements DeclaredCalls {
     return answer;
   }
 
-  /** Returns the settings of this process, even if its file has changed since. */
+  /**
+   * Returns the settings in use, even if the configuration file has changed since they were loaded.
+   */
   private Map<String, Object> showConfig(Arguments arguments) throws AgentException {
     SettingsResult.Loaded loaded =
         agent

@@ -3,8 +3,8 @@ package io.echofield.swarmkit.app.features;
 import io.echofield.swarmkit.feature.Feature;
 
 /**
- * Port: creates the features that work with links, whose code is in {@code app}. {@link Features}
- * cannot name their classes, because they use the settings, which use that list.
+ * Creates the link-related features, which are implemented in {@code app}. {@link Features} cannot
+ * refer to them directly without a dependency cycle through the settings.
  */
 public interface LinkFeatures {
   /** Returns the feature that syncs with neighbours while the node is cut off. */
@@ -13,7 +13,7 @@ public interface LinkFeatures {
   /** Returns the feature that adds the brokers found by mDNS to {@code link.list}. */
   Feature unusedBrokers();
 
-  /** Returns the feature behind {@code link share}. */
+  /** Returns the feature that implements {@code link share}. */
   Feature sharedLinks();
 
   /** Returns the feature that notices when this machine's address changes. */

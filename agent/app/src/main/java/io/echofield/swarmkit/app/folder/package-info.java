@@ -1,2 +1,2 @@
-/** The layout of a data folder, and what identifies it and its machine. */
+/** The layout of a data folder, and the identity of the folder and its machine. */
 package io.echofield.swarmkit.app.folder;

@@ -52,7 +52,7 @@ final class HealthCycles {
   private record CheckResult(Findings findings, Optional<String> error, long durationNanos) {}
 
   /**
-   * Runs the checks of one node.
+   * Creates a runner for a node's health checks.
    *
    * @param cycleWaitNanos how long a cycle waits for its checks
    * @param timeoutNanos the time after which a running check is treated as failed

@@ -38,7 +38,8 @@ public final class KeptOutput {
   }
 
   /**
-   * Returns a handler that stores what was collected, before its result reaches the ledger.
+   * Wraps a handler so that the collected output is stored before the result is written to the
+   * ledger.
    *
    * @param restarts whether the action restarts the service that its parameters name
    */

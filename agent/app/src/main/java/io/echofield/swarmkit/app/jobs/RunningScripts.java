@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Runs the scripts of an agent. They outlive its node, so that new settings need not wait for them:
- * the next node resumes their jobs. Thread-safe.
+ * Runs an agent's scripts. Scripts survive a restart of the node, which then resumes their jobs, so
+ * a settings change need not wait for them. Thread-safe.
  */
 public final class RunningScripts {
   /** Time that scripts get to finish at shutdown before they are interrupted. */
@@ -47,8 +47,9 @@ public final class RunningScripts {
   /**
    * Starts a script, or attaches to it if the job resumes a script that this agent already started.
    *
-   * @param runsAsRoot whether {@code run} only waits for root's process
-   * @param run returns within the script's timeout, or once an interrupt has ended the script
+   * @param runsAsRoot whether the script runs in the root process, so that {@code run} only waits
+   *     for it
+   * @param run runs the script; must return within the script's timeout or after an interrupt
    */
   synchronized void start(
       Job.RunAction job,

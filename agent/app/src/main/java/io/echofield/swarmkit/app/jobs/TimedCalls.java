@@ -33,7 +33,7 @@ final class TimedCalls implements Executor {
    */
   private static final long IDLE_MILLIS_MAX = 1_000;
 
-  /** Time for an interrupted call to end the programs that it started. */
+  /** Grace period for an interrupted call to terminate its child processes. */
   private static final long TERMINATION_MILLIS_MAX = 2_500;
 
   private final ThreadPoolExecutor threads;

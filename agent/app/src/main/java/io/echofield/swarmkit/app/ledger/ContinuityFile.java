@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
  *
  * <p>If the inode number differs from the one in the file, or the file was changed after the time
  * in it, it was copied or restored; a move within the file system changes neither. A new owner or
- * new permissions look the same, which costs a new epoch and a notice. It cannot detect a disk
+ * new permissions look the same, which causes a new epoch and a notice. It cannot detect a disk
  * image restored on the same machine, a snapshot of btrfs or zfs, or anything on a file system that
  * {@link FileIdentity} does not trust. Peers and brokers reveal those. Not thread-safe.
  */

@@ -41,8 +41,7 @@ public final class LedgerCopies {
   public record Snapshot(Path file, long entries, long bytes) {}
 
   /**
-   * Writes the whole ledger to a file, which appears only once it is complete and replaces an older
-   * one.
+   * Writes the whole ledger to a file atomically, replacing any earlier snapshot.
    *
    * @param overwrite whether to replace a file that is not a snapshot
    * @throws AgentException also if the ledger is damaged

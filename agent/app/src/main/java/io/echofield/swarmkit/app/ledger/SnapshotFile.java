@@ -60,7 +60,7 @@ final class SnapshotFile {
   }
 
   /**
-   * Writes the file durably; it appears only once it is complete, and replaces an older one.
+   * Writes the snapshot atomically and durably, replacing any existing file.
    *
    * @return the number of entries written
    */
@@ -119,7 +119,7 @@ final class SnapshotFile {
   }
 
   /**
-   * Reads the file up to the first damage.
+   * Reads the snapshot, stopping at the first corrupt part.
    *
    * @param keys finds the frame key if the file is encrypted
    * @return one sentence for each error; empty if the file is intact

@@ -120,7 +120,7 @@ public final class BrokerHost implements AutoCloseable {
   }
 
   /**
-   * Starts the broker in the background, or continues with the one in the slot.
+   * Starts the broker in the background, or reuses the running broker held by the slot.
    *
    * @param clients the components of this agent that connect to the broker
    * @throws AgentException if this program has no broker, or its key cannot be used

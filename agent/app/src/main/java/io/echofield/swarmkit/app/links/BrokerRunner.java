@@ -68,7 +68,7 @@ final class BrokerRunner implements AutoCloseable {
     }
   }
 
-  /** Replaces the accounts, if they differ. */
+  /** Updates the broker's accounts if they have changed. */
   synchronized void updateAccess(BrokerAccess access) {
     if (!access.equals(settings.access())) {
       broker.admit(access);
@@ -88,7 +88,7 @@ final class BrokerRunner implements AutoCloseable {
         access);
   }
 
-  /** Completes when the broker listens, after however many attempts. */
+  /** Returns a future that completes once the broker is listening, regardless of retries. */
   CompletableFuture<BrokerEndpoints> listening() {
     return listening;
   }

@@ -40,8 +40,8 @@ final class ConfiguredLinks {
   }
 
   /**
-   * Returns whether a configured link leads to this broker: by its address, or by its key as long
-   * as that link works.
+   * Returns whether this broker is already covered by a configured link with the same address, or
+   * by a working link with the same key.
    *
    * @param host name of the broker's machine on the local network
    * @param pin empty if the broker has no key

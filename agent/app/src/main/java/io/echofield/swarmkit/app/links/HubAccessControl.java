@@ -49,7 +49,7 @@ public final class HubAccessControl implements HubAuthenticator {
   }
 
   /**
-   * Guards the hub of a node in this swarm.
+   * Creates the access control for a hub in the given swarm.
    *
    * @param swarmKey supplies the newest swarm key, or the account key in an open swarm
    * @param guestKeys the account keys of the open invitations

@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the node's HTTP hub: its address, its certificate, and whom it serves.
+ * Runs the node's HTTP hub: its address, its certificate, and its access control.
  *
  * <p>Its own thread reads the members every second, and checks every minute whether the machine has
  * new addresses.

@@ -38,7 +38,7 @@ public final class KnownAddresses {
 
   private final Path file;
 
-  // durable; guarded by this
+  // Persistent state, guarded by this.
   private long listNumber;
   private final Set<String> keptUrls = new TreeSet<>();
   private final Map<String, List<String>> pinsByMember = new TreeMap<>();
@@ -78,7 +78,8 @@ public final class KnownAddresses {
   }
 
   /**
-   * Keeps the addresses that work, and drops those of earlier lists once a listed one does.
+   * Remembers the connected addresses. Once a currently listed address works, drops those that are
+   * no longer listed.
    *
    * @param connected the addresses whose link is up; the list may have arrived over one of them
    * @param working the connected addresses that reach an operator
@@ -98,7 +99,7 @@ public final class KnownAddresses {
     return List.copyOf(keptUrls);
   }
 
-  /** Notes the keys that a member serves. */
+  /** Records the key pins of a member's servers. */
   synchronized void recordPins(Author member, List<String> pins) {
     if (!pins.isEmpty()) {
       pinsByMember.put(member.toString(), pins);
@@ -109,7 +110,10 @@ public final class KnownAddresses {
     return pinsByMember.getOrDefault(member.toString(), List.of());
   }
 
-  /** Returns the removed member that served a link's key, unless a member serves it now. */
+  /**
+   * Returns the removed member whose server key the link pins; empty if a current member uses that
+   * key.
+   */
   Optional<Member> removedOwner(StoredLink link, RosterState roster) {
     Predicate<Author> serves = member -> link.pin().filter(pinsOf(member)::contains).isPresent();
     return roster.members().stream().map(Member::author).anyMatch(serves)

@@ -384,8 +384,8 @@ public final class LinkModule extends AbstractModule {
   }
 
   /**
-   * Removes what a stopped node wrote into shared folders with its old key. With its new key, the
-   * node would treat these files as another node's and never replace them.
+   * Removes the files that a stopped node wrote to shared folders with its old key. With its new
+   * key, the node would treat these files as another node's and never replace them.
    */
   public static void forgetKey(Settings settings, Author oldKey) {
     for (LinkSetting link : settings.links()) {

@@ -95,7 +95,7 @@ public final class NearbyBrokers implements AutoCloseable {
   private volatile List<UnusedBroker> unusedBrokers = List.of();
 
   /**
-   * The node's own broker as others can reach it.
+   * The port and key pin with which peers connect to this node's broker.
    *
    * @param pin the pin of the broker's key; empty if it listens without TLS
    */
@@ -121,7 +121,7 @@ public final class NearbyBrokers implements AutoCloseable {
     this.selection = new BrokerSelection(LinkNames.all(settings));
   }
 
-  /** Starts in the background. */
+  /** Starts discovery in the background. */
   public void start() {
     // Delay the first poll, because small machines are busy while the node starts.
     ScheduledFuture<?> unused =
@@ -287,8 +287,8 @@ public final class NearbyBrokers implements AutoCloseable {
   }
 
   /**
-   * Returns the announced broker if a link is possible: not this node's own, nor one of another
-   * swarm.
+   * Converts an announcement to a link candidate; empty for this node's own broker and for those of
+   * other swarms.
    */
   private Optional<Candidate> candidate(DiscoveredBroker sighting) {
     List<HostPort> places = addresses(sighting);

@@ -19,8 +19,8 @@ public final class OwnAddresses {
   private OwnAddresses() {}
 
   /**
-   * Returns the addresses that other machines can use, the best first. Those of bridges for
-   * containers are included only if there are no others. None if the system does not report any.
+   * Returns the addresses that other machines can use, best first; may be empty. Container bridge
+   * addresses are included only as a last resort.
    */
   public static List<String> all() {
     return OwnNetworks.current().reachableAddresses().stream().map(OwnAddresses::literal).toList();
@@ -53,7 +53,7 @@ public final class OwnAddresses {
     }
   }
 
-  /** Returns a link to a server of this node for each of {@link #all}, with the server's key. */
+  /** Returns a link URL with the server's key pin for each address in {@link #all}. */
   static List<String> links(String scheme, int port, Bytes pin) {
     return all().stream()
         .map(each -> scheme + "://" + new HostPort(each, port).text() + "?pin=" + pin.base64Url())

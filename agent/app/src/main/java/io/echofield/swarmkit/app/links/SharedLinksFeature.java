@@ -158,7 +158,7 @@ public final class SharedLinksFeature implements Feature {
     return new StoredLink(url).pin().filter(ownPins()::contains).isPresent();
   }
 
-  /** Returns the pins of the keys that this node's broker and hub serve, its own first. */
+  /** Returns the key pins of this node's broker and hub, starting with the node's own key. */
   private synchronized List<String> ownPins() {
     if (ownPins.isEmpty() && (serves("mqtts") || serves("https"))) {
       ownPins =
@@ -247,7 +247,9 @@ public final class SharedLinksFeature implements Feature {
                 .anyMatch(one -> Contact.viewIfReachable(node, one).isPresent()));
   }
 
-  /** Returns the other members with this answer; those without any are waiting. */
+  /**
+   * Returns the other members whose answer has the given state. A missing answer counts as waiting.
+   */
   private static List<Author> members(
       SwarmNode node, Optional<StoredRecord<SharedAddresses>> given, State answer) {
     Map<Author, MemberAnswer> answers =

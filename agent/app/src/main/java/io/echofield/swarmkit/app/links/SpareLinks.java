@@ -70,8 +70,8 @@ final class SpareLinks {
   }
 
   /**
-   * Returns the addresses to dial: the listed ones and the kept ones, without those of removed
-   * members.
+   * Returns the addresses to connect to: those currently shared or retained from earlier lists,
+   * except those of removed members.
    */
   List<String> choose(List<String> listed) {
     return driver.query(node -> choose(node, listed)).join();
@@ -108,8 +108,8 @@ final class SpareLinks {
   }
 
   /**
-   * Stops each stored link to a removed member while it is down and not needed. It stays stored,
-   * because a new base may take over its address.
+   * Suspends links to removed members that are down and not needed. The links stay stored, because
+   * a new base may reuse the address.
    *
    * @param ownPins the pins of the keys that this node serves
    * @return whether any link leads to a removed member; if so, call again in a few seconds

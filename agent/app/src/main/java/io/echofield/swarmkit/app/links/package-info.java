@@ -1,5 +1,2 @@
-/**
- * The node's own broker and hub, the brokers that it finds, and what it publishes for other
- * programs.
- */
+/** The node's embedded broker and hub, broker discovery, and publishing to other programs. */
 package io.echofield.swarmkit.app.links;

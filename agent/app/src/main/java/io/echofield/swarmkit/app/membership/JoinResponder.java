@@ -132,7 +132,7 @@ public final class JoinResponder implements AutoCloseable {
         author, wish.session(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - first));
   }
 
-  /** Returns the name of the member with this key, unless it is the given one. */
+  /** Returns the name of the member with this key, if it differs from {@code name}. */
   private Optional<NodeId> otherName(Author author, String name) {
     return authority
         .member(author)
@@ -212,7 +212,7 @@ public final class JoinResponder implements AutoCloseable {
     try {
       invitations.recordJoin(invitation, author);
     } catch (KeyException e) {
-      // The machine is a member already, so it must get its answer.
+      // The machine has already been admitted, so reply despite the failure.
       LOG.warn("join node={} invitations=not-stored reason=\"{}\"", name, e.getMessage());
     }
     onJoined.run();

@@ -18,7 +18,7 @@ public final class LostKeys {
   private LostKeys() {}
 
   /**
-   * Refuses a data folder that was used with a key that it no longer has. Changes nothing.
+   * Rejects a previously used data folder whose keys are missing. Does not modify the folder.
    *
    * @param name the name under which the node will start; empty for a read-only command
    */

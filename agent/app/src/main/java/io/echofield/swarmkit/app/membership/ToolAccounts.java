@@ -54,7 +54,7 @@ public final class ToolAccounts {
    *
    * @throws IllegalArgumentException if the account is not allowed; the message is one line for the
    *     user
-   * @throws IOException if it cannot be stored
+   * @throws IOException if the account cannot be stored
    */
   public synchronized String add(String name, List<String> read, List<String> write)
       throws IOException {

@@ -77,7 +77,7 @@ final class NeighbourLinks {
         .orElseThrow();
   }
 
-  /** Carries out a step; returns what to announce, if the hub listens. */
+  /** Applies a step, and returns the announcement to broadcast if the hub is listening. */
   Optional<HubAnnouncement> apply(Neighbours.Step step, int brokerPort) throws AgentException {
     step.linksToClose().forEach(this::closeLink);
     for (Neighbours.Connection call : step.linksToOpen()) {
@@ -138,7 +138,7 @@ final class NeighbourLinks {
     return new RunningHub(hub, accessControl, key.pin());
   }
 
-  /** Returns the default port, or 0 for any free one if that is taken. */
+  /** Returns the default port, or 0 (any free port) if the default is in use. */
   private static int port() {
     try (ServerSocket trial = new ServerSocket(Broadcasts.PORT)) {
       return trial.getLocalPort();

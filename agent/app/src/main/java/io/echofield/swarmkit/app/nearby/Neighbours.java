@@ -22,8 +22,8 @@ import java.util.function.BiFunction;
  * Decides when a node opens its hub, which announced hubs it connects to, and whose health reports
  * it forwards (N-7 to N-12). All nodes prefer the same hubs, so they meet without an election.
  *
- * <p>Callers pass the time in monotonic milliseconds, and carry out the steps. Confined to the
- * driver thread.
+ * <p>The caller supplies the time in monotonic milliseconds and executes the returned steps.
+ * Confined to the driver thread.
  */
 public final class Neighbours {
   /** Interval between calls of {@link #poll}. */
@@ -69,7 +69,7 @@ public final class Neighbours {
   /** Maximum number of addresses per hub. Further ones are ignored. */
   private static final int ADDRESSES_MAX = 8;
 
-  /** Maximum number of members whose health reports are carried. Further ones are ignored. */
+  /** Maximum number of members whose health reports are relayed. Further ones are ignored. */
   static final int CARRIED_MEMBERS_MAX = 256;
 
   /** The source of a hub's announcement: the local interface's name and the hub's address. */

@@ -1,2 +1,5 @@
-/** Members on one network find each other while one of them is cut off. */
+/**
+ * Neighbour discovery: lets members on the same network connect directly while one of them is cut
+ * off.
+ */
 package io.echofield.swarmkit.app.nearby;

@@ -364,7 +364,7 @@ public final class AgentNode implements AutoCloseable {
     return broker;
   }
 
-  /** Stops the broker, which would otherwise keep its sessions and messages for the next node. */
+  /** Stops the broker, whose sessions and messages would otherwise survive the node's restart. */
   public void stopBroker() {
     brokerSlot.stop();
   }
@@ -412,7 +412,7 @@ public final class AgentNode implements AutoCloseable {
     close(false);
   }
 
-  /** Stops the node. Unless that is {@code planned}, its peers expect it back. */
+  /** Stops the node. Unless the stop is {@code planned}, peers expect the node to return. */
   public void close(boolean planned) {
     // Run these first: features may take seconds to stop, and no machine may join in the meantime.
     closers.forEach(Runnable::run);
@@ -429,7 +429,7 @@ public final class AgentNode implements AutoCloseable {
     broker.ifPresent(BrokerHost::close);
   }
 
-  /** Lets machines with an invitation of this node join. */
+  /** Starts accepting join requests for this node's invitations. */
   private void answerJoins(EnrolmentDispatcher dispatcher) {
     if (closedSwarm().isPresent()) {
       JoinResponder responder =

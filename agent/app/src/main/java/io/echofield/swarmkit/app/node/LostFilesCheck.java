@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Reports deleted files that the next start needs. The node keeps working from memory and open
- * files, so nothing else would show the loss in time. There is no reading while nothing is lost.
+ * files, so nothing else would show the loss in time. Produces no reading if all files exist.
  */
 final class LostFilesCheck implements HealthCheck {
   private final NodeStore store;

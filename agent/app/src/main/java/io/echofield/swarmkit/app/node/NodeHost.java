@@ -41,7 +41,7 @@ public interface NodeHost {
   /** Runs steps while API calls are blocked, so that no call changes a task in between. */
   <T> T withoutCalls(Change<T> steps) throws AgentException;
 
-  /** The node's name: in a closed swarm the one by which its members know it. */
+  /** Returns the node's name; in a closed swarm, its member name. */
   NodeId name();
 
   /** Returns the current node. */
@@ -59,7 +59,7 @@ public interface NodeHost {
   /** Returns the loaded settings with their origins; empty if an embedding program built them. */
   Optional<SettingsResult.Loaded> loaded();
 
-  /** Whether this user runs other agents too, so that a command must name the one it means. */
+  /** Whether this user runs several agents, so that commands must select one. */
   boolean isOneOfSeveral();
 
   boolean isClosed();

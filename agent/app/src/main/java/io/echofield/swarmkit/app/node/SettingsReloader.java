@@ -53,7 +53,7 @@ final class SettingsReloader {
   }
 
   /**
-   * Creates the new parts and swaps them in.
+   * Rebuilds the reloadable components from new settings and swaps them in.
    *
    * @return false if nothing was changed, because an action runs
    * @throws RuntimeException if the components cannot be created; the node is then unchanged

@@ -304,7 +304,7 @@ public final class Plugins {
     errorByJar.put(jar, reason(cause));
   }
 
-  /** Returns one short line about a failure, also about one that Guice reports. */
+  /** Returns a one-line description of a failure, unwrapping Guice errors. */
   public static String reason(Throwable thrown) {
     String text;
     if (thrown instanceof CreationException guice) {

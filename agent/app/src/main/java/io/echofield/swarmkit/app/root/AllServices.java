@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Applies {@code repairs=*}, in the process that is about to restart a service. */
+/**
+ * Checks whether {@code repairs=*} covers a service. Runs in the process that is about to restart
+ * the service.
+ */
 final class AllServices {
   static final String SERVICE = "service";
 
@@ -55,7 +58,7 @@ final class AllServices {
    * Checks a restart that depends on {@code repairs=*}, and refuses it if the wildcard does not
    * currently cover the service.
    *
-   * @return the action whose rate limits apply: an alias of a service has none of its own
+   * @return the action whose rate limits apply; aliases of a service share its limits
    */
   Action check(Action action, Map<String, String> parameters, boolean order, long deadlineNanos)
       throws RemedyException {

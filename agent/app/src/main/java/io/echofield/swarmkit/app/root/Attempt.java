@@ -20,7 +20,7 @@ record Attempt(TaskId task, int gen, int term) {
     return task + " " + gen + " " + term;
   }
 
-  /** Reads a {@link #text}; empty for anything else. */
+  /** Parses the format written by {@link #text}; returns empty if the text is malformed. */
   static Optional<Attempt> read(String text) {
     Matcher words = TEXT.matcher(text);
     if (!words.matches()) {

@@ -60,16 +60,19 @@ public final class MachineBusy implements SafetyGate.Machine {
   private volatile long rebootNanos = System.nanoTime() - REBOOT_NANOS_MAX;
 
   /**
-   * Watches one machine.
+   * Creates a detector for the machine with this file system root.
    *
    * @param root the root directory of the machine's file system
-   * @param holdFiles files with which the owner holds actions back
+   * @param holdFiles files that the owner can create to suspend actions
    */
   public MachineBusy(Path root, List<Path> holdFiles) {
     this(root, holdFiles, Uptime::sinceStartMillis, ThisUser.name().equals(RootSetup.CALLER));
   }
 
-  /** {@code isService}: whether root's process runs the actions of this node that need root. */
+  /**
+   * Creates a detector. {@code isService} is true if the root process runs this node's privileged
+   * actions.
+   */
   MachineBusy(
       Path root, List<Path> holdFiles, Supplier<OptionalLong> uptimeMillis, boolean isService) {
     this.isService = isService;

@@ -60,7 +60,10 @@ public final class RootActions {
     return needsRoot(action) && !ThisUser.isRoot();
   }
 
-  /** Returns why this process cannot run an action, with what to do; empty if it can. */
+  /**
+   * Returns why this process cannot run an action and how to fix that; empty if the action is
+   * available.
+   */
   public static Optional<String> unavailableReason(Action action) {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PROBE_SECONDS_MAX);
     if (!isDelegated(action)) {
@@ -165,7 +168,7 @@ public final class RootActions {
         action.name(), job.order(), job.parallel(), values, Optional.of(Attempt.of(job)));
   }
 
-  /** Checks that root's process answers. */
+  /** Checks that the root process responds. */
   public static void probe(long deadlineNanos) throws RemedyException {
     String unused = RootCall.sendControlRequest(RootProcess.PROBE, deadlineNanos);
   }

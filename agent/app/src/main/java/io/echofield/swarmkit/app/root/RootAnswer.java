@@ -13,7 +13,7 @@ record RootAnswer(Outcome outcome, String text) {
   enum Outcome {
     DONE,
     FAILED,
-    /** Nothing was tried, so a rule does not continue with its next step. */
+    /** The action was not attempted, so a rule does not escalate to its next step. */
     UNTRIED
   }
 

@@ -48,7 +48,7 @@ final class RootCall {
   }
 
   /**
-   * Lets root run an action.
+   * Asks the root process to run an action.
    *
    * @return the answer's last line; empty if there is none
    */

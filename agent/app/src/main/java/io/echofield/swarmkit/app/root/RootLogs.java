@@ -66,8 +66,8 @@ public final class RootLogs implements LogSource {
   }
 
   /**
-   * Whether a request asks for logs. Unlike a request for an action of the same name, it has no
-   * attempt.
+   * Whether this is a log request. Unlike a request for an action of the same name, a log request
+   * has no attempt ID.
    */
   static boolean isLogRequest(RootRequest request) {
     return request.action().equals(TransferKind.LOGS.action())

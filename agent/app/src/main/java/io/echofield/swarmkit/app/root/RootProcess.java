@@ -59,7 +59,7 @@ import java.util.concurrent.TimeUnit;
  * nothing that the agent can write.
  */
 public final class RootProcess {
-  /** The request that only asks whether this process can work. */
+  /** The probe request, which only checks that this process is operational. */
   static final String PROBE = "can you work\n";
 
   /**
@@ -73,7 +73,7 @@ public final class RootProcess {
 
   private final PrintStream log;
 
-  /** The whole output of a script, or the report before a restart. */
+  /** A script's full output, or the service's state captured before a restart. */
   private String output = "";
 
   /**
@@ -248,7 +248,9 @@ public final class RootProcess {
             action -> action.name().equals(name) && OwnServices.isAcceptedRepair(action, settings));
   }
 
-  /** Finds the action. For an order, that checks who can change the scripts. */
+  /**
+   * Looks up the requested action. For an order, this also checks the scripts' write permissions.
+   */
   private static Action action(RootRequest request, Settings settings) throws RemedyException {
     ActionName name = request.action();
     if (!request.order()) {
@@ -265,7 +267,10 @@ public final class RootProcess {
         .orElseThrow(() -> refusal(orders.errorByScript().getOrDefault(name.text(), missing)));
   }
 
-  /** Runs one script in each lane, so that scripts leave connections for repairs. */
+  /**
+   * Runs a script under a lock. Each lane runs one script at a time, so that connections remain
+   * free for repairs.
+   */
   private String runScript(
       RootRequest request, Action action, Precautions precautions, long deadlineNanos)
       throws IOException, RemedyException {

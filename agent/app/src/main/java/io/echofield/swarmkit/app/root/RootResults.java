@@ -33,9 +33,9 @@ import java.util.stream.Stream;
  * Stores the results of the root process for the next agent, because an action may restart the
  * agent that asked for it.
  *
- * <p>An agent runs one job in each lane at a time, so there is one file for the latest of each. Its
- * first line names the {@link Attempt} and the action, its second is the {@link RootAnswer}. The
- * root process locks the file while it works, and never reads it.
+ * <p>An agent runs one job in each lane at a time, so each lane has one file for its latest job.
+ * Its first line names the {@link Attempt} and the action, its second is the {@link RootAnswer}.
+ * The root process locks the file while it works, and never reads it.
  */
 public final class RootResults {
   /** The result folders. The second is the fallback while the disk is full. */
@@ -141,7 +141,10 @@ public final class RootResults {
         .findFirst();
   }
 
-  /** Returns the whole output of a script, or the report before a restart, if root has one. */
+  /**
+   * Returns the output stored by the root process, if any: a script's full output, or a service's
+   * state before a restart.
+   */
   public Optional<String> output(Job.RunAction job) {
     UpgradeGuard guard = new UpgradeGuard(root);
     return guard.ownsJob(Attempt.of(job).text())
@@ -203,7 +206,7 @@ public final class RootResults {
    * Waits until the root process has finished one of the {@link #latestJobs} attempts.
    *
    * @return the result text of the successful action
-   * @throws RemedyException if it failed, or has no result
+   * @throws RemedyException if the job failed or has no result
    */
   public String await(Job.RunAction job) throws RemedyException {
     return orGuardResult(root, job, () -> awaitProcess(job));
@@ -242,14 +245,14 @@ public final class RootResults {
     return FOLDERS.stream().map(folder -> root.resolve(folder).resolve(name)).toList();
   }
 
-  /** Waits for the answer of root's process. */
+  /** Waits for the root process to respond. */
   interface Answer {
     String await() throws RemedyException;
   }
 
   /**
-   * Returns the text of a job that is done. If the upgrade guard has taken it over, the guard
-   * decides, however root's process has ended.
+   * Returns the result text of a successful job. If the upgrade guard has taken over the job, the
+   * guard's result overrides that of the root process.
    */
   static String orGuardResult(Path root, Job.RunAction job, Answer ofProcess)
       throws RemedyException {

@@ -46,7 +46,7 @@ public final class RootUsageCounter {
   /**
    * Records a use on disk before the action starts, so that reboots are counted too.
    *
-   * @return the limit that forbids the use, which is then not counted
+   * @return the exceeded rate limit, if any; a refused run is not counted
    */
   Optional<Allowance> add(ActionName action, List<Allowance> limits) throws IOException {
     PrivateText.ensureFolder(folder);
@@ -79,8 +79,8 @@ public final class RootUsageCounter {
   }
 
   /**
-   * Returns the limit that will forbid a use after a delay. Any user may call it. Empty if the
-   * counts cannot be read.
+   * Returns the rate limit that would block the action after the given delay. Needs no privileges.
+   * Empty if the counts cannot be read.
    */
   public Optional<Allowance> limitReachedAfter(
       long delayMillis, ActionName action, List<Allowance> limits) {

@@ -68,7 +68,7 @@ public final class ConfigTemplate {
    *
    * @throws FileAlreadyExistsException if the file exists, in which case it is left unchanged; the
    *     message is meant for the user
-   * @throws IOException if it cannot be written
+   * @throws IOException if the file cannot be written
    */
   public static void write(Path file, String text) throws IOException {
     try {

@@ -109,7 +109,7 @@ public record Consent(SortedSet<String> grants) {
     }
   }
 
-  /** Returns what a node with these settings accepts, from whichever file. */
+  /** Returns the consent granted by these settings, regardless of their source file. */
   public static Consent of(Settings settings) {
     RemediationSetting own = settings.remediation();
     return of(

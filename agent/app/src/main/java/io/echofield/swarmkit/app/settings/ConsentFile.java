@@ -76,7 +76,7 @@ public record ConsentFile(Path path, boolean rootOwned) {
     }
   }
 
-  /** Returns the file of the installed service. */
+  /** Returns the consent file of the installed service. */
   public static ConsentFile ofService() {
     return new ConsentFile(Path.of(Orders.FOLDER).resolveSibling(NAME), true);
   }
@@ -86,7 +86,7 @@ public record ConsentFile(Path path, boolean rootOwned) {
     return new ConsentFile(dataDir.resolve(NAME), false);
   }
 
-  /** Returns the file of the node with this configuration file and data folder. */
+  /** Returns the consent file of the node with this configuration file and data folder. */
   static ConsentFile of(Optional<Path> config, Path dataDir) {
     Path service = Path.of(Orders.FOLDER).resolveSibling("service.yaml");
     return config.map(Path::normalize).equals(Optional.of(service))

@@ -10,7 +10,7 @@ import io.echofield.swarmkit.setting.Wording;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads which proxy this node uses, and for which hosts it needs none. */
+/** Reads the proxy settings, including the hosts that bypass the proxy. */
 final class ProxyReader {
   private static final Pattern SEPARATOR = Pattern.compile("[\\s,]+");
 

@@ -23,7 +23,7 @@ public final class ToleratedErrors {
 
   private ToleratedErrors() {}
 
-  /** Returns settings that carry the errors of their file. */
+  /** Returns the settings with the tolerated errors of their configuration file attached. */
   public static Settings addTo(Settings settings, List<Fault> errors, Optional<Path> file) {
     List<Path> faulty = errors.isEmpty() ? List.of() : file.stream().toList();
     return settings.with(settings.features().with(ERRORS, errors).with(FILE, faulty));
@@ -57,7 +57,7 @@ public final class ToleratedErrors {
             ProblemCode.DATA_UNPROTECTED.reason().with("folder", settings.dataDir().toString()));
       }
     } catch (IOException e) {
-      // The store reports a folder that cannot be read.
+      // Ignored here: the store reports an unreadable folder itself.
     }
     return problems;
   }

@@ -3,7 +3,9 @@ package io.echofield.swarmkit.app.membership.answers;
 import io.echofield.swarmkit.api.JsonRecords.Inlined;
 import java.util.Optional;
 
-/** The result of starting the node's own broker. Both fields are empty if it has none. */
+/**
+ * The result of starting the node's own broker. Both fields are empty if the node has no broker.
+ */
 public record BrokerStart(Optional<Endpoint> broker, Optional<String> brokerProblem)
     implements Inlined {
   public static final BrokerStart NONE = new BrokerStart(Optional.empty(), Optional.empty());

@@ -6,7 +6,7 @@ import java.util.Optional;
  * A closed swarm that a node leaves.
  *
  * @param at the names of the members that can remove the node
- * @param command what to type on one of them
+ * @param command the command that removes the node, to be run on one of those members
  * @param dissolved whether the node was its last member
  */
 public record FormerSwarm(

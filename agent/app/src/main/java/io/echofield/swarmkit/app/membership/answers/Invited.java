@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The answer of {@code swarm.invite} and {@code swarm.replace}.
  *
- * @param reach the addresses in the code
+ * @param reach the addresses contained in the invitation code
  * @param broker whether this node has a broker for other machines
  */
 public record Invited(

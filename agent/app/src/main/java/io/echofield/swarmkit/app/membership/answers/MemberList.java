@@ -13,7 +13,7 @@ public record MemberList(
    * One member.
    *
    * @param formerName the name of an earlier member with the same key
-   * @param heardMs milliseconds since its last message
+   * @param heardMs milliseconds since the member's last message
    */
   public record MemberRow(
       String node,

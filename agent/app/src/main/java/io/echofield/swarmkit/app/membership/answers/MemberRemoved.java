@@ -15,6 +15,8 @@ public record MemberRemoved(
     boolean authority,
     boolean stolen,
     List<PendingOrder> orders) {
-  /** A task that the member left waiting for another node, and whether it will still run. */
+  /**
+   * A pending task that the removed member added for another node, and whether it will still run.
+   */
   public record PendingOrder(String id, String action, String node, boolean runs) {}
 }

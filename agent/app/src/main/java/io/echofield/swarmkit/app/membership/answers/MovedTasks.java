@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * What happened to a node's tasks when it entered another swarm.
  *
- * @param archive the data folder with its earlier tasks, if it had any
- * @param tasksKept the number of open tasks that moved with it
+ * @param archive the archived data folder with the node's earlier tasks, if any
+ * @param tasksKept the number of open tasks carried over to the new swarm
  */
 public record MovedTasks(Optional<String> archive, int tasksKept) implements Inlined {}

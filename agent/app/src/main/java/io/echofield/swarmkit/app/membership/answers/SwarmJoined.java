@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param swarm the topic root
  * @param wasCopy whether the machine was a copy of a member, and now has its own key
- * @param moved empty if it was a member already
+ * @param moved the result of moving the node's tasks; empty if the node was already a member
  * @param accepts what the machine accepts from operators
  */
 public record SwarmJoined(
@@ -28,7 +28,8 @@ public record SwarmJoined(
   public record TriedLink(String link, boolean reached, Optional<String> reason) {}
 
   /**
-   * The answer of {@code join} with a membership file. Its fields were released in another order.
+   * The answer of {@code join} with a membership file. The field order differs from the enclosing
+   * record's, for compatibility.
    */
   public record ByFile(
       String title,

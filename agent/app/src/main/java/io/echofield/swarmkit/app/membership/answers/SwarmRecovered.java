@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The answer of {@code swarm.recover}.
  *
- * @param moved present on a new machine
+ * @param moved the result of moving the node's tasks; present only when recovering on a new machine
  * @param olderFile whether an earlier release wrote the recovery file
  */
 public record SwarmRecovered(
@@ -20,7 +20,7 @@ public record SwarmRecovered(
     Optional<Reconnection> reconnection,
     BrokerStart brokerStart) {
   /**
-   * Where the members of the lost machine reconnect, or why they cannot.
+   * The addresses at which members reconnect after a recovery, or the reason why they cannot.
    *
    * @param keepsOwnKey whether the broker also has a key that the file lacks
    * @param admitsUnknown whether the broker admits any machine until the first member is back
@@ -35,13 +35,13 @@ public record SwarmRecovered(
   /**
    * The members that may be unable to reconnect.
    *
-   * @param port the port that they dial
+   * @param port the port that the members connect to
    * @param listener the address on which this broker listens
    */
   public record LockedOut(
       Cause cause, List<String> nodes, Optional<Integer> port, Optional<String> listener) {}
 
-  /** What differs from the lost broker. The names are released JSON. */
+  /** How this broker differs from the lost one. The names are part of the JSON API. */
   public enum Cause {
     PORT,
     BIND,

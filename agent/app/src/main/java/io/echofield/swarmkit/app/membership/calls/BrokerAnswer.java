@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Describes the node's own broker for answers. */
+/** Describes the embedded broker in API responses. */
 final class BrokerAnswer {
   private static final long START_TIMEOUT_MILLIS = 30_000;
 

@@ -71,10 +71,13 @@ final class JoinClient {
 
   private static final long STOP_GRACE_MILLIS = 500;
 
-  /** Longest wait after the answer for links that are still connecting. */
+  /** Maximum wait for links that are still connecting, once the reply has arrived. */
   private static final long SETTLE_MILLIS_MAX = 3_000;
 
-  /** Longest wait after the answer for the same answer on a preferred link, which may be slow. */
+  /**
+   * Maximum wait for the reply on a preferred link, which may be slow, after it has arrived on
+   * another link.
+   */
   private static final long PREFERRED_LINK_WAIT_MILLIS = 8_000;
 
   private static final long SETTLE_POLL_MILLIS = 50;
@@ -137,7 +140,7 @@ final class JoinClient {
     return links.stream().map(Link::status).toList();
   }
 
-  /** Returns the name that a machine uses before it has one in the swarm. */
+  /** Returns the temporary name that a machine uses while joining. */
   static NodeId guestName(Invitation invitation, Signer signer) {
     String keyPrefix = signer.author().toString().substring(0, 8);
     return new NodeId(GUEST_PREFIX + invitation.id().hex().substring(0, 8) + "-" + keyPrefix);

@@ -36,7 +36,7 @@ record LinkRetention(
     Map<String, LinkStatus> statusByAddress,
     Set<String> inviterAddresses) {
 
-  /** Returns whether the states of all links that matter are known. */
+  /** Returns whether the states of all relevant links are known. */
   boolean isSettled() {
     return explicitLinks.stream().noneMatch(this::isConnecting)
         && (!wasMember

@@ -96,7 +96,8 @@ public final class MembershipFile {
                             n.roster().read(n.ledger().reader(), 1, Integer.MAX_VALUE).stream(),
                             n.ledger().floors().newestHead().stream())
                         .toList())
-        // The machine is a member already, so it must get its key.
+        // The machine has already been admitted, so it must get its key even if the roster cannot
+        // be read.
         .handle(
             (all, failure) ->
                 failure == null && MembershipText.canInclude(all) ? all : List.<Entry>of())
@@ -146,7 +147,7 @@ public final class MembershipFile {
   }
 
   /**
-   * Makes this machine the node that a membership text describes.
+   * Joins the swarm with the node identity from a membership file.
    *
    * @param links the links to store, as given with {@code --link}
    * @param leave whether the machine may leave its current closed swarm

@@ -96,7 +96,7 @@ final class OpenTasks {
     return Settings.NODE_LABEL + "=" + name;
   }
 
-  /** Returns whether a task may move. An exclusive one that may have started must stay. */
+  /** Returns whether a task may be moved. Exclusive tasks that may have started are never moved. */
   private static boolean canMove(TaskView task) {
     boolean started = task.attempts() > 0 || task.holder().isPresent();
     return task.accepted() && !task.isSettled() && !(task.body().exclusive() && started);
@@ -133,7 +133,7 @@ final class OpenTasks {
    *
    * @param node the tasks' new target in the same swarm; empty if they move to another swarm and
    *     keep their target
-   * @return the new IDs by the old ones, up to the first task that the store refuses
+   * @return a map from old to new task IDs, up to the first task that the store refuses
    */
   static Map<TaskId, TaskId> add(NodeDriver driver, List<TaskView> tasks, Optional<NodeId> node) {
     return add(driver, tasks, node, UnaryOperator.identity());

@@ -122,8 +122,8 @@ public final class SwarmCreation {
   }
 
   /**
-   * Returns the topic root of the new swarm. A configured one stays, since the configuration
-   * overrides stored settings.
+   * Returns the topic root of the new swarm. A configured topic root is kept, since the
+   * configuration overrides stored settings.
    */
   private static String topicRoot(Arguments arguments, String current) {
     String wanted = arguments.optionalText("topic_root").orElse(current);

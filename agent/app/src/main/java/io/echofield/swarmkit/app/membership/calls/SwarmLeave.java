@@ -54,7 +54,7 @@ public final class SwarmLeave {
         name, left, Optional.of(SwarmMove.moveNode(agent, before, newSettings::write)));
   }
 
-  /** Returns whether the node belongs or belonged to another closed swarm than this one. */
+  /** Returns whether the node belongs or belonged to a closed swarm other than {@code next}. */
   static boolean isInOtherSwarm(AgentNode node, SwarmId next) {
     return node.closedSwarm().isPresent() && !node.identity().swarm().swarmId().equals(next);
   }

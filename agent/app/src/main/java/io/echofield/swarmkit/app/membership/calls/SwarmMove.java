@@ -119,7 +119,7 @@ public final class SwarmMove {
     Author newKey = agent.node().identity().signer().author();
     if (!newKey.equals(oldKey)
         && before.identity().swarm().swarmId().equals(agent.node().identity().swarm().swarmId())) {
-      // The tasks stay with the member of which this machine was a copy.
+      // This machine was a clone, so the tasks stay with the original member.
       return new MovedTasks(earlierTasks, 0);
     }
     int kept = OpenTasks.addAfterMove(agent.node().driver(), tasks, oldKey, newKey).size();

@@ -15,9 +15,9 @@ import javax.crypto.Cipher;
 /**
  * A secret with which machines can become members, until it is used up or expires.
  *
- * <p>Both sides derive the following from it, by HMAC-SHA256 with a purpose: the ID that names it
- * in messages, the keys of request and answer (AES-256-GCM), and the password for the inviting
- * node's broker. Without the secret nobody can read or forge an answer, or join.
+ * <p>Both sides derive the following from the secret, by HMAC-SHA256 with a purpose: the ID that
+ * names it in messages, the keys of request and answer (AES-256-GCM), and the password for the
+ * inviting node's broker. Without the secret nobody can read or forge an answer, or join.
  *
  * @param secret {@value #SECRET_BYTES} random bytes
  * @param node the name that the new member must have; empty: any free name

@@ -39,7 +39,7 @@ public final class Invitations {
   /** Maximum number of used, expired or withdrawn invitations that are kept. */
   static final int ENDED_MAX = 100;
 
-  /** How long a machine that joined can still fetch its answer. */
+  /** How long a machine can still fetch the join response after being admitted. */
   private static final long ANSWER_GRACE_MILLIS = 120_000;
 
   private static final String HEADER = "echofield-invitations: 1";
@@ -67,7 +67,7 @@ public final class Invitations {
   public Invitations(Path keysFolder) throws KeyException {
     this.file = keysFolder.resolve(FILE_NAME);
     this.invitations = read(file);
-    // The process may have ended before a machine had its answer.
+    // The previous process may have exited before a joining machine received its response.
     long nowMillis = System.currentTimeMillis();
     for (Invitation each : invitations) {
       if (!each.joinedNodes().isEmpty() && nowMillis < each.expiresWallMillis()) {
@@ -77,10 +77,10 @@ public final class Invitations {
   }
 
   /**
-   * Creates an invitation, durably. An open one for the same name is withdrawn: it was probably
-   * lost.
+   * Creates an invitation, durably. An open invitation for the same name is withdrawn: it was
+   * probably lost.
    *
-   * @throws KeyException if it cannot be stored, or too many are open
+   * @throws KeyException if the invitation cannot be stored, or too many invitations are open
    */
   public synchronized Invitation create(Optional<NodeId> node, int uses, long nowMillis)
       throws KeyException {
@@ -145,7 +145,7 @@ public final class Invitations {
   /**
    * Checks that there is room for another invitation.
    *
-   * @throws KeyException if too many are open
+   * @throws KeyException if too many invitations are open
    */
   public synchronized void requireCapacity(long nowMillis) throws KeyException {
     if (listOpen(nowMillis).size() >= OPEN_MAX) {

@@ -49,7 +49,10 @@ public final class NodeKeyFile {
     return SignerFile.read(keysFolder.resolve(PENDING_NAME), KIND);
   }
 
-  /** Creates a key for a join, durably: the swarm may admit it although no answer arrives. */
+  /**
+   * Creates and durably stores a key for a join, since the swarm may admit the key even if the
+   * response is lost.
+   */
   public static Ed25519Signer createPending(Path keysFolder, RandomGenerator random)
       throws KeyException {
     Ed25519Signer generated = Ed25519Signer.generate(random);

@@ -144,7 +144,7 @@ public final class RosterComposer {
     }
     for (RosterItem.Revoke revoke : change.removed()) {
       members.remove(revoke.author());
-      // A lost member is revoked again when a further log of it appears.
+      // A lost member is revoked again if another of its logs is discovered.
       if (base.members().stream().noneMatch(member -> member.author().equals(revoke.author()))
           && revoke.heads().stream().noneMatch(RemovalCut::isOpenEnded)) {
         throw new KeyException(revoke.author() + " is not a member of the swarm");

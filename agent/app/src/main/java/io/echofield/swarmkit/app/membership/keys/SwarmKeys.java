@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * #OVERLAP_MILLIS} ms and reads both, so that the roster reaches members that have only the old
  * key. Then it uses only the new one. In an open swarm the key never changes.
  *
- * <p>The node encrypts as soon as it knows that the swarm does, without an overlap, and never
- * stops.
+ * <p>The node starts encrypting as soon as it learns that the swarm uses encryption. There is no
+ * transition period, and encryption is never disabled.
  *
  * <p>{@link #get}, {@link #currentSwarmKey}, {@link #keyVersion} and {@link #onChange} are
  * thread-safe; the rest is confined to the driver thread.
@@ -173,8 +173,8 @@ public final class SwarmKeys implements FrameKeySource {
   }
 
   /**
-   * Ends the overlap for a node that learned the key late: by then only removed members still need
-   * the old one.
+   * Ends the key transition period early. Used when the node learns the new key late, by which time
+   * only removed members need the old key.
    */
   public void endOverlap() {
     switchDueMono = Long.MIN_VALUE;

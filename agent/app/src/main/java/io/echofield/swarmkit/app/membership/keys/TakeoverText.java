@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * The part of a recovery file that lets a new machine take over. Its lines are comments, because
- * earlier releases refuse unknown ones.
+ * earlier releases refuse unknown fields.
  *
  * @param roster the roster's first versions, up to about {@value #ROSTER_ENTRIES} entries
  * @param links the links to brokers that need no separate account

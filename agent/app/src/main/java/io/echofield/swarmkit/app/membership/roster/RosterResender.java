@@ -58,7 +58,8 @@ public final class RosterResender {
   static final long ANSWER_JITTER_MILLIS = 1_000;
 
   /**
-   * Interval between two answers on one link, shorter than that between two requests of a member.
+   * Minimum interval between answers on one link. Shorter than the interval between a member's
+   * requests.
    */
   static final long ANSWER_INTERVAL_MILLIS = 8_000;
 
@@ -162,7 +163,7 @@ public final class RosterResender {
     lastRequestMono = nowMono;
   }
 
-  /** Handles a message and sends what is due; returns when to call again. */
+  /** Handles a received message, sends any due messages, and returns the time of the next call. */
   long process(RosterPort port, SwarmNode node, Now now) {
     long mono = now.monoMillis();
     boolean revoked = node.roster().revoked().containsKey(node.self());
@@ -300,8 +301,8 @@ public final class RosterResender {
   }
 
   /**
-   * Proves that this node is a member, because peers answer only members that they know. They do
-   * not know one that another authority admitted, or that has taken over with the recovery file.
+   * Sends proof of this node's membership, because peers only answer known members. Peers may not
+   * know a member that was admitted by another authority or took over with the recovery file.
    */
   private static void sendMembershipProof(RosterPort port, SwarmNode node) {
     List<Bytes> own =
@@ -327,8 +328,8 @@ public final class RosterResender {
   }
 
   /**
-   * Returns the entries for a member whose roster is at this version. Those of that version come
-   * last: the member lacks some only if two authorities wrote it.
+   * Returns the roster entries that a member at the given version may lack. Entries of that same
+   * version come last, since they are only missing if two authorities wrote it.
    */
   private static List<Entry> missingEntries(SwarmNode node, int version) {
     LedgerReader reader = node.ledger().reader();

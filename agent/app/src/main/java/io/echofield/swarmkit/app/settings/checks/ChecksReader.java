@@ -46,7 +46,7 @@ public final class ChecksReader {
   /**
    * Reads all checks.
    *
-   * @param paths reads a path
+   * @param paths the parser for path values
    */
   public static void read(Section checks, Layer layer, Function<String, Decoded<Path>> paths) {
     HostThresholds defaults = HostThresholds.DEFAULT;

@@ -45,7 +45,7 @@ final class NamedChecksReader {
     this.forms = forms;
   }
 
-  /** Reads all checks of one kind, which is the name of the section. */
+  /** Reads all checks of one kind from the section named after that kind. */
   void read(SubjectForms.Kind kind, Section section, Set<String> otherKeys) {
     for (Yaml.Entry entry : section.entries()) {
       if (!otherKeys.contains(entry.key()) && entry.value() instanceof Yaml.Nothing) {

@@ -29,8 +29,8 @@ final class SubjectForms {
   /**
    * Creates a reader.
    *
-   * @param paths reads a path
-   * @param diskFree the limit of free space for disks that have none of their own
+   * @param paths the parser for path values
+   * @param diskFree the default free-space limit for disks
    */
   SubjectForms(Function<String, Decoded<Path>> paths, Limit diskFree) {
     this.paths =

@@ -5,7 +5,10 @@ import java.util.Optional;
 
 /** A term of a rule that has the form {@code NAME up} or {@code NAME down}. */
 record CheckTerm(String check, boolean isUp) {
-  /** Returns empty for any other comparison. */
+  /**
+   * Converts a term of the form {@code NAME up} or {@code NAME down}; returns empty for other
+   * terms.
+   */
   static Optional<CheckTerm> of(Term term) {
     if (!term.reading().endsWith(Term.UP)) {
       return Optional.empty();

@@ -40,13 +40,13 @@ public final class CleaningDryRun {
   private final long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
   private final Map<ActionName, Optional<Preview>> previewByAction = new TreeMap<>();
 
-  /** Reads nothing yet; the timeout starts now. */
+  /** Creates a dry run and starts its timeout, without reading any files. */
   public CleaningDryRun(Settings settings) {
     this.settings = settings;
   }
 
   /**
-   * What an action would do.
+   * The result of an action's dry run.
    *
    * @param isRefused whether the handler refuses to clean, or fails
    * @param text a whole sentence, or the reason without a full stop

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds client certificates and keys that no node can load. An agent starts with them all the same,
- * because its other links work and it reads the files again for each connection.
+ * Finds client certificates and keys that no node can load. The agent still starts, because its
+ * other links work and it reads the files again for each connection.
  */
 public final class ClientKeyFaults {
   private ClientKeyFaults() {}

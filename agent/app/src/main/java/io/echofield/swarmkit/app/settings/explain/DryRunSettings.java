@@ -34,7 +34,7 @@ public final class DryRunSettings implements DryRuns {
         : Optional.empty();
   }
 
-  /** Returns the problems of rules that act but need a confirmation for one of their actions. */
+  /** Returns the problems of active rules with an action that still needs confirmation. */
   public static List<Reason> problems(Settings settings) {
     DryRunSettings dryRuns = new DryRunSettings(settings);
     List<Reason> problems = new ArrayList<>();

@@ -12,12 +12,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The readings that checks give, and the values that they have on a healthy machine. */
+/** The readings produced by checks, with their expected values on a healthy machine. */
 final class HealthyReadings {
   /**
-   * The range of a reading's values on a healthy machine, in whole units. The values are chosen so
-   * that a rule about an unusual value, such as too little use of memory, does not hold for all of
-   * them.
+   * The range of a reading's values on a healthy machine, in whole units. The range is wide enough
+   * that an unusual condition, such as low memory usage, does not hold across all of it.
    */
   private record Range(long low, long high) {
     boolean alwaysSatisfies(Term term) {
@@ -98,7 +97,7 @@ final class HealthyReadings {
 
   private final SortedMap<String, Range> rangeByReading = new TreeMap<>(BUILT_IN_RANGES);
 
-  /** The readings of a machine with these checks. */
+  /** Creates the expected readings for a machine with these checks. */
   HealthyReadings(List<NamedCheck> checks) {
     for (NamedCheck check : checks) {
       COMMON_RANGE_BY_SUFFIX.forEach(

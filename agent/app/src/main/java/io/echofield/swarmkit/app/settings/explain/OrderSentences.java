@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 public final class OrderSentences {
   private OrderSentences() {}
 
-  /** Returns one sentence; none if there are no orders. */
+  /** Returns a sentence that lists the accepted orders; empty if there are none. */
   public static List<String> of(Settings settings) {
     List<Action> orders = OrderRegistry.read(settings).actions();
     String all = orders.stream().map(OrderSentences::text).collect(Collectors.joining("; "));

@@ -36,8 +36,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds what would stop an agent, a link, a check or a repair on this machine although the settings
- * are correct: the configuration may have been written for another machine.
+ * Finds local conditions that would stop an agent, a link, a check or a repair on this machine
+ * although the settings are correct: the configuration may have been written for another machine.
  */
 public final class Preflight {
   /** Maximum number of sensor names in a message. A board may have dozens of sensors. */
@@ -174,7 +174,7 @@ public final class Preflight {
     }
   }
 
-  /** Why a link cannot work for this user, with what to do. */
+  /** Returns why a link cannot work for this user, and how to fix it. */
   private static Optional<String> checkLink(LinkSetting link) {
     Optional<String> secret =
         LinkSecrets.passwordFile(link)

@@ -31,7 +31,7 @@ public final class RuleEvaluation {
   /** Rounding step for displayed values, in thousandths. */
   private static final long ROUNDING_STEP_MILLI = 100;
 
-  /** Value of {@code NAME_up} while all is well. */
+  /** Value of {@code NAME_up} while the check passes. */
   private static final long UP_MILLI = 1_000;
 
   private final List<String> checks;
@@ -43,8 +43,8 @@ public final class RuleEvaluation {
    * Creates an evaluation of the given readings.
    *
    * @param checks the configured checks
-   * @param errorByCheck why checks gave no readings, by their names: {@code failed: no such
-   *     program}
+   * @param errorByCheck the error of each check that produced no readings, such as {@code failed:
+   *     no such program}
    */
   public RuleEvaluation(List<NamedCheck> checks, Findings found, Map<String, String> errorByCheck) {
     this.checks = checks.stream().map(NamedCheck::name).toList();
@@ -58,7 +58,7 @@ public final class RuleEvaluation {
    * The current value of a condition, ignoring how long it must hold.
    *
    * @param holds whether the condition is true; empty if that depends on a missing reading
-   * @param text the readings that decide: {@code web is up}
+   * @param text a description of the decisive readings, such as {@code web is up}
    */
   public record Result(Optional<Boolean> holds, String text) {
     /** Returns the whole sentence: {@code Not true now: web is up.} */
@@ -115,7 +115,7 @@ public final class RuleEvaluation {
     return checkName(term) + state + (reason.isEmpty() ? "" : " (" + reason + ")");
   }
 
-  /** How far a number is from making the term true. */
+  /** Describes how far a reading is from the term's threshold. */
   private static String distance(Term term, Reading reading) {
     if (isUpDownTerm(term)) {
       return "";
@@ -144,7 +144,7 @@ public final class RuleEvaluation {
         : Math.round((double) milli / ROUNDING_STEP_MILLI) * ROUNDING_STEP_MILLI;
   }
 
-  /** Returns the check that gives a reading; empty if it is a built-in one. */
+  /** Returns the check that produces the term's reading; empty for built-in readings. */
   private Optional<String> owner(Term term) {
     return checks.stream()
         .filter(name -> term.reading().startsWith(name + "_"))

@@ -47,7 +47,7 @@ public final class RuleSentences {
    * A human-readable explanation of a rule.
    *
    * @param condition the condition in configuration syntax, with the full names of readings
-   * @param sentence when it fires and what it does
+   * @param sentence a description of the rule's condition and actions
    * @param limits the rule's rate limits
    * @param warnings the reasons why the rule may never fire or never help
    * @param dangers the ways in which the rule may do harm
@@ -108,8 +108,8 @@ public final class RuleSentences {
   }
 
   /**
-   * How often the actions of all rules may run, in one sentence; empty if none of them repairs
-   * anything.
+   * Describes the rate limits of all rule actions in one sentence; empty if there are no repair
+   * actions.
    */
   public Optional<String> limits() {
     Map<List<Allowance>, Set<String>> byLimit = new LinkedHashMap<>();
@@ -141,7 +141,7 @@ public final class RuleSentences {
         : ActionText.of(action);
   }
 
-  /** The limit that all rules share; empty if none of them repairs anything. */
+  /** Describes the rate limit shared by all rules; empty if no rule has a repair action. */
   public Optional<String> sharedLimit() {
     boolean repairs =
         settings.remediation().rules().stream()

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds what keeps a rule from ever firing, or from helping. */
+/** Finds mistakes that prevent a rule from firing or from having an effect. */
 final class RuleWarnings {
   private final Plugins plugins;
   private final Set<String> readingNames;
@@ -23,10 +23,10 @@ final class RuleWarnings {
   /** The reading prefixes of checks that define their own reading names. */
   private final Set<String> customPrefixes = new TreeSet<>();
 
-  /** Names of the checks of disks, of which {@code disk} is built in. */
+  /** Names of the disk checks, including the built-in {@code disk}. */
   private final Set<String> disks = new TreeSet<>(Set.of("disk"));
 
-  /** Prepares the warnings for rules that see these checks. */
+  /** Creates a checker for rules on a machine with these health checks. */
   RuleWarnings(List<NamedCheck> checks, HealthyReadings healthy, Plugins plugins) {
     this.plugins = plugins;
     this.readingNames = healthy.names();

@@ -36,7 +36,7 @@ final class ServicePreflight {
   private final Interfaces interfaces;
 
   /**
-   * Where a service is named first, and what does not work without it.
+   * The first setting that refers to a service, and the consequences if the service is missing.
    *
    * @param key the key of the setting that first names the service
    */

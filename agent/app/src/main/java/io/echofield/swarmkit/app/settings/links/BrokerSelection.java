@@ -14,10 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Decides to which discovered brokers the node connects. All nodes prefer the same ones, so that
- * they meet.
+ * Selects the discovered brokers to connect to. All nodes use the same ranking, so that they end up
+ * on the same brokers.
  *
- * <p>Callers pass the time and carry out the steps. Not thread-safe.
+ * <p>The caller supplies the current time and executes the returned steps. Not thread-safe.
  */
 public final class BrokerSelection {
   /** Number of links to keep to discovered brokers: one to meet the other nodes, and one spare. */
@@ -50,14 +50,14 @@ public final class BrokerSelection {
   public static final String PREFIX = "near-";
 
   /**
-   * A broker to which the node may connect if it proves to be what it claims.
+   * A discovered broker that the node may connect to once it is verified.
    *
    * @param id the broker's ID, which is the same on all nodes; the lowest is preferred
    * @param owner the display name of the broker's machine
-   * @param thirdParty whether it still has to prove that it belongs to the swarm
+   * @param thirdParty whether the broker still has to prove that it belongs to the swarm
    * @param pin the pin of the broker's key; empty if it has none
    * @param urlFormat the link's URL, with {@code %s} in place of the address
-   * @param addresses its addresses, at least one
+   * @param addresses the broker's addresses; never empty
    */
   public record Candidate(
       String id,
@@ -71,7 +71,7 @@ public final class BrokerSelection {
       addresses = List.copyOf(addresses);
     }
 
-    /** Returns the link to one of its addresses. */
+    /** Returns the link URL for one of the broker's addresses. */
     public String link(HostPort address) {
       return urlFormat.formatted(address.text());
     }
@@ -96,7 +96,7 @@ public final class BrokerSelection {
   public record Step(
       Optional<Candidate> brokerToProbe, List<NewLink> linksToOpen, List<LinkName> linksToClose) {}
 
-  /** What is known about a broker. */
+  /** The tracked state of a discovered broker. */
   private static final class TrackedBroker {
     private Candidate candidate;
 
@@ -225,7 +225,7 @@ public final class BrokerSelection {
   /**
    * Records the result of the probe that {@link #poll} requested.
    *
-   * @param address an address where it answered correctly; empty if there is none
+   * @param address an address at which the broker passed the probe; empty if there is none
    */
   public void onProbeResult(Candidate candidate, Optional<HostPort> address, long nowMillis) {
     probingId = Optional.empty();
@@ -278,7 +278,7 @@ public final class BrokerSelection {
     return true;
   }
 
-  /** Returns the name for a broker's link: always the same one, and unique. */
+  /** Returns a stable, unique name for the link to a broker. */
   private LinkName nameOf(Candidate candidate) {
     String wanted = PREFIX + candidate.owner().text();
     LinkName name =

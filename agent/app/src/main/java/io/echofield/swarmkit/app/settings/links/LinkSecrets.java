@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The files with which links log in. */
+/** Finds the credential files of links. */
 public final class LinkSecrets {
   private LinkSecrets() {}
 
@@ -30,8 +30,8 @@ public final class LinkSecrets {
   }
 
   /**
-   * Returns the addresses of the brokers that other machines can use too: an account belongs to
-   * this node only.
+   * Returns the broker addresses that can be shared with other machines. Links with an account are
+   * excluded, since accounts are specific to this node.
    */
   public static List<String> withoutAccount(List<LinkSetting> links) {
     return links.stream()

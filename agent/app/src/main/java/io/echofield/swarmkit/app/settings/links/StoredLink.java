@@ -87,10 +87,7 @@ public record StoredLink(String text) {
     return group(METERED);
   }
 
-  /**
-   * Returns this link with the name and the tariff of the one that it replaces, unless it has its
-   * own.
-   */
+  /** Returns a copy that inherits any unset name and tariff from the link that it replaces. */
   public StoredLink inPlaceOf(StoredLink earlier) {
     StoredLink named =
         name().isPresent()
@@ -111,7 +108,7 @@ public record StoredLink(String text) {
     return other.pin().map(this::withKey).orElse(this);
   }
 
-  /** Like {@link #withKeyOf}, for a pin. */
+  /** Returns a copy with this key pin, unless the link already has a pin or cannot take one. */
   public StoredLink withKey(String pin) {
     if (pin().isPresent()) {
       return this;
@@ -120,7 +117,7 @@ public record StoredLink(String text) {
     return pinned.setting().isPresent() ? pinned : this;
   }
 
-  /** Returns this link with the tariff of another one, unless it has its own. */
+  /** Returns a copy that inherits the tariff of {@code other}, unless a tariff is already set. */
   public StoredLink withTariffOf(StoredLink other) {
     return metered().isPresent()
         ? this

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  *
  * @param main the parameter that the short form gives as the value of the handler's name
  * @param parameters the form of each parameter
- * @param required parameters without which the handler refuses
+ * @param required the parameters that the handler requires
  */
 record HandlerForm(
     RiskClass risk,
@@ -126,7 +126,7 @@ record HandlerForm(
     return new HandlerForm(risk, Optional.of(main), new TreeMap<>(parameters), List.of(required));
   }
 
-  /** What a parameter's value may be. */
+  /** The allowed values of a parameter. */
   sealed interface Form {
     /** Returns why a value is invalid, as a "must be" phrase; empty if it is valid. */
     Optional<String> fault(String value);
@@ -164,7 +164,7 @@ record HandlerForm(
     }
   }
 
-  /** A boolean that only the configuration may give. */
+  /** A boolean that can be set in the configuration, but not by tasks. */
   record Fixed(Parameter.Truth kind) implements KindBacked {
     @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
@@ -178,7 +178,7 @@ record HandlerForm(
     }
   }
 
-  /** A value without an order: a range makes no sense. */
+  /** An unordered value, which cannot have a minimum or maximum. */
   record Plain(Parameter.Kind kind) implements KindBacked {
     @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
@@ -224,7 +224,7 @@ record HandlerForm(
     }
   }
 
-  /** Checks who runs the action, which no task may choose. */
+  /** Validates the user that the action runs as. Tasks cannot choose this user. */
   private static Optional<String> userFault(String value) {
     return value.equals(ProgramHandler.ROOT)
         ? Optional.empty()
@@ -232,7 +232,7 @@ record HandlerForm(
             "must be " + ProgramHandler.ROOT + "; without it, the node's own user runs it");
   }
 
-  /** An absolute folder, which no task may choose. */
+  /** An absolute folder path, which tasks cannot override. */
   record Folder() implements Form {
     private static final Pattern ABSOLUTE = Pattern.compile("/[^\\p{Cntrl}]{0,511}");
 
@@ -261,7 +261,7 @@ record HandlerForm(
     }
   }
 
-  /** A value that no task may choose freely, only from a list. */
+  /** A value that tasks may only choose from a configured list. */
   record Choice(Function<String, Optional<String>> check, String refusal) implements Form {
     Choice(Function<String, Optional<String>> check) {
       this(check, "tasks may only choose from a list; write {one_of: [a, b]}");

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The services that a machine's own file names. Without {@code repairs=*}, shared rules and orders
- * restart only these.
+ * The services that a machine's local configuration mentions. Without {@code repairs=*}, shared
+ * rules and orders restart only these.
  */
 public final class OwnServices {
   /** Stands for all services in {@code accept.repairs} and {@code accept.logs}. */
@@ -40,7 +40,10 @@ public final class OwnServices {
     return names;
   }
 
-  /** Whether the machine accepts {@code repairs=*}. What that covers is decided at each restart. */
+  /**
+   * Whether the machine accepts {@code repairs=*}. Whether the wildcard covers a service is checked
+   * at each restart.
+   */
   public static boolean acceptsAll(Settings settings) {
     return settings.remediation().sharing().repairs().contains(ALL);
   }
@@ -82,9 +85,9 @@ public final class OwnServices {
   }
 
   /**
-   * Returns the actions of the file, and {@code {restart: SERVICE}} for each of its services unless
-   * it rejects all shared rules. Their names depend only on the file, so the agent and the root
-   * process agree on them.
+   * Returns the locally configured actions, plus {@code {restart: SERVICE}} for each configured
+   * service unless the machine rejects all shared rules. Action names depend only on the local
+   * file, so the agent and the root process agree on them.
    */
   public static List<Action> withRestarts(Settings settings) {
     RemediationSetting own = settings.own().remediation();
@@ -99,7 +102,10 @@ public final class OwnServices {
     return all.values().stream().flatMap(Optional::stream).toList();
   }
 
-  /** Returns {@code {restart: SERVICE}} under the name that it has among these actions. */
+  /**
+   * Returns a {@code {restart: SERVICE}} action whose name does not conflict with the known
+   * actions.
+   */
   public static Action restart(String service, SortedMap<String, Optional<Action>> known) {
     String handler = RestartHandler.NAME;
     RiskClass risk = HandlerForm.BY_HANDLER.get(handler).risk();

@@ -75,7 +75,7 @@ final class RuleReader {
     return inlineActions;
   }
 
-  /** The modes of rules that have their own, by the names of rules. */
+  /** Returns the per-rule mode overrides, by rule name. */
   SortedMap<String, RemedyMode> modes() {
     return modeByRule;
   }

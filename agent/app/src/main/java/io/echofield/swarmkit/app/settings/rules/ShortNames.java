@@ -58,7 +58,7 @@ final class ShortNames {
 
   private ShortNames() {}
 
-  /** Reads a condition. An error message has the column of the text, and says what to write. */
+  /** Parses a condition. Error messages include the column and a suggested fix. */
   static Decoded<List<Term>> parse(String condition) {
     return parse(condition, () -> Plugins.find().hasAny());
   }

@@ -91,7 +91,7 @@ public final class ScheduleCheck {
     return faults;
   }
 
-  /** Returns why runs of a schedule would be refused. {@code all} includes it. */
+  /** Returns why runs of a schedule would be refused. {@code all} must include that schedule. */
   Optional<String> refusal(ScheduledAction schedule, List<ScheduledAction> all) {
     Optional<Action> action = catalog.action(schedule.action());
     if (schedule.when().cron().filter(line -> !line.atBoot()).isPresent()

@@ -19,7 +19,7 @@ public final class ConfigDocument {
   private ConfigDocument() {}
 
   /**
-   * Returns the document.
+   * Returns a node's settings as a JSON document.
    *
    * @param shared the shared configurations that apply on top of the node's own
    * @param effective whether to include settings that have their default value

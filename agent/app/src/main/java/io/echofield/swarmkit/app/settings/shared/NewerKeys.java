@@ -39,7 +39,10 @@ public final class NewerKeys {
 
   private NewerKeys() {}
 
-  /** Splits a text. A line belongs to the last key that begins in it or above it. */
+  /**
+   * Splits a YAML text into the lines for all releases and those with newer keys. Each line belongs
+   * to the nearest key that starts on or above it.
+   */
   public static SplitText split(String yaml) {
     List<Yaml.Entry> entries = entries(yaml, new Faults());
     NavigableMap<Integer, String> keys = new TreeMap<>(Map.of(0, ""));
@@ -58,7 +61,9 @@ public final class NewerKeys {
         .withReplacements(replacementByLine);
   }
 
-  /** Writes the schedules that release 3775dedd understands, each in the line where it begins. */
+  /**
+   * Writes the schedules that release 3775dedd understands, preserving their starting line numbers.
+   */
   private static void writeCompatibleSchedules(Yaml.Entry list, Map<Integer, String> lines) {
     String indent = " ".repeat(list.at().column() - 1);
     int line = list.at().line();

@@ -45,7 +45,10 @@ public final class ScriptList {
     return SharedReader.read(source, yaml, List.of(), ActionName::isLegal, new Faults()).scripts();
   }
 
-  /** Returns a text with the scripts named as their actions, which release 3775dedd requires. */
+  /**
+   * Returns the YAML with script file names replaced by their action names, as release 3775dedd
+   * requires.
+   */
   public static String withActionNames(String yaml) {
     SplitText split = NewerKeys.split(yaml);
     String newer = split.newerLines();

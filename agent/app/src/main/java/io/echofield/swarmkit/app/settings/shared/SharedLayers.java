@@ -329,7 +329,7 @@ public final class SharedLayers {
     return shared.value();
   }
 
-  /** Whether the machine keeps its own setting, which is then reported. */
+  /** Returns whether {@code keep} protects a local setting, and adds a remark if so. */
   private boolean isKept(String key, String... otherNames) {
     if (!sharing.keeps(key) && Stream.of(otherNames).noneMatch(sharing::keeps)) {
       return false;
@@ -473,9 +473,7 @@ public final class SharedLayers {
         : Optional.of("this machine's own file does not name the action " + action.handler());
   }
 
-  /**
-   * Returns the limits. For a reboot and a poweroff, those of the machine's own file still apply.
-   */
+  /** Returns the rate limits. The local limits for reboot and poweroff always apply. */
   private SortedMap<String, List<Allowance>> cappedLimits() {
     SortedMap<String, List<Allowance>> capped = new TreeMap<>(limits);
     PrecautionPolicy owners = new PrecautionPolicy(local.remediation().repairs().limits());

@@ -187,7 +187,7 @@ public final class SharedReader {
   private static void checks(Section checks, Result read) {
     Path home = Path.of(System.getProperty("user.home")).toAbsolutePath();
     ChecksReader.read(checks, read.layer(), text -> PathText.read(text, home, home));
-    // A further disk, or a sensor to ignore, must not reset the machine's own limits.
+    // Adding a disk or ignoring a sensor must not reset the machine's local limits.
     if (!hasLimit(checks, "disk")) {
       read.layer().remove(SettingKey.CHECK_DISK);
     }
@@ -210,7 +210,7 @@ public final class SharedReader {
     layer.put(setting, section.value(key, text -> setting.read(text, Decoded.Rejected::new)));
   }
 
-  /** Returns the entries of mappings, also of those in lists. */
+  /** Returns the entries of the given mappings, including mappings nested in lists. */
   private static Stream<Yaml.Entry> childEntries(Stream<Yaml> values) {
     return values
         .flatMap(

@@ -92,7 +92,7 @@ public record StoredSettings(
   /**
    * Reads the settings stored in a data folder; {@link #NONE} if there is no such file.
    *
-   * @throws AgentException if it cannot be read or understood
+   * @throws AgentException if the file cannot be read or parsed
    */
   public static StoredSettings read(NodeFolders folders) throws AgentException {
     Path file = folders.storedSettings();
@@ -171,7 +171,7 @@ public record StoredSettings(
   /**
    * Replaces the file.
    *
-   * @throws AgentException if it cannot be written
+   * @throws AgentException if the file cannot be written
    */
   public void write(NodeFolders folders) throws AgentException {
     StringBuilder text = new StringBuilder(FILE_HEADER);

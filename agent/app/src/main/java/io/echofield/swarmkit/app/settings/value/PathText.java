@@ -88,7 +88,7 @@ public final class PathText {
    * Parses a path and makes it absolute.
    *
    * @param base the directory against which a relative path is resolved
-   * @param home what {@code ~} stands for
+   * @param home the folder that {@code ~} expands to
    */
   public static Decoded<Path> read(String text, Path base, Path home) {
     if (text.length() > CHARACTERS_MAX) {

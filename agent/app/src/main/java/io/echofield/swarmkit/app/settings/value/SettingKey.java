@@ -45,8 +45,8 @@ import java.util.function.Function;
 /**
  * The table of settings: every key of the configuration file, with the type of its value.
  *
- * <p>Most settings are a single {@link Value}; the table has their defaults and says which texts
- * are allowed. Each of the others has keys or a list of its own, and a reader for them.
+ * <p>Most settings are a single {@link Value}, whose default and syntax are defined here. The
+ * others are mappings or lists with a dedicated reader.
  */
 public class SettingKey<T> {
   /**

@@ -17,8 +17,8 @@ import java.util.function.Function;
 /**
  * Reads the keys of one mapping of a configuration file.
  *
- * <p>Each key that a reader asks for is known; {@link #finish} reports all others as faults. A key
- * without a value counts as missing.
+ * <p>A key counts as known once a reader has requested it; {@link #finish} reports all other keys
+ * as errors. A key without a value counts as missing.
  */
 public final class Section {
   private static final String NOT_SUPPORTED = " is not supported by this version; ";
@@ -58,7 +58,7 @@ public final class Section {
         .findFirst();
   }
 
-  /** Reads a single value; a bad one is reported and counts as missing. */
+  /** Reads a single value; an invalid value is reported and counts as missing. */
   public <T> Optional<SourcedValue<T>> value(String key, Function<String, Decoded<T>> read) {
     return entry(key).flatMap(entry -> value(path + key, entry.value(), read));
   }
@@ -142,7 +142,7 @@ public final class Section {
     return Optional.empty();
   }
 
-  /** Reads the list under a key; one that is too long is reported and shortened. */
+  /** Reads the list under a key. An overlong list is reported and truncated. */
   public Optional<SourcedValue<List<Yaml>>> items(String key, int itemsMax) {
     listKeys.add(key);
     Optional<Yaml.Entry> entry = entry(key);
@@ -172,7 +172,7 @@ public final class Section {
     return items.stream().limit(itemsMax).toList();
   }
 
-  /** Reads a list of single values, or just one; bad ones are reported and left out. */
+  /** Reads a scalar or a list of scalars. Invalid values are reported and skipped. */
   public <T> Optional<SourcedValue<List<T>>> valueList(
       String key, int itemsMax, Function<String, Decoded<T>> read) {
     listKeys.add(key);

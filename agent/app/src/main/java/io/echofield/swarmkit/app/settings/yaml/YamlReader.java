@@ -42,7 +42,10 @@ public final class YamlReader {
    */
   static final int KEYS_MAX = 256;
 
-  /** The level of named checks and of headers, whose number earlier releases did not limit. */
+  /**
+   * The nesting depth of named checks and headers. Earlier releases did not limit the number of
+   * keys at this depth.
+   */
   private static final int DEPTH_OF_NAMES = 4;
 
   /**
