@@ -35,7 +35,7 @@ public final class Absences {
   }
 
   /**
-   * Machines that are missing for one reason.
+   * Machines that are unreachable for the same reason.
    *
    * @param link the broken link that cuts them off; empty if no link explains it
    * @param machines ordered by the time at which they went silent
@@ -77,7 +77,8 @@ public final class Absences {
   private List<List<PeerView>> groupByTime(List<PeerView> byTime) {
     List<List<PeerView>> groups = new ArrayList<>();
     for (PeerView view : byTime) {
-      // Radio and other machines may alternate, so the last group is not always the right one.
+      // Search all groups, not just the last, because radio and non-radio machines may be
+      // interleaved.
       groups.stream()
           .filter(group -> isSameGroup(group.get(group.size() - 1), view))
           .findFirst()

@@ -6,8 +6,8 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.time.HybridTime;
 
 /**
- * An acknowledgement of a machine's problem, which silences it for a while. A later one on the same
- * subject replaces it.
+ * An acknowledgement that temporarily silences alerts about a machine's problem. It replaces
+ * earlier acknowledgements with the same subject.
  *
  * @param subject the subject: the name of a reading, {@link #MISSING}, {@link #taskSubject} or
  *     another word

@@ -58,7 +58,7 @@ record AlertCondition(
         };
   }
 
-  /** Whether it has an {@link Acknowledgement}, so that no alert is sent. */
+  /** Whether this problem has an {@link Acknowledgement}, so that no alert is sent. */
   boolean isAcknowledged(SwarmNode node, AlertIndex alertIndex, long nowWallMillis) {
     String about =
         switch (kind) {

@@ -33,7 +33,7 @@ final class AlertConditionFinder {
   /** Maximum time by which a machine's all-clear may follow its next shutdown. */
   private static final long ALL_CLEAR_LAG_MILLIS = 2 * 60_000;
 
-  /** A broken connection shows as offline within this time. */
+  /** Maximum time until a machine with a broken connection is shown as offline. */
   private static final long DISCONNECT_DETECTION_MILLIS = 45_000;
 
   /** The longest pause between beacons while nothing changes, with default settings. */
@@ -49,7 +49,9 @@ final class AlertConditionFinder {
   /** Report intervals of the machines that are reachable only through other nodes. */
   private final SortedMap<Author, ReportIntervals> intervalsByMachine = new TreeMap<>();
 
-  /** When a machine last reported, and its last two intervals; 0 if unknown. */
+  /**
+   * The time of a machine's last report and its last two reporting intervals; each 0 if unknown.
+   */
   private record ReportIntervals(
       long lastReportMillis, long intervalMillis, long previousIntervalMillis) {
     ReportIntervals next(ReportIntervals latest) {
@@ -193,7 +195,8 @@ final class AlertConditionFinder {
     // future.
     long back = alertIndex.lastAllClearMillis(id);
     long lastSeen = back > now.wallMillis() ? lastSeenLocally : Math.max(lastSeenLocally, back);
-    // An absence is over when the machine was reachable at its end or later.
+    // An announced absence no longer applies once the machine has been seen at or after its end
+    // time.
     Optional<Announcement> away =
         alertIndex
             .announcedAbsence(id)
@@ -255,7 +258,8 @@ final class AlertConditionFinder {
 
   private long silenceTimeoutMillis(PeerView view) {
     boolean maybeRadio = links.isOnRadio(view) || (links.hasRadio() && links.of(view).isEmpty());
-    // For a machine with a known link to this node, a gateway only confirms the loss.
+    // An offline machine with a known direct link gets no extra time, even if a gateway reported it
+    // last.
     boolean isLost = view.state() == PeerState.OFFLINE && links.of(view).isPresent();
     long minimumMillis = 0;
     if (view.via().isPresent() && !view.viaFeed() && !isLost) {

@@ -81,7 +81,7 @@ public final class AlertIndex {
 
   private Optional<TaskSortKey> listCursor = Optional.empty();
 
-  /** Listed tasks are read if they changed after this arrival number. */
+  /** Only tasks that changed after this arrival number are read. */
   private long changedAfterArrival;
 
   /** The arrival number of the last entry that was read; -1: the tasks were not read yet. */
@@ -147,7 +147,7 @@ public final class AlertIndex {
   private void findChanged(SwarmNode node) {
     Ledger ledger = node.ledger();
     long newest = ledger.arrivals();
-    // After a failure of the store, there may also be fewer entries than before.
+    // A store failure may have rolled back entries, so the newest arrival number can decrease.
     if (lastArrival > newest
         || rosterVersion != node.roster().version()
         || (partial && ledger.index().unreadEntries() == 0)) {
@@ -315,8 +315,8 @@ public final class AlertIndex {
   }
 
   /**
-   * Whether another node knows that a machine was stopped as planned, or forgotten, after this
-   * time.
+   * Whether an incident records that a machine was deliberately shut down or forgotten after the
+   * given time.
    *
    * @param unplanned whether its last shutdown was unplanned. Earlier releases cannot detect that,
    *     so only shutdown incidents, which they ignore, apply in this case
@@ -337,13 +337,13 @@ public final class AlertIndex {
             .filter(each -> each.kind().isSameProblem(kind) && each.machines().containsKey(machine))
             .filter(each -> kind.isAbsence() || each.subject().equals(subject))
             .filter(each -> nowWallMillis - each.sinceMillis() < 86_400_000L)
-            // Two nodes may have reported one incident.
+            // Two nodes may have reported the same incident.
             .map(Incident::number)
             .distinct()
             .count();
   }
 
-  /** Returns the nodes that can send alerts, in the order of key IDs. */
+  /** Returns the nodes that can send alerts, ordered by key ID. */
   public List<Author> senders() {
     return canSendByNode.entrySet().stream()
         .filter(each -> each.getValue())
@@ -382,7 +382,7 @@ public final class AlertIndex {
         .isPresent();
   }
 
-  /** Returns the announcement that a machine is away; empty if it is not. */
+  /** Returns a machine's announced absence, if any. */
   public Optional<Announcement> announcedAbsence(Author machine) {
     return latestAnnouncement(machine, Announcement.Subject.ABSENCE)
         .filter(each -> each.state() == Announcement.State.AWAY);
@@ -399,8 +399,8 @@ public final class AlertIndex {
   }
 
   /**
-   * Returns a problem's acknowledgement, if it applies now and the problem is no worse. If a
-   * machine was reachable after its absence was acknowledged, its next silence is a new one.
+   * Returns a problem's acknowledgement, unless it has expired or the problem has worsened. An
+   * acknowledged absence no longer applies once the machine has been reachable again.
    */
   public Optional<Acknowledgement> findAcknowledged(
       SwarmNode node, Author machine, String subject, HealthState level, long nowWallMillis) {
@@ -432,8 +432,8 @@ public final class AlertIndex {
   }
 
   /**
-   * Returns the announcement that a machine restarts or goes off, if that explains why it left;
-   * empty if a person shut it down.
+   * Returns the reboot or power-off announcement that explains why a peer stopped; empty after a
+   * manual shutdown.
    */
   Optional<Announcement> powerAnnouncement(Peer stoppedPeer) {
     return latestAnnouncement(stoppedPeer.author(), Announcement.Subject.POWER)

@@ -115,7 +115,7 @@ public final class AlertTasks {
   }
 
   /**
-   * Returns the record of a reported incident with its first machines.
+   * Returns the command that records a reported incident and the machines initially affected.
    *
    * @param resolved whether the alert also reported that the machines have recovered
    */
@@ -172,7 +172,7 @@ public final class AlertTasks {
     return new Command.AddNote(incidentTask, REMINDER_PREFIX + "; " + text);
   }
 
-  /** Returns a list of machines as records store it. */
+  /** Formats a list of machines for storage in a record. */
   public static String formatMachines(Collection<Author> machines) {
     return String.join(" ", machines.stream().map(Author::toString).toList());
   }

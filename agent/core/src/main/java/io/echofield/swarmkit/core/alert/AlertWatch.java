@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * driver thread. Call {@link #poll} every few seconds.
  */
 public final class AlertWatch {
-  /** A failed task is reported for this long. */
+  /** Maximum age of a task failure that is still reported. */
   private static final long FAILURE_AGE_MILLIS_MAX = 86_400_000;
 
   // Set at construction.
@@ -187,7 +187,7 @@ public final class AlertWatch {
     reportsRollStops = sends;
   }
 
-  /** Returns this node as the others see it; empty before its first health report. */
+  /** Returns a view of this node as its peers see it; empty before its first health report. */
   private static Optional<PeerView> selfView(SwarmNode node, Now now) {
     return node.report().map(report -> selfView(node, report, now.wallMillis()));
   }
@@ -272,7 +272,10 @@ public final class AlertWatch {
     return alertIndex;
   }
 
-  /** Returns the stalled repair that an alert about a critical reading offers; or empty. */
+  /**
+   * Returns the stalled repair to suggest in an alert about a critical reading; an empty string if
+   * there is none.
+   */
   private static String offeredRepair(DueAlert alert) {
     if (alert.kind() != Kind.CRITICAL || alert.machines().isEmpty()) {
       return "";

@@ -58,7 +58,7 @@ public record AlertedMachine(
   }
 
   AlertedMachine withConditions(List<AlertCondition> conditions) {
-    // The reading whose repair is offered comes first.
+    // List the reading with the suggested repair first.
     List<CriticalReadings.Failure> all =
         conditions.stream()
             .sorted(Comparator.comparing(each -> each.stalledTask().isEmpty()))

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What was announced about a machine's presence.
+ * An announcement about a machine's availability, such as a planned absence or a pause.
  *
  * @param untilMillis when the machine is expected back; 0 if no time was given
  * @param session the machine's session at the time; 0 if another node made the announcement

@@ -19,16 +19,17 @@ import java.util.TreeSet;
  * Tracks the critical readings of each machine, even across brief recoveries.
  *
  * <p>Each reading has a leaky bucket that fills while the reading is critical and drains a quarter
- * as fast while it is not. A steady failure fills it in {@code silent_after}, one that is present
- * half of the time in under three times that, and one below a fifth of the time never.
+ * as fast while it is not. A constant failure fills the bucket in {@code silent_after}. A failure
+ * that is present half of the time takes less than three times as long. A failure that is present
+ * less than a fifth of the time never fills it.
  */
 final class CriticalReadings {
   private static final long DRAIN_DIVISOR = 4;
 
-  /** How long the end of a failure is remembered for its all-clear. */
+  /** How long a reading's recovery time is retained for use in the all-clear message. */
   private static final long RETENTION_MILLIS = 8 * 86_400_000L;
 
-  /** Stands in for the reading if a critical report names none. */
+  /** Placeholder used when a critical report contains no critical reading. */
   private static final Reading UNNAMED = new Reading("health", 0, HealthState.CRITICAL);
 
   private final long capacityMillis;
@@ -160,7 +161,7 @@ final class CriticalReadings {
 
   /**
    * Returns when the readings of an incident recovered, by this node's wall clock. If this process
-   * did not see that, it is the time of the first such call.
+   * did not observe the recovery, the time of the first call is used.
    */
   long recoveredMillis(Author machine, List<String> names, long sinceMillis, Now now) {
     long sinceMono = now.monoMillis() - (now.wallMillis() - sinceMillis);

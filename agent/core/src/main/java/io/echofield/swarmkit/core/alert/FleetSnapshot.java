@@ -90,7 +90,7 @@ final class FleetSnapshot {
   /** Returns the problems of a machine that keep an incident open. */
   private List<AlertCondition> matchingConditions(Author machine, Kind kind, String subject) {
     return conditions.getOrDefault(machine, List.of()).stream()
-        // It is unknown whether a missing machine still needs help.
+        // Absences always match, because an unreachable machine may still have the problem.
         .filter(condition -> condition.kind().isAbsence() || condition.belongsTo(kind, subject))
         .toList();
   }

@@ -22,7 +22,7 @@ public final class LastLinks {
     linkByMachine.putAll(earlier);
   }
 
-  /** Returns the last link of each machine. */
+  /** Returns the link on which each machine was last reachable. */
   public SortedMap<Author, LinkName> all() {
     return new TreeMap<>(linkByMachine);
   }
@@ -47,7 +47,7 @@ public final class LastLinks {
     return view.author().flatMap(this::of);
   }
 
-  /** Whether any link was a radio. */
+  /** Whether any radio link has been seen. */
   boolean hasRadio() {
     return !radios.isEmpty();
   }

@@ -15,7 +15,7 @@ public final class Maintenance {
 
   private Maintenance() {}
 
-  /** Whether a service of the machine is paused, so that its failure does not show. */
+  /** Whether the machine has a paused service, whose failures are not reported. */
   static boolean hasPausedService(PeerView view) {
     return view.readings().stream().anyMatch(each -> each.name().endsWith("_" + PAUSE));
   }

@@ -136,7 +136,7 @@ final class OpenIncidents {
     AlertedMachine first = fleet.machine(alertIndex.representativeOf(each.unresolvedMachines()));
     if ((own.isPresent() && (!ends || !own.get().isResolved()))
         || !sendDelay.maySend(fleet.node(), alert.key(), first, Optional.of(each.reporter()))
-        // An all-clear that had to wait may no longer be true.
+        // A delayed all-clear may be out of date if the machine has gone silent again.
         || ended.stream().anyMatch(machine -> fleet.node().board().isOverdue(machine, now))) {
       return;
     } else if (own.isPresent()) {

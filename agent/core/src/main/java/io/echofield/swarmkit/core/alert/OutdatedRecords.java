@@ -22,7 +22,9 @@ final class OutdatedRecords {
 
   private long newestIncidentMillis;
 
-  /** {@code retentionMillis}: how long an incident applies after its end. */
+  /**
+   * Creates an instance that treats an incident as outdated {@code retentionMillis} after it ended.
+   */
   OutdatedRecords(long retentionMillis) {
     this.retentionMillis = retentionMillis;
   }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * @param subject the broken link that caused an absence, the critical readings, or the stalled
  *     task; may be empty
  * @param noticedMillis when this node found that an alert is needed
- * @param machines by key ID, with the time when each came back; 0 if it did not
+ * @param machines the recovery time of each machine, by key ID; 0 if it has not recovered
  * @param sent whether this node sent the alert, but the ledger could not be written yet
  */
 public record PendingIncident(

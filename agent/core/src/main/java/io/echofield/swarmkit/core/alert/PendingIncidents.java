@@ -59,7 +59,7 @@ final class PendingIncidents {
       List<DueAlert> alerts,
       SortedMap<String, Command> records) {
     for (PendingIncident each : snapshot()) {
-      // An incident does not change once it is sent.
+      // An incident is no longer updated once its alert has been sent.
       Optional<PendingIncident> updated = Optional.empty();
       if (!isReported(each)) {
         updated = each.sent() ? Optional.of(each) : refresh(each, fleet);
@@ -161,7 +161,7 @@ final class PendingIncidents {
                                 : Optional.empty())
                     .ifPresent(time -> machines.put(machine, time));
               }
-              // Otherwise it was announced that the machine is away, or it was forgotten.
+              // Otherwise drop the machine: its absence was announced, or it was forgotten.
             });
     return machines.isEmpty() ? Optional.empty() : Optional.of(each.withMachines(machines));
   }
@@ -268,7 +268,7 @@ final class PendingIncidents {
         .filter(
             incident ->
                 incident.isOpenFor(condition.machine())
-                    // A task that has not changed since its alert needs no new one.
+                    // Do not alert again about a task that has not changed since its last alert.
                     || (condition.kind() == Kind.STUCK
                         && incident.reportedMillis() >= condition.sinceMillis()))
         .findFirst();
@@ -327,8 +327,8 @@ final class PendingIncidents {
   }
 
   /**
-   * Returns the number of a new incident. Nodes that cannot reach each other find the same one, so
-   * that people recognise two messages about one incident.
+   * Returns the number of a new incident. The number is deterministic, so that recipients can
+   * recognise duplicate alerts sent during a partition.
    */
   private String newIncidentNumber(Kind kind, String subject, AlertedMachine first) {
     for (int times = 0; ; times++) {

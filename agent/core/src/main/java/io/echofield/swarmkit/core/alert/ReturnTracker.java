@@ -12,7 +12,7 @@ import java.util.TreeSet;
 
 /** Tracks, in memory, since when each machine has been reachable. */
 final class ReturnTracker {
-  /** A machine that is reachable for this long is back. */
+  /** How long a machine must stay reachable to count as recovered. */
   static final long STABLE_MILLIS = 20_000;
 
   /**
@@ -22,7 +22,8 @@ final class ReturnTracker {
   private static final long STABLE_VIA_FEED_MILLIS = 900_000;
 
   /**
-   * The first message after a silence, by this node's wall clock.
+   * The send and receive times of a machine's first message after a silence, by this node's wall
+   * clock.
    *
    * @param receivedMillis when the message arrived; a retained message may have been sent much
    *     earlier
@@ -64,9 +65,9 @@ final class ReturnTracker {
   }
 
   /**
-   * Returns since when a machine is reachable; empty if it is not, or if only one message came.
-   * When two brokers are joined again, each publishes the last message of every machine once more,
-   * also of those that are gone.
+   * Returns when a machine became reachable; empty if it is unreachable or has sent only one
+   * message. A single message proves nothing, because reconnecting brokers republish the last
+   * message of every machine, even an offline machine.
    */
   Optional<Long> reachableSince(PeerView view) {
     long steadyMillis = view.viaFeed() ? STABLE_VIA_FEED_MILLIS : STABLE_MILLIS;

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record RuleAlert(
     Cause cause, TaskKey task, Author machine, String text, String action, HybridTime time) {
-  /** Why there is an alert. */
+  /** The reason for the alert. */
   public enum Cause {
     /** The rule ran a {@code notify} without an address. */
     NOTIFY,

@@ -54,7 +54,7 @@ public final class RuleWatch {
   private long resumedMono = Long.MIN_VALUE / 2;
   private long lastBacklogMono = Long.MIN_VALUE / 2;
 
-  /** When an alert was first seen here, and whether it was late then. */
+  /** When this node first saw an alert, and whether the alert had arrived late. */
   private record FirstSeen(long mono, boolean late) {}
 
   /**
@@ -124,7 +124,7 @@ public final class RuleWatch {
         .isPresent();
   }
 
-  /** Groups the alerts that are {@link #dueAlerts} into messages. */
+  /** Groups the result of {@link #dueAlerts} into messages. */
   public static List<List<RuleAlert>> groupIntoMessages(List<RuleAlert> due, long nowWallMillis) {
     List<RuleAlert> late = due.stream().takeWhile(alert -> isLate(alert, nowWallMillis)).toList();
     boolean old = late.size() > 1 && nowWallMillis - late.get(0).time().wallMillis() > WEEK_MILLIS;
@@ -184,7 +184,10 @@ public final class RuleWatch {
     return unsentAlerts.all(nowWallMillis).stream().map(RuleAlert::task).toList();
   }
 
-  /** Returns how many alerts no node had sent at the last poll, without those sent since. */
+  /**
+   * Returns the number of alerts that were unsent at the last poll and that this node has not sent
+   * since.
+   */
   public int unsentCount() {
     return (int) firstSeenByTask.keySet().stream().filter(key -> !sentTasks.contains(key)).count();
   }

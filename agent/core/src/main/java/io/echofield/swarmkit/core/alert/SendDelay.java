@@ -35,7 +35,7 @@ final class SendDelay {
 
   private final NavigableSet<LinkName> connectedLinks = new TreeSet<>();
 
-  /** When a link came up last. */
+  /** The most recent time at which a link came up. */
   private long lastLinkUpMono = Long.MIN_VALUE / 2;
 
   private long startedMono = Long.MIN_VALUE;

@@ -28,7 +28,7 @@ final class SenderOrder {
   }
 
   /**
-   * Returns how long this node waits for others; 0 if it is the first.
+   * Returns how long this node waits for other senders to send an alert; 0 if it is first in line.
    *
    * @param machine the first machine of the incident, by key ID
    * @param reporter the node that reported the incident: it goes first

@@ -53,7 +53,7 @@ final class UnsentAlerts {
    */
   private static final long AGE_MILLIS_MAX = 86_400_000;
 
-  /** An entry that arrives this late is part of a backlog. */
+  /** Delivery delay at which an entry is considered part of a backlog. */
   static final long LATE_MILLIS = 15 * 60_000;
 
   private static final Comparator<RuleAlert> BY_TIME =
@@ -101,7 +101,7 @@ final class UnsentAlerts {
   private boolean findChanged(SwarmNode node) {
     Ledger ledger = node.ledger();
     long newest = ledger.arrivals();
-    // After a failure of the store, there may also be fewer entries than before.
+    // A store failure may have rolled back entries, so the newest arrival number can decrease.
     if (lastArrival > newest
         || rosterVersion != node.roster().version()
         || (partial && ledger.index().unreadEntries() == 0)) {
@@ -154,7 +154,10 @@ final class UnsentAlerts {
     }
   }
 
-  /** Returns when this node declared that it sends alerts; now, if it is about to. */
+  /**
+   * Returns when this node declared itself an alert sender; the current time if it has not yet done
+   * so.
+   */
   private static long sendsSinceMillis(SwarmNode node) {
     TaskFilter own = TaskFilter.of(AlertTasks.NOTICES).withNode(node.self());
     return node.ledger().index().records(own, Optional.empty(), 1).stream()

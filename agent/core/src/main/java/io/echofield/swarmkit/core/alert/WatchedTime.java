@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Measures for how long this node could observe the others. While it was frozen, suspended or
+ * Measures how long this node was able to observe its peers. While it was frozen, suspended or
  * waiting for its own broker, their silence means nothing. All times are monotonic.
  */
 final class WatchedTime {
   /** The usual time between two polls. */
   private static final long POLL_MILLIS = 5_000;
 
-  /** A longer time between two polls, or a step of the wall clock, is a stall. */
+  /** Threshold above which a gap between polls, or a wall clock step, is treated as a stall. */
   private static final long STALL_MILLIS = 12_000;
 
   /** Maximum time for which consecutive stalls delay an alert. */
@@ -54,7 +54,8 @@ final class WatchedTime {
     nowMono = now.monoMillis();
     long gap = nowMono - before.monoMillis();
     boolean froze = gap > STALL_MILLIS;
-    // The node notices within a minute that the clock was set; until then its times are wrong.
+    // Treat a clock step as a stall: the node's timestamps are wrong until it detects the step,
+    // which takes up to a minute.
     boolean stepped = Math.abs(now.wallMillis() - before.wallMillis() - gap) > STALL_MILLIS;
     brokerWaitMillis = waitsForBroker ? brokerWaitMillis + gap : 0;
     boolean brokerStarting = waitsForBroker && brokerWaitMillis <= BROKER_WAIT_MILLIS_MAX;
@@ -76,12 +77,12 @@ final class WatchedTime {
     }
   }
 
-  /** Returns how much of the time since the last poll was observed. */
+  /** Returns how long this node was able to observe its peers since the last poll. */
   long stepMillis() {
     return stepMillis;
   }
 
-  /** Returns how much of the last {@code millis} was observed. */
+  /** Returns how long this node was able to observe its peers during the last {@code millis}. */
   long observedWithin(long millis) {
     long from = Math.max(startedMono, nowMono - millis);
     long stalled = 0;

@@ -54,7 +54,10 @@ public final class ActionHistory {
     actionRuns.add(past);
   }
 
-  /** Returns the oldest run of the most frequent action, so that rare ones keep their limits. */
+  /**
+   * Returns the oldest run of the most frequent action. Evicting that run preserves the rate limits
+   * of rare actions.
+   */
   private ActionRun oldestOfMostFrequent() {
     SortedMap<ActionName, Integer> times = new TreeMap<>();
     actionRuns.forEach(past -> times.merge(past.action(), 1, Integer::sum));
@@ -83,7 +86,7 @@ public final class ActionHistory {
             .count();
   }
 
-  /** A limit that is reached. {@code untilRunMillis}: when it permits the next action. */
+  /** An exhausted rate limit, which permits the next action at {@code untilRunMillis}. */
   record ReachedLimit(String label, Allowance limit, long untilRunMillis) {}
 
   /** Returns the rate limit that delays an action the longest; empty if the action may start. */

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.core.heal;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskKey;
 
-/** What to write into the ledger after a health cycle. */
+/** A ledger change that a remediation rule requires after a health cycle. */
 public sealed interface Decision {
   Episode episode();
 

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 
 /**
- * The state of one rule: what the health cycles showed, and how far its actions got. Not
+ * The state of one rule: its recent health results and the progress of its actions. Not
  * thread-safe.
  */
 public final class Episode {

@@ -31,7 +31,7 @@ public record EpisodeState(
     long lastActionMillis,
     long lastEndMillis,
     long bootId) {
-  /** How far an episode has got. */
+  /** The phase of a remediation episode. */
   public enum Phase {
     /** There is no problem, or it has not lasted long enough. */
     CALM,
@@ -117,7 +117,9 @@ public record EpisodeState(
         bootId);
   }
 
-  /** Moves to an action that must not start before this time. */
+  /**
+   * Returns a copy advanced to the given step, which must not start before {@code notBeforeRun}.
+   */
   EpisodeState withNextStep(int nextStep, int failed, long notBeforeRun) {
     return new EpisodeState(
         rule,

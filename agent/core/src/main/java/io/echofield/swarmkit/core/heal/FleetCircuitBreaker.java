@@ -15,9 +15,9 @@ import java.util.Optional;
  * Blocks disruptive actions while most other nodes are unhealthy too: the cause then lies
  * elsewhere, and a restart here would only add to the problem.
  *
- * <p>A node is unhealthy if it reports a critical state or the same problem. A ledger that outgrows
- * heap or disk is ignored, because it does so on all nodes together, and so are unreachable nodes.
- * Has no side effects.
+ * <p>A node is unhealthy if it reports a critical state or the same problem. Unreachable nodes are
+ * ignored. So is a ledger that outgrows heap or disk, because that affects all nodes at the same
+ * time. Has no side effects.
  */
 public final class FleetCircuitBreaker {
   /**
@@ -30,7 +30,7 @@ public final class FleetCircuitBreaker {
 
   /** A peer's last report and its age. */
   public record AgedReport(HealthReport report, long ageMillis) {
-    /** Returns the last reports of these peers; some may have sent none. */
+    /** Returns the last report of each given peer, skipping peers without a report. */
     public static List<AgedReport> of(List<Peer> peers, long wallMillis) {
       return peers.stream()
           .flatMap(
@@ -66,7 +66,7 @@ public final class FleetCircuitBreaker {
   }
 
   /**
-   * Returns why an action is blocked after all others became silent; empty if it is not.
+   * Returns why an action is blocked after all peers went silent; empty if it is not.
    *
    * @param lastReports the last reports of nodes that did not shut down
    */
@@ -83,7 +83,7 @@ public final class FleetCircuitBreaker {
         : Optional.empty();
   }
 
-  /** Whether a node was still healthy after the problem began here. */
+  /** Whether a peer reported good health after this node's problem began. */
   private static boolean wasHealthySinceProblem(
       AgedReport last, String problemReading, long problemMillis) {
     return !isUnhealthy(last.report(), problemReading) && last.ageMillis() <= problemMillis;

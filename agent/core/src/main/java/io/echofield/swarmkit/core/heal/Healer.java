@@ -53,7 +53,7 @@ public final class Healer {
    * @param cycleMillis the usual time between two health cycles; further ones in between do not
    *     count for rules that wait for a number of cycles
    * @param nodeLimit the rate limit for all rules together
-   * @throws IllegalArgumentException if two rules have one name
+   * @throws IllegalArgumentException if two rules have the same name
    */
   public Healer(
       List<Rule> rules,
@@ -91,7 +91,7 @@ public final class Healer {
     return orphans.contains(task);
   }
 
-  /** Returns the open tasks of rules that are no longer configured, each of them once. */
+  /** Removes and returns the open tasks of rules that are no longer configured. */
   public List<TaskKey> takeOrphans() {
     List<TaskKey> taken = List.copyOf(orphans);
     orphans.clear();
@@ -117,7 +117,7 @@ public final class Healer {
         runMillis, wallMillis, episodes.stream().map(Episode::state).toList(), history.all());
   }
 
-  /** Returns how long the effect of an action is awaited. */
+  /** Returns how long to wait for an action to take effect. */
   public long verifyMillis() {
     return verifyMillis;
   }
@@ -314,8 +314,8 @@ public final class Healer {
   }
 
   /**
-   * Chooses another action if a limit holds the next one back for long: first the notification at
-   * the end of the rule, if there is one, then the first action that is permitted.
+   * Falls back to another action if a rate limit would cause a long delay. Prefers the rule's final
+   * notification, then its first permitted action.
    *
    * @return whether a fallback action was chosen
    */
@@ -332,7 +332,7 @@ public final class Healer {
     return true;
   }
 
-  /** Returns the action that would run instead of one that is held back; empty if none would. */
+  /** Returns the fallback for a rate-limited action, if any. */
   public Optional<ActionName> fallbackAction(
       Episode episode, Delay delay, boolean isolated, long runMillis) {
     return fallbackStep(episode, delay, isolated, runMillis).map(episode.rule().steps()::get);
@@ -374,7 +374,7 @@ public final class Healer {
     episode.transitionTo(episode.state().afterActionStart(runMillis, bootId));
   }
 
-  /** What the end of an action means for its task. */
+  /** The effect of a finished action on its task. */
   public enum ActionOutcome {
     /** The task is done. */
     DONE,
@@ -428,7 +428,10 @@ public final class Healer {
     return steps.stream().anyMatch(step -> precautions.apply(step).makesChanges());
   }
 
-  /** Moves to the next action, or after the last one back to the last that changes something. */
+  /**
+   * Advances to the rule's next action. After the final action, returns to the last action that
+   * makes changes.
+   */
   private void advance(Episode episode, long runMillis) {
     EpisodeState state = episode.state();
     List<ActionName> steps = episode.rule().steps();
@@ -451,8 +454,8 @@ public final class Healer {
   }
 
   /**
-   * Call when an earlier process ended while the action ran. A restart of the machine was
-   * successful if the machine has started again since.
+   * Handles an action that was still running when the previous process ended. A reboot action
+   * counts as successful if the machine has rebooted since.
    */
   public void onInterrupted(Episode episode, long runMillis, long bootId) {
     if (precautions.apply(episode.action()).restartsMachine()

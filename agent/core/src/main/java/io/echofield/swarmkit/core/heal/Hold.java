@@ -44,7 +44,7 @@ public record Hold(int cycles, int of, long millis) {
     return new Hold(1, 1, millis);
   }
 
-  /** Returns the text as in a rule, without the word {@code for}. */
+  /** Formats this duration in rule syntax, without the keyword {@code for}. */
   public String text() {
     if (millis > 0) {
       return Spans.text(millis);

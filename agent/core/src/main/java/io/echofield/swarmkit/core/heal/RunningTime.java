@@ -21,7 +21,7 @@ public final class RunningTime {
     this.storedWallMillis = restored.wallMillis();
   }
 
-  /** Returns the running time in milliseconds; the first call sets its beginning. */
+  /** Returns the running time in milliseconds; the first call starts the clock. */
   public long millisAt(long wallMillis, long mono) {
     if (!started) {
       started = true;

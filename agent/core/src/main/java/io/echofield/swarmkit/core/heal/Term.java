@@ -4,7 +4,8 @@ import io.echofield.swarmkit.core.health.Comparison;
 import io.echofield.swarmkit.core.health.Reading;
 
 /**
- * One part of a rule's condition: a reading is compared with a number for some time.
+ * One term of a rule's condition: a comparison between a reading and a threshold that must hold for
+ * a given duration.
  *
  * @param thresholdMilli the threshold, in thousandths of the reading's unit
  */
@@ -32,7 +33,7 @@ public record Term(String reading, Comparison comparison, long thresholdMilli, H
     return comparison.holds(measured.milli(), thresholdMilli);
   }
 
-  /** Returns the text as in the configuration, without how long it must hold. */
+  /** Formats this term in configuration syntax, without its duration. */
   public String text() {
     if (reading.endsWith(UP)) {
       String name = reading.substring(0, reading.length() - UP.length());

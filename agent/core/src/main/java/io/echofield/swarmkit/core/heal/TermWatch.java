@@ -26,7 +26,7 @@ final class TermWatch {
   private long trueSinceMono;
   private int consecutiveFalseCycles;
 
-  /** {@code cycleMillis}: the usual time between two health cycles. */
+  /** Creates a watch for health cycles that normally run every {@code cycleMillis}. */
   TermWatch(Term term, long cycleMillis) {
     this.term = term;
     this.cycleMillis = cycleMillis;

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import java.util.List;
 
-/** What a node announces about its disruptive actions; later values take precedence. */
+/** A node's announced intent to run a disruptive action. Later constants take precedence. */
 public enum Turn {
   NONE,
   /**

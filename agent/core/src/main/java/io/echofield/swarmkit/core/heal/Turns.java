@@ -31,7 +31,7 @@ public final class Turns {
     }
   }
 
-  /** Returns a node that comes before this one; empty if it is this node's turn. */
+  /** Returns a peer that is ahead of this node in the queue; empty if it is this node's turn. */
   public Optional<Author> findNodeAhead(Author self, long mono) {
     turnByPeer.values().removeIf(announced -> mono - announced.mono() > EXPIRY_MILLIS);
     return turnByPeer.entrySet().stream()

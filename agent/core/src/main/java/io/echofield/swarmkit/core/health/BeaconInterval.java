@@ -17,7 +17,7 @@ record BeaconInterval(long wallMillis, List<Long> intervals, boolean radio, long
   /** Minimum silence before a peer becomes suspect, which allows for busy machines. */
   private static final long SILENCE_MILLIS_MIN = 60_000;
 
-  /** How many times its usual interval a peer may be silent. */
+  /** Maximum silence of a peer, as a multiple of its normal beacon interval. */
   private static final long SILENT_INTERVALS_MAX = 6;
 
   /** Number of intervals kept. The median of three ignores one early beacon or one outage. */
@@ -50,7 +50,7 @@ record BeaconInterval(long wallMillis, List<Long> intervals, boolean radio, long
     return HealthBoard.silenceTimeoutMillis(announcedMillis);
   }
 
-  /** Whether the next message should have come, although the peer is not suspect yet. */
+  /** Whether the peer's next message is overdue, even if the peer is not yet suspect. */
   boolean isOverdue(long quietMillis) {
     long pause = announcedMillis > 0 ? announcedMillis : Collections.max(intervals);
     return !radio && quietMillis > Math.max(SILENCE_MILLIS_MIN, pause);

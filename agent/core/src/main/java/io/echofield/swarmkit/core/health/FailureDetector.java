@@ -167,7 +167,7 @@ final class FailureDetector {
         known.reportedMillis());
   }
 
-  /** Names the worst readings. */
+  /** Returns a summary of the report's worst readings. */
   private static String reason(HealthReport report) {
     List<String> worst = report.worst(READINGS_MAX).map(ReadingText::of).toList();
     return worst.isEmpty() ? "reported by the node itself" : String.join(", ", worst);

@@ -196,7 +196,10 @@ public final class HealthBoard {
         .isPresent();
   }
 
-  /** Whether a report is from before its node was restored; brokers and gateways repeat those. */
+  /**
+   * Whether a report predates a restore of its node. Brokers and gateways may still resend such
+   * reports.
+   */
   private boolean isSuperseded(Peer update) {
     Long last = supersededUntilByPeer.get(update.author());
     return last != null
@@ -229,7 +232,8 @@ public final class HealthBoard {
             && (fromFeed
                 ? now.peer().session() == update.session() && !isOutdated(update, now.peer())
                 : now.via().isPresent() && !hasNewerStamp(now.peer(), update));
-    // The feed does not repeat that a node is reachable, so other members must not contradict it.
+    // Only the feed may mark a peer known through the feed as suspect, because the feed would not
+    // correct another member's mistake.
     if (suspect && same && now.suspectSince().isEmpty() && (fromFeed || !now.viaFeed())) {
       // A relayed report may be days old. In that case, date the loss from the report, not from
       // now.
@@ -268,7 +272,10 @@ public final class HealthBoard {
     return maxAgeMillis * 2 / 5;
   }
 
-  /** Whether a member's report is newer than the last direct message and the silence after it. */
+  /**
+   * Whether a relayed report is recent enough to show that a peer was alive after direct contact
+   * was lost.
+   */
   private boolean isRelayedReportNewer(KnownPeer before, Peer update) {
     BeaconInterval interval = intervalByLivePeer.get(before.peer().author());
     long timeout =
@@ -495,7 +502,10 @@ public final class HealthBoard {
     return !peer.isShutDown() && same != null && !failureDetector.isPresent(same, nowWallMillis);
   }
 
-  /** Whether a peer still seems reachable, but its next beacon, or that of the feed, is late. */
+  /**
+   * Whether a peer still appears reachable although its next beacon, or the feed's next beacon, is
+   * overdue.
+   */
   public boolean isOverdue(Author author, long nowWallMillis) {
     return viewIfReachable(author, nowWallMillis)
         .filter(
@@ -564,7 +574,7 @@ public final class HealthBoard {
         .toList();
   }
 
-  /** Returns a peer's name, with the beginning of its key if two keys use that name. */
+  /** Returns a peer's name, with a key prefix appended if several peers share the name. */
   public String label(Peer peer) {
     return authorsNamed(peer.name()).size() == 1
         ? peer.name()

@@ -211,7 +211,7 @@ public record HealthReport(
         confidential);
   }
 
-  /** Returns a copy with other readings. */
+  /** Returns a copy with the given readings. */
   public HealthReport withReadings(List<Reading> others) {
     return new HealthReport(
         state,

@@ -36,9 +36,11 @@ record KnownPeer(
     return new KnownPeer(peer, stateSince, suspectSince, member, inFeed, reportedMillis);
   }
 
-  /** Adds a newer message; fields that it leaves out keep their values. */
+  /**
+   * Returns a copy updated from a newer message. Fields missing from the message keep their values.
+   */
   KnownPeer mergedWith(Peer update, long maxAgeMillis) {
-    // A shutdown notice says nothing about the next session.
+    // Do not carry the report of a shutdown notice over to a new session.
     Optional<HealthReport> last = Optional.empty();
     if (update.session() == peer.session() || !peer.isShutDown()) {
       last = peer.report();
@@ -51,7 +53,8 @@ record KnownPeer(
             update.session(),
             update.counter(),
             update.report().isPresent() ? update.report() : last,
-            // A retained beacon without a report has no time.
+            // A retained beacon without a report has no timestamp, so keep the previous last-seen
+            // time.
             update.lastSeenWallMillis() == 0
                 ? peer.lastSeenWallMillis()
                 : update.lastSeenWallMillis(),

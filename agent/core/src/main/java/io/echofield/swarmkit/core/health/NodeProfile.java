@@ -44,7 +44,7 @@ public record NodeProfile(
     this(labels, remediation, dashboardUrl, actions, partial, Optional.empty(), Machine.UNKNOWN);
   }
 
-  /** Returns a copy with other facts about the machine. */
+  /** Returns a copy with the given machine details. */
   public NodeProfile withMachine(Machine other) {
     return new NodeProfile(labels, remediation, dashboardUrl, actions, partial, consent, other);
   }
@@ -86,7 +86,7 @@ public record NodeProfile(
   public record Consent(List<String> accepts, List<String> needs) {}
 
   /**
-   * An action that a task may name.
+   * An action that the node offers for tasks.
    *
    * @param help a short description; may be empty
    * @param operatorsOnly whether it is reserved for operators

@@ -71,7 +71,7 @@ public record Peer(
     return update.profile().or(() -> sameProgram ? kept : Optional.empty());
   }
 
-  /** Returns a copy with another report. */
+  /** Returns a copy with the given report. */
   Peer withReport(Optional<HealthReport> other) {
     return new Peer(
         author,
@@ -107,8 +107,8 @@ public record Peer(
   }
 
   /**
-   * Returns what remains of a forgotten node: its newest stamp, so that no older beacon brings it
-   * back. Earlier releases show it as a node without a name that was shut down.
+   * Returns the tombstone of a forgotten node. It keeps the newest stamp, so that older beacons
+   * cannot re-add the node. Earlier releases show it as an unnamed node that was shut down.
    */
   Peer tombstone() {
     return new Peer(

@@ -2,7 +2,10 @@ package io.echofield.swarmkit.core.health;
 
 import java.util.Locale;
 
-/** How this node sees another one. The first three repeat the state that the peer reports. */
+/**
+ * A peer's state as seen by this node. The first three constants mirror the peer's self-reported
+ * health.
+ */
 public enum PeerState {
   OK,
   DEGRADED,

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How this node sees a peer, and why.
+ * A peer's state as seen by this node, with the reason for that state.
  *
  * @param label its name; with the beginning of its key where two keys use one name: {@code node-a
  *     (key 1a2b..)}

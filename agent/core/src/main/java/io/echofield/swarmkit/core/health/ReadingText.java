@@ -16,7 +16,10 @@ public final class ReadingText {
   private static final String DISK = "the disk";
   private static final String NETWORK = "the network";
 
-  /** A clock that is 20 years behind has started from its default, in 1970 or 2000. */
+  /**
+   * Offset at which a clock counts as not set. A clock that is 20 years behind started from a
+   * default date in 1970 or 2000.
+   */
   private static final long UNSET_CLOCK_MILLIS = 20 * 365 * 86_400_000L;
 
   /** Number of significant digits to which fractional values are rounded. */

@@ -14,7 +14,7 @@ public enum Resource {
     this.prefix = prefix;
   }
 
-  /** Returns the name of the reading that says how much is used. */
+  /** Returns the name of the reading for this resource's usage in percent. */
   public String percentReading() {
     return prefix + "_pct";
   }

@@ -11,7 +11,10 @@ public enum ScheduleReading {
   LAST_RUN("_last_run"),
   /** When the next run is due, in seconds since 1970; 0 while the machine's clock is not set. */
   NEXT_RUN("_next_run"),
-  /** How many runs in a row have failed; degraded, and missing after a run that succeeded. */
+  /**
+   * Number of consecutive failed runs. The reading is degraded, and is omitted after a successful
+   * run.
+   */
   FAILURES("_bad_runs"),
   /**
    * Number of runs skipped because another job was running; 0 if a run is only much delayed. Rated

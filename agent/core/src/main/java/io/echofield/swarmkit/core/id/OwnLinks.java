@@ -12,7 +12,7 @@ public final class OwnLinks {
 
   private OwnLinks() {}
 
-  /** Returns the name of the link to an address that an operator shared. Numbers start at 1. */
+  /** Returns the link name for the n-th address shared by an operator, counting from 1. */
   public static LinkName shared(int number) {
     return new LinkName(SHARED_PREFIX + number);
   }

@@ -1,6 +1,9 @@
 package io.echofield.swarmkit.core.id;
 
-/** The first 16 bytes of the ID of the entry that created the task. All zero: the roster. */
+/**
+ * The first 16 bytes of the ID of the entry that created the task. The all-zero ID is reserved for
+ * the roster.
+ */
 public record TaskId(Bytes bytes) implements Comparable<TaskId> {
   public static final int BYTES = 16;
   public static final TaskId ROSTER = new TaskId(Bytes.copyOf(new byte[BYTES]));

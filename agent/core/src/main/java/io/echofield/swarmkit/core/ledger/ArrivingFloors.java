@@ -66,13 +66,13 @@ public final class ArrivingFloors {
     return newestHead;
   }
 
-  /** Returns the highest number of a floor, complete or not. */
+  /** Returns the highest known floor number, including partially received floors. */
   public long newestNumber() {
     update();
     return Math.max(newestNumber, combinedFloor.number());
   }
 
-  /** Whether a floor that has not arrived completely may have closed this task (O-6). */
+  /** Whether a partially received floor may cover this task (O-6). */
   public boolean mayCover(Entry create) {
     return awaitedFloors().anyMatch(floor -> create.hlc().compareTo(floor.head.time()) <= 0);
   }

@@ -176,7 +176,7 @@ public sealed interface Body {
       return visitor.epochStart(this);
     }
 
-    /** A log epoch of this author and the last sequence number in it that the author knows. */
+    /** One of the author's earlier log epochs, with its last known sequence number. */
     public record EarlierEpoch(int epoch, long seq) {}
 
     /** Why the author began a new epoch. */
@@ -213,7 +213,7 @@ public sealed interface Body {
       }
     }
 
-    /** Revokes a member; of its entries only the listed prefixes stay accepted. */
+    /** Revokes a member. Only entries in the listed log prefixes remain accepted. */
     public record Revoke(Author author, List<Head> heads) implements Item {
       public Revoke {
         heads = List.copyOf(heads);

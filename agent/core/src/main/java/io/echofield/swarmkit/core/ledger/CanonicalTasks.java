@@ -29,7 +29,7 @@ final class CanonicalTasks {
     this.mergedBytes = buffer;
   }
 
-  /** A position among the tasks of one part. */
+  /** A cursor over the encoded tasks in a byte array. */
   private static final class Cursor {
     private final byte[] bytes;
     private final ByteBuffer buffer;
@@ -41,7 +41,7 @@ final class CanonicalTasks {
       this.buffer = ByteBuffer.wrap(bytes);
     }
 
-    /** Goes to a position; returns whether a task begins there. */
+    /** Moves the cursor to a byte offset; returns whether a task starts there. */
     boolean moveTo(int position) {
       offset = position;
       key = offset < buffer.limit() ? key(buffer, offset) : 0;
@@ -51,7 +51,7 @@ final class CanonicalTasks {
 
   /**
    * Returns the hash of a bucket whose tasks are spread over these parts: SHA-256 over all of them
-   * in the order of keys, or 32 zero bytes if there is none.
+   * in key order, or 32 zero bytes if there is none.
    */
   static Bytes hash(List<CanonicalTasks> parts) {
     // Signed comparison is safe, because all keys in a bucket have the same sign.
@@ -77,7 +77,7 @@ final class CanonicalTasks {
     return Bytes.copyOf(digest.digest());
   }
 
-  /** Returns a copy with the tasks whose keys pass a test. */
+  /** Returns a copy with the tasks whose keys match a predicate. */
   CanonicalTasks filter(LongPredicate test) {
     ByteBuffer buffer = ByteBuffer.wrap(toBytes());
     ByteArrayOutputStream some = new ByteArrayOutputStream(buffer.limit());

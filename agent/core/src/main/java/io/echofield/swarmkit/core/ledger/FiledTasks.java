@@ -137,7 +137,7 @@ final class FiledTasks {
 
     private final int movableCount;
 
-    /** The hybrid time of the newest task that fits into the file. */
+    /** The hybrid time of the newest task selected for the file. */
     private final long cutoffTime;
 
     SpillSelection(List<TaskBucket> buckets, long unreadTo) {

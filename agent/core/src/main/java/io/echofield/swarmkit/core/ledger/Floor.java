@@ -128,7 +128,10 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
     return state(log, new TreeSet<>());
   }
 
-  /** As {@link #state(LogId)}, with some of the kept entries stored. */
+  /**
+   * Like {@link #state(LogId)}, but also counts the floor's kept entries that are in {@code
+   * stored}.
+   */
   LogState state(LogId log, Set<EntryId> stored) {
     Mark mark = mark(log);
     long count = mark.count();

@@ -17,7 +17,10 @@ import java.util.TreeSet;
 public final class FloorChange {
   private static final int PAGE_SEQS = 512;
 
-  /** The stored entries below a log's new mark that the earlier floor does not forget. */
+  /**
+   * Totals of the stored entries below a log's new floor mark, excluding entries pruned by the old
+   * floor.
+   */
   private static final class CoveredEntries {
     final Set<EntryId> kept = new TreeSet<>();
     long count;
@@ -85,7 +88,7 @@ public final class FloorChange {
     }
   }
 
-  /** Returns the logs whose marks change. */
+  /** Returns the logs whose floor mark differs between the old and the new floor. */
   public Set<LogId> changedLogs() {
     return Collections.unmodifiableSet(coveredByLog.keySet());
   }
@@ -98,7 +101,9 @@ public final class FloorChange {
     return coveredByLog.get(log).forkArrival;
   }
 
-  /** Returns the new state of one of the {@link #coveredByLog}, once all entries are read. */
+  /**
+   * Returns a changed log's state under the new floor. Call only after all entries have been read.
+   */
   public LogState newState(LogState now) {
     CoveredEntries below = coveredByLog.get(now.log());
     LogState forgotten = oldFloor.state(now.log());

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes and reads the notes that replicate a floor (O-3). They belong to no task. The authority
- * signs the head, which names the first part by its hash, as each part names the next. Has no side
- * effects.
+ * Writes and reads the notes that replicate a floor (O-3). They belong to no task. They form a hash
+ * chain: the head, signed by the authority, contains the hash of the first part, and each part
+ * contains the hash of the next. Has no side effects.
  */
 public final class FloorNotes {
   /** The task key under which the head notes of all floors are written. */
@@ -78,7 +78,7 @@ public final class FloorNotes {
     return entry.body() instanceof Body.Note note && note.text().startsWith(PREFIX);
   }
 
-  /** Reads a head; empty if the authority has not signed it. */
+  /** Parses a floor's head note; empty unless the authority signed it. */
   static Optional<Head> readHead(Entry entry, SwarmHash hash, RosterState roster) {
     return content(entry)
         .filter(all -> all.size() == SIGNED_BYTES + SIGNATURE_BYTES && all.longAt(8) >>> 48 == 0)
@@ -96,7 +96,10 @@ public final class FloorNotes {
                     all.slice(SIGNED_BYTES - HASH_BYTES, SIGNED_BYTES)));
   }
 
-  /** Returns the hash of the next part followed by this one's bytes, if it has the wanted hash. */
+  /**
+   * Parses one part of a floor. Returns the next part's hash followed by the payload; empty if the
+   * part's own hash is not {@code wanted}.
+   */
   static Optional<Bytes> readPart(Entry entry, Bytes wanted, SwarmHash hash) {
     return content(entry).filter(all -> all.size() > HASH_BYTES && hash(all, hash).equals(wanted));
   }

@@ -46,7 +46,10 @@ public final class IndexMemory {
     return ledger.index().filedTasks().fileNumbers();
   }
 
-  /** Continues with the task states of another ledger on the same, fully committed store. */
+  /**
+   * Adopts the task states of an earlier ledger instance. Both must use the same, fully committed
+   * store.
+   */
   public void takeOver(Ledger earlier) {
     FiledTasks filed = earlier.index().filedTasks();
     filed
@@ -105,7 +108,7 @@ public final class IndexMemory {
     return ledger.index().restore(snapshot, valid, SNAPSHOT_LAG_ENTRIES_MAX);
   }
 
-  /** Returns the beginning of an entry's ID, 0 if there is none at this arrival. */
+  /** Returns the ID prefix of the entry with this arrival number; 0 if there is no such entry. */
   private long idAt(long arrival) {
     return ledger.reader().arrivals(arrival - 1, 1).stream()
         .filter(stored -> stored.arrival() == arrival)

@@ -24,10 +24,10 @@ public final class InternalTasks {
    */
   public static final ActionName RECORD = SettingsTasks.PART;
 
-  /** The parameter of a typed record's first task. */
+  /** Name of the parameter that holds a record's type. Only the record's first task has it. */
   public static final String RECORD_TYPE = "type";
 
-  /** The parameter of all tasks of a typed record. */
+  /** Name of the parameter that holds a typed record's value. Every task of the record has it. */
   public static final String RECORD_VALUE = "value";
 
   /** Actions of the records that represent a user's request. */
@@ -60,7 +60,10 @@ public final class InternalTasks {
     return action;
   }
 
-  /** Returns whether a task is internal. A failed one never is, because it needs attention. */
+  /**
+   * Returns whether a task is internal. Failed tasks are never internal, because they need
+   * attention.
+   */
   public static boolean isInternal(ActionName action, TaskStatus status) {
     return status != TaskStatus.FAILED
         && (isRecord(action) || UNLISTED_ACTIONS.contains(action.text()));
@@ -70,7 +73,7 @@ public final class InternalTasks {
     return isInternal(task.body().action(), task.status());
   }
 
-  /** Returns whether tasks with this action record a state, which applies however old they are. */
+  /** Returns whether tasks with this action store state that stays valid regardless of its age. */
   public static boolean isRecord(ActionName action) {
     return ORDER_ACTIONS.contains(action.text()) || STATE_ACTIONS.contains(action.text());
   }
@@ -89,9 +92,7 @@ public final class InternalTasks {
     return create.action().equals(RECORD) && create.spec().parameters().containsKey(RECORD_VALUE);
   }
 
-  /**
-   * Whether a task is a part of settings or of a typed record, and so has no meaning on its own.
-   */
+  /** Whether a task holds only a fragment of shared settings or of a typed record. */
   public static boolean isPart(TaskView task) {
     return task.body().action().equals(RECORD)
         && !task.body().spec().parameters().containsKey(RECORD_TYPE);

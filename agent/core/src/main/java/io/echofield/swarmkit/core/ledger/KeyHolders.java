@@ -9,10 +9,10 @@ import java.util.TreeSet;
 
 /**
  * Compares the recipients of the newest swarm key with the members (K-21). They differ if an
- * authority changed the roster without knowing all of it.
+ * authority changed the roster while its copy of the roster was incomplete.
  *
  * @param membersWithoutKey members that do not have the key
- * @param consistent whether there is one newest key, which all members have and no other machine
+ * @param consistent whether the newest key is unique and is held by exactly the current members
  */
 public record KeyHolders(List<Author> membersWithoutKey, boolean consistent) {
   static final KeyHolders CONSISTENT = new KeyHolders(List.of(), true);

@@ -119,13 +119,16 @@ public final class Ledger implements Trust {
     reader.onCommitted();
   }
 
-  /** Announces entries that are merged next, so that their signatures can be checked ahead. */
+  /** Starts verifying the signatures of entries that are about to be merged. */
   public void preverify(List<Entry> entries) {
     roster.preverify(
         entries.stream().filter(entry -> !log(entry.log()).held().contains(entry.seq())).toList());
   }
 
-  /** Adds an entry; returns its changes, or empty if it is known already or forgotten. */
+  /**
+   * Adds an entry and returns the resulting changes; empty if the entry is already stored or was
+   * pruned.
+   */
   public Optional<MergeResult> merge(Entry entry) {
     return merge(entry, false);
   }
@@ -161,13 +164,13 @@ public final class Ledger implements Trust {
         new MergeResult(stored, updated, key, liveEntries, acceptanceChanged, acceptanceChanged));
   }
 
-  /** Whether an entry is stored or forgotten. */
+  /** Whether an entry is stored or was pruned by the floor. */
   public boolean knows(Entry entry) {
     return floor.forgets(entry)
         || (log(entry.log()).held().contains(entry.seq()) && reader.contains(entry.id()));
   }
 
-  /** Makes an entry of the roster live, and applies the versions that it completes. */
+  /** Adds a roster entry to the live set and applies any roster versions that are now complete. */
   private MergeResult mergeRoster(StoredEntry stored, LogState updated, boolean acceptanceChanged) {
     live = live.plus(stored.entry().id());
     liveIndex.replace(TaskKey.ROSTER, List.of(), List.of(stored));
@@ -225,7 +228,7 @@ public final class Ledger implements Trust {
     return acceptanceChanged;
   }
 
-  /** Returns the floor in force. */
+  /** Returns the current floor, below which entries are pruned. */
   public Floor floor() {
     return floor;
   }
@@ -235,7 +238,7 @@ public final class Ledger implements Trust {
     return arrivingFloors;
   }
 
-  /** Returns the change to a complete floor that is not in force yet; empty if there is none. */
+  /** Returns the pending transition to a fully received new floor, if any. */
   public Optional<FloorChange> floorChange() {
     if (floorChange.isEmpty() && !arrivingFloors.combinedFloor().equals(floor)) {
       floorChange = Optional.of(new FloorChange(reader, floor, arrivingFloors.combinedFloor()));
@@ -258,14 +261,14 @@ public final class Ledger implements Trust {
     }
   }
 
-  /** Removes a forgotten entry that belongs to no task. */
+  /** Removes a pruned entry that belongs to no task. */
   public void remove(StoredEntry forgotten) {
     reader.remove(forgotten);
     removedCount++;
   }
 
   /**
-   * Removes the forgotten entries of a task.
+   * Removes the pruned entries of a task.
    *
    * @param history all entries of the task
    * @return the task's remaining live entries
@@ -301,7 +304,7 @@ public final class Ledger implements Trust {
     return removedCount;
   }
 
-  /** Returns the last sequence number of a log up to which nothing above the floor is missing. */
+  /** Returns the end of a log's gap-free run of sequence numbers above the floor. */
   long contiguousSeq(LogState log) {
     return log.held().contiguousEndAfter(floor.mark(log.log()).seq(), log.maxSeq());
   }
@@ -313,7 +316,7 @@ public final class Ledger implements Trust {
     return proven;
   }
 
-  /** Stores a valid head signature, whether or not it proves the entries held. */
+  /** Stores a valid head signature, even if it cannot be verified against the stored entries. */
   public void storeSignature(HeadSig signature) {
     logs.put(signature.log(), log(signature.log()).withSignature(signature));
   }
@@ -330,7 +333,7 @@ public final class Ledger implements Trust {
     return !from.isEmpty() && from.firstKey().author().equals(author);
   }
 
-  /** Returns all logs with at least one entry, in the order of log IDs. */
+  /** Returns all logs with at least one entry, ordered by log ID. */
   public SortedMap<LogId, LogState> logs() {
     return Collections.unmodifiableSortedMap(logs);
   }
@@ -344,7 +347,7 @@ public final class Ledger implements Trust {
     return liveIndex;
   }
 
-  /** Returns the number of stored entries that are not forgotten. */
+  /** Returns the number of stored entries, excluding those pruned by the floor. */
   public long entries() {
     return logs.values().stream().mapToLong(LogState::count).sum() - floor.forgottenEntries();
   }
@@ -371,7 +374,7 @@ public final class Ledger implements Trust {
     return fold.fold(revokedLogs.withDisplacedEntries(key, live), this);
   }
 
-  /** Returns the lowest word of the sum over all live entries of tasks. */
+  /** Returns the low 64 bits of the sum of all live entry IDs, excluding the roster. */
   private long taskSum() {
     return live.sum().w3() - rosterEntries.digest().sum().w3();
   }
@@ -460,7 +463,7 @@ public final class Ledger implements Trust {
     return known;
   }
 
-  /** Recomputes the live entries of a task and the digest over all. */
+  /** Recomputes a task's live entries and updates the digest of the live set. */
   private List<EntryId> updateLiveEntries(Optional<TaskKey> key, StoredEntry added) {
     if (key.isEmpty()) {
       return List.of();

@@ -18,7 +18,7 @@ import java.util.Optional;
 public interface LedgerReader extends HistoryReader {
   boolean contains(EntryId id);
 
-  /** Returns entries whose ID begins with these 8 to 32 bytes, in the order of IDs. */
+  /** Returns entries whose ID begins with these 8 to 32 bytes, ordered by ID. */
   List<StoredEntry> byPrefix(Bytes idPrefix, int max);
 
   /**
@@ -28,8 +28,8 @@ public interface LedgerReader extends HistoryReader {
   List<StoredEntry> log(LogId log, long fromSeq, long toSeq, int max);
 
   /**
-   * Returns the live entries of a task, in the order of IDs; empty if it is unknown. Read those of
-   * the roster with {@link RosterEntries}: they may be very many, and a store lists only few.
+   * Returns the live entries of a task, in the order of IDs; empty if it is unknown. Use {@link
+   * RosterEntries} for the roster, because the store keeps no live list for a large roster.
    */
   List<StoredEntry> live(TaskKey key);
 

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import java.util.List;
 
-/** Number and sum of the IDs of the live set. */
+/** The size of the live set and the sum of its entry IDs. */
 public record LiveDigest(long count, IdSum sum) {
   public static final LiveDigest EMPTY = new LiveDigest(0, IdSum.ZERO);
 

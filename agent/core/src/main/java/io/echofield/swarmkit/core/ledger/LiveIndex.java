@@ -13,8 +13,7 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Index over the live set for its digest by ranges: the hybrid time and ID of every live entry, in
- * heap.
+ * An in-memory index of the hybrid time and ID of every live entry, used to compute range digests.
  *
  * <p>It needs heap for every live entry. It is therefore built only when a peer reconciles LIVE, a
  * few tasks at a time, and kept until the live set is too large for it. It must not be read until
@@ -45,13 +44,13 @@ public final class LiveIndex {
   private Optional<TaskKey> lastIndexedKey = Optional.empty();
   private boolean ready;
 
-  /** {@code liveEntryCount}: returns the size of the live set. */
+  /** Creates an index. {@code liveEntryCount} supplies the size of the live set. */
   LiveIndex(LedgerReader reader, LongSupplier liveEntryCount) {
     this.reader = reader;
     this.liveEntryCount = liveEntryCount;
   }
 
-  /** Allows the index at any size: a live-only node can compare nothing else. */
+  /** Removes the size limit, because a live-only node cannot reconcile without this index. */
   public void allowAnySize() {
     unbounded = true;
   }
@@ -76,7 +75,8 @@ public final class LiveIndex {
   }
 
   /**
-   * Reads the next tasks into the index, if it is requested; drops it if it is no longer allowed.
+   * Indexes the next batch of tasks if the index was requested. Discards the index if the live set
+   * has grown too large.
    */
   public void build() {
     if (requested && !isAllowed()) {

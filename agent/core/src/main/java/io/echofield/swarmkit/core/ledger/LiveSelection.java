@@ -37,7 +37,7 @@ public final class LiveSelection {
 
   private LiveSelection() {}
 
-  /** Returns the live entries, in the order of IDs. */
+  /** Returns the live entries, ordered by ID. */
   public static List<StoredEntry> select(List<StoredEntry> entries) {
     SortedMap<Register, StoredEntry> registers = new TreeMap<>();
     SortedMap<Register, List<StoredEntry>> remarks = new TreeMap<>();
@@ -71,7 +71,7 @@ public final class LiveSelection {
    * Returns the selection after one more entry of the task, {@code select(selected + added)},
    * without selecting again; empty if the entry is not live.
    *
-   * @param selected a selection, in the order of IDs; not changed
+   * @param selected a selection, ordered by ID; not changed
    */
   static Optional<List<StoredEntry>> plus(List<StoredEntry> selected, StoredEntry added) {
     if (added.entry().body() instanceof Body.Life life) {

@@ -28,7 +28,7 @@ public record LogState(
   private static final Comparator<HeadSig> BY_SEQ =
       Comparator.comparingLong(HeadSig::seq).thenComparing(HeadSig::chain);
 
-  /** Creates a state whose proof is also the greatest signature held. */
+  /** Creates a state that uses {@code proof} as both the verified and the latest head signature. */
   public LogState(LogId log, SeqRanges held, long count, IdSum sum, Optional<HeadSig> proof) {
     this(log, held, count, sum, proof, proof);
   }
@@ -37,7 +37,7 @@ public record LogState(
     return new LogState(log, SeqRanges.NONE, 0, IdSum.ZERO, Optional.empty());
   }
 
-  /** Returns the logs of one author among all those of a ledger, in the order of their IDs. */
+  /** Returns the given author's logs, ordered by ID. */
   public static List<LogState> of(Author author, SortedMap<LogId, LogState> all) {
     return all.tailMap(new LogId(author, 0)).values().stream()
         .takeWhile(state -> state.log.author().equals(author))
@@ -53,12 +53,12 @@ public record LogState(
     return proof.map(HeadSig::seq).orElse(0L);
   }
 
-  /** Returns the end of the prefix that the greatest signature covers; 0 if there is none. */
+  /** Returns the last sequence number covered by the latest head signature; 0 if there is none. */
   public long signedSeq() {
     return signature.map(HeadSig::seq).orElse(0L);
   }
 
-  /** Returns whether a signature is greater than the one held. */
+  /** Returns whether the given head signature supersedes the stored signature. */
   public boolean isOlderThan(HeadSig newer) {
     return signature.isEmpty() || BY_SEQ.compare(newer, signature.get()) > 0;
   }
@@ -82,7 +82,10 @@ public record LogState(
     return new LogState(log, held, count, sum, Optional.of(newer), signature).withSignature(newer);
   }
 
-  /** Returns the state with a valid signature, if that is greater than the one held. */
+  /**
+   * Returns a copy with the given valid signature if it supersedes the stored signature; otherwise
+   * this state.
+   */
   public LogState withSignature(HeadSig newer) {
     return isOlderThan(newer)
         ? new LogState(log, held, count, sum, proof, Optional.of(newer))

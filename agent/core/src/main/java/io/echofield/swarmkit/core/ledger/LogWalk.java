@@ -22,7 +22,7 @@ public final class LogWalk {
   private final int pageSeqs;
   private long nextSeq = 1;
 
-  /** {@code ends}: the last sequence number to read of each log. */
+  /** Creates a walk that reads each log up to its sequence number in {@code ends}. */
   public LogWalk(LedgerReader reader, SortedMap<LogId, Long> ends, int pageSeqs) {
     this.reader = reader;
     this.remainingEndByLog = new TreeMap<>(ends);
@@ -33,7 +33,10 @@ public final class LogWalk {
     return remainingEndByLog.isEmpty();
   }
 
-  /** Returns the next entries, perhaps none. Those with one sequence number stay together. */
+  /**
+   * Returns the next page of entries, which may be empty. Entries that share a sequence number are
+   * never split across pages.
+   */
   public List<StoredEntry> next() {
     List<StoredEntry> page = new ArrayList<>();
     for (int i = 0; i < LOOK_UPS_MAX && page.size() < pageSeqs && !isFinished(); i++) {

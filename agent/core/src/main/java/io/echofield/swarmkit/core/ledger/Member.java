@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import java.util.List;
 
-/** A member as the roster in force describes it; {@code publicKey} has 32 bytes. */
+/** A member as the current roster describes it; {@code publicKey} has 32 bytes. */
 public record Member(NodeId name, Author author, Bytes publicKey, List<Capability> capabilities) {
   public Member {
     capabilities = List.copyOf(capabilities);

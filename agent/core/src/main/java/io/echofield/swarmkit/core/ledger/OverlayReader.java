@@ -160,7 +160,7 @@ final class OverlayReader implements LedgerReader {
     return all.subList(0, Math.min(max, all.size()));
   }
 
-  /** Returns the result of a look-up in the store without the entries that are removed. */
+  /** Queries the store and filters out entries whose removal is not yet committed. */
   private List<StoredEntry> readCommitted(IntFunction<List<StoredEntry>> lookUp, int max) {
     List<StoredEntry> found = lookUp.apply(max);
     if (removedIds.isEmpty()

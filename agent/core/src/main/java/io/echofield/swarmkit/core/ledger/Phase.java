@@ -14,7 +14,7 @@ public enum Phase {
     this.number = number;
   }
 
-  /** Returns the number in the schema; a greater one is later. */
+  /** Returns this phase's number in the wire schema. Later phases have higher numbers. */
   public int number() {
     return number;
   }

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 /**
  * Signs this node's log and verifies the head signatures of others.
  *
- * <p>A head signature proves the prefix of a log whose chain it names; the chain is recomputed from
- * the entries held. In a forked log it selects its branch, of up to {@value #BRANCHES_MAX}. Not
- * thread-safe.
+ * <p>A head signature verifies a log prefix if its chain value matches the value recomputed from
+ * the stored entries. In a forked log, it identifies one of up to {@value #BRANCHES_MAX} branches.
+ * Not thread-safe.
  */
 public final class Proofs {
   /**
@@ -48,8 +48,8 @@ public final class Proofs {
   private final SortedMap<LogId, HeadSig> deferredByLog = new TreeMap<>();
 
   /**
-   * Chain values after the verified prefix of logs, by sequence number: one for each page, and the
-   * newest. Without them the last entry of a long log would cost a step that reads all of it.
+   * Cached chain values beyond each log's verified prefix, by sequence number: one per page, plus
+   * the newest. They avoid rereading a long log in one step when its last entry arrives.
    */
   private final SortedMap<LogId, NavigableMap<Long, Bytes>> checkpoints = new TreeMap<>();
 
@@ -98,8 +98,8 @@ public final class Proofs {
   }
 
   /**
-   * Returns whether no branch after a signed prefix has this chain at {@code seq}; false if that is
-   * unknown because of a gap or too many branches.
+   * Returns whether the chain value at {@code seq} differs from that of every branch after the
+   * signed prefix; false if a gap or too many branches prevent the check.
    */
   public boolean divergesFrom(HeadSig from, long seq, Bytes chain) {
     List<Bytes> chains = chains(ledger.log(from.log()), Optional.of(from), seq);
@@ -183,9 +183,9 @@ public final class Proofs {
   }
 
   /**
-   * Returns whether a branch of the log has this chain. If none after the last proof has it, the
-   * log is searched from its start: the author may have signed two branches, and all nodes must
-   * agree on the higher signature, whichever they saw first.
+   * Returns whether a branch of the log matches the signature's chain value. If no branch after the
+   * last proof matches, the log is searched from its start: the author may have signed two
+   * branches, and all nodes must agree on the higher signature, whichever they saw first.
    */
   private boolean matches(HeadSig sig) {
     LogState state = ledger.log(sig.log());
@@ -194,8 +194,8 @@ public final class Proofs {
   }
 
   /**
-   * Verifies the signature that waited for this log or entry; returns the log's new state if it
-   * changed.
+   * Retries a deferred signature verification after an entry arrived; returns the log's new state
+   * if it changed.
    */
   public Optional<LogState> retry(Entry entry) {
     HeadSig early = deferredByLog.remove(entry.log());

@@ -44,7 +44,10 @@ public final class RemovalCut {
     return new Head(epoch, Entry.SEQ_MAX, NO_CHAIN);
   }
 
-  /** Whether a head accepts every log of its author. No log has the epoch 0. */
+  /**
+   * Whether a revocation head is the wildcard for all of its author's logs. The wildcard uses epoch
+   * 0, which no real log has.
+   */
   static boolean coversAllLogs(Head head) {
     return head.equals(openEnded(0));
   }
@@ -68,7 +71,7 @@ public final class RemovalCut {
     return revokes;
   }
 
-  /** Whether a head accepts its whole log. */
+  /** Whether a revocation head keeps all entries of its log accepted. */
   public static boolean isOpenEnded(Head head) {
     return head.seq() == Entry.SEQ_MAX;
   }

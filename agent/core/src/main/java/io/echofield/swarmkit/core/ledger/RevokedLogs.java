@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * Decides which entries of a revoked author stay accepted: those in a prefix of a log that ends in
  * a head named by the revocation.
  *
- * <p>Depends only on the entries held and the roster in force. A sole entry at its sequence number
+ * <p>Depends only on the entries held and the current roster. A sole entry at its sequence number
  * is accepted up to the head, even while others are missing. In a forked log only the branch with
  * the head's chain is accepted; until it is found, no entry at a forked number is. Costs nothing
  * while no member is revoked, and reads only forked logs. Not thread-safe.
@@ -113,9 +113,8 @@ final class RevokedLogs {
   }
 
   /**
-   * Returns the entries that determine a task's state. If live entries of revoked authors are not
-   * accepted, these may have displaced earlier ones that are, which are then added from the
-   * history.
+   * Returns the entries that determine a task's state. A revoked author's rejected entries may have
+   * displaced accepted entries from the live set, so those are restored from the history.
    */
   List<StoredEntry> withDisplacedEntries(TaskKey key, List<StoredEntry> live) {
     boolean complete =
@@ -174,8 +173,7 @@ final class RevokedLogs {
   }
 
   /**
-   * Returns a prefix for each head that the revocation names in this log, in the order of the
-   * heads.
+   * Returns the accepted prefixes of a log, one per head in the revocation and in the same order.
    */
   private List<Prefix> prefixes(LogId log) {
     List<Prefix> known = prefixesByLog.get(log);

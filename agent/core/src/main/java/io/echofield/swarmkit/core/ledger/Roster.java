@@ -8,7 +8,7 @@ import java.util.Optional;
 /** The members of the swarm and their rights. Changes only between events. Not thread-safe. */
 public interface Roster {
   /**
-   * Returns the version of the roster in force; 0 in an open swarm and before the first roster was
+   * Returns the version of the current roster; 0 in an open swarm and before the first roster was
    * read.
    */
   long version();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The roster's entries in a ledger, accepted or not: their digest, and how they are read.
+ * Reads a ledger's roster entries, accepted or not, and maintains their digest.
  *
  * <p>Each removal adds an entry for every member, and all of them stay live. So they are read page
  * by page from the history, and only a short roster also has a live list in the store. Not
@@ -50,7 +50,7 @@ public final class RosterEntries {
     }
   }
 
-  /** Returns the roster's part of the digest of LIVE. */
+  /** Returns the roster's contribution to the digest of the live set. */
   public LiveDigest digest() {
     return digest;
   }
@@ -60,7 +60,7 @@ public final class RosterEntries {
     return digest.count() <= LIVE_LIST_MAX;
   }
 
-  /** Returns the live list for the store, in the order of IDs; empty if the roster has none. */
+  /** Returns the live list for the store, ordered by ID; empty if the roster has none. */
   public List<EntryId> liveList() {
     return List.copyOf(liveIds);
   }

@@ -69,7 +69,7 @@ public final class RosterState implements Roster {
   private final SortedMap<Author, Bytes> ownKeyByAuthor = new TreeMap<>();
 
   /**
-   * A swarm key for this node, from the roster in force. Two authorities may issue the same version
+   * A swarm key for this node, from the current roster. Two authorities may issue the same version
    * at the same time: all members then use the key of the greater epoch.
    *
    * @param epoch the epoch of the authority's log, as an unsigned number
@@ -106,8 +106,7 @@ public final class RosterState implements Roster {
   /**
    * {@inheritDoc}
    *
-   * <p>The pause item with the greatest version applies; of two with the same version, the one that
-   * pauses.
+   * <p>The pause item with the highest version applies. On a tie, pausing wins.
    */
   @Override
   public boolean isPaused() {
@@ -135,7 +134,7 @@ public final class RosterState implements Roster {
         .filter(old -> members.values().stream().noneMatch(each -> each.name().equals(old)));
   }
 
-  /** Returns the base: of the members with the authority key, the one that took over last. */
+  /** Returns the base node: the member that most recently took over the authority key. */
   public Optional<Member> base() {
     return takeovers.stream().flatMap(author -> member(author).stream()).findFirst();
   }
@@ -162,7 +161,7 @@ public final class RosterState implements Roster {
     return isOpen() || authority.get().equals(author) || rosterKeyByAuthor.containsKey(author);
   }
 
-  /** Returns the swarm keys for this node in the roster in force, the newest last. */
+  /** Returns the swarm keys for this node in the current roster, the newest last. */
   public List<KeyGrant> keyGrants() {
     return grants.stream().sorted().toList();
   }
@@ -191,7 +190,7 @@ public final class RosterState implements Roster {
     return !keyLinks.isEmpty();
   }
 
-  /** Returns the greatest version of a swarm key in the roster in force; 0 if there is none. */
+  /** Returns the greatest version of a swarm key in the current roster; 0 if there is none. */
   public int keyVersion() {
     return keyVersion;
   }
@@ -206,8 +205,8 @@ public final class RosterState implements Roster {
   }
 
   /**
-   * Returns the number of the authority's items, in force or not. The roster changes only when it
-   * grows.
+   * Returns the number of roster items signed by the authority, including those not yet applied.
+   * The roster changes only when this number increases.
    */
   public int itemCount() {
     return itemCount;
@@ -248,7 +247,10 @@ public final class RosterState implements Roster {
             .toList();
   }
 
-  /** Returns who has the newest key. Reads entries only if two authorities may have written. */
+  /**
+   * Returns which members hold the newest swarm key. Reads entries only if two authorities may have
+   * changed the roster.
+   */
   public KeyHolders keyHolders(LedgerReader reader) {
     if (keyHolders.isEmpty()) {
       // A missing grant can reveal a second authority even if no forked version has arrived. The
@@ -274,7 +276,7 @@ public final class RosterState implements Roster {
         && learnedKeyByAuthor.putIfAbsent(author, publicKey) == null;
   }
 
-  /** Returns the beginning of a hash over the authority and the authors of learned keys. */
+  /** Returns a short hash of the key IDs of the authority and of all learned keys. */
   long keyFingerprint() {
     MessageDigest digest = SwarmHash.sha256();
     authority.ifPresent(author -> author.bytes().into(digest));
@@ -299,7 +301,7 @@ public final class RosterState implements Roster {
     return needsRebuild || isNextComplete();
   }
 
-  /** Applies the entries that were added; returns whether the roster in force changed. */
+  /** Applies the entries that were added; returns whether the current roster changed. */
   public boolean update() {
     return needsRebuild ? applyAll() : applyNext();
   }
@@ -349,8 +351,8 @@ public final class RosterState implements Roster {
   }
 
   /**
-   * Reads the authority's items from a version on, in the order of versions. Ends with the version
-   * in which their number reaches {@code targetCount}.
+   * Reads the authority's roster items in version order, starting at {@code fromVersion}. Stops
+   * after the version that brings the total to {@code targetCount}.
    */
   public List<Entry> read(LedgerReader reader, int fromVersion, int targetCount) {
     int count = 0;

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 final class RosterVersion {
   /**
-   * An item that this node applies.
+   * A roster item that is relevant to this node.
    *
    * @param wallMillis when it was written, by the authority's clock
    * @param epoch the epoch of the authority's log, as an unsigned number
@@ -26,7 +26,8 @@ final class RosterVersion {
   private int keyVersion;
   private long firstArrival = Long.MAX_VALUE;
 
-  // Two authorities may write the same version: the entry with the lowest ID states its size.
+  // If two authorities write the same version, the entry with the lowest ID determines the item
+  // count.
   private Optional<EntryId> lowestEntryId = Optional.empty();
   private int announcedItems;
   private Optional<LogId> log = Optional.empty();

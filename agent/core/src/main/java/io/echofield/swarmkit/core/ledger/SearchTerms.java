@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The words of a search. Each must be part of the action, a parameter, a label or the name of a
- * node that added, runs or should run the task; or the task's ID begins with it.
+ * The words of a task search. Each word must be a prefix of the task's ID, or occur in its action,
+ * parameters or labels, or in the name of its creator, holder or target.
  *
  * <p>Each task row has a bit signature: one bit per trigram of its text, and two per node. A search
  * reads only the tasks whose signatures contain the bits of its words. Source: superimposed coding
@@ -29,7 +29,7 @@ public final class SearchTerms {
 
   private static final int KEY_DIGITS = 2 * TaskKey.BYTES;
 
-  /** One word, and the nodes whose names contain it. */
+  /** A search word and the nodes whose names contain it. */
   private static final class Word {
     private final String text;
     private final Set<Author> nodes;
@@ -105,7 +105,10 @@ public final class SearchTerms {
                     || word.isPrefixOf(key));
   }
 
-  /** Returns false if the task whose signature begins at this index certainly lacks a word. */
+  /**
+   * Checks the task's search signature at {@code offset}; returns false only if the task cannot
+   * match.
+   */
   boolean mayMatch(long key, long[] row, int offset) {
     for (Word word : words) {
       if (!word.mayMatch(row, offset) && !word.isPrefixOf(key)) {

@@ -88,7 +88,7 @@ public record SeqRanges(List<Range> ranges) {
     return new SeqRanges(above);
   }
 
-  /** Returns the union with a set of greater numbers. */
+  /** Returns the union with a set whose numbers all exceed those in this set. */
   SeqRanges followedBy(SeqRanges greater) {
     List<Range> both = new ArrayList<>(ranges);
     for (Range range : greater.ranges) {

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * @param priority 0 lowest to 9 highest
  * @param notAfterSeconds latest start, in seconds since 2020-01-01T00:00:00Z; 0 = never expires
  * @param attemptsMax maximum number of attempts in one generation, 1 to 255
- * @param parameters name to value, in the order of names
+ * @param parameters name to value, ordered by name
  */
 public record Spec(
     int version,
@@ -29,7 +29,7 @@ public record Spec(
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
   }
 
-  /** Returns the latest start by the wall clock; call only if there is one. */
+  /** Returns the wall-clock deadline for starting the task. Call only if the task has an expiry. */
   public long expiresMillis() {
     return HybridTime.BASE_MILLIS + notAfterSeconds * 1_000;
   }
@@ -39,7 +39,7 @@ public record Spec(
     return notAfterSeconds != 0 && wallMillis > expiresMillis();
   }
 
-  /** Returns a first version without expiry, for one attempt. */
+  /** Returns an initial spec with no expiry and a single attempt. */
   public static Spec of(Map<String, String> parameters) {
     return new Spec(1, PRIORITY_DEFAULT, 0, 1, new TreeMap<>(parameters));
   }

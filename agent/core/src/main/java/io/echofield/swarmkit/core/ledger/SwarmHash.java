@@ -80,7 +80,7 @@ public final class SwarmHash {
     return input(BUNDLE, digest);
   }
 
-  /** Returns the bytes that the author of a message about past health signs. */
+  /** Returns the bytes to sign for a health history message. */
   public Bytes historySignInput(Bytes message) {
     return input(HISTORY, message);
   }
@@ -90,7 +90,7 @@ public final class SwarmHash {
     return input(OFFER, offer);
   }
 
-  /** Returns the bytes that the author of a note about collected files signs. */
+  /** Returns the bytes to sign for a file collection note. */
   public Bytes collectSignInput(Author addressee, Bytes note) {
     return input(COLLECT, addressee.bytes().concat(note));
   }

@@ -63,7 +63,7 @@ final class TaskBucket {
     dirtyTasks.add(key);
   }
 
-  /** Drops all tasks, except that those which always stay in heap are marked as changed. */
+  /** Drops all cached tasks. Tasks pinned in heap are kept and marked for recomputation instead. */
   void invalidateAll() {
     keepOnly(row -> rows.flags(row).staysInHeap());
     for (int row = 0; row < rows.size(); row++) {

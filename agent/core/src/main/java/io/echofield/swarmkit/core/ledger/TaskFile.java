@@ -132,7 +132,7 @@ final class TaskFile {
     return Arrays.binarySearch(movedKeys, key) >= 0;
   }
 
-  /** Ignores one of this file's rows from now on. */
+  /** Marks a row as moved to the heap, so that its copy in this file is ignored. */
   void markMovedToHeap(TaskRows rows, int row) {
     int at = -Arrays.binarySearch(movedKeys, rows.key(row)) - 1;
     movedKeys = Arrays.copyOf(movedKeys, movedKeys.length + 1);

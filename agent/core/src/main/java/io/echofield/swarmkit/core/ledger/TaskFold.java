@@ -97,8 +97,8 @@ public final class TaskFold {
   }
 
   /**
-   * Returns whether an entry belongs to this task: one with an 8-byte reference belongs to every
-   * task of the key, one with 16 bytes to the task that it names.
+   * Returns whether an entry belongs to this task. An 8-byte reference matches every task with that
+   * key; a 16-byte reference must equal the task ID.
    */
   private static boolean belongsTo(Entry entry, TaskId task) {
     return entry.task().size() != TaskId.BYTES || entry.task().equals(task.bytes());

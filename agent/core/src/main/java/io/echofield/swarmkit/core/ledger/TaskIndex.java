@@ -19,8 +19,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * The computed states of all tasks, kept so that later reads cost only what changed: the ledger
- * hash, a few counts, and for each task a row for lists.
+ * A cache of all computed task states, updated incrementally. Provides the ledger hash, task counts
+ * and one list row per task.
  *
  * <p>Unsettled and recent tasks are in 256 {@link TaskBucket}s in heap, the others in {@link
  * FiledTasks}. The ledger hash is SHA-256 over the hashes of the buckets. To compute all tasks, the
@@ -102,7 +102,10 @@ public final class TaskIndex {
   private long missedAfterArrival;
   private long missedToArrival;
 
-  /** Whether states of an earlier process are in use and not yet compared with the store. */
+  /**
+   * Whether the index was restored from a snapshot that has not yet been verified against the
+   * store.
+   */
   private boolean snapshotUnverified;
 
   /**
@@ -135,7 +138,7 @@ public final class TaskIndex {
   }
 
   void invalidate(TaskKey key) {
-    // A row for the roster would spoil the sum by which a later process checks the rows.
+    // Skip the roster: its row would break the checksum that verifies a restored snapshot.
     if (started && !key.equals(TaskKey.ROSTER)) {
       hashStale = true;
       bucket(key).invalidate(key);
@@ -208,8 +211,8 @@ public final class TaskIndex {
   }
 
   /**
-   * Returns what {@link #hash} costs now, in computed tasks; 0 if nothing changed. Tasks that were
-   * never computed are estimated by the number of entries.
+   * Returns the number of tasks that {@link #hash} would have to compute; 0 if nothing changed.
+   * Tasks that were never computed are estimated by the number of entries.
    */
   public long hashCost() {
     if (!hashStale) {
@@ -230,7 +233,7 @@ public final class TaskIndex {
         / HASHED_BYTES_PER_TASK;
   }
 
-  /** Returns the number of oldest entries whose tasks are still to be computed; mostly 0. */
+  /** Returns the number of old entries that are not yet indexed; usually 0. */
   public long unreadEntries() {
     return started ? unindexedToArrival : source.arrivals.getAsLong();
   }
@@ -271,7 +274,7 @@ public final class TaskIndex {
       }
       if (missedAfterArrival == missedToArrival
           && unindexedToArrival <= (all ? 0 : recentAfterArrival)) {
-        // A damaged file marks tasks of all buckets as changed.
+        // Recheck every bucket, because finding a damaged file invalidates tasks in all of them.
         return buckets.stream().allMatch(bucket -> bucket.dirtyTasks().isEmpty())
             && (!snapshotUnverified || unindexedToArrival > 0 || verifySnapshot());
       } else if (left <= 0) {
@@ -281,7 +284,10 @@ public final class TaskIndex {
     }
   }
 
-  /** Marks the tasks of the next missed entries as changed; returns the cost. */
+  /**
+   * Reads the next page of entries that the snapshot does not cover and invalidates their tasks;
+   * returns the amount of work done.
+   */
   private int readMissed() {
     int entries = (int) Math.min(PAGE_ENTRIES, missedToArrival - missedAfterArrival);
     List<StoredEntry> page = source.reader.arrivals(missedAfterArrival, entries);
@@ -294,7 +300,10 @@ public final class TaskIndex {
     return 1 + entries / 16;
   }
 
-  /** Computes the tasks that the newest unread entries created; returns the cost. */
+  /**
+   * Indexes the tasks created in the newest page of unindexed entries; returns the amount of work
+   * done.
+   */
   private int readOlder() {
     long after = Math.max(0, unindexedToArrival - PAGE_ENTRIES);
     Map<Long, StoredEntry> page = new LinkedHashMap<>();
@@ -320,9 +329,7 @@ public final class TaskIndex {
     return Math.max(keys.size(), 1 + page.size() / 16);
   }
 
-  /**
-   * Returns the greatest arrival up to a number that a floor has not removed; 0 if there is none.
-   */
+  /** Returns the highest unpruned arrival number up to {@code atMost}; 0 if there is none. */
   private long lastArrival(long atMost) {
     long low = 0;
     long high = atMost;
@@ -395,7 +402,7 @@ public final class TaskIndex {
     return lastHash.orElseThrow();
   }
 
-  /** Returns the number of tasks whose flags pass a test, without those that are still unread. */
+  /** Returns the number of indexed tasks whose flags match the predicate. */
   long count(Predicate<TaskRows.Flags> test) {
     while (!advanceRecent()) {
       // continue until the recent tasks are computed
@@ -418,8 +425,8 @@ public final class TaskIndex {
   }
 
   /**
-   * Returns the arrival number at which the status, holder or target of a task last changed in
-   * lists. For a task that has left the heap it may be a later one.
+   * Returns the arrival number at which the status, holder or target of a task last changed. For a
+   * task stored in a file, the result is an upper bound.
    */
   public long changedAt(TaskKey key) {
     TaskRows rows = bucket(key).rows();
@@ -508,7 +515,7 @@ public final class TaskIndex {
         + filedTasks.savedBytes();
   }
 
-  /** Writes what is computed so far, for {@link #restore} in a later process. */
+  /** Writes a snapshot of the index, for {@link #restore} in a later process. */
   void save(ByteBuffer to) {
     to.putLong(
         missedAfterArrival < missedToArrival ? missedAfterArrival : source.arrivals.getAsLong());

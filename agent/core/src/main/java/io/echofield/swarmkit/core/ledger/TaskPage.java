@@ -44,7 +44,9 @@ final class TaskPage {
     }
   }
 
-  /** Returns false if no settled task that was created between two hybrid times belongs here. */
+  /**
+   * Returns whether this page may include a settled task created between the given hybrid times.
+   */
   boolean mayIncludeSettled(long oldest, long newest) {
     boolean early = !start.unsettled() && oldest > start.created();
     boolean late =

@@ -71,7 +71,7 @@ final class TaskParts {
       if (phaseChangeOf(attempt).phase().isStarted()) {
         attempts++;
         starters.add(attempt.author());
-        // Steps come in the order of terms.
+        // Attempts are sorted by term, so two attempts in the same term are adjacent.
         doubleRun |= lastStarted == phaseChangeOf(attempt).term();
         lastStarted = phaseChangeOf(attempt).term();
         if (phaseChangeOf(attempt).phase() != Phase.FAILED) {
@@ -134,8 +134,9 @@ final class TaskParts {
   }
 
   /**
-   * Returns the entry that determines the phase: any DONE of the generation; else in the highest
-   * term RUNNING, FAILED, CLAIMED, OPEN; among equals the highest rank.
+   * Returns the entry that determines the phase. Any DONE in the generation wins. Otherwise the
+   * highest term decides, preferring RUNNING, FAILED, CLAIMED, then OPEN. The highest rank breaks
+   * ties.
    */
   private Optional<Entry> decidingEntry(List<Entry> current, int term) {
     Entry best = null;

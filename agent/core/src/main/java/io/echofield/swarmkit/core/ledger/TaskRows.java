@@ -11,8 +11,8 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
- * One row for each task, so that lists and counts need not compute it: 64 bytes, in the order of
- * keys.
+ * A table with one 64-byte summary row per task, sorted by key, so that lists and counts need not
+ * recompute task states.
  *
  * <p>Strings are stored as hashes, so filters may give false positives. A task has a row even if
  * its create entry is unknown. Not thread-safe.
@@ -78,7 +78,7 @@ final class TaskRows {
   private long[] words = new long[0];
   private int size;
 
-  /** Pairs of flags and the number of rows with them, so that counts need not read all rows. */
+  /** Pairs of (flags, row count), so that counting need not scan all rows. */
   private int[] counts = new int[0];
 
   int size() {
@@ -264,7 +264,7 @@ final class TaskRows {
     adjustCount(at, 1);
   }
 
-  /** Returns a copy with the rows that pass a test. */
+  /** Returns a copy with the rows that match a predicate. */
   TaskRows filter(IntPredicate test) {
     TaskRows some = new TaskRows();
     some.words = new long[size * WORDS_PER_ROW];
@@ -279,7 +279,9 @@ final class TaskRows {
     return some;
   }
 
-  /** Makes a record an ordinary task until it is put again; returns whether it was a record. */
+  /**
+   * Clears a task's record flag until its row is next updated; returns whether the flag was set.
+   */
   boolean markOutdated(TaskKey key) {
     int row = find(key);
     if (row < 0 || !hasFlag(row, RECORD)) {

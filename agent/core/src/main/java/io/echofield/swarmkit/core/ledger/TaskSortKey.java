@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 /**
  * The position of a task in a list: unfinished tasks first, then newest first.
  *
- * <p>Tasks change while a client reads the list page by page. One that is no longer settled may now
- * belong before the current page. It then appears a second time, in the place that it would have if
- * it were settled, so that none is missing.
+ * <p>Tasks change while a client reads the list page by page. A task that becomes unsettled may
+ * move ahead of the current page. So that the client does not miss it, it is also listed at its
+ * settled position.
  *
  * @param created the task's creation time, as hybrid time bits
  * @param key the task key as a number
@@ -63,7 +63,7 @@ public record TaskSortKey(boolean unsettled, long created, long key, long firstP
         rows.isUnsettled(row), rows.createdTime(row), rows.key(row), firstPageArrival);
   }
 
-  /** Returns a text for {@link #parse}, short enough for a line of a terminal. */
+  /** Returns a compact string form that {@link #parse} accepts and that fits on a terminal line. */
   @Override
   public String toString() {
     byte[] bytes =

@@ -33,8 +33,8 @@ public final class TaskSteps {
   }
 
   /**
-   * Starts a task: the target of a targeted task in a new term, any other node only if its claim
-   * won the term.
+   * Starts a task. A targeted task is started by its target in a new term; an any-node task only by
+   * the node whose claim won the term.
    */
   public static Optional<Body.Life> start(TaskView task, Author self) {
     if (task.target().isPresent()) {
@@ -49,7 +49,10 @@ public final class TaskSteps {
         : Optional.empty();
   }
 
-  /** Ends a run as done. Also legal if other nodes continued: a done task stays done. */
+  /**
+   * Marks a run as done. This is legal even if another node has since taken over, because DONE is
+   * final.
+   */
   public static Body.Life done(int gen, int term) {
     return new Body.Life(gen, term, Phase.DONE, "");
   }
@@ -59,7 +62,7 @@ public final class TaskSteps {
     return new Body.Life(gen, term, Phase.FAILED, reason);
   }
 
-  /** Returns the end of an attempt whose node stopped while it ran. */
+  /** Returns the failure step for an attempt that was interrupted because its node stopped. */
   public static Body.Life interrupted(TaskView task) {
     return failed(task.gen(), task.term(), INTERRUPTED);
   }

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.id.Author;
  * Decides who may write and which signatures are valid. Besides the entries, this is the only input
  * to a task's state.
  *
- * <p>Depends only on the roster and the known keys; two nodes with the same ones compute the same
+ * <p>Depends only on the roster and the known keys; two nodes that agree on both compute the same
  * task state from the same entries.
  */
 public interface Trust {

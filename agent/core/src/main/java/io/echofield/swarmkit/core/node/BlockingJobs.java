@@ -176,7 +176,7 @@ public final class BlockingJobs {
     return nowMillis - task.updated().wallMillis() >= Math.min(WAIT_MILLIS, silentAfterMillis);
   }
 
-  /** Whether a task waits for nothing but a free machine. */
+  /** Whether a task could start as soon as its machine is free. */
   private boolean isReady(TaskView task) {
     return !task.isSettled()
         && !RepairNote.awaitsApproval(task)

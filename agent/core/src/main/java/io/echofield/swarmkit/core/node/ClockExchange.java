@@ -14,7 +14,7 @@ import java.util.Optional;
  * gives a lower and an upper bound for its time, whatever the network delay. Not thread-safe.
  */
 final class ClockExchange {
-  /** How long a node waits for an answer if nothing contradicts its clock. */
+  /** Timeout of a time request when there is no evidence that this node's clock is wrong. */
   static final long TIMEOUT_MILLIS = 15_000;
 
   // Set at construction.

@@ -23,8 +23,8 @@ import java.util.Optional;
  */
 public final class ContinuityMonitor {
   /**
-   * The nonce is renewed this often, so that a copy of a running node's folder differs from its
-   * later state.
+   * Interval for renewing the nonce, so that an old copy of a running node's folder can be
+   * detected.
    */
   static final long RENEW_MILLIS = 3_600_000;
 
@@ -119,12 +119,12 @@ public final class ContinuityMonitor {
     }
   }
 
-  /** Renews the proof at a shutdown, so that it covers everything written. */
+  /** Renews the continuity record at shutdown, so that it covers everything written. */
   void onShutdown() {
     renew();
   }
 
-  /** Returns when {@link #pump} renews the proof. */
+  /** Returns when {@link #pump} renews the continuity record. */
   long dueMono() {
     return dueMono;
   }

@@ -140,7 +140,7 @@ final class DisruptionGuard {
     return freshCycleGate.needsCycle();
   }
 
-  /** Returns what holds a disruptive action back; empty if it may start now. */
+  /** Returns the reason why a disruptive action must wait; empty if it may start now. */
   Optional<NextStep> waitStep(Episode episode, Now now) {
     Optional<NextStep> held = waitStepForPeers(episode, now);
     if (held.isPresent()) {
@@ -237,7 +237,10 @@ final class DisruptionGuard {
     setTurn(Turn.ACTS);
   }
 
-  /** Keeps the turn if an earlier process of this node began an action that is not verified yet. */
+  /**
+   * Reacquires the turn for disruptive actions after a restart, if such an action is still
+   * unverified.
+   */
   void resume(List<Episode> episodes) {
     if (hasDisruptiveAction(episodes)) {
       setTurn(Turn.ACTS);
@@ -250,7 +253,7 @@ final class DisruptionGuard {
         .anyMatch(episode -> precautions(episode).disruptive());
   }
 
-  /** Gives the turn up if no disruptive action is running or wanted any more. */
+  /** Releases this node's turn if no disruptive action is running or waiting to run. */
   void releaseTurnIfIdle(List<Episode> episodes, Now now) {
     boolean wanted =
         turn == Turn.WANTS

@@ -120,7 +120,7 @@ final class DueTasks {
   }
 
   /**
-   * Returns the tasks that may have this action, in the order of keys.
+   * Returns the tasks that may have this action, in key order.
    *
    * @param includeUnloaded whether to include all restored keys, whose actions are not known yet
    */

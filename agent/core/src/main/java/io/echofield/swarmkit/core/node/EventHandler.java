@@ -183,7 +183,7 @@ final class EventHandler implements Event.Visitor {
   public void storeWritable(Event.StoreWritable writable) {
     node.storeMode.set(Optional.empty());
     core.checkContinuity();
-    // Only a write can show whether the store works, so there must be one even if none is due.
+    // Force a write, because only a write can show whether the store works again.
     node.out.counter(Write.Counter.Name.SESSION, node.engine.session());
     node.engine.setCanStore(true, node.now.monoMillis());
     core.writer.runner().waitingTasks().recheckAll();

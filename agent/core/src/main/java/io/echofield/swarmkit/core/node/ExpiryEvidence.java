@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds what entries and health reports say about the expiry of another node's task. Only what its
- * creator signed after creating it is proof (H-3). Anything else may be old, replayed or forged,
- * and is only a reason to request the creator's time (H-4). Not thread-safe.
+ * Searches entries and health reports for evidence that another node's task has expired. Only a
+ * later timestamp signed by the task's creator is proof (H-3). Anything else may be old, replayed
+ * or forged, and is only a reason to request the creator's time (H-4). Not thread-safe.
  */
 final class ExpiryEvidence {
   /**
@@ -39,12 +39,12 @@ final class ExpiryEvidence {
     this.node = node;
   }
 
-  /** Returns the earliest time that an author's wall clock can have shown for an entry. */
+  /** Returns a lower bound for the author's wall clock at the time an entry was written. */
   static long earliestMillis(Entry entry) {
     return entry.hlc().wallMillis() - MARGIN_MILLIS;
   }
 
-  /** Whether the creator has signed a time after the expiry. */
+  /** Whether the task's creator has signed a timestamp later than the task's expiry. */
   boolean provesExpired(TaskView task) {
     Spec spec = task.spec();
     return lastEntry(task)
@@ -84,7 +84,10 @@ final class ExpiryEvidence {
     return spec.isExpired(latest) && latest > wallMillis + MARGIN_MILLIS;
   }
 
-  /** Whether this node's clock may be so far behind the creator's that it hides the expiry. */
+  /**
+   * Whether the task may have expired by its creator's clock, because this node's clock may be
+   * behind.
+   */
   boolean mayHaveExpired(TaskView task, long wallMillis) {
     long createdMillis = task.create().hlc().wallMillis();
     long lifetimeMillis = task.spec().expiresMillis() - createdMillis;
@@ -92,7 +95,10 @@ final class ExpiryEvidence {
         || task.spec().isExpired(latestMillis(task, false, wallMillis));
   }
 
-  /** Whether the creator has reported a time well after the expiry since this moment. */
+  /**
+   * Whether a report received from the task's creator since the given time is dated well after the
+   * task's expiry.
+   */
   boolean reportsExpiredSince(TaskView task, long sinceWallMillis) {
     return peersWithTime(task, false)
         .anyMatch(

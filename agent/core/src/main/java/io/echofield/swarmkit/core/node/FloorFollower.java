@@ -47,7 +47,7 @@ final class FloorFollower {
     beginRemoval();
   }
 
-  /** Whether {@link #step} has something to do. */
+  /** Whether {@link #step} has work to do. */
   boolean isBusy() {
     return removal.isPresent() || node.ledger.floorChange().isPresent();
   }

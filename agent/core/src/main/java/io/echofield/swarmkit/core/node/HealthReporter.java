@@ -28,7 +28,7 @@ import java.util.TreeMap;
  * Starts this node's health checks, publishes the report, and applies the rules to it.
  *
  * <p>A read-only store adds a critical reading immediately. No action starts then, since none could
- * be recorded; rules whose conditions still hold start theirs afterwards.
+ * be recorded; rules whose conditions still hold run once the store is writable again.
  */
 final class HealthReporter {
   /** Maximum age of a health report that is used to compare clocks. */
@@ -74,7 +74,7 @@ final class HealthReporter {
   private long ledgerChangedMono;
   private long ledgerDueMono = Long.MAX_VALUE;
 
-  /** The last health document on a link. */
+  /** The last health document published on a link. */
   private record PublishedDocument(HealthReport report, long atMono) {}
 
   HealthReporter(NodeContext node, LedgerWriter writer, RepairRecorder repairs) {
@@ -120,7 +120,7 @@ final class HealthReporter {
     return report;
   }
 
-  /** Notes that a peer holds the same task states now, whatever it reported last. */
+  /** Records that a peer's task states match this node's, overriding the peer's last report. */
   void onLedgersEqual(Author author) {
     currentReport(node.now).ifPresent(own -> node.board.onLedgersEqual(author, own));
   }
@@ -186,7 +186,7 @@ final class HealthReporter {
     return repairs.guard().needsHealthCycle() ? cycleStartMono : dueMono;
   }
 
-  /** Returns when {@link #pump} has something to do. */
+  /** Returns when {@link #pump} must run next. */
   long wakeMono(Now now) {
     long wake = Math.min(dueMono(), ledgerDueMono);
     for (OwnDocumentRepair repair : documentRepairByLink.values()) {
@@ -372,7 +372,9 @@ final class HealthReporter {
     Optional.ofNullable(documentRepairByLink.get(link)).ifPresent(OwnDocumentRepair::onPublished);
   }
 
-  /** Handles a message on this node's own health topic. {@link #linkUp} replaces a retained one. */
+  /**
+   * Handles a message on this node's own health topic. {@link #linkUp} replaces a retained message.
+   */
   void onOwnDocument(Event.HealthDocumentReceived event) {
     PublishedDocument last = lastDocumentByLink.get(event.link());
     if (last != null && !event.retained() && event.document().isPresent()) {

@@ -74,7 +74,7 @@ final class LedgerWriter {
     scheduleSigning(0);
   }
 
-  /** Schedules a signature for this time at the latest if there is something to sign. */
+  /** Schedules a head signature no later than the given time, if there are unsigned entries. */
   private void scheduleSigning(long mono) {
     if (node.ownLog.lastSeq() > node.ledger.log(node.ownLog.id()).verifiedSeq()) {
       signDueMono = Math.min(signDueMono, mono);
@@ -98,7 +98,7 @@ final class LedgerWriter {
     return entriesAhead;
   }
 
-  /** Begins a new epoch if this node's log cannot be continued with what is here. */
+  /** Begins a new epoch if the stored entries are insufficient to continue this node's log. */
   void checkContinuity() {
     if (node.ownLog.chain().isEmpty()) {
       openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
@@ -116,7 +116,8 @@ final class LedgerWriter {
    * resend it.
    */
   boolean merge(Entry entry, Optional<LinkName> from) {
-    // An entry in this node's own log must be noticed: it shows a restored or duplicate node.
+    // Accept entries of this node's own log even at a resource limit, because they reveal a restore
+    // or a duplicate node.
     if (!node.limits.admits(entry, node.ledger) && !entry.log().equals(node.ownLog.id())) {
       node.storeMode.defer();
       return false;
@@ -208,8 +209,8 @@ final class LedgerWriter {
     node.proofs.retry(entry).ifPresent(log -> onSigned(log, provenSeq, from));
     if (merged.trustChanged()) {
       if (!merged.task().equals(Optional.of(TaskKey.ROSTER))) {
-        // If the process ends before all tasks are searched, the next one must start again. The
-        // roster's version cannot show that, since it did not change.
+        // Reset the stored roster version, so that an interrupted task scan is repeated after a
+        // restart even though the roster is unchanged.
         node.out.counter(Write.Counter.Name.ROSTER_VERSION, 0);
       }
       runner.onRosterChanged(merged.affectsKnownTasks());
@@ -364,7 +365,7 @@ final class LedgerWriter {
     return task;
   }
 
-  /** Writes a task of this node for a run that has ended. */
+  /** Records a finished run as a task of this node. */
   TaskId recordRun(Command.RecordRun run) {
     TaskId task = addOwnTask(run.action(), run.parameters());
     writeOwn(task.key().bytes(), new Body.Note(run.note()));

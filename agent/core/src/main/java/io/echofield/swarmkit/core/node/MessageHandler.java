@@ -25,7 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Handles the messages of other nodes, and this node's own retained ones that a transport returns.
+ * Handles messages from peers, and this node's own retained messages when a transport delivers them
+ * back.
  *
  * <p>While the store is read-only, entries and head signatures are only counted as deferred, since
  * peers resend them.

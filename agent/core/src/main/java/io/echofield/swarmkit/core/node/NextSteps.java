@@ -158,7 +158,10 @@ final class NextSteps {
         .filter(id -> findTask(id).filter(t -> t.status() == TaskStatus.DONE).isEmpty());
   }
 
-  /** Returns a put that a task waits for, so that other orders can run meanwhile (G-7). */
+  /**
+   * Returns the pending file upload that a task needs as input. Other orders can run while the task
+   * waits (G-7).
+   */
   private Optional<TaskId> arrivingInput(TaskView task) {
     Optional<String> folder = node.parts.gate().inputFolder(task.body().action());
     return folder.isEmpty()
@@ -189,7 +192,10 @@ final class NextSteps {
     return gate.judge(ExecutionGate.Request.of(task), node.self, node.roster, now.wallMillis());
   }
 
-  /** Returns whether an action may start now without a task, as an order of this node would. */
+  /**
+   * Decides whether an action may start now without a task, applying the same rules as for a local
+   * order.
+   */
   ExecutionGate.Verdict judgeWithoutTask(
       ActionName action, SortedMap<String, String> parameters, boolean parallel) {
     Optional<ReadOnly> readOnly = node.storeMode.readOnly();

@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The unsettled transfers and commands with input that a node has created or may run. Not
- * thread-safe.
+ * Tracks the unsettled file transfers, and commands with input data, that this node created or may
+ * run. Not thread-safe.
  */
 final class OpenTransfers {
   private final SortedMap<TaskKey, TaskView> tasks = new TreeMap<>();

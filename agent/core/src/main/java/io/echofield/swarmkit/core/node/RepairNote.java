@@ -72,9 +72,7 @@ public record RepairNote(String condition, List<String> steps, String reading, S
         : stored;
   }
 
-  /**
-   * Whether a text, stored or {@link #toDisplayText}, reports the reading before or after a repair.
-   */
+  /** Whether a text, in stored or display form, reports the reading before or after a repair. */
   public static boolean isAboutReading(String text) {
     return OBSERVATION_PREFIX_PATTERN.matcher(text).lookingAt();
   }
@@ -96,7 +94,7 @@ public record RepairNote(String condition, List<String> steps, String reading, S
     return worded + observation.substring(reading.end());
   }
 
-  /** Returns a reading that has no value, as it is stored. */
+  /** Returns the stored text for a reading that could not be measured. */
   static String unread(String name) {
     return name + " was not read";
   }
@@ -213,7 +211,7 @@ public record RepairNote(String condition, List<String> steps, String reading, S
         .map(text -> text.substring(APPROVAL_PREFIX.length() + ACTION_SEPARATOR.length()));
   }
 
-  /** Whether the task's node has asked for an approval and has none for the next attempt. */
+  /** Whether the task's node has requested approval and its next attempt is not yet approved. */
   public static boolean awaitsApproval(TaskView task) {
     return !task.approved()
         && !task.isSettled()

@@ -170,7 +170,10 @@ final class RepairRecorder {
     }
   }
 
-  /** Returns why this rule only reports what it would do, and what to change; empty if it acts. */
+  /**
+   * Returns why this rule is in report-only mode and how to enable it; empty if it runs its
+   * actions.
+   */
   Optional<Reason> whyPassive(Episode episode) {
     return gate.whyPassive(episode.rule().name(), episode.action());
   }
@@ -298,7 +301,7 @@ final class RepairRecorder {
     return new NextStep.WaitsUntil(held.reason(), runningTime.toMonotonic(held.untilRunMillis()));
   }
 
-  /** Returns what holds an episode's next action back; empty if it may start. */
+  /** Returns the reason why an episode's next action must wait; empty if it may start. */
   Optional<NextStep> waitStep(Episode episode, boolean inDryRun, Now now) {
     boolean alone = guard.isAlone(now);
     Optional<Healer.Delay> held =
@@ -385,7 +388,7 @@ final class RepairRecorder {
     return true;
   }
 
-  /** Whether an action after the present one may change something. */
+  /** Whether any later action of the rule makes changes. */
   private boolean mayActLater(Episode episode) {
     List<ActionName> steps = episode.rule().steps();
     return steps.stream()

@@ -42,7 +42,8 @@ final class RepairTasks {
         switch (episode.phase()) {
           case CALM, VERIFIES -> true; // Only new readings end these phases.
           case OPEN -> task.isPresent() && reconcileOpen(episode, task.get(), writer);
-          // No action runs. The runner notices that only if the task is still running.
+          // The action is no longer running. The task runner handles this only if the task's status
+          // is still RUNNING.
           case ACTS -> task.filter(one -> one.status() == TaskStatus.RUNNING).isPresent();
           case FINISHED -> reconcileFinished(episode, task);
         };
@@ -72,8 +73,8 @@ final class RepairTasks {
   }
 
   /**
-   * Reopens a task whose attempts are used up. The new generation needs its own approval if each
-   * action does.
+   * Reopens a task whose attempts are used up. If the rule requires approval per action, the new
+   * generation must be approved again.
    *
    * @return whether the episode continues
    */

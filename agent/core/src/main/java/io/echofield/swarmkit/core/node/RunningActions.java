@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Keeps the actions that run on this node, each with its task, and stops cancelled ones. Not
+ * Tracks the actions running on this node and their tasks, and stops cancelled actions. Not
  * thread-safe.
  */
 final class RunningActions {

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The note by which a task names the schedule that it is a run of. Released nodes parse its text,
- * so the words must not change.
+ * A task note that identifies the schedule that started the task. Released nodes parse its text, so
+ * the words must not change.
  *
  * @param parallel whether the schedule holds up no other job
  */
@@ -34,7 +34,7 @@ public record ScheduleNote(String name, boolean parallel) {
         : Optional.empty();
   }
 
-  /** Returns a task's notes of this kind; only those of its creator apply. */
+  /** Returns the schedule notes written by a task's creator. */
   private static Stream<ScheduleNote> of(TaskView task) {
     return task.remarks().stream()
         .filter(remark -> remark.author().equals(task.creator()))

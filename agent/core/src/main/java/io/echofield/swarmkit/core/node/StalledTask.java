@@ -127,7 +127,7 @@ public record StalledTask(
     return TransferKind.of(task).filter(kind -> kind != TransferKind.PUT).isPresent();
   }
 
-  /** Whether a command ended so soon that the person who typed it has seen its exit code. */
+  /** Whether a remote command finished quickly enough for the user to have seen its exit code. */
   private static boolean isInteractiveCommand(TaskView task) {
     return RemoteCommands.isRemoteCommand(task)
         && task.updated().wallMillis() - task.create().hlc().wallMillis()
@@ -156,8 +156,8 @@ public record StalledTask(
   }
 
   /**
-   * Whether a rule has tried all its actions, and the last one so often that it has reached the
-   * long backoff.
+   * Whether a rule has tried all its actions and has retried the last action often enough to reach
+   * the long backoff.
    */
   static boolean hasFailedRepeatedly(TaskView task) {
     int started = task.gen() * task.spec().attemptsMax() + task.attempts();

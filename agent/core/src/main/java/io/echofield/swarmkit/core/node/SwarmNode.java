@@ -61,7 +61,7 @@ import java.util.function.Predicate;
  * more outcomes durable, calls {@link #onCommitted}, and only then sends, replies and starts jobs.
  */
 public final class SwarmNode {
-  /** Peers report their ledgers at least once in this many intervals. */
+  /** Maximum number of intervals between two reports of a peer's ledger state. */
   private static final int REPORT_INTERVALS = 2;
 
   /** Time allowed for a ledger change to reach a peer and appear in that peer's statistics. */
@@ -101,7 +101,8 @@ public final class SwarmNode {
       begin(now);
     }
     if (event instanceof Event.StoreReadOnly fault) {
-      // This may be the first event, and nothing may be written from here on.
+      // Switch to read-only mode first: if this is the first event, the continuity check would
+      // otherwise write.
       node.storeMode.set(Optional.of(fault.why()));
     }
     core.checkContinuity();
@@ -112,7 +113,7 @@ public final class SwarmNode {
     return node.out.buildAndReset(wakeMono(now), node.storeMode.writable());
   }
 
-  /** Does what is due in each part of the node. */
+  /** Runs the due work of each component. */
   private void pump(Now now, boolean tick) {
     boolean writable = node.storeMode.writable();
     node.engine.updateCatchUp(now.monoMillis());
@@ -285,7 +286,7 @@ public final class SwarmNode {
     return node.engine.reachability().hopTo(member, usable, node.now.monoMillis());
   }
 
-  /** Whether messages to a member may need a minute. */
+  /** Whether messages to a member may take a minute. */
   public boolean isSlowToReach(Author member) {
     return core.writer.runner().claims().distances().isSlowToReach(member);
   }
@@ -353,7 +354,7 @@ public final class SwarmNode {
     return node.proofs.verifiedChain(log, seq);
   }
 
-  /** Returns the reachable members whose beacons do not say that they follow a floor. */
+  /** Returns the reachable members whose beacons do not advertise support for pruning floors. */
   public List<Author> membersWithoutFloor() {
     return node.engine.claimLinks().stream()
         .flatMap(
@@ -386,7 +387,9 @@ public final class SwarmNode {
     return core.repairs.healer();
   }
 
-  /** Returns why a rule only reports what it would do, and what to change; empty if it acts. */
+  /**
+   * Returns why a rule is in report-only mode and how to enable it; empty if it runs its actions.
+   */
   public Optional<Reason> whyPassive(Episode episode) {
     return core.repairs.whyPassive(episode);
   }
@@ -427,7 +430,10 @@ public final class SwarmNode {
     return node.engine.pending(link, oldestMax);
   }
 
-  /** Whether a link is configured; the store also has those of earlier configurations. */
+  /**
+   * Whether a link is in the current configuration. The store may also contain links from earlier
+   * configurations.
+   */
   public boolean isConfigured(LinkName link) {
     return node.settings.links().contains(link);
   }
@@ -451,7 +457,10 @@ public final class SwarmNode {
     return node.engine.pending();
   }
 
-  /** Whether this node was restored, and its peers may be about to return what it lost (C-19). */
+  /**
+   * Whether this node was restored from a backup and is waiting for peers to resend its lost
+   * entries (C-19).
+   */
   public boolean awaitsLostEntries() {
     return core.writer.runner().nextSteps().restoreGate().isHolding();
   }
@@ -512,7 +521,7 @@ public final class SwarmNode {
     return core.writer.runner().lease(key, node.now);
   }
 
-  /** Returns why a task that this node could run does not run now; empty if nothing holds it. */
+  /** Returns why a task that this node could run is waiting; empty if it is not blocked. */
   public Optional<Reason> waitReason(TaskKey key) {
     return node.storeMode
         .readOnly()
@@ -555,8 +564,8 @@ public final class SwarmNode {
   }
 
   /**
-   * Whether the ledger has been unchanged for so long that every reachable peer has reported its
-   * own since.
+   * Whether the ledger has been unchanged long enough for every reachable peer to report its
+   * current ledger state.
    */
   public boolean canCompareLedgers() {
     long reported =
@@ -573,8 +582,8 @@ public final class SwarmNode {
   }
 
   /**
-   * Returns the name of an author: from the roster, else from its beacons, else from a file that it
-   * made, else its key id.
+   * Returns an author's name from the roster, its beacons or a bundle that it exported, in that
+   * order. Falls back to its key ID.
    */
   public String nameOf(Author author) {
     return core.nameOf(author);

@@ -13,8 +13,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Finds the log epoch that a node writes in now, as far as the ledger shows: the one that none of
- * its other epochs lists as earlier. Has no side effects.
+ * Determines a node's current log epoch from the ledger: the epoch that no other epoch lists as a
+ * predecessor. Has no side effects.
  */
 final class TargetEpochs {
   private TargetEpochs() {}

@@ -97,8 +97,8 @@ final class TargetedTasks {
   }
 
   /**
-   * Whether a roster that makes a member an operator may be on its way. The task then waits,
-   * because a refusal is final.
+   * Whether a roster update that makes the author an operator may still be in transit. If so, the
+   * task waits, because a refusal is final.
    */
   private boolean mayGainRights(Author author, TaskView task, Now now) {
     return !author.equals(node.self)

@@ -50,7 +50,7 @@ final class TaskRunner {
    */
   static final long RECHECK_INTERVAL_MILLIS = 1_000;
 
-  /** The reasons that {@code BacklogGate} gives. */
+  /** The wait codes produced by {@code BacklogGate}. */
   private static final List<WaitCode> BACKLOG_WAIT_CODES =
       List.of(
           WaitCode.WAIT_AT_LIMIT,
@@ -194,7 +194,8 @@ final class TaskRunner {
   }
 
   /**
-   * Returns the task if it concerns this node and is not settled, or this node must report its end.
+   * Returns the task if this node must act on it: it is relevant and unsettled, or its end has yet
+   * to be reported.
    */
   private Optional<TaskView> findActionable(TaskKey key) {
     return node.ledger
@@ -253,7 +254,7 @@ final class TaskRunner {
     } else {
       scanInProgress = false;
       if (waitingTasks.usesSampling() && !node.ledger.isSmall()) {
-        // The search has left out due tasks that are settled now.
+        // Re-examine all due tasks, because the scan skipped any that have become settled.
         dueTasks.enqueueAll();
       }
       node.out.counter(Write.Counter.Name.ROSTER_VERSION, node.roster.version());
@@ -299,7 +300,7 @@ final class TaskRunner {
     return dueTasks.size();
   }
 
-  /** Returns the due tasks that may have this action, in the order of keys. */
+  /** Returns the due tasks that may have this action, in key order. */
   List<TaskKey> dueTasks(ActionName action) {
     return dueTasks.keys(action, !isHeapFull());
   }
@@ -338,7 +339,7 @@ final class TaskRunner {
     return runningActions.isAnyRunning() || hasImmediateWork() || claims.hasUnstartedClaims();
   }
 
-  /** Whether {@link #pump} has something to do immediately. */
+  /** Whether {@link #pump} has work to do immediately. */
   private boolean hasImmediateWork() {
     return scanInProgress
         || clocks.hasQueuedRequests()
@@ -348,7 +349,7 @@ final class TaskRunner {
         || (dueTasks.hasReadyTask(claims.canClaimMore()) && runningActions.isSlotFree(false));
   }
 
-  /** Returns when {@link #pump} has something to do next. */
+  /** Returns when {@link #pump} must run next. */
   long wakeMono(long nowMono) {
     long gates =
         Math.min(claims.backlog().wakeMono(nowMono), nextSteps.restoreGate().wakeMono(nowMono));

@@ -46,9 +46,9 @@ final class WaitingTasks {
   }
 
   /**
-   * Examines all due tasks again, because something changed that the gate considers, or because a
-   * new key verifies more entries. New keys appear only in an open swarm, where no tasks of others
-   * run, so settled tasks are not affected.
+   * Examines all due tasks again, because an input of the execution gate changed, or because a new
+   * key verifies more entries. New keys appear only in an open swarm, where no tasks of others run,
+   * so settled tasks are not affected.
    */
   void recheckAll() {
     if (usesSampling()) {

@@ -20,7 +20,7 @@ public record RollStop(int number, String cause) {
   private static final Pattern NOTE_PATTERN =
       Pattern.compile("stopped ([0-9]{1,9}): (.*)", Pattern.DOTALL);
 
-  /** A cause that names one machine. */
+  /** A reason for stopping a rollout that refers to a specific machine. */
   public enum Cause {
     FAILED("it failed on ", ""),
     EXPIRED("it expired before the turn of ", ""),

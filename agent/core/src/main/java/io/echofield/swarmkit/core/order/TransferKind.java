@@ -32,7 +32,7 @@ public enum TransferKind {
     return new ActionName(action);
   }
 
-  /** Returns the task whose output a task fetches. */
+  /** Returns the task whose output the given transfer fetches, if any. */
   public static Optional<TaskKey> outputOf(TaskView task) {
     return of(task)
         .filter(kind -> kind == OUTPUT)

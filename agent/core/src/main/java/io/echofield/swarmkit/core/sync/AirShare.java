@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.core.sync;
 
 /**
- * A node's share of a radio channel on which a frame costs its time on the air, not its length.
+ * A node's share of a radio channel, measured in airtime rather than bytes.
  *
  * @param microsPerSecond time on the air that the node may use on average
  * @param peakMicrosPerSecond the airtime that all members together may use; at least the average
@@ -9,7 +9,7 @@ package io.echofield.swarmkit.core.sync;
 public record AirShare(Cost cost, int microsPerSecond, int peakMicrosPerSecond) {
   /** Computes the airtime of frames. */
   public interface Cost {
-    /** Returns the time on the air of a frame, with all that the radio adds, in microseconds. */
+    /** Returns a frame's airtime in microseconds, including the radio's overhead. */
     int micros(int frameBytes);
   }
 

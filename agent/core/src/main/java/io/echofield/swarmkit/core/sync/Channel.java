@@ -19,10 +19,7 @@ public enum Channel {
    * nodes.
    */
   FEED(false),
-  /**
-   * The health document in human-readable JSON; retained, single writer; no node decides anything
-   * by it.
-   */
+  /** The health document in human-readable JSON; retained, single writer; informational only. */
   HEALTH(true);
 
   private static final int TAIL_SLOTS = 16;

@@ -7,7 +7,10 @@ package io.echofield.swarmkit.core.sync;
  * @param heads the digest of all logs
  */
 public record Digests(Digests.Digest live, Digests.Digest heads) {
-  /** The digests of an empty ledger, with fingerprints that no salt gives. */
+  /**
+   * Placeholder digests with zero counts and zero fingerprints, which match no real salted
+   * fingerprint.
+   */
   public static final Digests NONE = new Digests(new Digest(0, 0), new Digest(0, 0));
 
   /**
@@ -17,7 +20,7 @@ public record Digests(Digests.Digest live, Digests.Digest heads) {
    */
   public record Digest(long count, long fingerprint) {}
 
-  /** Returns the digest of one space. */
+  /** Returns the digest of the given set: HEADS or LIVE. */
   public Digest of(Message.Ranges.Space space) {
     return space == Message.Ranges.Space.HEADS ? heads : live;
   }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.core.sync;
 
 /**
- * How entries travel between this node and a peer (C-16).
+ * The route type and expected delay between this node and a peer (C-16).
  *
  * @param delayMillis longest time that an entry is expected to need, in one direction
  */

@@ -19,10 +19,12 @@ public interface FrameCodec {
   /** Reason to refuse a frame made with a key that the swarm no longer uses. */
   String EARLIER_KEY = "earlier swarm key";
 
-  /** Reason for a closed swarm to refuse a frame of the open swarm on the same topics. */
+  /**
+   * Rejection reason: a closed swarm received a frame from an open swarm that uses the same topics.
+   */
   String OPEN_SWARM = "from the open swarm";
 
-  /** Reason for a swarm that encrypts to refuse a member's plain frame. */
+  /** Rejection reason: an encrypted swarm received an unencrypted frame from a member. */
   String NOT_ENCRYPTED = "not encrypted";
 
   /**

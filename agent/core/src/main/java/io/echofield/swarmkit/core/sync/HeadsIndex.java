@@ -44,7 +44,7 @@ public final class HeadsIndex {
     dirtyLogs.addAll(ledger.logs().keySet());
   }
 
-  /** Notes that a log changed. */
+  /** Records that a log changed. */
   public void markChanged(LogId log) {
     dirtyLogs.add(log);
     recentChanges.removeIf(change -> change.log().equals(log));
@@ -60,8 +60,8 @@ public final class HeadsIndex {
   }
 
   /**
-   * Returns up to {@code max} logs in the order of their IDs: one of this node's own, those that
-   * changed last, and others if there is room.
+   * Returns up to {@code max} logs in the order of their IDs: one of this node's own logs, the most
+   * recently changed logs, and further logs if there is room.
    */
   public List<LogState> newest(int max) {
     Set<LogId> chosen = newestOwnLog();
@@ -119,7 +119,9 @@ public final class HeadsIndex {
     return tree;
   }
 
-  /** Returns the SHA-256 of all records in their order: equal if the complete histories are. */
+  /**
+   * Returns the SHA-256 of all records in order. Nodes with identical histories have the same hash.
+   */
   public Bytes hash() {
     MessageDigest digest = SwarmHash.sha256();
     tree()
@@ -134,7 +136,7 @@ public final class HeadsIndex {
     return from.stream().filter(record -> record.startsWith(key)).findFirst();
   }
 
-  /** Returns the states of the logs between two bounds, in the order of keys. */
+  /** Returns the states of the logs between two bounds, in key order. */
   public List<LogState> logs(Bytes lower, Bytes upper) {
     List<LogState> logs = new ArrayList<>();
     for (Bytes record : tree().records(lower, upper, Integer.MAX_VALUE)) {

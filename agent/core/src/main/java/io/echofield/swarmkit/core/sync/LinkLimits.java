@@ -54,7 +54,7 @@ public record LinkLimits(
      * be cleaned up.
      */
     FOLDER,
-    /** Each byte counts, whether sent or received: it costs money, or the line is slow. */
+    /** Traffic must be minimised in both directions, because it is billed or the link is slow. */
     METERED,
     /**
      * Scarce airtime: digests are paced by Trickle, health has its own timer, nothing is retained,
@@ -74,7 +74,7 @@ public record LinkLimits(
     this(frameBytesMax, retained, burstBytes, medium, bytesPerSecond, false);
   }
 
-  /** Creates the limits of a link on which a frame costs its length. */
+  /** Creates the limits of a link whose usage is measured in bytes rather than airtime. */
   public LinkLimits(
       int frameBytesMax,
       boolean retained,
@@ -125,7 +125,7 @@ public record LinkLimits(
         frameBytesMax, false, burstBytes, Medium.RADIO, 0, false, Optional.of(air));
   }
 
-  /** Returns the limits of the same link if each byte costs money. */
+  /** Returns a copy of these limits for a metered link. */
   public LinkLimits asMetered() {
     return new LinkLimits(frameBytesMax, retained, burstBytes, Medium.METERED, 0);
   }

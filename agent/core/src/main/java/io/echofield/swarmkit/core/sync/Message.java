@@ -41,8 +41,8 @@ public sealed interface Message {
   }
 
   /**
-   * A sender's session, which it stores, and a counter within it. Stamps are ordered: an older
-   * beacon or HEADS message shows nothing of what its sender holds now. Requests are answered
+   * A sender's persistent session number and a counter within that session. Stamps are ordered: an
+   * older beacon or HEADS message shows nothing of what its sender holds now. Requests are answered
    * whatever their age.
    */
   record Stamp(long session, long counter) implements Comparable<Stamp> {
@@ -137,7 +137,8 @@ public sealed interface Message {
     }
 
     /**
-     * How a node uses a link; {@link #NONE} in earlier releases. By radio it has only traits.
+     * How a node uses a link; {@link #NONE} in earlier releases. On a radio link, only the traits
+     * are sent.
      *
      * @param nextBeaconSeconds the maximum time until the sender's next beacon; 0 if unspecified
      */
@@ -246,7 +247,7 @@ public sealed interface Message {
   record Heads(List<Heads.Item> items, Stamp stamp, Bytes lower, Bytes upper, boolean partial)
       implements Message {
     /**
-     * Checks the order.
+     * Validates that the items are sorted and within the bounds.
      *
      * @throws IllegalArgumentException if the items do not ascend within the bounds
      */
@@ -266,7 +267,7 @@ public sealed interface Message {
       return key.compareTo(lower) >= 0 && (upper.isEmpty() || key.compareTo(upper) < 0);
     }
 
-    /** What the sender holds of one log. */
+    /** A summary of the sender's entries in one log. */
     public record Item(LogId log, long maxSeq, long count, IdSum sum, long signedSeq) {}
 
     @Override
@@ -308,7 +309,7 @@ public sealed interface Message {
   }
 
   /**
-   * A range summary: describes a space by ranges, each of which begins where the one before ended.
+   * A range summary, which describes a set as a sequence of adjacent key ranges.
    *
    * @param salt the salt of the fingerprints: the counter of the beacon that is answered
    * @param ranges ascending by their upper bounds; only the last may go to the end of the space
@@ -360,7 +361,7 @@ public sealed interface Message {
         this.number = number;
       }
 
-      /** Returns the number that goes into fingerprints. */
+      /** Returns the number that identifies this set in fingerprint computations. */
       public int number() {
         return number;
       }
@@ -372,7 +373,7 @@ public sealed interface Message {
      */
     public record Range(Bytes upper, Content content) {}
 
-    /** What the sender holds in a range. */
+    /** A description of the sender's entries in a range. */
     public sealed interface Content {
       /** Returns whether every listed ID has this length; true if none is listed. */
       default boolean hasIdLength(int bytes) {

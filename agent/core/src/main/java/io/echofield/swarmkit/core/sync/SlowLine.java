@@ -8,7 +8,7 @@ package io.echofield.swarmkit.core.sync;
  * @param congested whether so much waits to be sent that only beacons may be added
  */
 public record SlowLine(boolean paid, boolean congested) {
-  /** The longest time that a message is expected to need, including retransmissions. */
+  /** The longest time that a message is expected to take, including retransmissions. */
   public static final long DELAY_MILLIS = 60_000;
 
   /** The largest frame. It takes half a minute at 1,200 bit/s. */

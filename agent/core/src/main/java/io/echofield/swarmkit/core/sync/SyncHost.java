@@ -28,15 +28,20 @@ public interface SyncHost {
   /** Returns whether the node holds a lease, which its beacons renew. */
   boolean holdsLeases();
 
-  /** Returns what other candidates for any-node tasks must know about this node on a link. */
+  /**
+   * Returns the traits that this node advertises on a link to other candidates for any-node tasks.
+   */
   default List<Message.Beacon.Trait> traits(LinkName link) {
     return List.of();
   }
 
-  /** Returns whether nothing suggests that a reachable peer is gone. */
+  /**
+   * Returns whether a reachable peer is presumed alive, that is, there is no evidence of its
+   * failure.
+   */
   boolean isPresumedAlive(Author peer);
 
-  /** Sets what a metered link receives. */
+  /** Sets the subscription mode of a metered link. */
   void listen(LinkName link, Listening listening);
 
   /** Sets which retained tails an unmetered link subscribes to. */
@@ -56,9 +61,9 @@ public interface SyncHost {
     FULL,
     /** A feed beacon, with reports on the peers and only a summary of this node. */
     FEED,
-    /** Only digests: for a radio, and where the transport retains the rest. */
+    /** Digests only. Used on radio links, and where the transport retains a full beacon. */
     DIGEST,
-    /** Digests, leases and a short health: for a radio, on its own timer. */
+    /** Digests, leases and a short health report. Sent on radio links on a separate timer. */
     STATUS;
 
     /** Returns whether this is a full beacon, as sent on a LAN. */

@@ -33,7 +33,7 @@ public record SyncSettings(
     }
   }
 
-  /** Whether other nodes must not publish the health of this one. */
+  /** Whether peers are forbidden to publish this node's health. */
   public boolean confidential() {
     return !linksWithoutDocuments.isEmpty();
   }

@@ -3,28 +3,29 @@ package io.echofield.swarmkit.core.text;
 import java.util.stream.Stream;
 
 /**
- * Why a node cancels a task by itself. The ledger stores only the text, and released nodes compare
- * it, so its words must not change.
+ * Why a node cancels a task automatically. The ledger stores only the text, and released nodes
+ * compare it, so its words must not change.
  */
 public enum CancelReason {
-  // A node cancels its own repair.
+  // Reasons for which a node cancels its own repair.
   RULE_CHANGED("its rule was changed or removed"),
   WELL_AGAIN("well again without an action"),
   UNSEEN("nothing more was seen of it"),
   REPLACED("its outcome is unknown, so its rule starts again"),
 
-  // An operator cancels what a removed member has left (C-20).
+  // Reasons for which an operator cancels the tasks of a removed member (C-20).
   TARGET_REMOVED("its machine was removed before it reported a result"),
   AUTHOR_REMOVED("the machine that asked for it was removed; add it again"),
   HOLDER_REMOVED("the machine that took it was removed, outcome unknown"),
   EARLIER_LOST("the task before it cannot run: a machine was removed"),
 
-  // Retention cancels a task that cannot start. Its group keeps the outcome that it had.
+  // Reasons for which retention cancels a task that cannot start. The outcome of the task's group
+  // is unchanged.
   EXPIRED("cannot start: it has expired"),
   REMOVED("cannot start: its machine was removed"),
   BLOCKED("cannot start: the task before it did not succeed"),
 
-  /** Any other text, such as a person's. */
+  /** Any other reason, such as text entered by a user. */
   OTHER("");
 
   private final String text;
@@ -44,7 +45,7 @@ public enum CancelReason {
         .orElse(OTHER);
   }
 
-  /** Whether a node gives this reason for its own repair. */
+  /** Whether this is a reason for which a node cancels its own repair. */
   public boolean isOfOwnRepair() {
     return this == RULE_CHANGED || this == WELL_AGAIN || this == UNSEEN || this == REPLACED;
   }

@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Finds the known word that a misspelt one probably means. */
+/** Suggests the closest known word for a misspelt word. */
 public final class DidYouMean {
   /**
    * Maximum edit distance of a suggestion. It is also limited to half the length of the typed word.

@@ -17,12 +17,12 @@ public record FailureText(Kind kind, String subject) {
   public static final String NO_ORDERS = "the setting accept.orders is not true";
   public static final String NO_SERVICE = "its configuration names no service";
 
-  /** Begins the reason of an attempt whose outcome is unknown. */
+  /** Prefix of the failure reason for an attempt whose outcome is unknown. */
   public static final String INTERRUPTED = "interrupted";
 
   private static final String NOT_COVERED = "refused: repairs=* does not cover ";
 
-  /** What a text says. The first kind that matches applies. */
+  /** The category of a failure text. The first matching kind applies. */
   public enum Kind {
     PARAMETER_MISSING("parameter (\\S+) is missing"),
     PARAMETER_NOT_LISTED("parameter (\\S+) must be one of.*"),
@@ -71,13 +71,17 @@ public record FailureText(Kind kind, String subject) {
   }
 
   /**
-   * Whether a reason has a text of {@link #notCovered}, perhaps after the name of a rule's step.
+   * Whether a failure reason contains the {@link #notCovered} message, possibly prefixed with the
+   * name of a rule's action.
    */
   public static boolean containsNotCovered(String stored) {
     return stored.contains(NOT_COVERED);
   }
 
-  /** Returns the refusal of a parameter. The fault of an invalid value begins with "must". */
+  /**
+   * Returns the error message for a rejected parameter. For an invalid value, {@code fault} begins
+   * with "must".
+   */
   public static String parameter(String name, String fault) {
     return "parameter " + name + " " + fault;
   }
@@ -90,7 +94,9 @@ public record FailureText(Kind kind, String subject) {
     return parameter(name, "is not declared here");
   }
 
-  /** Returns the fault of a value that is not among these, for {@link #parameter}. */
+  /**
+   * Returns the error detail for a value outside the allowed list, for use with {@link #parameter}.
+   */
   public static String notListed(List<String> allowed) {
     return "must be one of " + String.join(", ", allowed);
   }
@@ -139,7 +145,7 @@ public record FailureText(Kind kind, String subject) {
     return "refused: the limit of " + action + " is " + limit;
   }
 
-  /** Returns the refusal to clean a folder, whose path may be empty. */
+  /** Returns the error message for a folder that may not be cleaned. The path may be empty. */
   public static String notCleaned(String folder, String why) {
     return "refused to clean" + (folder.isEmpty() ? "" : " " + folder) + ": " + why;
   }

@@ -15,7 +15,10 @@ import java.util.TreeMap;
  *     Span} or another reason
  */
 public record Reason(Code code, SortedMap<String, Object> fields) {
-  /** A kind of reason. Enums implement it; the names of all their constants differ. */
+  /**
+   * A reason code. Implemented by enums, whose constant names are unique across all
+   * implementations.
+   */
   public interface Code {
     String name();
 
@@ -81,7 +84,7 @@ public record Reason(Code code, SortedMap<String, Object> fields) {
     return fields.get(name) instanceof String text ? text : "";
   }
 
-  /** Returns a field that is a reason. */
+  /** Returns the nested reason stored in the given field, if any. */
   public Optional<Reason> cause(String name) {
     return fields.get(name) instanceof Reason cause ? Optional.of(cause) : Optional.empty();
   }

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.core.text;
 
 /**
- * Turns what a program wrote for a terminal into plain text, piece by piece. It removes escape
- * sequences (ECMA-48), bidirectional overrides and all control characters but tabs and line feeds.
- * A carriage return ends its line, so that no text is overwritten. Not thread-safe.
+ * Converts a program's terminal output to plain text, chunk by chunk. It removes escape sequences
+ * (ECMA-48), bidirectional overrides and all control characters but tabs and line feeds. A carriage
+ * return ends its line, so that no text is overwritten. Not thread-safe.
  */
 public final class TerminalCodes {
   private static final char ESC = 0x1b;
@@ -29,7 +29,7 @@ public final class TerminalCodes {
     return new TerminalCodes().next(text);
   }
 
-  /** Returns the next piece without codes. A code may begin in one piece and end in another. */
+  /** Strips terminal codes from the next chunk of output. A code may span chunks. */
   public String next(String piece) {
     StringBuilder plain = new StringBuilder(piece.length());
     for (int i = 0; i < piece.length(); i++) {
@@ -80,7 +80,7 @@ public final class TerminalCodes {
         && lineHasText
         && !plain.isEmpty()
         && plain.charAt(plain.length() - 1) != '\n') {
-      // Manual pages print a bold letter twice.
+      // Apply the backspace: man pages render bold text as letter, backspace, letter.
       plain.setLength(plain.offsetByCodePoints(plain.length(), -1));
     } else if (c == '\t' || !(Character.isISOControl(c) || isOverride(c))) {
       plain.append(c);

@@ -19,7 +19,7 @@ public final class Texts {
     return String.format(Locale.ROOT, form, values);
   }
 
-  /** Lists at least one name as in a sentence: a, b and c. */
+  /** Joins one or more names in the form "a, b and c". */
   public static String joinWithAnd(List<String> names) {
     int last = names.size() - 1;
     return last == 0

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.core.time;
 
 /**
- * A step of the wall clock. Times that were read from it before must be moved by the same amount.
+ * A jump of the wall clock. Timestamps taken before the jump must be shifted by the same amount.
  *
  * @param fromWallMillis the first reading of this process, before the step
  * @param untilWallMillis the last reading before the step

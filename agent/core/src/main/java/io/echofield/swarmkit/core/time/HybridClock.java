@@ -26,8 +26,8 @@ public final class HybridClock {
   }
 
   /**
-   * Returns a new stamp. It is greater than all before, unless the last one is further ahead of the
-   * wall clock than the bound, because the clock was corrected.
+   * Returns a new timestamp, greater than all earlier timestamps. The exception is a backward clock
+   * correction that leaves the last timestamp too far ahead of the wall clock.
    */
   public HybridTime stamp(long wallMillis) {
     HybridTime wall = HybridTime.ofWall(wallMillis);

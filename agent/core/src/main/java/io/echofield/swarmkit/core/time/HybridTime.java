@@ -23,8 +23,7 @@ public record HybridTime(long bits) implements Comparable<HybridTime> {
   }
 
   /**
-   * Returns the first time in this second of the wall clock; readings outside 2020 to 2156 become
-   * the nearest end of that range.
+   * Converts a wall-clock time to a hybrid time with counter 0, clamped to the years 2020 to 2156.
    */
   public static HybridTime ofWall(long wallMillis) {
     long seconds =
@@ -37,7 +36,7 @@ public record HybridTime(long bits) implements Comparable<HybridTime> {
     return BASE_MILLIS + (bits >>> 16) * 1_000L;
   }
 
-  /** Returns the next greater time; the greatest one is its own successor. */
+  /** Returns the next hybrid time, saturating at the maximum value. */
   public HybridTime next() {
     return bits == BITS_MAX ? this : new HybridTime(bits + 1);
   }

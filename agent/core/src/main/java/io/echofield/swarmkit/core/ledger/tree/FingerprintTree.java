@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * An ordered set of records of one size that gives the count and sum of any range, for range
+ * A sorted set of fixed-size records that computes the count and sum of any range, for range
  * fingerprints.
  *
  * <p>A record is a key and a 32-byte element; sums are over the elements, modulo 2^256. Records are
@@ -178,8 +178,8 @@ public final class FingerprintTree {
   }
 
   /**
-   * Returns the shortest bound between the record at this position of the whole set and the one
-   * before.
+   * Returns the shortest bound that separates the record at this absolute position from its
+   * predecessor.
    */
   private Bytes bound(long position) {
     byte[] lower = root.record(position - 1);

@@ -1,2 +1,5 @@
-/** Sums and fingerprints over parts of a sorted set, by which two nodes find what differs. */
+/**
+ * Sums and fingerprints over ranges of a sorted set, which two nodes compare to find their
+ * differences.
+ */
 package io.echofield.swarmkit.core.ledger.tree;

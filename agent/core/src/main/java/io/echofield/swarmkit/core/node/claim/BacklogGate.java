@@ -60,10 +60,12 @@ public final class BacklogGate {
   /** When this node last announced on each link that it is catching up or has caught up. */
   private final SortedMap<LinkName, Long> catchUpAnnouncedMonoByLink = new TreeMap<>();
 
-  /** The gateways that forward a backlog, and when each last said so. */
+  /** The time at which each gateway last announced that it is forwarding a backlog. */
   private final SortedMap<Author, Long> forwardingMonoByGateway = new TreeMap<>();
 
-  /** The members whose last beacon named a roster that this node lacked, with its version. */
+  /**
+   * The roster version announced by each member whose last beacon was ahead of this node's roster.
+   */
   private final SortedMap<Author, Long> rosterVersionByMember = new TreeMap<>();
 
   /**
@@ -195,7 +197,7 @@ public final class BacklogGate {
         || node.engine.claimLinks().stream().anyMatch(link -> link.catchUp().isBehind());
   }
 
-  /** Call when a link has broken, and peers are no longer reachable without it. */
+  /** Handles a link failure that has made peers unreachable. */
   public void onLinkBroken(LinkName link) {
     long mono = node.now.monoMillis();
     // Ignore outages in quick succession, so that a flapping link cannot block all work.
@@ -205,8 +207,8 @@ public final class BacklogGate {
   }
 
   /**
-   * Returns why a task that the peers know is neither claimed nor settled now: a link has just
-   * broken, and a restart of its broker should not count as a partition.
+   * Returns a wait reason if a link has just failed and the task predates the failure. Claims are
+   * delayed so that a broker restart is not mistaken for a partition.
    */
   Optional<Reason> outageWaitReason(TaskView task) {
     return currentOutage()
@@ -224,7 +226,7 @@ public final class BacklogGate {
                     .withSpan("limit", outageMillis()));
   }
 
-  /** Whether {@link #outageWaitReason} holds the tasks that were known before a link broke. */
+  /** Whether a recent link failure is delaying claims; see {@link #outageWaitReason}. */
   boolean hasOutage() {
     return currentOutage().isPresent();
   }
@@ -421,7 +423,10 @@ public final class BacklogGate {
     return announcedTraitsByLink.getOrDefault(link.name(), List.of()).contains(Trait.CATCHING_UP);
   }
 
-  /** Whether peers on a link may have been skipping this node at any point since the given time. */
+  /**
+   * Whether peers on a link may have settled claims without waiting for this node since the given
+   * time.
+   */
   boolean wasSkipped(ClaimLink link, long sinceMono) {
     long announcedMono = catchUpAnnouncedMonoByLink.getOrDefault(link.name(), Long.MIN_VALUE);
     return isSkipped(link) || sinceMono < announcedMono + node.settings.leaseMillis();
@@ -443,7 +448,7 @@ public final class BacklogGate {
     return traits;
   }
 
-  /** Returns when {@link #update} has something to do although nothing arrives. */
+  /** Returns the next timeout at which {@link #update} must run. */
   public long wakeMono(long nowMono) {
     if (originByTask.isEmpty()) {
       return NEVER;

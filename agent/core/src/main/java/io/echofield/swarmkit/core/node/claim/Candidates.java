@@ -25,7 +25,7 @@ final class Candidates {
    */
   static final int TURN_MAX = 63;
 
-  /** Shortest time between two updates of the reachable nodes. */
+  /** Minimum interval between refreshes of the cached list of reachable nodes. */
   static final long CACHE_MILLIS = 1_000;
 
   /** Ratio of the maximum to the typical delivery delay on fast links. */
@@ -86,7 +86,7 @@ final class Candidates {
   }
 
   /**
-   * Returns how long this node leaves a free task to others.
+   * Returns how long this node waits for other candidates before claiming a free task.
    *
    * @param expiredHolder a holder that did not renew its lease, and gets no turn
    */

@@ -34,7 +34,10 @@ import java.util.stream.Stream;
  * the attempt ends as FAILED with an unknown outcome. Not thread-safe.
  */
 public final class ClaimPlanner {
-  /** Length of one turn on a LAN, and the shortest time for which a claim settles. */
+  /**
+   * Duration of one candidate's turn on a LAN, and the minimum time that a claim waits for
+   * competing claims.
+   */
   static final long SLOT_MILLIS = 500;
 
   /**
@@ -68,8 +71,8 @@ public final class ClaimPlanner {
   static final int TAKEOVERS_MAX = 2;
 
   /**
-   * Extra pause before a task is claimed that this process found at its start or under a new
-   * roster. Other nodes may have claimed it meanwhile, which shows as soon as links are up.
+   * Extra delay before claiming a task found at startup or after a roster change. It allows links
+   * to come up and deliver existing claims of other nodes.
    */
   static final long INITIAL_CLAIM_DELAY_MILLIS = 10 * SLOT_MILLIS;
 
@@ -199,7 +202,7 @@ public final class ClaimPlanner {
 
   /** Whether a further claim is allowed. */
   public boolean canClaimMore() {
-    // Claims that wait for a broken link must leave room for new tasks.
+    // Double the limit during a link outage, so that stalled claims do not block new tasks.
     return leases.unstartedTasks().size() < (backlog.hasOutage() ? 2 : 1) * CLAIMS_MAX;
   }
 
@@ -226,8 +229,8 @@ public final class ClaimPlanner {
       leases.drop(key);
     }
     // A claim in this node's name that existed when this process first saw the task, or was in its
-    // store, is from an earlier session. A later one is from a duplicate node that runs at the same
-    // time, and is respected like that of any other node.
+    // store, is from an earlier session. A later claim is from a duplicate node that runs at the
+    // same time, and is respected like that of any other node.
     boolean mine =
         heldInOwnName && (held.isPresent() || observation.isInitial() || earlierClaims.has(task));
     return switch (task.status()) {
@@ -293,7 +296,7 @@ public final class ClaimPlanner {
     return release(task);
   }
 
-  /** Returns what a claim waits for; empty if it has settled. */
+  /** Returns why a claim must still wait for competing claims; empty if it has settled. */
   private Optional<NextStep> settlingWaitStep(TaskView task, LeaseTable.OwnClaim claim, Now now) {
     Reason reason = WaitCode.WAIT_OTHER_CLAIMS.reason();
     long mono = now.monoMillis();
@@ -458,7 +461,7 @@ public final class ClaimPlanner {
    * node that is catching up, and cannot know the other candidates, need not wait.
    */
   private boolean claimsWithCreation(TaskView task, Now now) {
-    // On a slow line, the claim may wait in a queue for minutes after its task has left.
+    // On a slow link, the claim may remain queued for minutes after the task itself was sent.
     return task.term() == 0
         && task.gen() == 0
         && node.engine.claimLinks().stream().noneMatch(link -> link.isUp() && link.onSlowLine())

@@ -173,7 +173,10 @@ final class ClaimSettling {
                 link.peers().receipts(peer).covers(claim, node.ledger, backlog.isSkipped(link)));
   }
 
-  /** Whether a direct peer is expected to send a receipt. Two nodes never skip each other. */
+  /**
+   * Whether a direct peer is expected to send a receipt. A peer that is catching up is skipped,
+   * unless it may be skipping this node too.
+   */
   private boolean expectsReceipt(ClaimLink link, Author peer, long sentMono) {
     boolean skipped =
         node.now.monoMillis() >= skipStartMonoByPeer.getOrDefault(peer, Long.MAX_VALUE)
@@ -206,7 +209,8 @@ final class ClaimSettling {
       if (!link.isUp() || candidates.isAtCreatorSite(task)) {
         continue;
       }
-      // Until then a gateway may not have reported the other sites, nor every radio peer spoken.
+      // Allow one round trip after the link came up for gateways to report other sites and for
+      // radio peers to announce themselves.
       long introducedMono = link.catchUp().upMono() + 2 * link.delayMillis();
       if (!link.limits().metered()) {
         settled = Math.max(settled, introducedMono);
@@ -241,9 +245,9 @@ final class ClaimSettling {
   }
 
   /**
-   * Returns until when a peer's steps may wait in the queue of a slow line. After a burst that
-   * takes far longer than the line's delay. The queue has drained when no more entries come out of
-   * it.
+   * Returns when a slow link is expected to have delivered a peer's queued entries. After a burst,
+   * this takes far longer than the link's normal delay. The queue counts as drained once entries
+   * stop arriving.
    */
   private long drainedMono(Author peer, StoredEntry claim, long sentMono) {
     if (!distances.isSlowToReach(peer)) {

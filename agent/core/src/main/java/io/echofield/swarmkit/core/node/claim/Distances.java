@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Remembers how entries travel to each peer: from its live beacons, and from the reports of
- * gateways (C-16). A peer that has gone keeps its last distance. Not thread-safe.
+ * Tracks the route to each peer, learned from its live beacons, and from the reports of gateways
+ * (C-16). A peer that has gone keeps its last distance. Not thread-safe.
  */
 public final class Distances {
   /**
@@ -78,9 +78,9 @@ public final class Distances {
   }
 
   /**
-   * Whether a report in the feed of a link may only repeat what this node reported as a gateway.
-   * This node reaches that peer over another link, and the sender of the feed does not hear it
-   * directly.
+   * Whether a report in a link's feed may be an echo of a report that this node relayed. That is
+   * possible if this node reaches the peer over another link and the feed's sender has no direct
+   * contact with it.
    */
   public boolean mayBeEcho(LinkName feed, Message.Beacon.RelayedReport report) {
     long delay = report.distance().delayMillis();
@@ -142,7 +142,10 @@ public final class Distances {
     return route(peer).map(Route::distance).orElse(Distance.UNKNOWN);
   }
 
-  /** Whether messages to a peer may need a minute, as over a slow line anywhere on the way. */
+  /**
+   * Whether messages to a peer may take a minute, for example because the route includes a slow
+   * link.
+   */
   public boolean isSlowToReach(Author peer) {
     return distanceTo(peer).delayMillis() >= SlowLine.DELAY_MILLIS;
   }
@@ -154,7 +157,7 @@ public final class Distances {
     }
   }
 
-  /** Returns when the last entry arrived whose author is slow to reach. */
+  /** Returns when the last entry arrived from an author behind a slow route. */
   long lastSlowEntryMono() {
     return lastSlowEntryMono;
   }

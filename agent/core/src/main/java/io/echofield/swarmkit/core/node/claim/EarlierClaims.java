@@ -19,7 +19,10 @@ final class EarlierClaims {
     this.arrivalsAtStart = arrivalsAtStart;
   }
 
-  /** Whether the store held a step of this node in the task's term when the process started. */
+  /**
+   * Whether this node had already written a step for the task's current term before this process
+   * started.
+   */
   boolean has(TaskView task) {
     return ledger.reader().live(task.id().key()).stream()
         .filter(stored -> stored.arrival() <= arrivalsAtStart)

@@ -17,7 +17,7 @@ public final class Labels {
     this.valueByName = new TreeMap<>(valueByName);
   }
 
-  /** Returns the labels of a peer; empty if its profile does not show them all. */
+  /** Returns a peer's labels; empty if its profile is missing or does not list them all. */
   public static Optional<Labels> of(Peer peer) {
     return peer.profile()
         .filter(profile -> !profile.partial())

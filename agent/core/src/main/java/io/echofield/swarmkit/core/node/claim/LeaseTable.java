@@ -16,8 +16,8 @@ import java.util.TreeSet;
  * Keeps the leases of this process, and decides how long those of other nodes are respected.
  *
  * <p>Each node measures a lease on its own monotonic clock. The holder counts from its claim or
- * last renewal and stops a margin early. The others count from when either arrived and wait a
- * margin longer. Leases are not stored: a new process holds none. Not thread-safe.
+ * last renewal and stops a margin early. Peers count from the arrival of the claim or renewal and
+ * wait a margin longer. Leases are not stored: a new process holds none. Not thread-safe.
  */
 public final class LeaseTable {
   /** Ratio of the lease duration to its safety margin. */
@@ -117,7 +117,7 @@ public final class LeaseTable {
     claimByTask.computeIfPresent(key, (k, h) -> h.withStarted(true));
   }
 
-  /** Notes that a claim has settled, and returns it. */
+  /** Records that a claim has settled, and returns it. */
   OwnClaim markSettled(TaskKey key, long mono) {
     return claimByTask.computeIfPresent(key, (k, h) -> h.withTimes(h.claimedMono(), mono));
   }
@@ -180,7 +180,7 @@ public final class LeaseTable {
    *
    * @param includeUnstarted whether to renew tasks that have not started, too
    * @param max how many leases the beacon has room for; the others may be lost
-   * @return running tasks first, then claims, each in the order of keys
+   * @return running tasks first, then claims, each in key order
    */
   public List<Message.Beacon.Lease> renew(boolean includeUnstarted, int max, Now now) {
     List<Message.Beacon.Lease> leases = new ArrayList<>();

@@ -65,7 +65,8 @@ public final class RestoreGate {
     if (mayLackEntries) {
       List<CatchUp> links = node.engine.claimLinks().stream().map(ClaimLink::catchUp).toList();
       boolean arriving = backlog.isImporting() || links.stream().anyMatch(CatchUp::isBehind);
-      // A node that gave up waiting still holds its tasks when a link brings the backlog later.
+      // Even after the wait has timed out, hold tasks back again if a link starts delivering the
+      // backlog.
       mayLackEntries =
           arriving
               || links.stream()
@@ -75,7 +76,7 @@ public final class RestoreGate {
     return holding != before;
   }
 
-  /** Returns when {@link #update} has something to do although nothing arrives. */
+  /** Returns the next timeout at which {@link #update} must run. */
   public long wakeMono(long nowMono) {
     return holding
         ? LongStream.of(firstSyncDeadlineMono, backlog.importDeadlineMono())

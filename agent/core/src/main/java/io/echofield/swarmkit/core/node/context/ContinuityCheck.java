@@ -29,7 +29,10 @@ public final class ContinuityCheck {
     this.nowWallMillis = nowWallMillis;
   }
 
-  /** Returns why the store may not be what this node wrote last; empty if its log may continue. */
+  /**
+   * Returns evidence that the store does not hold this node's latest state; empty if the log may be
+   * continued.
+   */
   public Optional<ContinuityBreak> findBreak() {
     if (storedContinuity.savedRecord().isEmpty()) {
       return checkWithoutRecord();
@@ -108,8 +111,9 @@ public final class ContinuityCheck {
   }
 
   /**
-   * Returns the highest session that peers may know. They ignore lower ones, and a restored node
-   * cannot count on a retained beacon to learn of those after its backup.
+   * Returns the highest session number that peers may have seen from this node. Peers ignore lower
+   * numbers, and a restored node cannot rely on a retained beacon to learn which numbers it used
+   * after the backup.
    */
   static long sessionFloor(Author self, Restored restored, ContinuityFound storedContinuity) {
     long stored =

@@ -47,8 +47,8 @@ public interface ExecutionGate {
   }
 
   /**
-   * Returns the latest attempts that were handed to a process which outlives this one, as resumed
-   * jobs. They may have ended long ago.
+   * Returns jobs that resume the latest attempts run by detached processes, which survive an agent
+   * restart. The attempts may have ended long ago.
    */
   default List<Job.RunAction> resumableJobs() {
     return List.of();
@@ -130,7 +130,9 @@ public interface ExecutionGate {
     return false;
   }
 
-  /** Returns the folder from which an action reads files, so that it waits for puts into it. */
+  /**
+   * Returns an action's input folder, if any. The action waits for pending uploads to that folder.
+   */
   default Optional<String> inputFolder(ActionName action) {
     return Optional.empty();
   }

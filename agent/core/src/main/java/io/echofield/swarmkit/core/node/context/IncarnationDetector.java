@@ -46,7 +46,10 @@ public final class IncarnationDetector {
   public static final Reading DUPLICATE =
       new Reading("duplicate_node", 1_000, HealthState.CRITICAL);
 
-  /** How many higher sessions within {@link #DUPLICATE_TIMEOUT_MILLIS} prove a duplicate node. */
+  /**
+   * Number of session conflicts within {@link #DUPLICATE_TIMEOUT_MILLIS} that proves that a
+   * duplicate node is running.
+   */
   static final int SESSION_CONFLICT_THRESHOLD = 3;
 
   /**
@@ -56,7 +59,10 @@ public final class IncarnationDetector {
    */
   public static final long DUPLICATE_TIMEOUT_MILLIS = 900_000;
 
-  /** How much later than this process's start an entry must be stamped to prove a duplicate. */
+  /**
+   * Minimum time between this process's start and an entry's timestamp for the entry to prove that
+   * a duplicate node is running.
+   */
   static final long START_MARGIN_MILLIS = 2_000;
 
   /**

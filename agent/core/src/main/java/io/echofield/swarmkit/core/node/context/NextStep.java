@@ -34,6 +34,6 @@ public sealed interface NextStep {
   /** Write a lifecycle entry other than a start. */
   record Writes(Body.Life life) implements NextStep {}
 
-  /** Write the start, and run the action when it is durable. */
+  /** Records the task's start, and runs the action once that entry is durable. */
   record Starts(Body.Life life, ActionName action, ExecutionGate.Run run) implements NextStep {}
 }

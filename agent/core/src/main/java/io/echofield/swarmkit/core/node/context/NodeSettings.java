@@ -46,7 +46,7 @@ public record NodeSettings(
   /** Shortest lease, in beacon intervals of the slowest link. */
   public static final int BEACONS_PER_LEASE = 4;
 
-  /** The default lease, unless beacons are rarer than usual. */
+  /** The default lease duration. A long beacon interval increases it. */
   public static final long LEASE_MILLIS = 60_000;
 
   /** Maximum lease duration: four times the maximum beacon interval. */

@@ -27,8 +27,8 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * Numbers, stamps and signs the entries of this node, and opens a new epoch when the old one is in
- * doubt.
+ * Numbers, stamps and signs the entries of this node, and opens a new epoch when the current epoch
+ * cannot be safely continued.
  *
  * <p>Never uses a pair (epoch, seq) twice in one incarnation of the store. Not thread-safe.
  */
@@ -106,7 +106,8 @@ public final class OwnLog {
 
   /**
    * Whether a valid head signature of the current epoch is from another incarnation: it covers more
-   * entries than this one wrote, or other ones. Signatures far behind are not compared.
+   * entries than this incarnation wrote, or different entries. Very old signatures are not
+   * compared.
    */
   public boolean conflictsWith(HeadSig signature) {
     if (signature.seq() >= lastSeq) {
@@ -144,7 +145,7 @@ public final class OwnLog {
   }
 
   /**
-   * Composes an entry only to check it.
+   * Validates a body by encoding it as an entry that is then discarded.
    *
    * @throws IllegalArgumentException if the body breaks a limit
    */

@@ -87,7 +87,10 @@ public final class ResourceLimits {
         : statusByResource.values().stream().filter(Status::full).map(Status::usage).findFirst();
   }
 
-  /** Returns the number of waiting tasks if they are so many that cancelling them frees heap. */
+  /**
+   * Returns the number of waiting tasks, if there are enough for cancelling them to free
+   * significant heap.
+   */
   public static Optional<Long> tasksWorthCancelling(Ledger ledger) {
     return Optional.of(ledger.index().openTasks()).filter(tasks -> tasks >= WAITING_TASKS_MIN);
   }

@@ -189,8 +189,8 @@ public sealed interface Command {
   }
 
   /**
-   * Write a finished task of this node: a fact that every version of the program forwards and
-   * lists.
+   * Stores a record as a finished task of this node, a form that every release can forward and
+   * list.
    */
   record RecordTask(ActionName action, SortedMap<String, String> parameters) implements Command {
     public RecordTask {
@@ -233,7 +233,7 @@ public sealed interface Command {
     }
   }
 
-  /** Write a run that has ended as a task of this node, done or failed, with a note. */
+  /** Records a finished run as a done or failed task of this node, with a note. */
   record RecordRun(
       ActionName action,
       SortedMap<String, String> parameters,
@@ -251,7 +251,7 @@ public sealed interface Command {
     }
   }
 
-  /** Write the notes of a floor, all or none. */
+  /** Writes all notes of a pruning floor atomically. */
   record AddFloor(List<FloorNotes.Note> notes) implements Command {
     public AddFloor {
       notes = List.copyOf(notes);

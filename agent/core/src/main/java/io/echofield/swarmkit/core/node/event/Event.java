@@ -111,7 +111,7 @@ public sealed interface Event {
     }
   }
 
-  /** A radio that is up has a new share of its channel; its other limits are the same. */
+  /** The airtime share of an active radio link changed. Its other limits are unchanged. */
   record LinkPaced(Now now, LinkName link, LinkLimits limits) implements Event {
     @Override
     public void accept(Visitor visitor) {
@@ -192,7 +192,7 @@ public sealed interface Event {
   }
 
   /**
-   * The checks of a cycle returned, or a late one did.
+   * The checks of a health cycle finished, or a single check finished after its cycle.
    *
    * @param findings the last findings of each check
    * @param newFindings the findings that are new, which the rules evaluate

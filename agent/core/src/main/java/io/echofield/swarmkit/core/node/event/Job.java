@@ -14,7 +14,7 @@ public sealed interface Job {
   /** Run all health checks. */
   record RunChecks() implements Job {}
 
-  /** End the script of a job, which then reports its own end. May be repeated. */
+  /** Stops a job's script. The job then reports its completion as usual. Idempotent. */
   record Stop(RunAction run) implements Job {}
 
   /**
@@ -35,7 +35,7 @@ public sealed interface Job {
       boolean resumed,
       boolean parallel)
       implements Job {
-    /** The term of a run without a task; those of tasks begin with 1. */
+    /** The term number used for a run without a task. Task terms start at 1. */
     public static final int NO_TASK_TERM = 0;
 
     public RunAction {
@@ -47,7 +47,7 @@ public sealed interface Job {
       return lane(action, order, parallel);
     }
 
-    /** Returns the lane of a job with these properties. */
+    /** Returns the lane of a job with these properties. Jobs in the same lane run one at a time. */
     public static String lane(ActionName action, boolean order, boolean parallel) {
       if (!order) {
         return "action";
@@ -62,7 +62,7 @@ public sealed interface Job {
       return order && !action.text().equals("restart") && !action.text().equals("reboot");
     }
 
-    /** Returns the job that awaits this one's result. */
+    /** Returns a copy that only waits for the result of the already started action. */
     public RunAction asResumed() {
       return new RunAction(task, gen, term, action, parameters, dryRun, order, true, parallel);
     }

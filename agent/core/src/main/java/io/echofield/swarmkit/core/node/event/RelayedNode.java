@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import java.util.Optional;
 
 /**
- * What a gateway publishes on a link about a node that is not reachable there.
+ * The health data that a gateway publishes on a link for a node that is not reachable on that link.
  *
  * @param wallMillis the time of the node's newest report, by its own clock, in milliseconds since
  *     1970
@@ -17,7 +17,7 @@ import java.util.Optional;
 public record RelayedNode(
     NodeId node, long wallMillis, long session, Optional<HealthReport> report, String version) {
 
-  /** Returns the document as readers see it if this gateway writes it. */
+  /** Returns the health document that the given gateway would publish for this node. */
   public HealthDocument toDocument(NodeId gateway) {
     return HealthDocument.of(
         Optional.of(gateway),

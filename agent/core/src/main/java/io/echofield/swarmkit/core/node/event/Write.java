@@ -98,7 +98,7 @@ public sealed interface Write {
     }
   }
 
-  /** What is known of a peer, replacing the previous record. */
+  /** Stores a peer's record, replacing the previous record. */
   record PutPeer(Peer peer) implements Write {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -130,7 +130,7 @@ public sealed interface Write {
     }
   }
 
-  /** Removes forgotten entries. The same batch takes them out of the live lists. */
+  /** Removes pruned entries. The same batch takes them out of the live lists. */
   record Remove(List<Long> arrivals) implements Write {
     public Remove {
       arrivals = List.copyOf(arrivals);
@@ -152,7 +152,7 @@ public sealed interface Write {
       EPOCH,
       /** Greatest hybrid time used or accepted. */
       HYBRID_TIME,
-      /** Version of the roster under which all tasks were last searched for due ones. */
+      /** Roster version at the last complete scan for due tasks. */
       ROSTER_VERSION,
       /** Number of this node's last entry in its current epoch. */
       OWN_SEQ,

@@ -40,7 +40,7 @@ public final class FeedSummary {
   /** Tolerance when comparing the end times of two pauses, which are reported in whole minutes. */
   private static final long PAUSE_TOLERANCE_MILLIS = 300_000;
 
-  /** A recovery is reported when it has lasted this long, so that a flapping node costs little. */
+  /** Delay before a recovery is reported, which limits the traffic caused by a flapping node. */
   private static final long RECOVERY_DELAY_MILLIS = 60_000;
 
   /**
@@ -54,7 +54,7 @@ public final class FeedSummary {
   private final long repeatMillis;
   private final long minorChangeMillis;
 
-  /** What was reported last, for each link that is up; used only while this node sends a feed. */
+  /** The last reported state on each active link; used only while this node sends a feed. */
   private final SortedMap<LinkName, FeedState> feedStateByLink = new TreeMap<>();
 
   /** The peers whose last beacon said that they also send a feed. */
@@ -134,7 +134,7 @@ public final class FeedSummary {
     }
   }
 
-  /** Returns when {@link #pump} has something to do. */
+  /** Returns when {@link #pump} must run next. */
   public long dueMono() {
     return feedStateByLink.keySet().stream().anyMatch(engine.reachability()::publishesFeed)
         ? nextScanMono

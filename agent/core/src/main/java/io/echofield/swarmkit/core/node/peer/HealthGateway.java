@@ -25,7 +25,7 @@ import java.util.TreeSet;
  * Publishes the health of peers whose topic on a broker is missing or wrong (R-4, R-5).
  *
  * <p>Nodes do not elect a gateway. Each waits for a different time, and {@link HealthTopic} leaves
- * the topic to the first one. Not thread-safe.
+ * the topic to the first node that publishes. Not thread-safe.
  */
 public final class HealthGateway {
   /**
@@ -40,7 +40,7 @@ public final class HealthGateway {
   /** Extra delay that lets a newly connected relay hear the peer again and publish its health. */
   private static final long RELAY_GRACE_MILLIS = 60_000;
 
-  /** Shortest time between two scans for silent peers. The node never wakes up just to scan. */
+  /** Minimum interval between scans for silent peers. The node never wakes up just to scan. */
   private static final long SCAN_MILLIS = 5_000;
 
   /**
@@ -133,7 +133,7 @@ public final class HealthGateway {
     changedPeers.add(event.node());
   }
 
-  /** Returns when {@link #pump} has something to do. */
+  /** Returns when {@link #pump} must run next. */
   public long dueMono() {
     return dueMono;
   }
@@ -195,7 +195,10 @@ public final class HealthGateway {
     }
   }
 
-  /** Returns the document that matches this node's view; empty if it cannot tell. */
+  /**
+   * Returns the health document to publish for a peer; empty if this node has too little
+   * information.
+   */
   private Optional<RelayedNode> document(NodeId name, PeerView view, HealthTopic topic) {
     Peer peer = view.peer().orElseThrow();
     Optional<Long> reportMillis = peer.report().map(report -> report.time().wallMillis());
@@ -263,7 +266,10 @@ public final class HealthGateway {
     return waitMillis + (view.via().isPresent() ? JITTER_MILLIS : 0);
   }
 
-  /** Whether the member that relayed a peer's report may be a gateway on this link itself. */
+  /**
+   * Whether the member that relayed a peer's report may itself publish the peer's health on this
+   * link.
+   */
   private boolean mayRelayWrite(LinkName link, PeerView view) {
     return view.via()
         .flatMap(via -> node.board.viewIfReachable(via, node.now.wallMillis()))

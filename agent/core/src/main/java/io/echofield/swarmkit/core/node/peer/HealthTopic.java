@@ -22,7 +22,7 @@ final class HealthTopic {
    */
   private static final long STALE_MILLIS = 1_900_000;
 
-  /** Two documents within this time may have reached the broker in either order. */
+  /** Time window within which two documents may have reached the broker in either order. */
   private static final long RACE_WINDOW_MILLIS = 10_000;
 
   /**
@@ -117,8 +117,8 @@ final class HealthTopic {
   }
 
   /**
-   * Whether this node must write again after another document has followed its own. If two
-   * documents cross, each writer sees only that of the other, and both would give way.
+   * Whether this node must republish after receiving another writer's document. If two nodes
+   * publish concurrently, each sees only the other's document, and both would otherwise yield.
    */
   private boolean mustRepublish(HealthDocument mine, HealthDocument other, long nowMono) {
     boolean crossed = nowMono < raceWindowEndMono && mine.offline() != other.offline();
@@ -200,7 +200,8 @@ final class HealthTopic {
   }
 
   /**
-   * Plans a write, unless an earlier one is planned; returns its time. A new document cancels it.
+   * Schedules a write unless an earlier write is scheduled, and returns its due time. Receiving a
+   * new document cancels the write.
    */
   long scheduleWrite(long atMono) {
     dueMono = Math.min(dueMono, atMono);

@@ -18,8 +18,8 @@ import java.util.TreeMap;
  * shows the minutes that it is ahead of their median, or behind it if negative.
  *
  * <p>Reports may be delayed by a health cycle and a slow link, so the reading appears only from
- * {@value #OFFSET_THRESHOLD_MILLIS} ms on. With a single peer there is none, since either clock
- * could be wrong, unless this one is not set. Not thread-safe.
+ * {@value #OFFSET_THRESHOLD_MILLIS} ms on. With a single peer either clock could be wrong, so the
+ * reading appears only if this node's clock is not set. Not thread-safe.
  */
 public final class PeerClocks {
   public static final String READING = "clock_off_min";
@@ -70,7 +70,7 @@ public final class PeerClocks {
         .map(RetainedReport::report);
   }
 
-  /** Forgets all differences after this node's clock was set. */
+  /** Discards all measured offsets after this node's clock was set. */
   public void onClockStep() {
     offsetByPeer.clear();
   }
@@ -104,7 +104,10 @@ public final class PeerClocks {
         List.of(new Reading(READING, minutes * 1_000, HealthState.DEGRADED)), List.of(), reasons);
   }
 
-  /** Returns the median; of two, the one closer to this node's clock. */
+  /**
+   * Returns the median offset. For an even count, picks the middle value closer to this node's
+   * clock.
+   */
   private static long median(List<Long> ascending) {
     if (ascending.isEmpty()) {
       return 0;

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
  * significantly.
  */
 public final class PeerTracker {
-  /** Shortest time between two writes of a peer whose state is unchanged. */
+  /** Minimum interval between store writes for a peer whose state is unchanged. */
   private static final long PEER_WRITE_MILLIS = 300_000;
 
   private final NodeContext node;

@@ -61,11 +61,17 @@ public final class RelayedNodeMonitor {
   private record Audience(
       int reportsMax, SortedMap<Author, Long> members, SortedMap<Author, LastReport> reports) {}
 
-  /** The last report on a node on a link: by itself, by this node, or by another member. */
+  /**
+   * The latest report about a node on a link, whether sent by that node, this node or another
+   * member.
+   */
   private record LastReport(
       ReportVersion version, PeerStatus status, Reporter reporter, long atMono) {}
 
-  /** How new a report is. A node that missed a beacon has an older report under the same stamp. */
+  /**
+   * Orders reports by recency. The stamp alone is insufficient, because a node that missed a beacon
+   * holds an older report under the same stamp.
+   */
   private record ReportVersion(Message.Stamp stamp, long reportMillis)
       implements Comparable<ReportVersion> {
     static ReportVersion of(Peer peer) {
@@ -272,7 +278,8 @@ public final class RelayedNodeMonitor {
   }
 
   /**
-   * Whether a node is not reachable on a link, and this node has a newer report than the last one.
+   * Whether a peer is unreachable on a link, and this node has a newer report about it than the
+   * last report sent there.
    */
   private boolean needsRelay(LinkName link, LastReport last, Peer peer, Now now) {
     long age = now.wallMillis() - peer.lastSeenWallMillis();

@@ -85,7 +85,10 @@ public final class Announcements {
     }
   }
 
-  /** Sends a beacon soon on one link, whose members may not hear the nodes that it reports. */
+  /**
+   * Schedules a beacon on one link, to relay reports about nodes that its members may be unable to
+   * reach.
+   */
   public void scheduleBeacon(LinkName name, long nowMono) {
     links.getIfUp(name).ifPresent(link -> link.beacon.onDigestsChanged(false, nowMono));
   }

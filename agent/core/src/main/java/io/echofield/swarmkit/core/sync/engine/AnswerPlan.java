@@ -144,8 +144,8 @@ final class AnswerPlan implements MessageSender {
   }
 
   /**
-   * Waits for the rest of another member's answer, for a random time, so that not all resume
-   * together.
+   * Delays this answer while another member is answering. The delay is random, so that members do
+   * not all resume together.
    */
   private void yieldToOtherSender(long nowMono) {
     dueMono =
@@ -175,7 +175,8 @@ final class AnswerPlan implements MessageSender {
       return;
     }
     SortedMap<Long, StoredEntry> chosen = new TreeMap<>();
-    // By radio choose from far more than one frame holds, so that the frame gets runs of one log.
+    // On a radio link, select far more candidates than fit in a frame, so that it can be filled
+    // with consecutive entries of one log.
     long budget = radio ? RADIO_CANDIDATE_BYTES : remainingBytes;
     readEntries = 0;
     long left = selectRanges(selectItems(budget, chosen, nowMono), chosen, nowMono);
@@ -243,7 +244,8 @@ final class AnswerPlan implements MessageSender {
   }
 
   /**
-   * Sends the requested rest of a large entry; returns an upper bound for the bytes of its frames.
+   * Sends the requested remaining fragments of a large entry; returns an upper bound for the bytes
+   * of its frames.
    */
   private int sendRemainingFragments(EntryId item, long nowMono) {
     Optional<StoredEntry> held = pending.findEntry(item);
@@ -289,8 +291,8 @@ final class AnswerPlan implements MessageSender {
   }
 
   /**
-   * Adds what fits of a range, read page by page; returns the bytes left, 0 or less if some did not
-   * fit.
+   * Adds as many entries of a range as fit, reading page by page; returns the bytes left, 0 or less
+   * if some did not fit.
    */
   private long selectRange(
       Message.Want.LogRange range, long bytes, SortedMap<Long, StoredEntry> chosen, long nowMono) {
@@ -301,8 +303,8 @@ final class AnswerPlan implements MessageSender {
           link.context.ledger().reader().log(range.log(), from, range.to(), PAGE_ENTRIES);
       boolean full = page.size() == PAGE_ENTRIES;
       long last = full ? page.get(page.size() - 1).entry().seq() : range.to();
-      // A full page may end between two branches with the same sequence number, which then begins
-      // the next page.
+      // A full page may split forked entries that share a sequence number, so start the next page
+      // at that number.
       long next = full && last > from ? last : last + 1;
       if (full && last == from) {
         page = randomForkPage(range.log(), from);

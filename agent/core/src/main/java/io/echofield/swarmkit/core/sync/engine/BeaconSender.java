@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sends beacons: by radio as often as Trickle allows, elsewhere after pauses that {@link
- * BeaconTimes} decides, and soon after a change.
+ * Sends beacons periodically and soon after a change. Trickle sets the interval on radio links, and
+ * {@link BeaconTimes} on all other links.
  *
  * <p>In larger groups, redundant beacons are suppressed. After a change that arrived on this link,
  * a node waits, and drops its beacon once {@value #SUPPRESSION_THRESHOLD} members have sent one
@@ -39,11 +39,15 @@ final class BeaconSender implements MessageSender {
   /** Number of times that the Trickle interval doubles, up to 64 minutes. */
   static final int TRICKLE_DOUBLINGS = 6;
 
-  /** Equal digests of other members that replace this node's own in an interval (Trickle's k). */
+  /**
+   * Number of matching digests from peers that suppress this node's digest in an interval
+   * (Trickle's k).
+   */
   static final int TRICKLE_REDUNDANCY = 2;
 
   /**
-   * Smallest frame that has room for all leases and readings; a smaller one gets the most urgent.
+   * Minimum frame size for all leases and readings. Smaller frames carry only the most urgent of
+   * them.
    */
   static final int FULL_BEACON_BYTES = 4_096;
 
@@ -117,7 +121,8 @@ final class BeaconSender implements MessageSender {
 
   @Override
   public void linkUp(long nowMono) {
-    // By radio a status follows immediately, and it has the digests too.
+    // A radio link needs no initial beacon, because the status message that follows includes the
+    // digests.
     extraBeaconMono = link.limits.radio() ? NEVER : nowMono;
     suppressible = false;
     periodicMono = NEVER;
@@ -222,7 +227,8 @@ final class BeaconSender implements MessageSender {
    * suppress it.
    */
   void onEntriesReceived(long fromMono) {
-    // Nodes of earlier releases soon report a peer as different that has not shown its new hash.
+    // Do not delay the beacon if a peer runs an earlier release, which would soon report this
+    // node's ledger as different.
     if (link.isSmallGroup() && link.peers.count() > FEW_PEERS && !link.peers.anyEarlierRelease()) {
       scheduleExtra(fromMono + link.context.random().nextLong(SMALL_GROUP_MILLIS), true);
     } else {
@@ -368,7 +374,8 @@ final class BeaconSender implements MessageSender {
       return SyncHost.BeaconForm.STATUS;
     }
     boolean again = beaconsSinceProfile >= BEACONS_PER_PROFILE - 1 && !link.limits.metered();
-    // A folder may be read so seldom that the beacons with the profile are replaced by then.
+    // Always include the profile on a folder link, where beacons may be overwritten before a peer
+    // reads them.
     return nowMono < profileUntilMono || again || link.limits.medium() == Medium.FOLDER
         ? SyncHost.BeaconForm.WITH_PROFILE
         : SyncHost.BeaconForm.FULL;

@@ -6,11 +6,11 @@ import io.echofield.swarmkit.core.sync.pace.BeaconPace;
 /**
  * Computes the beacon intervals for a link that is not a radio, in milliseconds.
  *
- * <p>On a metered link each message costs money, on both sides of it: on the link itself, and in
- * the feed that one node sends for members with such links.
+ * <p>Messages cost money in two places: on a metered link itself, and in the feed sent to members
+ * with metered links.
  */
 final class BeaconTimes {
-  /** Shortest time between two beacons after changes. */
+  /** Minimum interval between beacons triggered by changes. */
   static final long CHANGE_MILLIS = 1_000;
 
   /** Maximum interval between full beacons. A low maximum age for health reports shortens it. */
@@ -48,7 +48,7 @@ final class BeaconTimes {
   /** Rate-limit window for urgent beacons on a metered link, in case a state keeps changing. */
   static final long METERED_URGENT_WINDOW_MILLIS = 600_000;
 
-  /** Shortest time between two beacons that are early because of a degraded node. */
+  /** Minimum interval between extra beacons triggered by a degraded node. */
   static final long METERED_STATE_MILLIS = 120_000;
 
   /** Minimum interval between changed health documents on a metered link. */
@@ -60,7 +60,7 @@ final class BeaconTimes {
   /** Time for batching ledger changes before the feed announces them. */
   static final long FEED_BATCH_MILLIS = 2_000;
 
-  /** Shortest time between two digests in the feed. */
+  /** Minimum interval between digests in the feed. */
   static final long FEED_CHANGE_MILLIS = 10_000;
 
   /**
@@ -142,7 +142,7 @@ final class BeaconTimes {
     };
   }
 
-  /** Returns whether a new ledger hash alone renews the health document. */
+  /** Returns whether the health document is republished when only the ledger hash has changed. */
   boolean documentsFollowLedger() {
     return switch (link.limits.medium()) {
       case METERED -> false;
@@ -161,7 +161,7 @@ final class BeaconTimes {
     return link.limits.metered() ? link.intervalFactor * METERED_URGENT_WINDOW_MILLIS : 0;
   }
 
-  /** Returns the shortest time between two beacons that are early because of a degraded node. */
+  /** Returns the minimum interval between extra beacons triggered by a degraded node. */
   long stateChangeMillis() {
     return link.intervalFactor * METERED_STATE_MILLIS;
   }
@@ -189,7 +189,7 @@ final class BeaconTimes {
         : settings().beaconMillis();
   }
 
-  /** Returns how long to wait for further changes of the entries before a beacon shows them. */
+  /** Returns how long ledger changes are batched before a beacon announces them. */
   long batchMillis() {
     if (link.isFeed()) {
       return FEED_BATCH_MILLIS;
@@ -197,7 +197,7 @@ final class BeaconTimes {
     return link.limits.metered() ? METERED_BATCH_MILLIS : 0;
   }
 
-  /** Returns the shortest time between two beacons after changes. */
+  /** Returns the minimum interval between beacons triggered by changes. */
   long changeMillis() {
     if (link.isFeed()) {
       return FEED_CHANGE_MILLIS;

@@ -24,7 +24,10 @@ public final class CatchUp {
    */
   private static final int QUIET_BEACONS = 2;
 
-  /** The node gives up on announced entries after this many beacon intervals without one. */
+  /**
+   * Number of beacon intervals without a new entry after which the node stops waiting for announced
+   * entries.
+   */
   private static final int GIVE_UP_BEACONS = 18;
 
   private static final long GIVE_UP_MILLIS_MIN = 180_000;
@@ -32,7 +35,9 @@ public final class CatchUp {
   /** Timeout for announced entries on a radio or slow line, as a multiple of the link's delay. */
   private static final int GIVE_UP_DELAYS = 4;
 
-  /** A radio that is never quiet counts as caught up after this time, if nothing is missing. */
+  /**
+   * Maximum catch-up time on a constantly busy radio link, provided that no entries are missing.
+   */
   public static final long RADIO_MILLIS_MAX = 3_600_000;
 
   /** Number of missing entries from which peers are told not to wait for this node. */
@@ -61,7 +66,7 @@ public final class CatchUp {
   }
 
   void linkUp(long nowMono) {
-    // A backlog that a lost connection interrupted is still incomplete.
+    // If the connection was lost while a backlog was arriving, the node is still behind.
     upMono = nowMono;
     hasLivePeer = false;
     hasReconciled = false;
@@ -78,7 +83,7 @@ public final class CatchUp {
     longestPauseMillis = 0;
   }
 
-  /** Whether entries have arrived whose successors may still be missing. */
+  /** Whether this node has received part of a backlog and may still lack the rest. */
   public boolean isBehind() {
     return isBehind;
   }
@@ -88,9 +93,7 @@ public final class CatchUp {
     return farBehind;
   }
 
-  /**
-   * Whether the first reconciliation on this link is under way, or a later one brings a backlog.
-   */
+  /** Whether the link's initial reconciliation is in progress, or a backlog is still arriving. */
   public boolean isInProgress() {
     return isBehind || (reconciling && link.up);
   }
@@ -140,7 +143,7 @@ public final class CatchUp {
     }
   }
 
-  /** Notes that a reachable peer has listed all of its logs. */
+  /** Records that a reachable peer has listed all of its logs. */
   void onAllLogsListed() {
     hasLivePeer = true;
     peerListedAll = true;
@@ -167,7 +170,7 @@ public final class CatchUp {
     isBehind |= reconciling || requested;
   }
 
-  /** Ends the catch-up if the node has what peers announced, or has given up on it. */
+  /** Ends the catch-up once all announced entries have arrived or the wait has timed out. */
   void update(long nowMono) {
     if (isInProgress() && nowMono >= dueMono()) {
       hasReconciled |= hasLivePeer;

@@ -7,7 +7,10 @@ import io.echofield.swarmkit.core.sync.peers.ReachablePeers;
 
 /** A view of one link for the code that claims any-node tasks. Not thread-safe. */
 public final class ClaimLink {
-  /** Longest delay to a peer that may read only tails, which their writers renew within 10 s. */
+  /**
+   * Maximum delivery delay to a metered peer. Such a peer may read only retained tails, which are
+   * republished within 10 s.
+   */
   public static final long METERED_DELAY_MILLIS = 15_000;
 
   private final LinkSession link;
@@ -47,17 +50,17 @@ public final class ClaimLink {
     return link.peers;
   }
 
-  /** Returns the longest time that an entry is expected to need to or from a peer here. */
+  /** Returns the maximum expected one-way delay of an entry on this link. */
   public long delayMillis() {
     return link.delayMillis();
   }
 
-  /** Returns when the last new entry arrived here. */
+  /** Returns when the last new entry arrived on this link. */
   public long lastEntryMono() {
     return link.lastEntryMono;
   }
 
-  /** Whether a peer here has confirmed this entry. */
+  /** Whether a peer on this link has confirmed this entry. */
   public boolean isConfirmed(StoredEntry entry) {
     return !link.outbox.isPending(entry);
   }
@@ -67,17 +70,23 @@ public final class ClaimLink {
     return link.up && link.onSlowLine() && (link.isCongested() || hasUnsent());
   }
 
-  /** Whether entries wait for the link's share of its channel. */
+  /** Whether entries are queued because of the link's rate limit. */
   public boolean hasUnsent() {
     return link.outbox.hasNewEntries();
   }
 
-  /** Whether all peers here report each change immediately, also those of earlier releases. */
+  /**
+   * Whether the group is small enough for all peers, including earlier releases, to report each
+   * change immediately.
+   */
   public boolean isSmallGroup() {
     return link.peers.count() <= LinkSession.SMALL_GROUP;
   }
 
-  /** Whether a peer may count the group as large, so that it needs to know who answers claims. */
+  /**
+   * Whether some peer may consider the group large, and therefore needs to know which nodes send
+   * receipts for claims.
+   */
   public boolean isNearlyLargeGroup() {
     return link.peers.count() > LinkSession.SMALL_GROUP / 2;
   }

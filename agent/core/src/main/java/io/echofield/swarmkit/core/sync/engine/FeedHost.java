@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.SyncHost;
 import java.util.List;
 
-/** Sends everything of one session on {@link Channel#FEED} of its link. Stores no cursor. */
+/** Redirects all messages of a session to {@link Channel#FEED} of its link. Stores no cursor. */
 final class FeedHost implements SyncHost {
   private final SyncHost host;
 
@@ -62,7 +62,7 @@ final class FeedHost implements SyncHost {
 
   @Override
   public void saveCursor(LinkName link, long arrival) {
-    // The members that read the feed confirm entries by their digests, and after a new connection
-    // they reconcile.
+    // No cursor is stored: feed readers confirm entries through their digests, and reconcile after
+    // reconnecting.
   }
 }

@@ -15,8 +15,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Publishes HEAD: what this node holds of its own logs and of those that changed last, with its own
- * signatures, in one frame that the transport retains. It names all logs if there are few.
+ * Publishes HEAD, a single retained frame that summarises this node's own logs and the most
+ * recently changed logs, and carries this node's signatures. If there are few logs, it lists them
+ * all.
  */
 public final class HeadSender implements MessageSender {
   /**
@@ -31,7 +32,7 @@ public final class HeadSender implements MessageSender {
   /** Minimum interval between receipts: half the minimum settling time of a claim. */
   private static final long RECEIPT_MILLIS = 250;
 
-  /** Time in which the author of new entries publishes its own HEAD. */
+  /** Time allowed for the author of new entries to publish its own HEAD. */
   private static final long AUTHOR_HEAD_DELAY_MILLIS = 1_000;
 
   private static final long LARGE_GROUP_CHANGE_MILLIS = 15_000;
@@ -146,7 +147,10 @@ public final class HeadSender implements MessageSender {
     dueOnlyToReceivedEntries = noOtherReason;
   }
 
-  /** Publishes a planned HEAD now, because readers fetch a tail only for entries that it lists. */
+  /**
+   * Publishes a scheduled HEAD immediately, because readers fetch the retained tail only for
+   * entries listed in a HEAD.
+   */
   void flushBeforeTail(long nowMono) {
     if (dueMono != NEVER && !suppressible) {
       sendDue(nowMono);
@@ -180,7 +184,10 @@ public final class HeadSender implements MessageSender {
     }
   }
 
-  /** Returns when a member of a large group publishes, after a multiple of the random wait. */
+  /**
+   * Returns the time to publish in a large group: after the random backoff multiplied by {@code
+   * factor}.
+   */
   private long afterBackoff(long fromMono, int factor) {
     return link.keepsSchedule(dueMono, fromMono + factor * link.backoffMaxMillis())
         ? dueMono
@@ -301,8 +308,8 @@ public final class HeadSender implements MessageSender {
   }
 
   /**
-   * Returns whether to list only the own log (X-58): in a large group every author lists its own,
-   * and equal beacons confirm the entries.
+   * Returns whether to list only this node's log (X-58). In a large group, each author lists its
+   * own log, and matching beacons confirm the entries.
    */
   private boolean listsOnlyOwnLog() {
     return !link.isSmallGroup()
@@ -313,8 +320,9 @@ public final class HeadSender implements MessageSender {
   }
 
   /**
-   * Returns whether a HEAD would be useless: the transport does not retain it, and nothing changed
-   * since peers held the same. Also if not all logs fit, since RANGES find what differs.
+   * Returns whether a HEAD can be skipped: it would not be retained, nothing changed since peers
+   * were last in sync, and it would not list all logs anyway. RANGES messages find any remaining
+   * differences.
    */
   private boolean isRedundant() {
     boolean unchanged = link.context.heads().changeCount() == Math.max(0, changesAtLastSync);

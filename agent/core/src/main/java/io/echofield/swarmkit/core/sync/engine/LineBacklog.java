@@ -41,7 +41,8 @@ final class LineBacklog {
   }
 
   /**
-   * Whether peers need regular beacons: to learn of the backlog, that it lasts, or that it ended.
+   * Whether regular beacons are needed to tell peers that a backlog has started, continues or has
+   * ended.
    */
   boolean needsBeacons() {
     return (announced && link.peers.count() > 0) || isQueued();

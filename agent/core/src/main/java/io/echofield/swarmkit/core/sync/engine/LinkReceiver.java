@@ -18,9 +18,9 @@ import java.util.function.Consumer;
  *
  * <p>{@code live} means that the link did not retain the message: its sender sent it just now.
  *
- * <p>A member with a metered link does not hear what is answered here. So only the node that sends
- * the feed reconciles with it, in the feed's own session. Not thread-safe; times are monotonic
- * milliseconds.
+ * <p>A member with a metered link does not receive the answers sent in this session. So only the
+ * node that sends the feed reconciles with it, in the feed's own session. Not thread-safe; times
+ * are monotonic milliseconds.
  */
 public final class LinkReceiver {
   private final LinkSession link;
@@ -78,7 +78,7 @@ public final class LinkReceiver {
     if (headsEqual && isNewest) {
       context.confirmed().onPeerInSync(sender, context.ledger().arrivals());
     }
-    // Equal live sets confirm nothing about the other entries.
+    // Require matching log heads: matching live sets do not confirm entries outside the live set.
     if (headsEqual && isNewest && link.outbox.confirmAll()) {
       link.tail.onChanged(true, nowMono);
     }
@@ -89,7 +89,7 @@ public final class LinkReceiver {
       link.headsReconciler.onPeerInSync(sender, nowMono);
       link.head.onPeerInSync();
     }
-    // Over a metered link an old digest is no reason to send something: HEADs and tails follow it.
+    // On a metered link, do not respond to a retained digest, because HEADs and tails will follow.
     boolean old = !live && link.limits.metered();
     if (equal || isFeedReader || old) {
       return isNewest && liveEqual;
@@ -120,7 +120,7 @@ public final class LinkReceiver {
     }
   }
 
-  /** Whether a member hears only the feed, and not what is sent in this session. */
+  /** Whether a member receives only the feed, and therefore misses this session's messages. */
   private boolean readsFeed(Author sender) {
     return link.canSendFeed() && link.peers.needsFeed(sender);
   }
@@ -139,7 +139,7 @@ public final class LinkReceiver {
     return link.listening.onFeedMessage(pauseMillis, nowMono) ? link.peers.authors() : List.of();
   }
 
-  /** Notes that the node that sent the feed is gone. */
+  /** Records that the node that sent the feed is gone. */
   public void onFeedEnded(long nowMono) {
     link.listening.onFeedEnded(nowMono);
   }
@@ -232,7 +232,7 @@ public final class LinkReceiver {
     link.tailFetcher.onOwnHead(self, heads, nowMono);
   }
 
-  /** Records what a peer confirms, as long as entries are pending. */
+  /** Records the entries that a peer confirms. Skipped if no entries are pending. */
   private void confirm(PeerHoldings holdings, Message.Heads heads, long nowMono) {
     if (link.outbox.cursor() < context.ledger().arrivals()) {
       holdings.recordHeads(heads, context.ledger());
@@ -295,8 +295,8 @@ public final class LinkReceiver {
   }
 
   /**
-   * Returns whether a WANT or RANGES is not a repetition. One that is older than the last is new
-   * too: its sender may have lost its store, and its newest stamps with it.
+   * Returns whether a WANT or RANGES message is not a duplicate. A message with an older stamp also
+   * counts as new, because its sender may have lost its store.
    */
   public boolean isNewRequest(Author sender, Message.Stamp stamp) {
     return link.peers.isNewRequest(sender, stamp);
@@ -329,7 +329,7 @@ public final class LinkReceiver {
   }
 
   /**
-   * Notes a live message. A new peer gets the pending entries, after a moment for reconciliation,
+   * Records a live message. A new peer gets the pending entries, after a moment for reconciliation,
    * and this node's beacon, HEAD and tail.
    */
   private void markReachable(Author sender, Message.Stamp stamp, long nowMono) {

@@ -28,8 +28,8 @@ import java.util.Map;
  */
 public final class LinkSession {
   /**
-   * Largest group in which every member answers and announces immediately. In a larger one a member
-   * waits, because another may do it first.
+   * Largest group in which every member answers and announces immediately. In larger groups,
+   * members back off in case a peer responds first.
    */
   static final int SMALL_GROUP = 10;
 
@@ -80,13 +80,16 @@ public final class LinkSession {
   /** Shortest time until the missing fragments of an entry are requested. */
   private static final long FRAGMENT_MILLIS = 5_000;
 
-  /** Longest wait for the head signature that follows a new entry, so that one report has both. */
+  /** Maximum wait for a new entry's head signature, so that a single report covers both. */
   private static final long SIGNATURE_MILLIS = 500;
 
-  /** Wait before a report, so that it arrives after the entries and signatures that it counts. */
+  /**
+   * Delay before sending a report, so that it arrives after the entries and signatures that it
+   * covers.
+   */
   private static final long REPORT_MILLIS = 50;
 
-  // The longest delays that claims allow for (C-16).
+  // Maximum delivery delays assumed by the claim protocol (C-16).
   private static final long LAN_DELAY_MILLIS = 2_000;
   private static final long FOLDER_DELAY_MILLIS = 10_000;
   private static final long FEED_DELAY_MILLIS = 5_000;
@@ -189,12 +192,12 @@ public final class LinkSession {
         name, context.ledger().arrivals(), context.withHost(new FeedHost(context.host())), true);
   }
 
-  /** Whether this is the session of a feed, which is one part of a link. */
+  /** Whether this session serves a link's feed rather than the link itself. */
   boolean isFeed() {
     return isFeed;
   }
 
-  /** Whether this node can send the feed here. */
+  /** Whether this node can send the feed on this link. */
   boolean canSendFeed() {
     return !isFeed && limits.feeds() && !context.settings().liveOnly();
   }
@@ -213,8 +216,8 @@ public final class LinkSession {
   }
 
   /**
-   * Whether the transport keeps messages for later readers and this node uses that. On a metered
-   * link it does so only where no node sends a feed.
+   * Whether this node uses the transport's retained messages. On a metered link, it does so only if
+   * there is no feed.
    */
   boolean usesRetention() {
     return limits.retained() && (!limits.metered() || listening.hasNoFeed());
@@ -224,12 +227,15 @@ public final class LinkSession {
     return limits.slowLine().isPresent();
   }
 
-  /** Whether the frames of this session cross a slow line: its own, or that of a feed's reader. */
+  /**
+   * Whether this session's frames cross a slow line, either at this node or at a reader of its
+   * feed.
+   */
   boolean servesSlowLine() {
     return onSlowLine() || (isFeed && peers.anyOnSlowLine());
   }
 
-  /** Whether the node saves traffic here only because the line is slow. */
+  /** Whether this link is slow but its traffic is not billed. */
   boolean onFreeSlowLine() {
     return onSlowLine() && !limits.paid();
   }
@@ -270,27 +276,30 @@ public final class LinkSession {
     share.updateLimits(newLimits, nowMono);
   }
 
-  /** Notes a frame of the swarm that came over this link. */
+  /** Records a frame of the swarm that came over this link. */
   void onFrame(int bytes, long nowMono) {
     share.onPeerFrame(bytes, nowMono);
     share.addJitter(context.random(), peers.count(), nowMono);
   }
 
-  /** Notes an entry that came over this link. */
+  /** Records an entry that came over this link. */
   void onEntryReceived(long arrival, long nowMono) {
     entryBurstDetector.recordArrival(nowMono);
     receivedArrivals = receivedArrivals.plus(arrival);
     tail.onEntryReceived(arrival);
   }
 
-  /** Notes a new claim: its author waits for reports, so they are not delayed for a while. */
+  /**
+   * Records a new claim. Reports are temporarily sent without delay, because the claimant is
+   * waiting for them.
+   */
   void onClaim(long nowMono) {
     claimMono = nowMono;
     head.onClaim();
   }
 
   /**
-   * Plans the beacon, the HEAD and the tail after a change of the digests.
+   * Schedules the beacon, the HEAD and the tail after a change of the digests.
    *
    * @param fromThisLink whether the change arrived on this link, so that its peers have received it
    *     too
@@ -306,7 +315,7 @@ public final class LinkSession {
     } else {
       long fromMono = nowMono + (signed ? REPORT_MILLIS : SIGNATURE_MILLIS);
       if (fromThisLink) {
-        // Members of a large group wait longer in any case.
+        // Add no extra delay in a large group, where members already back off.
         beacon.onEntriesReceived(isSmallGroup() ? fromMono : nowMono);
         head.onEntriesReceived(isSmallGroup() ? fromMono : nowMono);
       } else {
@@ -323,13 +332,13 @@ public final class LinkSession {
     headsReconciler.onOwnBeacon(stamp.counter());
   }
 
-  /** Notes a beacon of another member. */
+  /** Records a beacon of another member. */
   void onPeerBeacon(Message.Stamp stamp) {
     liveReconciler.onPeerBeacon(stamp.counter());
     headsReconciler.onPeerBeacon(stamp.counter());
   }
 
-  /** Notes a message that belongs to a reconciliation. */
+  /** Records a message that belongs to a reconciliation. */
   void recordSyncActivity(long nowMono) {
     liveReconciler.recordActivity(nowMono);
     headsReconciler.recordActivity(nowMono);
@@ -342,9 +351,8 @@ public final class LinkSession {
   }
 
   /**
-   * Sends what is due, the most urgent first. If the share of a channel is too small for all, the
-   * senders take turns, one frame each: otherwise one that is always due would hold the others
-   * back.
+   * Sends due messages, most urgent first. If bandwidth is short, the senders take turns with one
+   * frame each, so that a busy sender cannot starve the others.
    *
    * @param canStore whether answers could be stored; if not, nothing is requested
    */
@@ -420,7 +428,7 @@ public final class LinkSession {
     return sender == wants || sender == tailFetcher;
   }
 
-  /** Returns when {@link #pump} has something to do. */
+  /** Returns when {@link #pump} must run next. */
   long wakeMono(long nowMono, boolean canStore) {
     long due = MessageSender.NEVER;
     for (MessageSender sender : senders) {
@@ -460,8 +468,8 @@ public final class LinkSession {
   }
 
   /**
-   * Sends a beacon, without the parts that do not fit a frame. In a folder the next one may replace
-   * it before anybody has read it, so one with relayed reports is sent like new entries too.
+   * Sends a beacon, trimmed to fit a frame. On a folder link, a beacon may be overwritten before it
+   * is read, so a beacon with relayed reports is also sent in the same way as new entries.
    */
   void sendBeacon(Message.Beacon beacon, boolean signed, long nowMono) {
     int bytesMax = limits.frameBytesMax();
@@ -539,7 +547,7 @@ public final class LinkSession {
     return !isSmallGroup() && !limits.radio() && plannedMono <= latestMono;
   }
 
-  /** Returns the silence after which a member counts as new when it is heard again. */
+  /** Returns how long a member must be silent to be treated as a new peer when it returns. */
   public long silenceMillisMax() {
     long settings = context.settings().healthMaxAgeMillis();
     return limits.radio()
@@ -555,7 +563,7 @@ public final class LinkSession {
         : peers.isReachable(member, context.settings().beaconMillis(), nowMono);
   }
 
-  /** Returns how a frame reaches a member here. */
+  /** Returns the next hop to a member on this link. */
   Hop hopTo(Author member, long nowMono) {
     boolean readsFeed = peers.needsFeed(member);
     Hop.Cost cost = costTo(member);
@@ -585,8 +593,8 @@ public final class LinkSession {
   }
 
   /**
-   * Returns the longest time that an entry is expected to need to or from a peer here. By radio
-   * this includes the first digest after a lost frame.
+   * Returns the maximum expected one-way delay of an entry on this link. On a radio link, this
+   * includes waiting for the next digest after a lost frame.
    */
   long delayMillis() {
     if (onSlowLine()) {
@@ -609,9 +617,9 @@ public final class LinkSession {
   }
 
   /**
-   * Returns whether to leave reconciliation to the others for now; the next beacons start it again.
-   * Many members reconcile together when messages take longer than the random waits allow for. Each
-   * further answer would then cause several more, and prolong the delay.
+   * Returns whether so many members are reconciling that this node should wait for the next
+   * beacons. Many members reconcile together when messages take longer than the random waits allow
+   * for. Each further answer would then cause several more, and prolong the delay.
    */
   boolean isCrowded(long nowMono) {
     return !isSmallGroup()

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.sync.Listening;
 import java.util.Optional;
 
 /**
- * Decides what a metered link receives.
+ * Chooses which channels a metered link subscribes to.
  *
  * <p>The link normally receives only the feed. If no node sends one, because all others are of an
  * earlier release or have metered links too, the retained tails bring new entries, and from time to
@@ -26,7 +26,8 @@ final class ListeningSender implements MessageSender {
   private static final long FEED_GRACE_MILLIS = 20_000;
 
   /**
-   * Time without new entries after which the node has caught up, once a member is in sync with it.
+   * Quiet period after which this node counts as caught up, provided that a member is in sync with
+   * it.
    */
   static final long CAUGHT_UP_MILLIS = 5_000;
 
@@ -66,12 +67,12 @@ final class ListeningSender implements MessageSender {
     return !feedSeen;
   }
 
-  /** Whether a node sends a feed here. */
+  /** Whether a node sends a feed on this link. */
   boolean readsFeed() {
     return feedSeen && mode == Listening.FEED;
   }
 
-  /** Whether no node sends a feed here. */
+  /** Whether no node sends a feed on this link. */
   boolean hasNoFeed() {
     return mode != Listening.FEED;
   }
@@ -98,7 +99,7 @@ final class ListeningSender implements MessageSender {
     return switches;
   }
 
-  /** Notes that a member may hold entries that are missing here. */
+  /** Records that a member may hold entries that are missing here. */
   void onPeerAhead(Author member) {
     peerAhead = Optional.of(member);
   }
@@ -120,14 +121,14 @@ final class ListeningSender implements MessageSender {
   }
 
   /**
-   * Makes sure that announcements of others arrive in the next seconds: listens to everything for a
-   * while, unless the node that sends the feed answers the beacon that is sent now.
+   * Ensures that peers' announcements arrive within seconds. Temporarily subscribes to all channels
+   * unless the feed's sender answers the current beacon.
    */
   void ensureReceiving(long nowMono) {
     ensureReceiving(ANSWER_TIMEOUT_MILLIS, nowMono);
   }
 
-  /** Listens to everything unless the feed shows soon that it works. */
+  /** Subscribes to all channels unless a feed message arrives soon. */
   void expectFeed(long nowMono) {
     if (mode == Listening.FEED) {
       ensureReceiving(FEED_TIMEOUT_MILLIS, nowMono);
@@ -145,7 +146,9 @@ final class ListeningSender implements MessageSender {
         : nowMono - leftFeedMono >= FEED_TIMEOUT_MILLIS;
   }
 
-  /** Notes that the node that sent the feed is gone: another one takes its place soon, if any. */
+  /**
+   * Handles the loss of the feed's sender. Another capable node, if there is one, takes over soon.
+   */
   void onFeedEnded(long nowMono) {
     ensureReceiving(FEED_TIMEOUT_MILLIS, nowMono);
   }

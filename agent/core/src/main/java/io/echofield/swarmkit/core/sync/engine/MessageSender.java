@@ -14,9 +14,9 @@ public interface MessageSender {
   long dueMono();
 
   /**
-   * Sends what is due, as much as the link takes now: on a LAN all of it, by radio one frame.
-   * Called only when it is due and the link's share allows a frame. Afterwards {@link #dueMono} is
-   * later or less is left to send.
+   * Sends due messages: all of them on a LAN, one frame on a radio link. Called only when this
+   * sender is due and the link's share allows a frame. Afterwards {@link #dueMono} is later or less
+   * is left to send.
    */
   void sendDue(long nowMono);
 }

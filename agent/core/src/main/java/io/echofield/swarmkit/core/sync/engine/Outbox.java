@@ -54,8 +54,8 @@ final class Outbox implements MessageSender {
   private static final long AIR_REPLAY_ENTRIES_MAX = 256;
 
   /**
-   * Time for batching entries on a busy slow line. It stays below the delay that claims allow for a
-   * feed (C-16).
+   * Time for batching entries on a busy slow line. It stays below the feed delay assumed by the
+   * claim protocol (C-16).
    */
   private static final long BATCH_MILLIS = 3_000;
 
@@ -78,7 +78,7 @@ final class Outbox implements MessageSender {
    */
   private static final int SENT_BATCHES_MAX = 64;
 
-  /** Entries that were sent at one time, by arrival number. */
+  /** The arrival numbers of entries that were sent together. */
   private record SentBatch(long mono, SeqRanges arrivals) {
     boolean covers(long arrival, long sinceMono) {
       return mono > sinceMono && arrivals.contains(arrival);
@@ -137,7 +137,8 @@ final class Outbox implements MessageSender {
   }
 
   /**
-   * Returns how many entries follow the cursor; after a floor an upper bound, as it leaves gaps.
+   * Returns the number of entries after the cursor. After pruning this is an upper bound, because
+   * arrival numbers have gaps.
    */
   long backlog() {
     Ledger ledger = link.context.ledger();
@@ -150,7 +151,7 @@ final class Outbox implements MessageSender {
     return stored.arrival() > cursor && !link.receivedArrivals.contains(stored.arrival());
   }
 
-  /** Returns what is pending; examines at most {@value #SCAN_ENTRIES_MAX} entries. */
+  /** Returns the pending entries; examines at most {@value #SCAN_ENTRIES_MAX} entries. */
   PendingEntries pending(int oldestMax) {
     SortedMap<Author, Long> unconfirmedByPeer = new TreeMap<>();
     link.peers.authors().forEach(author -> unconfirmedByPeer.put(author, 0L));
@@ -213,8 +214,8 @@ final class Outbox implements MessageSender {
 
   /**
    * Returns whether the entry reaches this link without a request: it is next in the outbox, or was
-   * sent a moment ago, perhaps in answer to an earlier request. Never by radio, where frames are
-   * often lost and the outbox is slow.
+   * sent a moment ago, perhaps in answer to an earlier request. Always false on a radio link, where
+   * frames are often lost and the outbox is slow.
    */
   boolean isInFlight(StoredEntry stored, long nowMono) {
     long arrival = stored.arrival();
@@ -229,7 +230,7 @@ final class Outbox implements MessageSender {
     return link.context.ledger().arrivals() - cursor > SyncEngine.BACKLOG_ENTRIES_MAX;
   }
 
-  /** Notes a request. By radio it starts a replay that is due. */
+  /** Records a peer's request. On a radio link, this starts a scheduled replay. */
   void onRequest(long nowMono) {
     if (link.limits.radio()) {
       replayMono = replayMono == NEVER ? NEVER : Math.min(replayMono, nowMono);
@@ -240,8 +241,8 @@ final class Outbox implements MessageSender {
 
   /**
    * Plans a replay for a new peer, after a moment for reconciliation. A peer on a LAN reconciles
-   * immediately and requests exactly what it lacks; the replay, which sends more, is for the case
-   * that this fails.
+   * immediately and requests exactly what it lacks; the replay, which sends more, is only a
+   * fallback.
    */
   void onPeerJoined(long nowMono) {
     clearInFlight();
@@ -255,8 +256,8 @@ final class Outbox implements MessageSender {
   }
 
   /**
-   * Forgets what was sent lately: a peer that started after it never received it, and may request
-   * it.
+   * Clears the record of recently sent entries, so that a peer that has just started can request
+   * them.
    */
   void clearInFlight() {
     sentBatches.clear();
@@ -279,10 +280,7 @@ final class Outbox implements MessageSender {
     }
   }
 
-  /**
-   * Notes that a peer holds all that this node holds; returns whether anything was pending until
-   * now.
-   */
+  /** Marks all entries as confirmed by a peer; returns whether any were pending. */
   boolean confirmAll() {
     long before = cursor;
     advance(link.context.ledger().arrivals());
@@ -323,7 +321,8 @@ final class Outbox implements MessageSender {
   }
 
   /**
-   * Goes back to the last confirmed entry, or leaves a backlog that is too long to reconciliation.
+   * Rewinds to the last confirmed entry. If the backlog is too long, relies on reconciliation
+   * instead.
    */
   private void replay() {
     replayMono = NEVER;
@@ -396,7 +395,7 @@ final class Outbox implements MessageSender {
     sentInAnswers = sentInAnswers.plus(stored.arrival()).above(lastSentArrival);
   }
 
-  /** Notes entries that were sent just now, here or in an answer. */
+  /** Marks entries as in flight after the outbox or an answer has sent them. */
   void markInFlight(SeqRanges arrivals, long nowMono) {
     sentBatches.addLast(new SentBatch(nowMono, arrivals));
     if (sentBatches.size() > SENT_BATCHES_MAX) {
@@ -404,7 +403,10 @@ final class Outbox implements MessageSender {
     }
   }
 
-  /** Returns how many bytes may be sent now: the rest of a burst, by radio one frame. */
+  /**
+   * Returns how many bytes may be sent now: the rest of the current burst, or one frame on a radio
+   * link.
+   */
   private int openBurst(long nowMono) {
     if (nowMono - burstMono >= LinkLimits.BURST_PAUSE_MILLIS) {
       if (burstMono >= pausedUntilMono) {
@@ -428,8 +430,8 @@ final class Outbox implements MessageSender {
   }
 
   /**
-   * Returns whether the outbox sends an entry: not if it came over this link, and by radio only if
-   * it is still live.
+   * Returns whether to send an entry. Skips entries received on this link and, on a radio link,
+   * most entries that are no longer live.
    */
   private boolean shouldSend(StoredEntry stored) {
     // Send all of this node's own entries, because a gap in its log costs more airtime to find than

@@ -37,7 +37,7 @@ public final class PendingAnswers {
   private final SyncContext context;
   private final List<Message.Want.LogRange> ranges = new ArrayList<>();
 
-  /** IDs with the offset from which the entry is wanted. */
+  /** The requested start offset of each entry, by ID. */
   private final SortedMap<EntryId, Integer> offsetById = new TreeMap<>();
 
   private final SortedSet<LogId> signatures = new TreeSet<>();
@@ -56,7 +56,7 @@ public final class PendingAnswers {
     signatures.clear();
   }
 
-  /** Returns the ranges of logs, up to the highest number stored here. */
+  /** Returns the requested log ranges, capped at the highest stored sequence number. */
   List<Message.Want.LogRange> ranges() {
     return ranges;
   }
@@ -75,14 +75,14 @@ public final class PendingAnswers {
     return offsetById.get(item) > 0;
   }
 
-  /** Removes an entry; returns the offset from which it is wanted. */
+  /** Removes a requested entry and returns its requested start offset. */
   public int take(EntryId item) {
     return offsetById.remove(item);
   }
 
   /**
-   * Returns whether a test holds for all entries by ID and the first entry of each range; false if
-   * there are none.
+   * Returns whether the predicate matches every entry requested by ID and the first entry of every
+   * requested range; false if nothing is requested.
    */
   boolean allMatch(Predicate<StoredEntry> test) {
     return !(ranges.isEmpty() && offsetById.isEmpty())
@@ -110,7 +110,7 @@ public final class PendingAnswers {
         // Queue the floor by ID, so that it is sent first: the peer may lack it (O-5).
         context.ledger().floors().newestHead().ifPresent(head -> add(head.id(), 0));
       }
-      // A range beyond the last stored entry would never be finished.
+      // Cap the range at the last stored entry; otherwise it could never be completed.
       long to = Math.min(range.to(), context.ledger().log(range.log()).maxSeq());
       if (range.from() <= to && ranges.size() < RANGES_MAX) {
         Message.Want.LogRange held = new Message.Want.LogRange(range.log(), range.from(), to);
@@ -136,7 +136,7 @@ public final class PendingAnswers {
     ids.forEach(id -> add(id, 0));
   }
 
-  /** Adds an entry, from the lowest offset that any peer wants. */
+  /** Adds a requested entry, keeping the lowest start offset that any peer requested. */
   private void add(EntryId id, int offset) {
     if (offsetById.size() < ITEMS_MAX || offsetById.containsKey(id)) {
       offsetById.merge(id, offset, Math::min);
@@ -167,8 +167,8 @@ public final class PendingAnswers {
   }
 
   /**
-   * Notes that another member sends an entry from an offset on; returns whether that is all that is
-   * wanted.
+   * Records that another member is sending an entry from the given offset; returns whether that
+   * satisfies the request.
    */
   boolean removeSentFrom(Entry entry, int offset) {
     boolean all = offsetById.getOrDefault(entry.id(), -1) >= offset;
@@ -208,7 +208,7 @@ public final class PendingAnswers {
     }
   }
 
-  /** Removes a run from the ranges. */
+  /** Removes consecutive sequence numbers from the requested ranges. */
   void remove(LogId log, long from, long to) {
     List<Message.Want.LogRange> left = new ArrayList<>();
     for (Message.Want.LogRange range : ranges) {
@@ -224,7 +224,8 @@ public final class PendingAnswers {
       }
     }
     ranges.clear();
-    // Each removal may split a range in two; peers request again what exceeds the limit.
+    // A removal may split a range in two. Drop ranges beyond the limit; peers will request them
+    // again.
     ranges.addAll(left.subList(0, Math.min(RANGES_MAX, left.size())));
   }
 

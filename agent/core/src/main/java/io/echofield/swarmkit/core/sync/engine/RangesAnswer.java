@@ -48,7 +48,10 @@ public final class RangesAnswer {
   /** Maximum number of full IDs per range. Three fit in a 200-byte frame. */
   private static final int FULL_IDS_MAX = 3;
 
-  /** A part of the key space: lower bound inclusive, upper exclusive, empty at its ends. */
+  /**
+   * A key range with an inclusive lower and an exclusive upper bound. An empty bound means
+   * unbounded.
+   */
   record Span(Bytes lower, Bytes upper) {}
 
   // Set at construction.
@@ -73,8 +76,8 @@ public final class RangesAnswer {
   }
 
   /**
-   * Returns the first summary after a beacon that differs: the whole space, split ever finer
-   * towards its end, where the newest entries are.
+   * Returns the opening summary after a digest mismatch. It covers all keys, with smaller ranges
+   * towards the newest entries.
    */
   static RangesAnswer opening(
       SyncContext context, Space space, FingerprintTree tree, long salt, int fanout) {
@@ -122,7 +125,7 @@ public final class RangesAnswer {
 
   private List<Bytes> openingBounds() {
     if (space == Space.HEADS) {
-      // HEADS are ordered by author: neither end of that space is newer.
+      // Split HEADS evenly, because it is ordered by author rather than by time.
       return tree.evenBounds(Bytes.EMPTY, Bytes.EMPTY, fanout);
     }
     List<Bytes> recent = tree.recentBounds(Bytes.EMPTY, Bytes.EMPTY, LEAF_RECORDS_MAX);
@@ -226,7 +229,7 @@ public final class RangesAnswer {
   /** Compares a range with the IDs that the peer lists. */
   private void compare(Bytes lower, Bytes upper, List<Bytes> theirs) {
     if (space == Space.HEADS) {
-      // HEADS messages report logs; no summary lists them.
+      // Skip ID lists for the HEADS set, because logs are reported in HEADS messages instead.
       skip(upper);
       return;
     }
@@ -265,7 +268,7 @@ public final class RangesAnswer {
     }
   }
 
-  /** Sends all of a range in which the peer holds nothing. */
+  /** Sends all contents of a range that is empty on the peer. */
   private void pushRange(Bytes lower, Bytes upper) {
     if (space == Space.HEADS) {
       report(lower, upper);
@@ -275,15 +278,15 @@ public final class RangesAnswer {
   }
 
   /**
-   * Reports a part of HEADS. Its bounds are shortened to keys of logs, so that it includes every
-   * log that may lie between them.
+   * Queues a report for a range of HEADS. The bounds are rounded outwards to log keys, so that no
+   * log in the range is missed.
    */
   private void report(Bytes lower, Bytes upper) {
     spansToReport.add(
         new Span(lower.slice(0, Math.min(lower.size(), LogId.KEY_BYTES)), keyAbove(upper)));
   }
 
-  /** Returns the lowest bound of at most a key's length that is not below this one. */
+  /** Rounds a bound up so that it is no longer than a log key. */
   private static Bytes keyAbove(Bytes bound) {
     if (bound.size() <= LogId.KEY_BYTES) {
       return bound;

@@ -31,7 +31,7 @@ public final class Reachability {
     return links.getIfUp(name).flatMap(link -> link.feedSender.feed()).isPresent();
   }
 
-  /** Returns the members that are reachable on a link, in the order of key IDs. */
+  /** Returns the members that are reachable on a link, ordered by key ID. */
   public List<Author> reachablePeers(LinkName name, long nowMono) {
     LinkSession link = links.get(name);
     return link == null
@@ -84,7 +84,9 @@ public final class Reachability {
     return links.activeSessions().anyMatch(link -> link.listening.hasNoFeed());
   }
 
-  /** Returns whether a feed may have ended unnoticed: it has sent no beacon since a time. */
+  /**
+   * Returns whether a feed may have ended unnoticed: it has sent no beacon since the given time.
+   */
   public boolean mayHaveMissedEntries(long mono, long nowMono) {
     return links.activeSessions().anyMatch(link -> link.mayHaveMissedEntries(mono, nowMono));
   }
@@ -116,7 +118,9 @@ public final class Reachability {
     return link == null ? 0 : link.times.documentMillis(changed);
   }
 
-  /** Returns whether a new ledger hash alone renews the health document on a link. */
+  /**
+   * Returns whether a link's health document is republished when only the ledger hash has changed.
+   */
   public boolean documentsFollowLedger(LinkName name) {
     LinkSession link = links.get(name);
     return link != null && link.times.documentsFollowLedger();
@@ -132,9 +136,7 @@ public final class Reachability {
         .orElse(settings.beaconMillis());
   }
 
-  /**
-   * Returns how long a member of a link that is up may be silent until it counts as unreachable.
-   */
+  /** Returns the silence timeout after which a member on an active link counts as unreachable. */
   public long silenceMillisMax(LinkName name) {
     return links.get(name).silenceMillisMax();
   }

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reconciles one space with the peers on a link, by RANGES messages: starts when a beacon keeps
- * differing, and answers the summaries of peers.
+ * Reconciles one set (HEADS or LIVE) with a link's peers using RANGES messages. Starts when a
+ * digest mismatch persists, and answers peers' range summaries.
  *
  * <p>Nothing depends on an answer: after a loss the next beacon starts again. Not thread-safe;
  * times are monotonic milliseconds.
@@ -77,7 +77,7 @@ final class Reconciler implements MessageSender {
    */
   private static final long AIR_ACTIVE_MILLIS_MAX = 3_600_000;
 
-  /** A beacon that differs from what this node holds. */
+  /** A peer's digest that differs from this node's digest. */
   private record Mismatch(Author sender, long salt, Digests.Digest digest) {}
 
   // Set at construction.
@@ -123,12 +123,12 @@ final class Reconciler implements MessageSender {
     startDeadlineMono = NEVER;
   }
 
-  /** Notes a beacon of this node: answers to it have this salt. */
+  /** Records the salt of a beacon sent by this node, so that answers to it can be recognised. */
   void onOwnBeacon(long salt) {
     ownSalts.add(salt);
   }
 
-  /** Notes a beacon of another member: answers to it have this salt. */
+  /** Records the salt of a peer's beacon, so that answers to it can be recognised. */
   void onPeerBeacon(long salt) {
     peerSalts.add(salt);
   }
@@ -152,7 +152,7 @@ final class Reconciler implements MessageSender {
     return digest.equals(link.context.digest(space, salt));
   }
 
-  /** Drops a planned reconciliation with a member that now holds the same. */
+  /** Cancels a scheduled reconciliation with a member that is now in sync. */
   void onPeerInSync(Author sender, long nowMono) {
     comparedMono = nowMono;
     if (mismatch.filter(d -> d.sender().equals(sender)).isPresent()) {
@@ -161,7 +161,8 @@ final class Reconciler implements MessageSender {
   }
 
   /**
-   * Plans a reconciliation with a member whose digest differs, unless the difference disappears.
+   * Schedules a reconciliation with a member whose digest differs, unless the difference
+   * disappears.
    */
   void onMismatch(Author sender, Message.Beacon beacon, long nowMono) {
     if (space == Space.LIVE && (beacon.liveOnly() || link.context.settings().liveOnly())) {
@@ -183,7 +184,7 @@ final class Reconciler implements MessageSender {
     }
   }
 
-  /** Returns how long no entry must arrive before a difference counts as lasting. */
+  /** Returns the quiet period after which a digest mismatch counts as persistent. */
   private long quietMillis() {
     return link.isSmallGroup() || link.limits.radio() ? QUIET_MILLIS : link.backoffMaxMillis();
   }
@@ -353,8 +354,8 @@ final class Reconciler implements MessageSender {
   }
 
   /**
-   * Splits a summary into frames, each of which skips the ranges of those before. If there are too
-   * many for one answer, picks either the newest frames or a random run of them, with equal
+   * Splits a summary into frames, each skipping the ranges covered by earlier frames. If there are
+   * too many for one answer, picks either the newest frames or a random run of them, with equal
    * probability: old differences that cannot be settled then neither hold back the others nor wait
    * for ever.
    */

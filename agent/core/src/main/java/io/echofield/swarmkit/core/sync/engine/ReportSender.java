@@ -53,7 +53,7 @@ final class ReportSender implements MessageSender {
     this.link = link;
   }
 
-  /** Returns the bytes that a frame of this link has for items. */
+  /** Returns the number of bytes available for items in one frame of this link. */
   static int itemCapacityBytes(LinkSession link) {
     return link.limits.frameBytesMax() - link.context.codec().overheadBytes() - HEADS_BYTES;
   }
@@ -67,7 +67,7 @@ final class ReportSender implements MessageSender {
   }
 
   /**
-   * Reports the logs of which a peer holds less than this node. A HEAD does it if it names all
+   * Reports the logs in which a peer is behind this node. Uses a HEAD message if it can list all
    * logs.
    */
   void onHeads(Message.Heads heads, long nowMono) {
@@ -149,8 +149,8 @@ final class ReportSender implements MessageSender {
     }
     if (trim(heads)) {
       countFrame();
-      // Wait for the rest of that member's report, for a random time, so that not all resume
-      // together.
+      // Let the other member finish its report. The delay is random, so that members do not all
+      // resume together.
       dueMono = Math.max(dueMono, nowMono + link.backoffMaxMillis() + link.backoffMillis());
     }
     unscheduleIfDone();
@@ -176,7 +176,7 @@ final class ReportSender implements MessageSender {
     return trimmed;
   }
 
-  /** Returns the lower of two upper bounds; an empty one is the end. */
+  /** Returns the lower of two upper bounds; an empty bound means unbounded. */
   private static Bytes minUpperBound(Bytes one, Bytes other) {
     boolean first = other.isEmpty() || (!one.isEmpty() && one.compareTo(other) < 0);
     return first ? one : other;
@@ -225,7 +225,7 @@ final class ReportSender implements MessageSender {
     dueMono = logs.isEmpty() && spans.isEmpty() ? NEVER : dueMono;
   }
 
-  /** Counts a frame of the report, and drops the rest after the last one. */
+  /** Counts a sent frame, and discards the rest of the report once the frame limit is reached. */
   private void countFrame() {
     if (--framesLeft <= 0) {
       logs.clear();

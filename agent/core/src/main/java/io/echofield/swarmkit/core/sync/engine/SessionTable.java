@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The sessions of all links of a node, in the order of names. Not thread-safe. */
+/** The sessions of all links of a node, ordered by name. Not thread-safe. */
 final class SessionTable {
   private final SortedMap<LinkName, LinkSession> sessionByLink = new TreeMap<>();
 
@@ -36,7 +36,7 @@ final class SessionTable {
     return sessionByLink.values().stream().filter(link -> link.up);
   }
 
-  /** Returns the sessions with the members that read only a feed of this node. */
+  /** Returns the sessions of the feeds that this node sends. */
   Stream<LinkSession> feedSessions() {
     return activeSessions().flatMap(link -> link.feedSender.feed().stream());
   }

@@ -8,9 +8,9 @@ import java.util.Deque;
 /**
  * Generates the stamps that order this node's messages: a session, and a counter within it.
  *
- * <p>If another process with the same key uses as high a session, a higher one begins. Two
- * duplicate nodes must not raise each other's session without end, so the number of these steps is
- * bounded. Not thread-safe.
+ * <p>If another process with the same key uses an equal or higher session number, this node
+ * switches to a higher number. Two duplicate nodes must not raise each other's session without end,
+ * so the number of these steps is bounded. Not thread-safe.
  */
 public final class Sessions {
   /**
@@ -52,7 +52,7 @@ public final class Sessions {
   }
 
   /**
-   * Notes a stamp that another process signed; returns whether it is new and its session is at
+   * Records a stamp that another process signed; returns whether it is new and its session is at
    * least this node's.
    */
   boolean recordOtherProcess(Message.Stamp stamp) {
@@ -73,7 +73,8 @@ public final class Sessions {
   }
 
   /**
-   * Begins a session above that of another process, if one is needed and the rate limit allows it.
+   * Raises the session number above that of another process with the same key, if necessary and if
+   * the rate limit allows.
    */
   void bumpIfNeeded(long nowMono) {
     if (otherProcessStamp.session() < session) {

@@ -8,10 +8,12 @@ import io.echofield.swarmkit.core.sync.SyncHost;
  * never suppressed. Not thread-safe.
  */
 final class StatusSender implements MessageSender {
-  /** Time between two statuses without a change; leases must last four times as long. */
+  /**
+   * Interval between status messages while nothing changes. Leases must last four times as long.
+   */
   static final long STATUS_MILLIS = 900_000;
 
-  /** Shortest time between two statuses after a change. */
+  /** Minimum interval between status messages triggered by changes. */
   static final long CHANGE_MILLIS = 60_000;
 
   /**

@@ -91,12 +91,12 @@ public final class SyncContext {
         self, hash, ledger, heads, codec, random, settings, other, sessions, confirmed);
   }
 
-  /** Returns the salted fingerprint of a part of a space. */
+  /** Returns the salted fingerprint of a key range. */
   long fingerprint(Message.Ranges.Space space, long salt, FingerprintTree.Summary part) {
     return hash.fingerprint(space.number(), salt, part.sum(), part.count());
   }
 
-  /** Returns the digest of all that this node holds in a space. */
+  /** Returns this node's digest of the given set: HEADS or LIVE. */
   Digests.Digest digest(Message.Ranges.Space space, long salt) {
     FingerprintTree.Summary all =
         space == Message.Ranges.Space.HEADS
@@ -105,7 +105,7 @@ public final class SyncContext {
     return new Digests.Digest(all.count(), fingerprint(space, salt, all));
   }
 
-  /** Returns the digests of all that this node holds. */
+  /** Returns this node's LIVE and HEADS digests. */
   Digests digests(long salt) {
     return new Digests(
         digest(Message.Ranges.Space.LIVE, salt), digest(Message.Ranges.Space.HEADS, salt));

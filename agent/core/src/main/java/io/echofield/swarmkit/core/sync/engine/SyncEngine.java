@@ -60,7 +60,7 @@ public final class SyncEngine {
   // In-memory state.
   private final SessionTable links = new SessionTable();
 
-  /** Links of which the store has a cursor, but which this process does not have. */
+  /** Links that have a stored cursor but are not used by this process. */
   private final SortedSet<LinkName> unusedLinks = new TreeSet<>();
 
   private long changedMono;
@@ -115,8 +115,8 @@ public final class SyncEngine {
   }
 
   /**
-   * Sets whether received entries can be stored. If not, the node notes what is missing without
-   * requesting it. Once it can store again, it requests that and announces what it holds.
+   * Sets whether received entries can be stored. If not, the node tracks missing entries without
+   * requesting them. Once it can store again, it requests them and announces its own state.
    */
   public void setCanStore(boolean possible, long nowMono) {
     boolean before = mayRequest();
@@ -157,8 +157,8 @@ public final class SyncEngine {
   }
 
   /**
-   * Starts a fallback link at the highest cursor of the other links, so that a metered one does not
-   * replay the whole ledger. Reconciliation finds what its peers lack.
+   * Starts a fallback link at the highest cursor of the other links, so that a metered link does
+   * not replay the whole ledger. Reconciliation finds what its peers lack.
    */
   public void addFallbackLink(LinkName name) {
     long cursor = links.values().stream().mapToLong(link -> link.outbox.cursor()).max().orElse(0);
@@ -166,7 +166,10 @@ public final class SyncEngine {
     context.host().saveCursor(name, cursor);
   }
 
-  /** Whether only an earlier process had this link. Its cursor stays, in case it returns. */
+  /**
+   * Whether a link was used only by an earlier process. Its cursor is kept in case the link is used
+   * again.
+   */
   public boolean isUnused(LinkName name) {
     return unusedLinks.contains(name);
   }
@@ -205,12 +208,12 @@ public final class SyncEngine {
     links.get(name).intervalFactor = factor;
   }
 
-  /** Removes a link. If it returns, reconciliation finds what is pending there. */
+  /** Removes a link. If it is added again, reconciliation finds its pending entries. */
   public void remove(LinkName name) {
     links.remove(name);
   }
 
-  /** Notes that the link refused frames; the outbox resends them later. */
+  /** Records that the link refused frames; the outbox resends them later. */
   public void onRefused(LinkName name, long nowMono) {
     links.getIfUp(name).ifPresent(link -> link.outbox.onRefused(nowMono));
   }
@@ -234,7 +237,7 @@ public final class SyncEngine {
         .feedSessions()
         .filter(feed -> feed.peers.isOnlyPeer(entry.log().author()))
         .forEach(feed -> feed.onEntryReceived(stored.arrival(), nowMono));
-    // A fragmented copy may have begun to arrive on any link: request no more of it.
+    // Stop requesting fragments of this entry on all links.
     links.values().forEach(link -> link.fragments.forget(entry.id()));
     links.values().forEach(link -> link.tailFetcher.onMerged(nowMono));
     if (entry.body() instanceof Body.Life life && life.phase() == Phase.CLAIMED) {
@@ -244,8 +247,7 @@ public final class SyncEngine {
   }
 
   /**
-   * Sends a head signature that covers more of its log than the last one, on every link but the one
-   * it came over.
+   * Forwards a log's newer head signature on all links except the link it arrived on.
    *
    * @param from empty if this node signed
    */
@@ -330,9 +332,10 @@ public final class SyncEngine {
     boolean stale = stamp.compareTo(published) < 0;
     boolean ahead = otherProcess && context.sessions().recordOtherProcess(stamp);
     if (stale || ahead) {
-      // A late, older message has replaced the newest one, if the transport retains any.
+      // On a retaining transport, a delayed older message has overwritten the newest message, so
+      // republish.
       long repaired = republishMonoByLink.getOrDefault(name, -MessageSender.NEVER / 2);
-      // One planned repair serves all frames that arrive before it.
+      // Reuse an already scheduled republish, which covers all frames that arrive before it.
       long atMono =
           repaired > nowMono ? repaired : Math.max(nowMono, repaired + REPUBLISH_INTERVAL_MILLIS);
       republishMonoByLink.put(name, atMono);
@@ -366,7 +369,7 @@ public final class SyncEngine {
     return context.sessions().stamp();
   }
 
-  /** Sends what is due on all links. */
+  /** Sends due messages on all links. */
   public void pump(long nowMono) {
     bumpSessionIfNeeded(nowMono);
     context.ledger().liveIndex().build();
@@ -377,7 +380,7 @@ public final class SyncEngine {
     }
   }
 
-  /** Returns when {@link #pump} has something to do next. */
+  /** Returns when {@link #pump} must run next. */
   public long wakeMono(long nowMono) {
     boolean building =
         context.ledger().liveIndex().isRequested() && !context.ledger().liveIndex().isReady();
@@ -401,7 +404,7 @@ public final class SyncEngine {
     links.values().forEach(link -> link.unreadFrames = frames);
   }
 
-  /** Returns the state of all links, in the order of names. */
+  /** Returns the state of all links, ordered by name. */
   public List<LinkView> views() {
     List<LinkView> views = new ArrayList<>();
     for (LinkSession link : links.values()) {
@@ -427,12 +430,15 @@ public final class SyncEngine {
     return Optional.ofNullable(links.get(name)).map(link -> link.claimLink);
   }
 
-  /** Finds out on which links this node has caught up. Call before it decides about tasks. */
+  /** Updates the catch-up state of all links. Call before scheduling tasks. */
   public void updateCatchUp(long nowMono) {
     links.values().forEach(link -> link.catchUp.update(nowMono));
   }
 
-  /** Returns what is pending on a configured link, with its first {@code oldestMax} entries. */
+  /**
+   * Returns a summary of a configured link's pending entries, including the oldest {@code
+   * oldestMax}.
+   */
   public PendingEntries pending(LinkName name, int oldestMax) {
     open(name);
     return links.get(name).outbox.pending(oldestMax);
@@ -447,9 +453,8 @@ public final class SyncEngine {
   }
 
   /**
-   * Returns the most entries that are pending on any link that the node has. Links that are up
-   * without a reachable peer are left out, because no node there could confirm anything, unless all
-   * links are like that.
+   * Returns the highest number of pending entries on any link. Ignores links that are up but have
+   * no reachable peer to confirm entries, unless there are no other links.
    */
   public long pending() {
     long most = 0;

@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Decides which tails of other nodes a link receives (X-51).
+ * Decides which peers' retained tails a link subscribes to (X-51).
  *
  * <p>Normally it receives none, because reachable peers send exactly the missing entries. If none
  * does, the node reads the tail of each node whose HEAD lists them, the small segments with the
@@ -39,7 +39,7 @@ final class TailFetcher implements MessageSender {
    */
   private static final long ANSWER_MILLIS = 5_000;
 
-  /** Time for one small segment to arrive. */
+  /** Time allowed for one small tail segment to arrive. */
   private static final long STEP_MILLIS = 500;
 
   /**
@@ -54,16 +54,16 @@ final class TailFetcher implements MessageSender {
    */
   private static final long FULL_READ_ENTRIES_MIN = 512;
 
-  /** Time for a whole tail to arrive if no HEAD shows what to expect. */
+  /** Time allowed for a complete tail to arrive when no HEAD lists its entries. */
   private static final long FULL_READ_MILLIS = 15_000;
 
   /** Maximum number of tails read concurrently although no HEAD lists missing entries in them. */
   private static final int UNLISTED_TAILS_MAX = TailFilter.FILTERS_MAX - 1;
 
-  /** A node that does not say when its next beacon comes is expected within this many intervals. */
+  /** Silence timeout, in beacon intervals, for a node that does not announce its own interval. */
   private static final int SILENT_INTERVALS = 4;
 
-  // A step is an index into TailRing.SMALL_SLOTS, or one of these.
+  // Special step values. All other steps are indexes into TailRing.SMALL_SLOTS.
   private static final int UNREAD = -1;
   private static final int ALL_SLOTS = TailRing.SMALL_SLOTS.size();
 
@@ -85,7 +85,7 @@ final class TailFetcher implements MessageSender {
       this.writer = writer;
     }
 
-    /** Returns how many of the missing entries its node wrote. */
+    /** Returns how many of the missing entries were written by this tail's owner. */
     long missingAuthoredCount() {
       return writer.missingEntries(log -> author.filter(log.author()::equals).isPresent());
     }
@@ -134,7 +134,10 @@ final class TailFetcher implements MessageSender {
     dueMono = isEnabled() && !tailByNode.isEmpty() ? nowMono : NEVER;
   }
 
-  /** Notes a new entry from any link, which may be the last missing one. */
+  /**
+   * Schedules a check after an entry was merged from any link, since no more entries may be
+   * missing.
+   */
   void onMerged(long nowMono) {
     dueMono = filters.isEmpty() ? dueMono : Math.min(dueMono, nowMono);
   }
@@ -173,7 +176,7 @@ final class TailFetcher implements MessageSender {
             });
   }
 
-  /** Reads the tail with this node's name immediately if necessary, before the node replaces it. */
+  /** Reads this node's own retained tail immediately if necessary, before overwriting it. */
   void onOwnHead(NodeId self, Message.Heads heads, long nowMono) {
     trackWriter(self, nowMono)
         .ifPresent(
@@ -221,7 +224,8 @@ final class TailFetcher implements MessageSender {
   private long nextMono(Tail tail) {
     boolean alone = link.groupSize() == 0;
     if (tail.step == ALL_SLOTS) {
-      // While entries are missing the subscription stays: a new one would bring everything again.
+      // Stay subscribed while entries are missing, because resubscribing would download the whole
+      // tail again.
       return tail.missingCount > 0 ? NEVER : tail.stepMono + FULL_READ_MILLIS;
     } else if (tail.step != UNREAD) {
       return tail.stepMono + STEP_MILLIS + link.lagMillis();
@@ -276,7 +280,7 @@ final class TailFetcher implements MessageSender {
     }
   }
 
-  /** Stops reading a tail that has nothing more to bring. */
+  /** Stops reading a tail once it can supply no more missing entries. */
   private static void finishIfDone(Tail tail, long nowMono) {
     updateMissingCount(tail, nowMono);
     if (tail.missingCount > 0) {

@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Renews the retained tail of a link. Not thread-safe.
+ * Republishes the retained tail of a link. Not thread-safe.
  *
  * <p>The tail is for nodes that connect while no other node is online. Each reachable peer receives
  * every segment that is renewed, though it has the entries or gets them anyway. While there are
@@ -66,7 +66,7 @@ final class TailSender implements MessageSender {
     schedule(nowMono + CHANGE_MILLIS, NEVER);
   }
 
-  /** Notes an entry that came over this link. */
+  /** Records an entry that came over this link. */
   void onEntryReceived(long arrival) {
     if (link.usesRetention()) {
       receivedArrivals = receivedArrivals.plus(arrival);
@@ -74,7 +74,7 @@ final class TailSender implements MessageSender {
   }
 
   /**
-   * Renews the tail later: stored or pending entries changed, or a peer is new.
+   * Schedules a tail update after stored or pending entries changed, or a peer joined.
    *
    * @param fromThisLink whether a message on this link caused the change, which shows that a peer
    *     is present
@@ -89,7 +89,7 @@ final class TailSender implements MessageSender {
     }
   }
 
-  /** Renews the tail now, for nodes that come after this one has stopped. */
+  /** Republishes the tail immediately, for peers that connect after this node has stopped. */
   void scheduleNow(long nowMono) {
     urgent = true;
     schedule(nowMono, nowMono);

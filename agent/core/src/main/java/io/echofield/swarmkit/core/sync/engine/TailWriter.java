@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * What the beacons and HEADs of one node show about its tail: whether it may have entries that are
- * missing here. Not thread-safe.
+ * Tracks a peer's beacons and HEADs to determine whether its retained tail may contain entries that
+ * this node lacks. Not thread-safe.
  */
 final class TailWriter {
   /** Maximum number of logs whose missing entries are tracked. Further ones are ignored. */
@@ -47,7 +47,8 @@ final class TailWriter {
     if (isNewStamp(heads.stamp(), headStamp)) {
       headStamp = heads.stamp();
       listsAllLogs = !heads.partial();
-      // A live HEAD comes with its entries, and the one after a shutdown notice adds nothing.
+      // A live HEAD is accompanied by its entries, and a HEAD after a shutdown notice announces no
+      // new entries, so neither requires reading the tail.
       upToDate &= live || hasLeft || headStamp.compareTo(beaconStamp) < 0;
     }
     for (Message.Heads.Item item : heads.items()) {
@@ -85,7 +86,7 @@ final class TailWriter {
     return local.count() < item.count() || local.maxSeq() < item.maxSeq() || otherEntries || gap;
   }
 
-  /** Returns about how many of the listed entries are missing in the logs that match. */
+  /** Estimates how many announced entries this node lacks in the logs that match the predicate. */
   long missingEntries(Predicate<LogId> logs) {
     return missingByLog.values().stream()
         .filter(item -> logs.test(item.log()))

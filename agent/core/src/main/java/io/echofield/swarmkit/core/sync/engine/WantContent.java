@@ -8,7 +8,7 @@ import io.echofield.swarmkit.core.sync.Message;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The requests that go into one WANT, as far as its frame has room. Not thread-safe. */
+/** Collects the requests for one WANT message, up to the frame size. Not thread-safe. */
 public final class WantContent {
   /** Maximum number of ranges per WANT; further ones wait for the next. */
   public static final int RANGES_MAX = 32;
@@ -117,7 +117,7 @@ public final class WantContent {
     return bytes / ITEM_BYTES;
   }
 
-  /** Returns the bytes of a request for an entry by an ID of this length. */
+  /** Returns the encoded size of a request for the given entry ID or prefix. */
   static int itemBytes(Bytes id) {
     return ITEM_BYTES + id.size() - EntryId.PREFIX_BYTES;
   }

@@ -27,8 +27,8 @@ public final class WantPlan implements MessageSender {
   private static final long QUIET_MILLIS = 300;
 
   /**
-   * An answer has ended when no frame came for this many times the longest pause between two of its
-   * frames: a slow link or a busy node stretches it.
+   * Timeout for an answer's next frame, as a multiple of the longest gap between its frames so far.
+   * This adapts to slow links and busy nodes.
    */
   private static final long FRAME_GAP_FACTOR = 4;
 
@@ -87,7 +87,7 @@ public final class WantPlan implements MessageSender {
     }
   }
 
-  /** Notes entries that a peer listed and that are missing here. */
+  /** Records entries that a peer listed and that are missing here. */
   void addMissingIds(List<Bytes> idPrefixes, long nowMono) {
     boolean isNew = ids.add(idPrefixes);
     if (!ids.isEmpty()) {
@@ -110,7 +110,7 @@ public final class WantPlan implements MessageSender {
     }
   }
 
-  /** Postpones the next request if a peer requests the same: one answer serves both. */
+  /** Postpones the next request if a peer requests the same entries: one answer serves both. */
   void onOverheard(Message.Want want, long nowMono) {
     if (link.isSmallGroup() || postponed || dueMono == NEVER || logs.isEmpty()) {
       return;
@@ -176,7 +176,7 @@ public final class WantPlan implements MessageSender {
     return logs.isEmpty() && ids.isEmpty();
   }
 
-  /** Returns how long nothing must arrive until an answer has ended. */
+  /** Returns the quiet period after which an answer is considered complete. */
   private long quietMillis() {
     return link.limits.radio() ? link.backoffMaxMillis() : QUIET_MILLIS;
   }
@@ -186,7 +186,7 @@ public final class WantPlan implements MessageSender {
     if (link.limits.onAir()) {
       return link.backoffMaxMillis(); // A single radio backoff already lasts minutes.
     }
-    // In a large group the answer itself may wait for the longest random time.
+    // In a large group, the answer may be delayed by the maximum random backoff.
     if (link.limits.radio()) {
       return 4 * link.backoffMaxMillis();
     }
@@ -209,10 +209,12 @@ public final class WantPlan implements MessageSender {
   public long dueMono() {
     long due = Math.min(dueMono, link.fragments.dueMono());
     if (link.isFeed()) {
-      // Each request delays the acknowledgements that a slow reader needs before it can answer.
+      // Batch requests on a feed: each request delays the acknowledgements that a reader on a slow
+      // line needs before it can answer.
       return Math.max(due, link.load.batchEndMono(lastRequestMono + SlowLine.DELAY_MILLIS));
     }
-    // A request that crosses its answer would make a slow line carry that answer twice.
+    // Wait for one round trip: repeating a request while its answer is in transit would send the
+    // answer twice over a slow line.
     return link.onSlowLine() && awaitedEntries > 0
         ? Math.max(due, lastRequestMono + link.roundTripLagMillis())
         : due;
@@ -236,7 +238,10 @@ public final class WantPlan implements MessageSender {
     return want;
   }
 
-  /** Returns what to request now, empty if nothing is missing, and plans the next request. */
+  /**
+   * Builds the current request, which is empty if nothing is missing, and schedules the next
+   * request.
+   */
   public WantContent buildRequest(long nowMono) {
     logs.removeCompleted();
     ids.prune(id -> !link.context.ledger().reader().byPrefix(id, 1).isEmpty());
@@ -244,8 +249,8 @@ public final class WantPlan implements MessageSender {
     if (link.onSlowLine()) {
       want.limitEntries(SLOW_LINE_ENTRIES_MAX);
     }
-    // Reserve room for one branch and one gap, or fragments and IDs that nobody sends would crowd
-    // them out.
+    // Reserve room for one fork request and one gap request, so that unanswered fragment and ID
+    // requests cannot starve them.
     int fragments = WantContent.itemCapacity(want.bytesForItems(!logs.isEmpty()));
     link.fragments.pollDueRequests(fragments, nowMono).forEach(want::addItem);
     for (Bytes id : ids.next(want.bytesForItems(!logs.isEmpty()))) {

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Decides which log to request next, from which entry on, and when again. Entries that nobody can
- * send must not hold others back, and are requested less and less often.
+ * Schedules requests for missing log entries: which log is next, where to start, and when to retry.
+ * Unanswered requests back off, so that they do not block other requests.
  *
  * <p>Logs are served round-robin. If only part of a log fits in a request, its next turn continues
  * from there. A complete pass over a log that brings no entry counts towards {@link
@@ -26,7 +26,7 @@ final class WantScheduler {
   private final NavigableMap<LogId, RequestState> stateByLog = new TreeMap<>();
   private Optional<LogId> lastServed = Optional.empty();
 
-  /** Where and when the requests of a log continue. */
+  /** The position and due time of the next request for one log. */
   private static final class RequestState {
     private long nextGapSeq = 1;
     private long forksBelowSeq;
@@ -48,7 +48,7 @@ final class WantScheduler {
     return turn;
   }
 
-  /** Returns the log that had its turn last; empty if none had. */
+  /** Returns the log that was most recently requested in the round-robin, if any. */
   Optional<LogId> lastServed() {
     return lastServed;
   }
@@ -72,7 +72,7 @@ final class WantScheduler {
     stateOf(log).nextGapSeq = seq;
   }
 
-  /** Notes that the last gap was requested; the next request begins with the first one. */
+  /** Records that the last gap was requested; the next request begins with the first one. */
   void markAllGapsRequested(LogId log) {
     stateOf(log).nextGapSeq = 1;
     stateOf(log).allGapsRequested = true;
@@ -95,7 +95,7 @@ final class WantScheduler {
     stateOf(log).allForksRequested |= seq == 1;
   }
 
-  /** Notes that no branch of a log seems to be missing now. */
+  /** Records that no branch of a log seems to be missing now. */
   void markNoForkMissing(LogId log) {
     stateOf(log).allForksRequested = true;
   }
@@ -152,7 +152,8 @@ final class WantScheduler {
   }
 
   /**
-   * Ends the pause of logs that were requested once: an answer is arriving, and theirs may follow.
+   * Clears the backoff of logs requested only once, because an answer is arriving and may cover
+   * them too.
    */
   void onAnswerArriving() {
     for (RequestState state : stateByLog.values()) {

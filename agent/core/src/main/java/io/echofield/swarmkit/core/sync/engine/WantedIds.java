@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Entries to request by ID prefix, round-robin. An ID that nobody answers holds no other back and
- * is dropped after a few requests; the next reconciliation that lists it adds it again. Not
+ * Entries to request by ID prefix, round-robin. An unanswered ID does not block other IDs and is
+ * dropped after a few requests; the next reconciliation that lists it adds it again. Not
  * thread-safe.
  */
 final class WantedIds {
@@ -23,7 +23,7 @@ final class WantedIds {
   /** Number of unanswered requests after which an ID is dropped. */
   static final int REQUESTS_MAX = 4;
 
-  /** IDs with the number of requests so far. */
+  /** The number of times that each ID has been requested. */
   private final NavigableMap<Bytes, Integer> requestCountById = new TreeMap<>();
 
   private Bytes lastRequested = Bytes.EMPTY;

@@ -12,8 +12,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The logs of which peers on one link hold more than this node, and the parts of them to request
- * next: gaps, forks and head signatures. Not thread-safe; times are monotonic milliseconds.
+ * The logs in which a link's peers are ahead of this node, and the parts of them to request next:
+ * gaps, forks and head signatures. Not thread-safe; times are monotonic milliseconds.
  */
 final class WantedLogs {
   /**
@@ -82,12 +82,17 @@ final class WantedLogs {
           || (hasDivergentFork(state) && !before.hasDivergentFork(state));
     }
 
-    /** Returns how many sequence numbers up to the highest shown are missing here. */
+    /**
+     * Returns how many sequence numbers this node lacks, up to the highest that a peer announced.
+     */
     long missingSeqCount(LogState state) {
       return maxSeq - state.held().countTo(maxSeq);
     }
 
-    /** Returns whether each side has a branch that the other lacks: equal counts, other entries. */
+    /**
+     * Returns whether each side has a branch that the other lacks: the counts are equal but the
+     * entries differ.
+     */
     boolean hasDivergentFork(LogState state) {
       return state.maxSeq() == maxSeq && state.count() == count && !state.sum().equals(sum);
     }
@@ -105,7 +110,7 @@ final class WantedLogs {
     return !target(item.log()).mergedWith(item).isReached(state(item.log()));
   }
 
-  /** Returns whether this item alone shows something that is missing here. */
+  /** Returns whether a peer's log summary, taken alone, shows that this node lacks data. */
   boolean revealsMissing(Message.Heads.Item item) {
     LogState state = state(item.log());
     // A peer with the same entries has the same gaps, and cannot fill them.
@@ -115,7 +120,7 @@ final class WantedLogs {
         : !Target.NOTHING.mergedWith(item).isReached(state);
   }
 
-  /** Adds what a peer holds of a log; returns whether more is missing than was known. */
+  /** Records a peer's log summary; returns whether it reveals more missing data. */
   boolean add(Message.Heads.Item item) {
     if (targetByLog.size() >= TARGETS_MAX && !targetByLog.containsKey(item.log())) {
       makeRoom();
@@ -182,7 +187,7 @@ final class WantedLogs {
     return wanted;
   }
 
-  /** An answer is arriving: logs that were requested once need not wait for their pause. */
+  /** Clears the backoff of logs requested only once, because an answer is arriving. */
   void onAnswerArriving() {
     scheduler.onAnswerArriving();
   }
@@ -209,13 +214,13 @@ final class WantedLogs {
     return scheduler.nextMono(List.of(log));
   }
 
-  /** Forgets logs of which nothing is missing any more. */
+  /** Stops tracking logs that are now complete. */
   void removeCompleted() {
     targetByLog.entrySet().removeIf(t -> t.getValue().isReached(state(t.getKey())));
     scheduler.retain(targetByLog.keySet());
   }
 
-  /** Adds the logs whose turn it is to a request, as far as they fit. */
+  /** Adds as many due logs to a request as fit, in round-robin order. */
   void request(WantContent want, long nowMono, long pauseMillis) {
     boolean first = true;
     for (Map.Entry<LogId, Target> wanted : scheduler.inRoundRobinOrder(targetByLog)) {
@@ -229,7 +234,7 @@ final class WantedLogs {
       }
       boolean all = request(wanted.getValue(), state(log), want);
       scheduler.recordRequest(log, nowMono, pauseMillis);
-      // A log that did not fit begins the next request.
+      // A log that did not fit goes first in the next request.
       if (all || first) {
         scheduler.markServed(log);
       }

@@ -33,8 +33,8 @@ public final class BeaconFit {
   }
 
   /**
-   * Returns the beacon without the parts that do not fit: profile, version, readings from the last
-   * on, name, health.
+   * Trims a beacon to fit a frame by dropping, in this order: profile, version, readings (last
+   * first), name and health.
    */
   public static Message.Beacon fit(
       Message.Beacon beacon, boolean signed, FrameCodec codec, int frameBytesMax) {

@@ -61,7 +61,7 @@ public final class Fragments {
   }
 
   /**
-   * Returns the fragments of an entry from an offset on, ascending, each as large as fits a frame.
+   * Splits an entry into frame-sized fragments, in order, starting at the given offset.
    *
    * @param offset first byte; beyond the end there are no fragments
    * @throws IllegalArgumentException if not even one byte fits
@@ -82,8 +82,8 @@ public final class Fragments {
   }
 
   /**
-   * Adds a fragment; returns the whole entry, and forgets it, once there is no gap. Refuses and
-   * counts a fragment that contradicts an earlier one.
+   * Adds a fragment. If that completes the entry, removes and returns it. Refuses and counts a
+   * fragment that contradicts an earlier one.
    *
    * @param frag a fragment that lies within its total size, which is at most {@link
    *     Entry#BYTES_MAX}; the codec checks both
@@ -113,9 +113,8 @@ public final class Fragments {
   }
 
   /**
-   * Returns the entries whose rest is due to be requested, each with the offset of its first
-   * missing byte, and starts their pause again. Forgets those that were requested {@link
-   * #REQUESTS_MAX} times.
+   * Returns the due requests for incomplete entries, each with the offset of the first missing
+   * byte, and restarts their timers. Drops entries that were requested {@link #REQUESTS_MAX} times.
    *
    * @param max the maximum number of items to return; the others remain due
    */
@@ -144,7 +143,7 @@ public final class Fragments {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** Drops the fragments of an entry that arrived otherwise or is no longer wanted. */
+  /** Drops the fragments of an entry that arrived by another route or is no longer wanted. */
   public void forget(EntryId id) {
     partials.keySet().removeIf(key -> key.id().equals(id.prefix()));
   }

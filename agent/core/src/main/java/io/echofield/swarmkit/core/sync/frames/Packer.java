@@ -12,7 +12,10 @@ import java.util.List;
  * ENTRIES, and entries larger than a frame as fragments. Has no side effects.
  */
 public final class Packer {
-  /** Shortest run for a DELTA frame; a shorter one is smaller in a shared ENTRIES frame. */
+  /**
+   * Minimum number of consecutive entries for a DELTA frame. Fewer entries take less space in a
+   * shared ENTRIES frame.
+   */
   private static final int RUN_MIN = 3;
 
   private final FrameCodec codec;
@@ -59,7 +62,7 @@ public final class Packer {
     return new Unit(fits ? List.of(message) : List.copyOf(fragments(first, 0)), part);
   }
 
-  /** Returns a large entry from an offset on as fragments. */
+  /** Splits a large entry into fragments, starting at the given offset. */
   public List<Message.Frag> fragments(Entry entry, int offset) {
     return Fragments.split(entry, offset, codec, frameBytesMax);
   }

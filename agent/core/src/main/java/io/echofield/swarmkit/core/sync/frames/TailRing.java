@@ -92,8 +92,8 @@ public final class TailRing {
   }
 
   /**
-   * Continues on a new connection, so that the newest segments are replaced last. The transport may
-   * have lost them, so the window covers all pending entries again.
+   * Resumes the ring after a reconnect, so that the newest segments are overwritten last. The
+   * transport may have lost them, so the backlog window is reset to cover all pending entries.
    *
    * @return false if a new ring is cheaper
    */
@@ -140,12 +140,15 @@ public final class TailRing {
     return List.copyOf(changed.values());
   }
 
-  /** Returns whether the last {@link #refresh} left something to the next one. */
+  /** Returns whether the last {@link #refresh} left work for the next call. */
   public boolean isUnfinished() {
     return unfinished;
   }
 
-  /** Returns the arrival number after which entries may be read again for the newest ring. */
+  /**
+   * Returns the arrival number at which the ring's open segment starts. Later entries may be read
+   * again.
+   */
   public long openSegmentStart() {
     return slotStartArrival;
   }
@@ -159,7 +162,10 @@ public final class TailRing {
         || stored.entry().body() instanceof Body.Edit;
   }
 
-  /** Replaces the small segments, which may have the creation of a task without its revision. */
+  /**
+   * Overwrites the small segments, so that no reader sees a task's creation without its later
+   * cancel or edit.
+   */
   private void overwriteSmall(StoredEntry revision, Map<Integer, Segment> changed) {
     for (int i = 0; i < smallSlotEnds.length; i++) {
       if (smallSlotEnds[i] > 0) {
@@ -175,7 +181,10 @@ public final class TailRing {
         - (receivedArrivals.countTo(arrivals) - receivedArrivals.countTo(ringEndArrival));
   }
 
-  /** Adds the segments that became full; returns the entries of the open one if it has grown. */
+  /**
+   * Adds newly filled segments to the changes; returns the entries of the open segment if it has
+   * grown.
+   */
   private List<StoredEntry> refreshRing(
       LedgerReader reader,
       long arrivals,
@@ -234,15 +243,15 @@ public final class TailRing {
     }
   }
 
-  /** Returns the arrival number after which every entry is in the newest ring. */
+  /** Returns the arrival number after which every entry is in the ring of recent entries. */
   private long ringStart() {
     return Math.max(
         arrivalsAtConnect, slotStarts.isEmpty() ? slotStartArrival : slotStarts.getFirst());
   }
 
   /**
-   * Covers the pending entries that are not in the newest ring. The window starts again when the
-   * cursor has passed its middle, and grows when the ring has moved on.
+   * Updates the backlog window, which holds pending entries too old for the ring. The window
+   * restarts when the cursor passes its midpoint, and grows as the ring advances.
    */
   private void refreshBacklog(
       LedgerReader reader, long cursor, SeqRanges receivedArrivals, Map<Integer, Segment> changed) {
@@ -314,7 +323,7 @@ public final class TailRing {
           return new SegmentContent(segment, to, false);
         }
         int cost = packer.costBytes(entry);
-        // Entries too large for a segment come by reconciliation.
+        // Skip entries that are too large for a segment; reconciliation delivers them.
         if (cost <= segmentBytesMax && !receivedArrivals.contains(entry.arrival())) {
           bytes += cost;
           if (bytes > segmentBytesMax) {

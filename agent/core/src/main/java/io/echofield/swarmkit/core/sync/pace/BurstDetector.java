@@ -3,7 +3,10 @@ package io.echofield.swarmkit.core.sync.pace;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Notices many arrivals in a short time. Not thread-safe; times are monotonic milliseconds. */
+/**
+ * Detects bursts: many arrivals within a short time. Not thread-safe; times are monotonic
+ * milliseconds.
+ */
 public final class BurstDetector {
   private final int arrivalsMin;
   private final Deque<Long> recentArrivalsMono = new ArrayDeque<>();
@@ -16,7 +19,7 @@ public final class BurstDetector {
     this.arrivalsMin = arrivalsMin;
   }
 
-  /** Notes an arrival. */
+  /** Records an arrival. */
   public void recordArrival(long nowMono) {
     recentArrivalsMono.addLast(nowMono);
     if (recentArrivalsMono.size() > arrivalsMin) {

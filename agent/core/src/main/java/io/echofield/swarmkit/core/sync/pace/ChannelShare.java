@@ -3,7 +3,7 @@ package io.echofield.swarmkit.core.sync.pace;
 /**
  * Limits how much of a channel this node uses: a token bucket of bytes that fills at a steady rate.
  *
- * <p>In any period the limit is the bucket's size, what the rate adds in that period, and one
+ * <p>Traffic in any period is at most the bucket size plus the refill during that period plus one
  * frame. A frame larger than the bucket waits until the bucket is full and leaves a debt. Not
  * thread-safe; times are monotonic milliseconds and never go back.
  */

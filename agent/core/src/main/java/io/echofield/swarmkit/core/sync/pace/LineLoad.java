@@ -11,7 +11,7 @@ public final class LineLoad {
 
   private static final int BYTES_PER_SECOND = 150;
 
-  /** The headers and acknowledgements of MQTT, TLS and TCP for one frame. */
+  /** Per-frame overhead of MQTT, TLS and TCP headers and acknowledgements. */
   private static final int OVERHEAD_BYTES = 200;
 
   /**

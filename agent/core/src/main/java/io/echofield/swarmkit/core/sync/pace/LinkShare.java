@@ -7,12 +7,15 @@ import java.util.random.RandomGenerator;
 /**
  * Rate limiter for one link, measured in bytes or in airtime.
  *
- * <p>On a radio link, a pause follows each frame, whichever member sent it (R-6). So all members
- * together keep to one peak, however many they are. Not thread-safe; times are monotonic
+ * <p>On a radio link, a pause follows each frame, whichever member sent it (R-6). The combined peak
+ * rate is therefore independent of the number of members. Not thread-safe; times are monotonic
  * milliseconds and never go back.
  */
 public final class LinkShare {
-  /** Longest time in which frames of peers hold this node back; a peer may have a higher peak. */
+  /**
+   * Maximum time that this node yields to peers' frames. The bound is needed because a peer may use
+   * a higher peak rate.
+   */
   static final long YIELD_MILLIS_MAX = 300_000;
 
   private LinkLimits limits;
@@ -74,7 +77,7 @@ public final class LinkShare {
     }
   }
 
-  /** Ends the pause, for a frame that cannot wait. */
+  /** Cancels the pause between frames, so that an urgent frame can be sent. */
   public void endPause() {
     pauseEndMono = Long.MIN_VALUE;
   }

@@ -4,14 +4,14 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import java.util.random.RandomGenerator;
 
 /**
- * Draws the time that a member waits before it answers a request that others could answer too, so
- * that nearly always all others hear one answer before they send theirs.
+ * Computes a random backoff before answering a request that several members could answer, so that
+ * the first answer usually suppresses the rest.
  *
  * <p>Truncated exponential random times: few members draw an early one, most a late one. Source:
  * RFC 5401 section 5.2. Has no side effects.
  */
 public final class RepairBackoff {
-  /** Largest group size that is distinguished, in members; a power of ten. */
+  /** Maximum group size used in the backoff calculation; a power of ten. */
   static final int GROUP_MAX = 1_000_000;
 
   private static final long MILLIS_PER_PEER = 50;
@@ -56,9 +56,9 @@ public final class RepairBackoff {
   }
 
   /**
-   * Returns the longest wait in a large group on a LAN. It grows with the group, because a burst by
-   * all members takes each of them longer to read. Were it shorter than that, all would answer
-   * before they read the first answer, and so prolong the burst.
+   * Returns the maximum backoff in a large group on a LAN. It grows with the group, because it must
+   * exceed the time needed to read a burst from all members. Otherwise every member would answer
+   * before seeing the first answer, prolonging the burst.
    */
   public static long longestMillis(int peers) {
     return Math.max(

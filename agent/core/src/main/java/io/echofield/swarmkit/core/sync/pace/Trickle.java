@@ -3,8 +3,8 @@ package io.echofield.swarmkit.core.sync.pace;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides when to send a digest: rarely while all agree, not at all if enough other members sent
- * the same, and soon after something differs.
+ * Schedules digests with the Trickle algorithm: rarely while members agree, and soon after a
+ * mismatch. A digest is suppressed if enough peers sent the same digest.
  *
  * <p>Intervals double from the shortest to the longest while nothing is inconsistent. In each, the
  * digest is due at a random time of the second half; it is dropped if at least {@code k} consistent
@@ -50,7 +50,7 @@ public final class Trickle {
     begin(shortestMillis, nowMono);
   }
 
-  /** Notes an equal digest of another member. */
+  /** Records an equal digest of another member. */
   public void onConsistent() {
     consistentCount = Math.min(k, consistentCount + 1);
   }
@@ -74,7 +74,7 @@ public final class Trickle {
 
   /**
    * Returns whether to send the digest now. Does nothing before it is due. After an interval, the
-   * next one begins now with twice its length, so nothing is made up for after a long sleep.
+   * next one begins now with twice its length, so intervals missed during a long sleep are skipped.
    */
   public boolean fire(long nowMono) {
     boolean send = !sent && nowMono >= sendMono && consistentCount < k;

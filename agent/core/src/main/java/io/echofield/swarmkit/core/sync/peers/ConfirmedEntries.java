@@ -25,7 +25,7 @@ public final class ConfirmedEntries {
   private final SortedMap<Author, Long> confirmedArrivalByMember = new TreeMap<>();
   private final SortedMap<Author, PeerHoldings> holdingsByExporter = new TreeMap<>();
 
-  /** Notes that a member reported an equal fingerprint of all entries stored here. */
+  /** Records that a member's fingerprint matched, which confirms all entries stored here. */
   public void onPeerInSync(Author member, long arrivals) {
     if (confirmedArrivalByMember.size() < MEMBERS_MAX
         || confirmedArrivalByMember.containsKey(member)) {
@@ -40,7 +40,8 @@ public final class ConfirmedEntries {
   }
 
   /**
-   * Notes what a member held when it wrote a file; the first part of a file replaces earlier ones.
+   * Records the log heads of a bundle's exporter. The first part of a bundle replaces the heads
+   * from earlier bundles.
    */
   public void onBundleHeads(Author exporter, Message.Heads heads, Ledger ledger) {
     if (heads.lower().isEmpty()) {

@@ -31,14 +31,14 @@ public final class PeerHoldings {
   private Message.Stamp stamp = new Message.Stamp(0, 0);
 
   /**
-   * The sequence number up to which the peer holds everything that this node held when it had
-   * {@code ownCount} entries of the log.
+   * The sequence number up to which the peer has confirmed a log, computed when this node had
+   * {@code ownCount} entries of that log.
    */
   private record Confirmation(Message.Heads.Item item, long ownCount, long confirmedSeq) {}
 
   /**
-   * Returns whether a stamp is not older than the last one, and remembers it. A new session starts
-   * from nothing: the peer may have lost its store.
+   * Records a stamp unless it is outdated; returns whether it was accepted. A new session clears
+   * all confirmations, because the peer may have lost its store.
    */
   public boolean acceptStamp(Message.Stamp received) {
     if (received.compareTo(stamp) < 0) {
@@ -69,7 +69,7 @@ public final class PeerHoldings {
     confirmationByLog.clear();
   }
 
-  /** Returns the number of logs of which the peer reported something. */
+  /** Returns the number of logs that the peer has reported. */
   public int size() {
     return headByLog.size();
   }

@@ -24,13 +24,10 @@ public final class ReachablePeers {
   /** Number of requests remembered per member, so that a repeated frame gets no second answer. */
   private static final int REQUESTS_MAX = 8;
 
-  /** Shortest time between two searches for silent members. */
+  /** Minimum interval between searches for silent members. */
   private static final long EVICTION_INTERVAL_MILLIS = 60_000;
 
-  /**
-   * A member that does not say when its next beacon comes is expected within this many beacon
-   * intervals.
-   */
+  /** Silence timeout, in beacon intervals, for a member that does not announce its own interval. */
   private static final int MISSED_BEACONS_MAX = 4;
 
   /**
@@ -75,7 +72,7 @@ public final class ReachablePeers {
     return newest;
   }
 
-  /** Notes how a reachable member uses this link. */
+  /** Records how a reachable member uses this link. */
   public void setLinkUsage(Author sender, Message.Beacon.LinkUsage linkUsage) {
     Peer peer = peerByAuthor.get(sender);
     if (peer != null && !peer.linkUsage.equals(Optional.of(linkUsage))) {
@@ -85,7 +82,10 @@ public final class ReachablePeers {
     }
   }
 
-  /** Adds a member to the counts, or takes it out. One that has sent no beacon is in none. */
+  /**
+   * Adjusts the peer counters by {@code change} for one member. Members that have sent no beacon
+   * are not counted.
+   */
   private void count(Peer peer, int change) {
     earlierReleaseCount += announcedIntervalMillis(peer) == 0 ? change : 0;
     feedReaderCount += readsFeed(peer) ? change : 0;
@@ -117,7 +117,7 @@ public final class ReachablePeers {
     return peer.linkUsage.map(linkUsage -> linkUsage.nextBeaconSeconds() * 1_000L).orElse(-1L);
   }
 
-  /** Returns the shortest time within which a member announced its next beacon; 0 if none did. */
+  /** Returns the shortest beacon interval announced by any member; 0 if none was announced. */
   public long shortestIntervalMillis() {
     return peerByAuthor.values().stream()
         .mapToLong(ReachablePeers::announcedIntervalMillis)
@@ -173,7 +173,7 @@ public final class ReachablePeers {
     return feeders;
   }
 
-  /** Whether a member sends the feed, so that there are readers. */
+  /** Whether any member sends the feed, which implies that the feed has readers. */
   public boolean anySendsFeed() {
     return feedSenderCount > 0;
   }
@@ -213,7 +213,7 @@ public final class ReachablePeers {
     }
   }
 
-  /** What a live message shows about its sender. */
+  /** The status of a live message's sender, such as known or restarted. */
   public enum SenderStatus {
     KNOWN,
     /** The sender has restarted, so all messages in flight to it are lost. */
@@ -246,8 +246,8 @@ public final class ReachablePeers {
       peer.beaconStamp = new Message.Stamp(session, 0);
       peerByAuthor.put(sender, peer);
     }
-    // A member that lost its store may continue in an earlier session: it is new again after a
-    // while.
+    // A member that lost its store may reuse an earlier session number. Let it time out, so that it
+    // rejoins as a new peer.
     if (session >= peer.session) {
       peer.lastSeenMono = nowMono;
     }
@@ -268,7 +268,7 @@ public final class ReachablePeers {
     }
   }
 
-  /** Returns what a member has confirmed; nothing if it is not reachable. */
+  /** Returns the entries that a member has confirmed; empty if the member is unreachable. */
   public PeerHoldings holdings(Author sender) {
     Peer peer = peerByAuthor.get(sender);
     return peer != null ? peer.holdings : new PeerHoldings();

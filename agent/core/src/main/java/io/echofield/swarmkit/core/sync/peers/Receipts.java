@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * competing step that this node knows, or has seen this node's step. Not thread-safe.
  */
 public final class Receipts {
-  /** The oldest report with entries that are missing here, and the newest report. */
+  /** The peer's oldest HEAD report that lists entries this node still lacks. */
   private List<Message.Heads.Item> oldestReport = List.of();
 
   private List<Message.Heads.Item> newestReport = List.of();
