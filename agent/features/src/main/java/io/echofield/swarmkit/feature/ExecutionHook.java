@@ -12,12 +12,12 @@ import java.util.Optional;
 
 /** Lets a feature take part in health checks and actions. Called again when the settings change. */
 public interface ExecutionHook {
-  /** Returns the check to run in place of one that the configuration names. */
+  /** Returns the check to run instead of the configured check. */
   default HealthCheck check(String name, HealthCheck check) {
     return check;
   }
 
-  /** Returns the handler to run in place of an action's own. */
+  /** Returns the handler to run instead of the action's own handler. */
   default RemediationHandler handler(Action action, RemediationHandler handler) {
     return handler;
   }

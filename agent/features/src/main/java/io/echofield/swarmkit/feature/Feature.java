@@ -11,8 +11,8 @@ import java.util.Optional;
  * A node component outside the core, bound by a {@link FeatureModule}. It lives as long as the
  * node: an agent that changes its swarm creates a new instance.
  *
- * <p>Commands that open the store of a stopped node create the features too, for their calls. So
- * the constructor must be quick and start nothing.
+ * <p>Commands that open a stopped node's store also create the features, in order to use their API
+ * calls. The constructor must therefore be fast and start nothing.
  */
 public interface Feature extends AutoCloseable {
   /**

@@ -21,7 +21,7 @@ public interface FeatureContext {
 
   NodeId name();
 
-  /** Returns the first level of the swarm's topics. */
+  /** Returns the root level of the swarm's MQTT topics. */
   String topicRoot();
 
   /** Returns the swarm's display name; empty if the swarm is open. */
@@ -32,7 +32,7 @@ public interface FeatureContext {
   /** Returns the signer for the node's key. */
   Signer signer();
 
-  /** Returns the data folder. A feature names its own files in it. */
+  /** Returns the data folder, in which each feature chooses its own file names. */
   Path dataDir();
 
   /**

@@ -65,7 +65,8 @@ public final class FeatureSet {
   /**
    * Returns the feature that implements an interface.
    *
-   * @throws IllegalStateException unless exactly one does, so that their order never decides
+   * @throws IllegalStateException unless exactly one feature implements the interface, so that the
+   *     result never depends on feature order
    */
   public <T> T getOnly(Class<T> type) {
     List<T> found = features.stream().filter(type::isInstance).map(type::cast).toList();
@@ -92,7 +93,7 @@ public final class FeatureSet {
     return all;
   }
 
-  /** Returns the suggestions of all features, in the order of their commands. */
+  /** Returns the suggestions of all features, sorted by suggested command. */
   public Stream<NodeStatus.Suggestion> suggestions() {
     return features.stream()
         .flatMap(feature -> feature.suggestion().stream())

@@ -16,40 +16,45 @@ import java.util.Optional;
  * <p>Methods that take the core run on the driver thread.
  */
 public interface GroupHook {
-  /** Whether this hook is for a group with this order. At most one hook may be. */
+  /**
+   * Whether this hook handles groups that run the given action. At most one hook may return true.
+   */
   boolean handles(ActionName action, Map<String, String> parameters, boolean isRoll);
 
-  // ready
+  // Readiness of a machine.
 
   /**
-   * Whether a transfer brings a file that the order needs. A machine gets its task once these have
-   * ended, and a retry of the group also retries them.
+   * Whether a transfer delivers an input file for the order. A machine gets its task once all input
+   * transfers have ended. Retrying the group also retries those transfers.
    */
   default boolean isInput(TaskView transfer, Author machine) {
     return false;
   }
 
-  /** Returns what people call such a file; empty if the order needs none. */
+  /** Returns the display name of the order's input file; empty if the order needs no input. */
   default Optional<String> inputName() {
     return Optional.empty();
   }
 
-  /** Whether all machines should accept the order, so that a refusal says how to enable it. */
+  /**
+   * Whether every machine is expected to accept the order. If so, a refusal explains how to enable
+   * the order.
+   */
   default boolean isForAllMachines() {
     return false;
   }
 
-  // confirmed
+  // Confirmation of success.
 
-  /** What shows that a machine of a roll has succeeded. */
+  /** The evidence required to confirm that a machine in a roll has succeeded. */
   enum Proof {
-    /** Its verified result. */
+    /** The machine's verified task result. */
     RESULT,
 
-    /** Its verified result, unless there is an {@link #objection}. */
+    /** The machine's verified task result, unless there is an {@link #objection}. */
     CHECKED_RESULT,
 
-    /** Its verified {@link #report}, whatever the status of its task. */
+    /** The machine's verified {@link #report}, regardless of its task's status. */
     REPORT
   }
 
@@ -63,21 +68,23 @@ public interface GroupHook {
   }
 
   /**
-   * Returns what contradicts a machine's result, as a phrase that follows its name. Once the leader
-   * has seen no objection, it does not ask again.
+   * Returns a reason to doubt a machine's result, as a phrase to append to the machine's name. Once
+   * this returns empty, the roll's leader does not check that machine again.
    */
   default Optional<String> objection(SwarmNode core, Author machine, String result) {
     return Optional.empty();
   }
 
-  /** Returns how long a silent machine may need to undo the order; empty if it never does. */
+  /**
+   * Returns how long a silent machine may need to roll back; empty if the order has no rollback.
+   */
   default Optional<Duration> rollbackTime() {
     return Optional.empty();
   }
 
-  // for people
+  // Display texts.
 
-  /** How far a machine is that has its task. */
+  /** The progress of a machine whose task has been added. */
   enum Stage {
     NOT_STARTED,
     RUNNING,
@@ -87,18 +94,22 @@ public interface GroupHook {
 
   /** Describes machines in {@code task show}. */
   interface Describer {
-    /** Returns empty for the usual text. */
+    /** Returns the machine's status text; empty to use the default text. */
     Optional<String> describe(SwarmNode core, TaskView task, Stage stage);
   }
 
   /**
-   * Returns the describer for one answer. Thread-safe, but must not be called on the driver thread.
+   * Returns a describer to use for a single API response. Thread-safe, but must not be called on
+   * the driver thread.
    */
   default Describer describer() {
     return (core, task, stage) -> Optional.empty();
   }
 
-  /** Returns why a roll stops at machines without proof, as a phrase that follows their names. */
+  /**
+   * Returns the stop reason for machines whose success is unconfirmed, as a phrase to append to
+   * their names.
+   */
   default String missingProof() {
     return "sent no verified result";
   }

@@ -10,8 +10,8 @@ import java.nio.channels.FileChannel;
 import java.security.MessageDigest;
 
 /**
- * The size of a file and the SHA-256 hashes of its pieces. A piece has 128 KiB, doubled until there
- * are at most 1,024.
+ * The size of a file and the SHA-256 hashes of its pieces. The piece size starts at 128 KiB and
+ * doubles until there are at most 1,024 pieces.
  */
 public record Manifest(long size, Bytes hashes) {
   private static final int HASH_BYTES = 32;
@@ -21,7 +21,7 @@ public record Manifest(long size, Bytes hashes) {
   /** Content that supports random access. */
   public interface Content {
     /**
-     * Returns exactly these bytes.
+     * Reads exactly {@code length} bytes at the given offset.
      *
      * @throws EOFException if the content ends before the requested range does
      */
@@ -79,7 +79,7 @@ public record Manifest(long size, Bytes hashes) {
     return hashes.slice(at, at + HASH_BYTES).equals(Bytes.copyOf(hash));
   }
 
-  /** Whether a file has the piece that begins at this offset. */
+  /** Whether the file contains a valid piece at the given offset. */
   public boolean hasValidPiece(FileChannel file, long offset) throws IOException {
     long end = pieceEnd(offset);
     if (file.size() < end) {

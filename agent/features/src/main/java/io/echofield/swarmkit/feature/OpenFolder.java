@@ -115,7 +115,9 @@ public final class OpenFolder implements Closeable {
     return open(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS), Set.of());
   }
 
-  /** Opens a file for reading and writing, and creates it as a private one if it is missing. */
+  /**
+   * Opens a file for reading and writing. A missing file is created with owner-only permissions.
+   */
   public FileChannel write(String name) throws IOException {
     return write(name, FileModes.permissions(0600));
   }
@@ -184,7 +186,7 @@ public final class OpenFolder implements Closeable {
     }
   }
 
-  /** Returns how much of a disk of this size stays free. */
+  /** Returns the number of bytes to keep free on a disk of the given size. */
   public static long reserveBytes(long totalBytes) {
     return Math.min(RESERVE_BYTES_MAX, totalBytes / 100 * RESERVE_PERCENT);
   }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * Thread-safe, but must not be called on the driver thread.
  */
 public interface PieceTransport {
-  /** Maximum size of a note. */
+  /** Maximum size of a note, a short message between two members. */
   int NOTE_BYTES_MAX = 2_048;
 
   /** The name under which a fetched piece is stored. */
@@ -22,14 +22,14 @@ public interface PieceTransport {
   /**
    * Answers the requests of one member for a piece.
    *
-   * @param content is read on another thread
-   * @return stops serving the piece
+   * @param content the piece's data, which is read on another thread
+   * @return an action that stops serving the piece
    */
   Runnable serve(Author reader, Manifest manifest, Manifest.Content content);
 
   /**
-   * Downloads a piece, continuing with what an earlier attempt left in the folder. Any other
-   * download into that folder stops.
+   * Downloads a piece, resuming from any partial data in the folder. Stops any other download into
+   * that folder.
    *
    * @param onEnd is called at most once, on another thread, and must not block
    */
@@ -38,8 +38,8 @@ public interface PieceTransport {
   /**
    * A piece to download.
    *
-   * @param metered whether it may use metered links
-   * @param folder where it is stored as {@link #PIECE_FILE}
+   * @param metered whether the download may use metered links
+   * @param folder the folder in which the piece is stored as {@link #PIECE_FILE}
    */
   record Wanted(Author source, Bytes id, long size, boolean metered, Path folder) {}
 
@@ -48,7 +48,7 @@ public interface PieceTransport {
     /** Ends the backoff, because the source is known to be reachable. */
     void retry();
 
-    /** Stops the download, and keeps what has arrived. */
+    /** Stops the download and keeps the data received so far. */
     void close();
   }
 

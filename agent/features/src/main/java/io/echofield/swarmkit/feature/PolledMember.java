@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.text.NaturalOrder;
 import java.util.Comparator;
 import java.util.List;
 
-/** A member in an answer about a poll. */
+/** A polled member and its reachability, as listed in an API response. */
 public record PolledMember(String node, boolean reachable) {
   /** Describes members, in the order of their names. Call it on the driver thread. */
   public static List<PolledMember> of(SwarmNode core, List<Author> members) {

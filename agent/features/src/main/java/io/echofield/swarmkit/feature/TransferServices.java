@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** What the feature of transfers offers to other features. Thread-safe. */
+/** The services that the transfer feature provides to other features. Thread-safe. */
 public interface TransferServices {
   /** The route of packets to a member; {@code link} is empty for this node itself. */
   record PacketRoute(Optional<LinkName> link, boolean metered, boolean slow) {}
@@ -23,16 +23,17 @@ public interface TransferServices {
   Optional<PacketRoute> route(Author member, SwarmNode core);
 
   /**
-   * Sets who receives notes, each with the author that it claims to have. While there is a
-   * listener, the links stay subscribed to packets. The listener must not block.
+   * Sets the listener that receives each note with its claimed, unverified author. While a listener
+   * is set, the links stay subscribed to packets. The listener must not block.
    */
   void setNoteListener(Optional<BiConsumer<Author, Bytes>> listener);
 
   /**
    * Opens a folder, unless it belongs to the system or to the node itself.
    *
-   * @param needsConsent whether it must lie in a folder that the machine's owner has accepted
-   * @param writes whether files in it will be changed or deleted
+   * @param needsConsent whether the path must be inside a folder that the machine's owner has
+   *     accepted
+   * @param writes whether files in the folder will be changed or deleted
    */
   OpenFolder openFolder(String path, boolean needsConsent, boolean writes) throws IOException;
 

@@ -145,7 +145,8 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
    * Starts sending to the default destinations. If at least one destination accepts the alert, it
    * is queued for the others.
    *
-   * @return whether any destination accepted it, which may take minutes; if not, it is not queued
+   * @return whether any destination accepted the alert, which may take minutes; if none did, the
+   *     alert is not queued
    */
   public Future<Boolean> sendToDefaults(Alert alert) {
     return offer(
@@ -205,7 +206,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
   /**
    * Starts sending queued alerts that can be sent now.
    *
-   * @param isResolved whether the problem for which a rule's action wrote an alert is resolved;
+   * @param isResolved tests whether the problem behind a rule action's alert is resolved; may be
    *     called on any thread
    */
   public void deliver(Predicate<String> isResolved) {
@@ -387,10 +388,9 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
   }
 
   /**
-   * Returns a row for each destination: {@code to}; {@code waiting}, how many are queued; {@code
-   * fault}, why the last one was not accepted; {@code refuses}, whether that lasts until a user
-   * corrects something; {@code needs_you}, whether a user should look now. Never waits for a
-   * destination.
+   * Returns a status row for each destination without blocking on it. The fields are {@code to},
+   * {@code waiting} (number of queued alerts), {@code fault} (last delivery error), {@code refuses}
+   * (whether the error is permanent) and {@code needs_you} (whether a user must act).
    */
   public List<Map<String, Object>> rows() {
     long incidents =
@@ -422,7 +422,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
         .with("needs_you", refused.isPresent() || worst.needsAttention());
   }
 
-  /** Gives calls in flight a moment to end, and aborts the others. */
+  /** Waits briefly for deliveries in progress, then aborts any that remain. */
   @Override
   public void close() {
     Daemons.shutDown(threads, CLOSE_MILLIS_MAX);

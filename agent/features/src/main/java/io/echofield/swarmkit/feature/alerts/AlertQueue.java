@@ -129,7 +129,7 @@ final class AlertQueue {
     if (refused && fresh.isPresent()) {
       return List.of(fresh.get());
     }
-    // A new alert is not hidden in a summary, which has room for the oldest texts only.
+    // Keep new alerts out of the summary, which only has room for the oldest texts.
     List<Entry> late = all.stream().filter(each -> !each.isFirstAttempt()).toList();
     boolean old =
         !late.isEmpty() && late.get(0).queued.alert().time().isBefore(now.minus(SUMMARY_AGE));

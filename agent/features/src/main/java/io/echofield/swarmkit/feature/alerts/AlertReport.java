@@ -75,7 +75,7 @@ public final class AlertReport {
     return new Row().with("to", to).with("accepted", accepted).with("answer", answer);
   }
 
-  /** Returns how to fix an error, with the command that shows whether it helped. */
+  /** Returns advice for fixing an error, including the command that tests the fix. */
   public static String advice(Map<String, Object> row, String setting) {
     return row.get("refuses").equals(true)
         ? "correct "

@@ -81,7 +81,7 @@ public final class AlertService implements AutoCloseable {
    */
   private Optional<Declarations> declarations = Optional.of(new Declarations());
 
-  /** The message in flight; no other one starts before its result is known. */
+  /** The message being sent. No other message is sent until its result is known. */
   private Optional<InFlightMessage> inFlight = Optional.empty();
 
   private volatile long lastPollNanos = System.nanoTime();
@@ -123,7 +123,7 @@ public final class AlertService implements AutoCloseable {
       dispatcher.deliver(this::isResolved);
       lastPollNanos = System.nanoTime();
     } catch (RuntimeException e) {
-      // The store is down or the node is stopping: the next poll continues here.
+      // The store is down or the node is stopping. The next poll tries again.
       LOG.debug("notices=wait reason=\"{}\"", e.toString());
     }
   }
@@ -218,7 +218,10 @@ public final class AlertService implements AutoCloseable {
     return collectResult();
   }
 
-  /** Records the message in flight if it was accepted; returns whether it was. */
+  /**
+   * Records the in-flight message as sent if a destination accepted it, and returns true in that
+   * case.
+   */
   @CanIgnoreReturnValue
   private boolean collectResult() {
     if (inFlight.isEmpty()) {
@@ -268,7 +271,7 @@ public final class AlertService implements AutoCloseable {
     }
   }
 
-  /** Whether the problem for which a rule's action wrote an alert is resolved. */
+  /** Whether the problem behind a rule action's alert is resolved. */
   private boolean isResolved(String action) {
     try {
       return timedNode.query(swarmNode -> isResolved(swarmNode, action));

@@ -31,7 +31,7 @@ record AlertTimes(ZoneId zone) {
         : ReturnTimeFormat.text(time, now, zone);
   }
 
-  /** Returns a delayed alert, with the time when it was written. */
+  /** Returns a copy of a delayed alert whose text includes its creation time. */
   Alert markLate(Alert alert, boolean resolved, Instant now) {
     String when = " (" + format(alert.time(), now) + (resolved ? ", over now)" : ")");
     String text = AlertText.shorten(alert.text(), Alert.TEXT_CHARACTERS_MAX - when.length()) + when;

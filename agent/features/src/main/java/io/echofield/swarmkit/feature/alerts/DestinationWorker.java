@@ -44,7 +44,9 @@ final class DestinationWorker {
   private static final long RETRY_OVERDUE_NANOS_MAX =
       TimeUnit.MILLISECONDS.toNanos(2 * BACKOFF_MILLIS_MAX);
 
-  /** If no attempt follows the backoff within this time, probably no message is queued. */
+  /**
+   * Grace period after a backoff. If no retry happens within it, the queue is assumed to be empty.
+   */
   private static final long RETRY_GRACE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** Overall timeout of a call; each sender has shorter timeouts for its steps. */
@@ -62,7 +64,7 @@ final class DestinationWorker {
   private Optional<String> lastError = Optional.empty();
   private boolean permanentError;
 
-  /** Whether the error is only that no connection was possible. */
+  /** Whether the last error was only a connection failure. */
   private boolean unreachable;
 
   private long firstFailureNanos;
@@ -101,8 +103,8 @@ final class DestinationWorker {
   }
 
   /**
-   * Returns whether a user has to do something: correct the address, or find out why it was
-   * unreachable for an hour.
+   * Whether a user must act, because the destination's address is wrong or it has been unreachable
+   * for an hour.
    */
   synchronized boolean needsAttention() {
     long until = retryAfterNanos - lastFailureNanos > 0 ? retryAfterNanos : lastFailureNanos;

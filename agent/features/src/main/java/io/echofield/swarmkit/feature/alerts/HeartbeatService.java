@@ -25,8 +25,8 @@ public final class HeartbeatService implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMinutes(5);
 
   /**
-   * Initial retry delay. The service waits for two periods, so a missed call is retried several
-   * times within one.
+   * Initial retry delay. The monitoring service raises its alarm after two periods, so a failed
+   * heartbeat is retried several times per period.
    */
   private static final Duration RETRY_MIN = Duration.ofSeconds(10);
 

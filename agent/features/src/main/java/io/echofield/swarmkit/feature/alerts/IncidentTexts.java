@@ -334,7 +334,7 @@ final class IncidentTexts {
         .collect(Collectors.toCollection(ArrayList::new));
   }
 
-  /** Returns as many names as fit, and the number of others. */
+  /** Joins as many names as fit the length limit, followed by a count of the omitted names. */
   private static String joinTruncated(List<String> names, int characters) {
     StringBuilder text = new StringBuilder(names.get(0));
     for (int i = 1; i < names.size(); i++) {

@@ -61,7 +61,7 @@ final class JsonListFile {
       lastWritten = text;
       writeFailing = false;
     } catch (ClosedByInterruptException e) {
-      // A node that stops must still store what is queued, and what was delivered.
+      // Write despite the interrupt, because a stopping node must still save its delivery state.
       Thread.interrupted();
       write(rows);
       Thread.currentThread().interrupt();

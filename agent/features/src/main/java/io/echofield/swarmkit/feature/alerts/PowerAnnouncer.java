@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Announces to the swarm that this machine restarts, or that a rule switches it off: its shutdown
- * notice alone would mean that the shutdown was planned.
+ * Announces a reboot, or a power-off triggered by a rule, to the swarm. Without the announcement,
+ * peers would treat the shutdown notice as a planned shutdown.
  */
 final class PowerAnnouncer implements ExecutionHook {
   private static final Logger LOG = LoggerFactory.getLogger(PowerAnnouncer.class);

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the alerts of rules that {@link RuleWatch} finds due. On the thread of {@link
- * AlertService}.
+ * Sends the rule alerts that {@link RuleWatch} reports as due. Runs on the {@link AlertService}
+ * thread.
  */
 final class RuleAlertService {
   private static final Logger LOG = LoggerFactory.getLogger(RuleAlertService.class);
@@ -47,7 +47,7 @@ final class RuleAlertService {
   private final RuleWatch watch;
   private final boolean enabled;
 
-  /** The message in flight; no other one starts before its result is known. */
+  /** The message being sent. No other message is sent until its result is known. */
   private Optional<InFlightMessage> inFlight = Optional.empty();
 
   RuleAlertService(FeatureContext node, AlertDispatcher dispatcher, AlertIndex alertIndex) {

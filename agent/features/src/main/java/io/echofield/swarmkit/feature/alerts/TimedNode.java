@@ -43,7 +43,7 @@ final class TimedNode {
     return answer.get();
   }
 
-  /** Writes into the ledger; returns whether that was possible. */
+  /** Writes to the ledger and returns whether the write succeeded. */
   boolean write(Command command) {
     Future<Reply.Result> answer = pendingWrites.computeIfAbsent(command, driver::command);
     try {

@@ -30,7 +30,8 @@ final class BundleCache {
    *
    * @param arrivals the arrival numbers of the file's entries in the local ledger
    * @param error why the file is invalid; empty if it is valid
-   * @param heads a hash of the heads of this node when it wrote the file; empty for files of others
+   * @param heads a hash of this node's log heads when it wrote the file; empty for other nodes'
+   *     files
    */
   record Content(
       SeqRanges arrivals, Quality quality, String error, Bytes heads, boolean encrypted) {

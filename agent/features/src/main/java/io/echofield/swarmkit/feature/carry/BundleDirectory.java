@@ -62,8 +62,8 @@ final class BundleDirectory {
   }
 
   /**
-   * Returns whether the medium lacks entries of this node, or does not show other nodes that it has
-   * them.
+   * Whether the medium lacks some of this node's entries, or an up-to-date record of which entries
+   * this node has.
    *
    * @param arrivals the number of entries of this node
    * @param headsNow a hash of this node's log heads
@@ -76,8 +76,8 @@ final class BundleDirectory {
   }
 
   /**
-   * Writes the missing entries. Own files that are not much larger are merged into the new one,
-   * which keeps the number of files small without rewriting any file too often.
+   * Writes the missing entries. This node's existing files are merged into the new file unless they
+   * are much larger, which keeps the number of files small without rewriting any file too often.
    *
    * @return the number of bytes written
    */
@@ -93,7 +93,7 @@ final class BundleDirectory {
     for (FileName fileName : own) {
       Content content = files.content(fileName);
       boolean small = content.entries() <= 2 * missing.countTo(missing.max());
-      // A file from this node's former swarm may be needed there.
+      // Keep files from this node's former swarm, which may still need them.
       if (mustBeReplaced(fileName) || (small && content.hasQuality(Quality.GOOD))) {
         retained.remove(fileName);
         old.add(fileName);

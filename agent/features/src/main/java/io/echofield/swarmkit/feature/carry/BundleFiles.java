@@ -44,7 +44,7 @@ public final class BundleFiles {
   public record WriteResult(List<Path> files, long entries, long bytes) {}
 
   /**
-   * Returns the name of a file of an export: the second one ends in {@code .2}.
+   * Returns the path of an export volume. For example, the second volume ends in {@code .2}.
    *
    * @param number the volume number, starting at 1
    */
@@ -52,7 +52,7 @@ public final class BundleFiles {
     return number == 1 ? first : first.resolveSibling(first.getFileName() + "." + number);
   }
 
-  /** Returns whether a file was named by an inbox, not by an export. */
+  /** Whether the file name is that of an inbox file rather than an export. */
   public static boolean isInboxFile(Path file) {
     return BundleIndex.NAME.matcher(file.getFileName().toString()).matches();
   }
@@ -116,7 +116,7 @@ public final class BundleFiles {
         new BundleManifest(author.signer().author(), now, total, files.size(), author.name()));
   }
 
-  /** Removes further volumes of an earlier, larger export. */
+  /** Removes leftover volumes of an earlier, larger export. */
   public static void removeExtraVolumes(Path first, int volumes) throws IOException {
     for (int number = volumes + 1; Files.deleteIfExists(volume(first, number)); number++) {
       // The loop condition deletes volumes until one is missing.

@@ -77,8 +77,8 @@ public final class BundleImporter {
    * Checks a file.
    *
    * @param mayImportRoster whether to import the file's roster if the author or the key is unknown
-   * @throws CallRefusal if it is not a file of this swarm, or its author is not a member
-   * @throws IOException if it cannot be read
+   * @throws CallRefusal if the file belongs to another swarm, or its author is not a member
+   * @throws IOException if the file cannot be read
    */
   public CheckedFile check(Path file, boolean mayImportRoster) throws IOException {
     BundleHead head;
@@ -154,8 +154,8 @@ public final class BundleImporter {
   }
 
   /**
-   * Imports the roster from a file, which may name its author and have its key. The authority
-   * signed it.
+   * Imports the file's roster, which may contain the file's author and key. This is safe because
+   * the authority signed the roster.
    */
   private void importRoster(Path file, BundleHead head) throws IOException {
     long readable;
@@ -172,8 +172,8 @@ public final class BundleImporter {
   /**
    * Imports the valid part of a file.
    *
-   * @throws CallRefusal if the node refuses it
-   * @throws IOException if it cannot be read
+   * @throws CallRefusal if the node refuses the file
+   * @throws IOException if the file cannot be read
    */
   public ImportResult take(CheckedFile checked) throws IOException {
     Sender sender = new Sender(checked.head(), Optional.empty());
@@ -186,7 +186,7 @@ public final class BundleImporter {
    * Returns the number of entries in the valid part of a file. Its manifest only has the number for
    * the whole export.
    *
-   * @throws IOException if it cannot be read
+   * @throws IOException if the file cannot be read
    */
   public long entries(CheckedFile checked) throws IOException {
     BundleHead head = checked.head();

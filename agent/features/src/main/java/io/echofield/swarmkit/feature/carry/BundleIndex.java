@@ -80,7 +80,7 @@ final class BundleIndex {
     this.cache = cache;
   }
 
-  /** A file's name, ordered as its author wrote the files. */
+  /** A parsed bundle file name. Each author's files sort in the order they were written. */
   record FileName(String key, long number, String name) {
     private static final Comparator<FileName> ORDER =
         Comparator.comparing(FileName::key)
@@ -94,13 +94,13 @@ final class BundleIndex {
     }
   }
 
-  /** Forgets the files: the medium was removed, and another one may follow. */
+  /** Clears the index after the medium was removed, because the next medium may be different. */
   void clear() {
     files.clear();
     refusals = new RefusedFiles();
   }
 
-  /** A file that cannot be used completely. */
+  /** A file that is partly or wholly unusable. */
   record FileError(String file, Quality quality, String reason) {}
 
   /** Returns the unusable files of other nodes. This node rewrites its own damaged files. */
@@ -239,7 +239,7 @@ final class BundleIndex {
     files.remove(fileName);
   }
 
-  /** Returns what is known of a file. */
+  /** Returns the cached description of a file's content. */
   Content content(FileName fileName) {
     return files.get(fileName).content();
   }
@@ -256,7 +256,9 @@ final class BundleIndex {
     return Ranges.union(sets);
   }
 
-  /** Adds files that this node wrote. Several volumes count as one. */
+  /**
+   * Adds files that this node wrote. Each volume is indexed with the entries of the whole export.
+   */
   void add(BundleFiles.WriteResult written, SeqRanges arrivals, Bytes heads, boolean encrypted)
       throws IOException {
     Path last = written.files().get(written.files().size() - 1);

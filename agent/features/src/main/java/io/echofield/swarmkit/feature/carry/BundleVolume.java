@@ -77,7 +77,7 @@ final class BundleVolume implements AutoCloseable {
   }
 
   /**
-   * Completes the file and gives it its name; returns once both are on the medium.
+   * Completes the file and renames it to its final name. Blocks until both changes are durable.
    *
    * @param more whether another file follows
    * @return the size of the file

@@ -170,7 +170,8 @@ public final class CarryCalls implements AgentCalls {
   }
 
   /**
-   * Returns the valid roster entries: they may come from anybody, since the authority signed them.
+   * Returns the valid roster entries. Their sender does not matter, because the authority signed
+   * them.
    */
   private List<Entry> validRosterEntries(List<Entry> entries) {
     List<Entry> items =
@@ -199,8 +200,8 @@ public final class CarryCalls implements AgentCalls {
   }
 
   /**
-   * Returns the arrival numbers, after the given one, of entries that a member has not confirmed;
-   * and the last number that was examined, or 0 at the end.
+   * Returns the next page of arrival numbers that a member has not confirmed. The response includes
+   * the last number examined, or 0 on the final page.
    */
   private ApiAnswer missingEntries(Arguments arguments) {
     String name = arguments.text("node");

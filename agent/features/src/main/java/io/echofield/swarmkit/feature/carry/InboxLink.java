@@ -136,7 +136,8 @@ public final class InboxLink extends RecordingLink {
   /**
    * Polls the mount point now, even during a backoff. Thread-safe.
    *
-   * @return completes when the state shows whether the medium has all entries of this node
+   * @return a future that completes once the link state reflects whether the medium has all of this
+   *     node's entries
    */
   public CompletableFuture<Void> pollNow() {
     CompletableFuture<Void> answered = new CompletableFuture<>();

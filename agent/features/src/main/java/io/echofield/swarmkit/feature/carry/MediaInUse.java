@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class MediaInUse {
   private final Map<Object, LinkName> linkByMedium = new LinkedHashMap<>();
 
-  /** Reserves a medium for a link; returns the other link that already uses it. */
+  /** Reserves a medium for a link. If another link already uses the medium, returns that link. */
   synchronized Optional<LinkName> reserve(Object medium, LinkName link) {
     LinkName user = linkByMedium.putIfAbsent(medium, link);
     return Optional.ofNullable(user).filter(other -> !other.equals(link));

@@ -46,8 +46,8 @@ final class MediumFinder {
     }
 
     /**
-     * Returns whether a file or folder is on the medium, and not on the disk below after it was
-     * removed.
+     * Whether a path is on the medium, rather than on the underlying disk that is exposed after
+     * unmounting.
      */
     boolean contains(Path file) throws IOException {
       return device.equals(MediumFinder.device(file));

@@ -6,7 +6,8 @@ import io.echofield.swarmkit.feature.TransferServices;
 /**
  * The reachable base, as a source sees it. A source reports again whenever this changes.
  *
- * @param session of the base's process; a new one may follow a restore
+ * @param session the session number of the base's process; a change may mean that the base was
+ *     restored
  */
 record BaseContact(Author author, long session, TransferServices.PacketRoute route) {
   private static final long PAUSE_MILLIS_MIN = 2_000;
@@ -14,12 +15,12 @@ record BaseContact(Author author, long session, TransferServices.PacketRoute rou
   private static final long COSTLY_PAUSE_MILLIS_MIN = 30_000;
   private static final long COSTLY_PAUSE_MILLIS_MAX = 3_600_000;
 
-  /** Whether each note costs money or noticeable time. */
+  /** Whether the route to the base is metered or slow. */
   boolean isCostly() {
     return route.metered() || route.slow();
   }
 
-  /** Returns the pause before a report is repeated, after this time without progress. */
+  /** Returns the delay before a report is resent, given the time spent without progress. */
   long retryPauseMillis(long waitedMillis) {
     return isCostly()
         ? Math.max(COSTLY_PAUSE_MILLIS_MIN, Math.min(COSTLY_PAUSE_MILLIS_MAX, waitedMillis))

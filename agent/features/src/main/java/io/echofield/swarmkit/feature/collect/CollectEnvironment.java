@@ -18,14 +18,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What sources and the receiver need of their node. Thread-safe, but not for the driver thread. */
+/**
+ * The node services used by sources and the receiver. Thread-safe, but must not be called on the
+ * driver thread.
+ */
 final class CollectEnvironment implements NoteSender {
   private final FeatureContext node;
   private final TransferServices transfers;
   private final CollectSettings settings;
   private final NoteCodec codec;
 
-  /** A note with a valid signature of a present member. */
+  /** A note with a valid signature from a current member. */
   record Verified(Member author, CollectNote note) {}
 
   CollectEnvironment(FeatureContext node, TransferServices transfers, CollectSettings settings) {
@@ -58,8 +61,8 @@ final class CollectEnvironment implements NoteSender {
   }
 
   /**
-   * Returns the keys of what no source sends: the node's own files, and collected ones, which would
-   * loop.
+   * Returns the keys of files that must never be sent: the node's own files, and already collected
+   * files, which would cause a loop.
    */
   Set<Object> protectedKeys() throws IOException {
     Set<Object> keys = new HashSet<>(transfers.protectedFileKeys());

@@ -63,7 +63,10 @@ final class CollectFeature implements Feature {
                 });
   }
 
-  /** Follows the settings, the roster and the route to the base. Called on the driver thread. */
+  /**
+   * Applies changes to the settings, the roster and the route to the base. Called on the driver
+   * thread.
+   */
   void follow(SwarmNode core) {
     if (!running) {
       return;

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** Sends the files that appear in a station's folders to the base. */
 public final class CollectModule extends FeatureModule {
-  /** The machine's own sources, then shared ones. */
+  /** The configured sources: local sources first, then those from shared settings. */
   public static final Setting.Structured<CollectSource> SOURCES =
       new Setting.Structured<>(
           "collect",
@@ -25,11 +25,11 @@ public final class CollectModule extends FeatureModule {
           CollectSource::name,
           CollectSource::text);
 
-  /** Where the base stores what arrives. */
+  /** The folder in which the base stores collected files. */
   public static final Setting<String> FOLDER =
       Setting.string("collected.folder", "/srv/echofield/collected", CollectSourceReader::folder);
 
-  /** How many bytes one station may have there; empty for half of the disk. */
+  /** Maximum number of bytes that the base stores per station; empty for half of the disk. */
   static final Setting<Optional<Long>> QUOTA =
       new Setting.Single<>(
           "collected.quota",
@@ -37,7 +37,7 @@ public final class CollectModule extends FeatureModule {
           CollectSourceReader::quota,
           bytes -> bytes.map(Texts::size).orElse(CollectSourceReader.HALF));
 
-  // Names in the data folder: of the state of sources, and of the receiver's list of sources.
+  // Names of the sources' state folder and the receiver's registry file in the data folder.
   static final String STATE_FOLDER = "collect";
   static final String REGISTRY_FILE = "collected-sources";
 

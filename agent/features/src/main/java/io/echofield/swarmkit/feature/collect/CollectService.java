@@ -18,7 +18,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /** Starts and stops a node's sources and its receiver, and hands notes to them. Thread-safe. */
 final class CollectService implements AutoCloseable {
-  /** Further notes are dropped, and their reports are repeated. */
+  /**
+   * Maximum number of queued notes. Further notes are dropped, and sources resend their reports.
+   */
   private static final int NOTES_MAX = 1_024;
 
   private final CollectEnvironment environment;
@@ -39,9 +41,9 @@ final class CollectService implements AutoCloseable {
   private boolean closed;
 
   /**
-   * The facts about a node that decide what runs.
+   * The node state that determines which sources run, and whether the receiver runs.
    *
-   * @param base empty while the base is unreachable
+   * @param base the contact with the base; empty while the base is unreachable
    */
   record Situation(
       SettingValues settings, long rosterVersion, boolean isBase, Optional<BaseContact> base) {}
@@ -53,7 +55,10 @@ final class CollectService implements AutoCloseable {
     this.retired = new RetiredSources(environment);
   }
 
-  /** Adapts to the present situation. Never blocks. */
+  /**
+   * Schedules an update of the sources and the receiver if the node state has changed. Never
+   * blocks.
+   */
   void update(Situation now) {
     if (!situation.equals(Optional.of(now))) {
       situation = Optional.of(now);
@@ -112,7 +117,8 @@ final class CollectService implements AutoCloseable {
   }
 
   /**
-   * Returns false while the thread of a changed source has not ended. Its successor waits for that.
+   * Starts and stops sources to match the settings. Returns false while a changed source's old
+   * thread is still running, which delays its replacement.
    */
   private boolean adaptSources(List<CollectSource> wanted) {
     runnerByName
@@ -133,7 +139,10 @@ final class CollectService implements AutoCloseable {
     return runnerByName.values().stream().noneMatch(runner -> runner.thread().isStopping());
   }
 
-  /** Returns false while the thread of an outdated receiver has not ended. */
+  /**
+   * Starts or stops the receiver as needed. Returns false while an outdated receiver's thread is
+   * still running.
+   */
   private boolean adaptReceiver(boolean isBase) {
     if (receiver.isPresent()) {
       ReceiverRunner running = receiver.get();

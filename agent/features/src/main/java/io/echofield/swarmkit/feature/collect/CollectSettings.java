@@ -2,7 +2,9 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.setting.SettingValues;
 
-/** Port: the settings that a node has now, including shared ones. Thread-safe, and never blocks. */
+/**
+ * Provides the node's current settings, including shared settings. Thread-safe and non-blocking.
+ */
 public interface CollectSettings {
   SettingValues current();
 }

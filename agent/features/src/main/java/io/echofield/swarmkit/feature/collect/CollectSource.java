@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param only globs of the file names to send; empty for all
  * @param settleMillis how long a file must stay unchanged before it is sent
  * @param deleteMillis how long a file must stay unchanged before it is deleted; empty to keep it
- * @param maxWaitMillis how long data may wait before that is a problem
- * @param expectMillis how long the folder may produce nothing before that is a problem
+ * @param maxWaitMillis how long data may remain undelivered before a problem is reported
+ * @param expectMillis how long the folder may go without new data before a problem is reported
  * @param metered whether the data may use metered links
  * @param shared whether the item comes from shared settings, and so needs the owner's consent
  */

@@ -3,8 +3,8 @@ package io.echofield.swarmkit.feature.collect;
 import java.util.function.Consumer;
 
 /**
- * Paths that wait until they are due. They are unsorted, so each sweep reads all of them, and
- * sweeps keep a minimum distance. Not thread-safe.
+ * An unsorted queue of paths with due times. Each sweep reads the whole queue, so there is a
+ * minimum interval between sweeps. Not thread-safe.
  */
 final class DueQueue {
   private final PathQueue queue;
@@ -22,9 +22,7 @@ final class DueQueue {
     earliestDueMillis = Math.min(earliestDueMillis, dueMillis);
   }
 
-  /**
-   * Returns when a sweep will next find something; {@link Long#MAX_VALUE} if the queue is empty.
-   */
+  /** Returns the time of the next useful sweep; {@link Long#MAX_VALUE} if the queue is empty. */
   long nextSweepMillis() {
     return Math.max(earliestDueMillis, earliestSweepMillis);
   }

@@ -149,7 +149,9 @@ final class FileIndex implements Closeable {
     }
   }
 
-  /** Writes a draft in which each page is split in two. Returns false if the disk refuses it. */
+  /**
+   * Writes a temporary table in which each page is split in two. Returns false if the write fails.
+   */
   private boolean writeDoubled() {
     try (FileTree.Handle draft = tree.openToWrite(DRAFT, FileTree.PRIVATE)) {
       for (int number = 0; number < pages; number++) {

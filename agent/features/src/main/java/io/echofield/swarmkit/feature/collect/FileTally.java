@@ -10,8 +10,8 @@ import java.util.TreeMap;
 /** Running totals over the files of a source, in constant memory. Not thread-safe. */
 final class FileTally {
   /**
-   * Maximum number of distinct waiting times. Beyond it, neighbours are merged into the earlier
-   * one.
+   * Maximum number of distinct waiting times. Above this limit, adjacent times are merged, keeping
+   * the earlier time.
    */
   private static final int TIMES_MAX = 1_024;
 
@@ -45,7 +45,7 @@ final class FileTally {
     }
   }
 
-  /** Merges times that are close together, measured against the whole range. */
+  /** Merges waiting times that are close together relative to the total range. */
   private void mergeNeighbours() {
     long kept = countByWaitingSince.firstKey();
     long width = (countByWaitingSince.lastKey() - kept) / (TIMES_MAX / 2);
@@ -71,7 +71,8 @@ final class FileTally {
   }
 
   /**
-   * Returns since when the oldest undelivered data has waited; {@code nowMillis} if there is none.
+   * Returns when the oldest undelivered data began to wait; {@code nowMillis} if all data is
+   * delivered.
    */
   long oldestMillis(long nowMillis) {
     return countByWaitingSince.isEmpty() ? nowMillis : countByWaitingSince.firstKey();

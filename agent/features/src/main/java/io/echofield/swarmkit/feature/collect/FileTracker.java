@@ -17,16 +17,17 @@ import java.util.stream.Stream;
 /**
  * Follows each file of a source from its appearance to its deletion. Not thread-safe.
  *
- * <p>Each stage has a queue, which may hold stale paths: the record in the index decides. Errors of
- * single files are reported as faults; errors of the source's own state are thrown as {@link
- * UncheckedIOException}.
+ * <p>Each stage has a queue, which may hold stale paths: the record in the index is authoritative.
+ * Errors of single files are reported as faults; errors of the source's own state are thrown as
+ * {@link UncheckedIOException}.
  */
 final class FileTracker implements Closeable {
-  /** A file that never settles is sent after this many settle times. */
+  /** A file that keeps changing is sent anyway after this multiple of the settle time. */
   private static final int GROWING_SETTLE_TIMES = 4;
 
   /**
-   * Each new version is hashed in full, so it waits a millisecond for this many delivered bytes.
+   * Rate limit for rehashing. Each new file version is hashed in full, so it is delayed in
+   * proportion to the size already delivered.
    */
   private static final int REHASHED_BYTES_PER_MILLI = 2_000;
 
@@ -34,7 +35,7 @@ final class FileTracker implements Closeable {
   private static final long RETRY_MILLIS_MIN = 10_000;
   private static final long RETRY_MILLIS_MAX = 3_600_000;
 
-  /** The backoff of failed files grows with their number, by this much for each. */
+  /** Backoff added per failed file, so that retries slow down when many files fail. */
   private static final long RETRY_MILLIS_PER_FILE = 50;
 
   private final CollectSource source;
@@ -95,7 +96,10 @@ final class FileTracker implements Closeable {
     index.retryGrowth();
   }
 
-  /** Durably forgets the deliveries after a piece. A scan of the folder must follow. */
+  /**
+   * Durably discards the delivery records of all pieces after the given piece. The caller must then
+   * rescan the folder.
+   */
   void rewindTo(long piece) throws IOException {
     index.retain(file -> file.delivered().piece() <= piece);
     reset();
@@ -135,7 +139,7 @@ final class FileTracker implements Closeable {
     return true;
   }
 
-  /** Puts a file that is in no queue into the one that fits it. */
+  /** Adds an unqueued file to the queue for its current state. */
   private void enqueue(String path, TrackedFile old, TrackedFile file) {
     if (!file.isDelivered()) {
       if (store(path, old, file, Stage.SETTLING)) {
@@ -157,7 +161,7 @@ final class FileTracker implements Closeable {
     return Math.max(affordable, Math.min(settled, overdue));
   }
 
-  /** Moves the files that have settled to the queue of ready ones. */
+  /** Moves files that have stopped changing to the ready queue. */
   void settle() {
     settling.sweep(clock.getAsLong(), this::settle);
   }
@@ -184,7 +188,7 @@ final class FileTracker implements Closeable {
         return Optional.empty();
       }
       if (known.stage() != Stage.READY) {
-        // This reveals missing permissions even while the receiver is away.
+        // Open the file to detect missing permissions even while the receiver is unreachable.
         folder.openToRead(path).close();
       }
       store(path, known, file, Stage.READY);
@@ -210,7 +214,10 @@ final class FileTracker implements Closeable {
     return Optional.empty();
   }
 
-  /** Removes the file that {@link #peekReady} has returned. The caller must report its fate. */
+  /**
+   * Removes the file that {@link #peekReady} has returned. The caller must report the outcome of
+   * the delivery.
+   */
   void takeReady() {
     ready.remove();
   }
@@ -231,7 +238,10 @@ final class FileTracker implements Closeable {
         + Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS_MIN + RETRY_MILLIS_PER_FILE * tally.count(stage));
   }
 
-  /** Records a version for which the receiver has signed. It is durable after {@link #sync}. */
+  /**
+   * Records a file version as delivered after a signed receipt. The record is durable after {@link
+   * #sync}.
+   */
   void markDelivered(String path, Delivered version) {
     TrackedFile known = index.get(path);
     long now = clock.getAsLong();
@@ -278,7 +288,7 @@ final class FileTracker implements Closeable {
 
   private void delete(String path, Stage expected) {
     TrackedFile file = index.get(path);
-    // A file that has changed since it was queued has been queued again.
+    // Skip a file that changed after it was queued, because it has a newer queue entry.
     if (stageOf(file) != expected
         || clock.getAsLong() < file.changedMillis() + source.deleteMillis().orElseThrow()) {
       return;
@@ -373,7 +383,10 @@ final class FileTracker implements Closeable {
     return tally;
   }
 
-  /** Whether files were passed over for lack of room. {@link #reset} and a scan find them again. */
+  /**
+   * Whether files were skipped because the index or a queue was full. {@link #reset} and a scan
+   * find them again.
+   */
   boolean hasOverflowed() {
     return indexFull
         || settling.hasOverflowed()

@@ -11,14 +11,14 @@ import java.util.Optional;
  * The files below one folder. All disk access of this feature goes through it, so that tests can
  * discard what was not synced.
  *
- * <p>Paths are relative, and the empty one is the folder itself. No file is opened through a
+ * <p>Paths are relative, and the empty path is the folder itself. No file is opened through a
  * symbolic link. Not thread-safe.
  */
 interface FileTree extends Closeable {
   /** The mode of a file that only the node's user may read. */
   int PRIVATE = 0600;
 
-  /** {@code OTHER} stands for links, devices, pipes and whatever must not be touched. */
+  /** The file type. {@code OTHER} covers symbolic links, devices, pipes and protected files. */
   enum Kind {
     FILE,
     FOLDER,
@@ -28,7 +28,8 @@ interface FileTree extends Closeable {
   /**
    * The attributes of a file.
    *
-   * @param fingerprint changes with every write, even if size and modification time stay; never 0
+   * @param fingerprint a non-zero value that changes with every write, even if size and
+   *     modification time do not
    */
   record Stat(Kind kind, long size, long modifiedNanos, long fingerprint, int mode) {
     boolean isFile() {
@@ -51,7 +52,7 @@ interface FileTree extends Closeable {
 
     void truncate(long size) throws IOException;
 
-    /** Makes the content and attributes durable, but not the name. */
+    /** Syncs the file's content and attributes, but not its directory entry. */
     void sync() throws IOException;
   }
 
@@ -85,7 +86,7 @@ interface FileTree extends Closeable {
   /** Throws unless this process may create and delete files in a folder. */
   void requireWritable(String folder) throws IOException;
 
-  /** Makes the names in a folder durable. */
+  /** Syncs a folder's directory entries to disk. */
   void syncFolder(String path) throws IOException;
 
   Space space() throws IOException;

@@ -20,7 +20,10 @@ final class FolderScanner {
   private static final int POLL_PAUSE_FACTOR = 200;
   private static final int REQUEST_PAUSE_FACTOR = 5;
 
-  /** Number of records of vanished files that never justify a purge. */
+  /**
+   * Number of stale index records, for files that no longer exist, that is always tolerated without
+   * a purge.
+   */
   private static final int STALE_RECORDS_TOLERATED = 100;
 
   private final FileTree folder;
@@ -62,7 +65,10 @@ final class FolderScanner {
         + (unwatched || failures > 0 ? Math.min(RESCAN_MILLIS, pollMillis) : RESCAN_MILLIS);
   }
 
-  /** Whether files were passed over on a full disk, and the others have been sent. */
+  /**
+   * Whether a rescan is needed because files were skipped on a full disk and the ready queue is now
+   * empty.
+   */
   private boolean needsRefill() {
     return tracker.hasOverflowed() && !tracker.hasReady();
   }
@@ -83,7 +89,10 @@ final class FolderScanner {
     durationMillis = endedMillis - start;
   }
 
-  /** Returns whether the files not found are really gone. An empty folder may be a missing disk. */
+  /**
+   * Scans the whole folder, and returns whether missing files can be treated as deleted. An empty
+   * folder may only mean that its disk is not mounted.
+   */
   private boolean scanAll() {
     requested = false;
     unwatched = false;
@@ -125,7 +134,7 @@ final class FolderScanner {
 
   private void fail(String path, IOException error) {
     String detail = SourceFaults.detail(path, error);
-    // A file that keeps changing is visited many times.
+    // Do not count a repeated error again, because a changing file is visited many times.
     if (failures == 0 || !detail.equals(failure)) {
       failures++;
     }

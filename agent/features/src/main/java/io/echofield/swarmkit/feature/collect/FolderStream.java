@@ -19,12 +19,14 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * The pieces of one folder, and the rules by which receipts release its files. One piece is
- * outstanding at a time. Not thread-safe. After an exception it must be closed and opened again.
+ * Turns one folder into a sequence of pieces, and marks files as delivered when receipts arrive.
+ * One piece is outstanding at a time. Not thread-safe. After an exception it must be closed and
+ * opened again.
  */
 final class FolderStream implements Closeable {
   /**
-   * How often the clock is saved while something depends on it. A crash loses at most this much.
+   * Interval at which the source's clock is saved while a deadline depends on it. A crash loses at
+   * most this much time.
    */
   private static final long CLOCK_SAVE_MILLIS = 600_000;
 
@@ -69,7 +71,8 @@ final class FolderStream implements Closeable {
   }
 
   private void recover(SourceCheckpoint saved) throws IOException {
-    // The index is ahead of the checkpoint if that was damaged, or copied earlier by a backup.
+    // The index can be ahead of the checkpoint if the checkpoint was damaged, or was backed up
+    // before the index.
     tracker.rewindTo(saved.getPosition().getNumber());
     if (saved.hasPiece() && PieceFormat.positionOf(saved.getPiece()).equals(saved.getPosition())) {
       recordDelivery(saved.getPiece());
@@ -78,7 +81,7 @@ final class FolderStream implements Closeable {
     }
   }
 
-  /** Returns the source's own time: for how many milliseconds it has run, over all restarts. */
+  /** Returns the source's clock: its total running time in milliseconds, across restarts. */
   long now() {
     return monoClock.getAsLong() + clockOffsetMillis;
   }
@@ -138,7 +141,10 @@ final class FolderStream implements Closeable {
     tracker.deleteDue();
   }
 
-  /** The checkpoint is saved first, so the index never names a piece whose number may be reused. */
+  /**
+   * Marks the outstanding piece as delivered. The checkpoint is saved first, so the index never
+   * names a piece whose number may be reused.
+   */
   private void complete(Author receiver, StreamPosition position) throws IOException {
     PlannedPiece piece = outstanding.orElseThrow();
     SourceCheckpoint.Builder next =
@@ -184,7 +190,8 @@ final class FolderStream implements Closeable {
   }
 
   /**
-   * Adopts the position of a receiver that disagrees, because either end was restored or replaced.
+   * Adopts the receiver's position after a mismatch, which occurs when either side was restored or
+   * replaced.
    */
   private void continueFrom(Author receiver, StreamPosition position) throws IOException {
     ByteString receiverId = PieceFormat.proto(receiver.bytes());
@@ -202,8 +209,8 @@ final class FolderStream implements Closeable {
     if (position.getNumber() <= own) {
       return history.contains(position) ? position.getNumber() : 0;
     }
-    // If the same receiver is ahead, this station was most likely restored. That is no proof, so
-    // it may spare a transfer but must not lead to a deletion.
+    // If the same receiver is ahead, this station was probably restored from a backup. That guess
+    // is good enough to skip a transfer, but not to delete files.
     return receiverId.equals(checkpoint.get().getReceiver()) && source.deleteMillis().isEmpty()
         ? own
         : 0;
@@ -230,7 +237,7 @@ final class FolderStream implements Closeable {
     }
   }
 
-  /** Returns what waits and what is wrong. */
+  /** Returns a summary of the source's backlog and errors. */
   SourceSummary.Builder summary() {
     long now = now();
     FileTally tally = tracker.tally();

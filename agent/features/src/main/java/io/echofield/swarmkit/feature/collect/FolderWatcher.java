@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 
 /** Collects the paths below a folder that the kernel reports as changed. Thread-safe. */
 final class FolderWatcher implements Closeable {
-  /** Maximum number of watched folders. A source with more is polled as well. */
+  /** Maximum number of watched folders. A source with more folders is also polled. */
   private static final int FOLDERS_MAX = 8_192;
 
   /** Maximum number of collected paths. Beyond it, the whole folder is scanned. */
@@ -62,7 +62,8 @@ final class FolderWatcher implements Closeable {
   }
 
   /**
-   * Returns nothing if the folder must be polled, also if the user has no inotify instance left.
+   * Creates a watch service; empty if the folder must be polled, for example because the inotify
+   * instance limit is reached.
    */
   private static Optional<WatchService> newService(Path root) {
     try {
@@ -95,7 +96,7 @@ final class FolderWatcher implements Closeable {
     }
   }
 
-  /** Returns and forgets what has changed. */
+  /** Returns and clears the accumulated changes. */
   synchronized Changes drain() {
     Changes changes = new Changes(changed, incomplete);
     changed = new LinkedHashSet<>();
@@ -130,7 +131,8 @@ final class FolderWatcher implements Closeable {
     }
     if (!key.reset()) {
       folderByKey.remove(key);
-      // The folder was deleted or unmounted. No parent reports the return of the top one.
+      // The folder was deleted or unmounted. The root folder has no watched parent to report its
+      // return, so losing it requires a rescan.
       incomplete |= folder.isEmpty();
     }
   }

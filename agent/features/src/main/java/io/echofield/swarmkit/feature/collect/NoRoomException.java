@@ -3,7 +3,7 @@ package io.echofield.swarmkit.feature.collect;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import java.io.IOException;
 
-/** The receiver may not store more of a station's data. */
+/** Thrown when the receiver has no quota or disk space left for a station's data. */
 final class NoRoomException extends IOException {
   private static final long serialVersionUID = 1L;
 

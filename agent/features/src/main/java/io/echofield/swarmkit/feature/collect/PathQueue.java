@@ -52,7 +52,7 @@ final class PathQueue {
     return head.size() + tail.size() + (nextChunk - firstChunk) * CHUNK_ITEMS;
   }
 
-  /** Whether items were dropped because the disk refused them. */
+  /** Whether items were dropped because they could not be written to disk. */
   boolean hasOverflowed() {
     return overflowed;
   }

@@ -44,7 +44,7 @@ final class PieceContent implements Manifest.Content {
     return Bytes.copyOf(result);
   }
 
-  /** Reads no further than to the end of the prefix or of one segment. */
+  /** Reads bytes up to the end of the prefix or segment that contains the offset. */
   private Bytes readSome(long offset, int lengthMax) throws IOException {
     if (offset < prefix.size()) {
       return prefix.slice((int) offset, (int) Math.min(prefix.size(), offset + lengthMax));

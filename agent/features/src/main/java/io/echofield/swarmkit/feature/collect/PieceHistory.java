@@ -27,7 +27,7 @@ final class PieceHistory {
     try (FileTree.Handle file = tree.openToWrite(FILE, FileTree.PRIVATE)) {
       file.write(offset(position), PieceFormat.bytes(position.getPiece()).slice(0, ID_BYTES));
     } catch (IOException e) {
-      // Delivery must continue on a full disk.
+      // Ignore the error, because delivery must continue on a full disk.
     }
   }
 

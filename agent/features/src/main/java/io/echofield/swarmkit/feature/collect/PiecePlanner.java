@@ -21,14 +21,17 @@ import java.util.random.RandomGenerator;
 final class PiecePlanner {
   private static final int NONCE_BYTES = 16;
 
-  /** Upper bound of what a segment adds to a header besides its path. */
+  /** Maximum header bytes per segment, excluding the segment's path. */
   private static final int SEGMENT_OVERHEAD_BYTES = 100;
 
   /** Size at which a header is closed, which leaves room for one more segment. */
   private static final int HEADER_BYTES_FULL =
       PieceFormat.HEADER_BYTES_MAX - 2 * TreePaths.BYTES_MAX;
 
-  /** FAT rounds modification times to this, but only once the file has left the cache. */
+  /**
+   * Tolerance for comparing modification times. FAT rounds them to 2 s, but only after the file
+   * leaves the cache.
+   */
   private static final long TIME_TOLERANCE_NANOS = 2_000_000_000L;
 
   private final FileTree folder;
@@ -41,7 +44,9 @@ final class PiecePlanner {
     this.random = random;
   }
 
-  /** Returns the piece that follows a checkpoint, with at most so many bytes of content. */
+  /**
+   * Returns the piece that follows a checkpoint, with at most {@code bytesMax} bytes of content.
+   */
   Optional<PlannedPiece> plan(SourceCheckpoint checkpoint, int bytesMax) {
     byte[] nonce = new byte[NONCE_BYTES];
     random.nextBytes(nonce);
@@ -62,7 +67,10 @@ final class PiecePlanner {
     return header.getSegmentsCount() == 0 ? Optional.empty() : hash(piece.setHeader(header));
   }
 
-  /** Whether a file may still begin with a version. The receiver checks the hash at the end. */
+  /**
+   * Whether a partly sent version can probably be continued, because the file is unchanged or has
+   * grown. The receiver verifies the hash at the end.
+   */
   private boolean mayContinue(FileSegment version) {
     try {
       return folder
@@ -91,7 +99,7 @@ final class PiecePlanner {
         return;
       }
       Candidate file = next.get();
-      // A piece is discarded as a whole, so a file that is still changing travels alone.
+      // A piece is discarded as a whole, so a file that is still changing gets its own piece.
       if (!paths.isEmpty() && (!file.settled() || file.stat().size() > room)) {
         return;
       }
@@ -112,7 +120,8 @@ final class PiecePlanner {
   }
 
   /**
-   * A file that has just changed may change again within the same tick of the file system's clock.
+   * Returns the file's fingerprint, or 0 if the file has not settled and could change again within
+   * the same tick of the file system's clock.
    */
   private static long fingerprint(Candidate file) {
     return file.settled() ? file.stat().fingerprint() : 0;
@@ -160,7 +169,9 @@ final class PiecePlanner {
         .build();
   }
 
-  /** Completes a piece with its hashes. If a file has just vanished, all are queued again. */
+  /**
+   * Adds the hashes to a piece. If one of its files has disappeared, all its files are requeued.
+   */
   private Optional<PlannedPiece> hash(PlannedPiece.Builder piece) {
     PieceContent content = new PieceContent(folder, piece.getHeader());
     try {

@@ -25,8 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Stores the files of one piece. It checks all of them before it stores any, and may be repeated
- * after a crash at any point. No stored version is overwritten, except by one that begins with it.
+ * Stores the files of one piece, verifying all files before storing any. Safe to repeat after a
+ * crash at any point. A stored file is only ever replaced by a version that extends it.
  */
 final class PieceUnpacker {
   private static final DateTimeFormatter SUFFIX =
@@ -40,7 +40,7 @@ final class PieceUnpacker {
   private final SourceInbox inbox;
   private final StationQuota quota;
 
-  /** Where the segments of a file that needs several pieces are joined. */
+  /** Path of the partial file in which a file that spans several pieces is assembled. */
   private final String partialPath;
 
   private final String draftPath;
@@ -57,7 +57,7 @@ final class PieceUnpacker {
   /**
    * Stores a piece with a valid header, and returns when that is durable.
    *
-   * @return the segments whose files do not have their hash; if there are any, nothing was stored
+   * @return the segments whose files failed the hash check; if there are any, nothing was stored
    */
   BitSet unpack(PieceHeader header, Handle piece) throws IOException {
     List<FileSegment> segments = header.getSegmentsList();
@@ -86,7 +86,8 @@ final class PieceUnpacker {
   }
 
   /**
-   * Adds a segment to the partial file, and stores the file after its last one. False: rejected.
+   * Appends a segment to the partial file, and stores the file after its last segment. Returns
+   * false if the segment is rejected.
    */
   private boolean join(FileSegment segment, Manifest.Content content) throws IOException {
     long joined = segment.getOffset() - segment.getBase();
@@ -122,7 +123,10 @@ final class PieceUnpacker {
     }
   }
 
-  /** Whether a process that crashed before its receipt has stored this version already. */
+  /**
+   * Whether this file version was already stored by a process that crashed before sending its
+   * receipt.
+   */
   private boolean confirmStored(FileSegment version) throws IOException {
     String path = destination(version);
     if (sizeOf(path) != version.getSize()) {
@@ -136,7 +140,7 @@ final class PieceUnpacker {
     }
   }
 
-  /** Whether the beginning of the stored file and the new bytes together have a version's hash. */
+  /** Whether the stored file's prefix followed by the new bytes matches the version's hash. */
   private boolean hasHash(FileSegment version, Manifest.Content newBytes) throws IOException {
     MessageDigest digest = SwarmHash.sha256();
     if (version.getBase() > 0) {
@@ -259,7 +263,10 @@ final class PieceUnpacker {
     return tree.stat(path).filter(Stat::isFile).map(Stat::size).orElse(0L);
   }
 
-  /** A copy is no more readable than its source, and never executable. */
+  /**
+   * Returns the mode of a stored copy, which is never executable and never more widely readable
+   * than its source.
+   */
   private static int mode(FileSegment segment) {
     return FileTree.PRIVATE | (segment.getMode() & 0064);
   }

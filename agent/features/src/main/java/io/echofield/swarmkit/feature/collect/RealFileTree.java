@@ -37,7 +37,7 @@ final class RealFileTree implements FileTree {
   private Optional<Root> root = Optional.empty();
   private volatile long lastUseMillis = LinkThread.monoMillis();
 
-  /** The open top folder, and the keys of the files and folders below it that are left alone. */
+  /** The open root folder, and the keys of the protected files and folders below it. */
   record Root(OpenFolder folder, Set<Object> protectedKeys) {}
 
   /** Opens the top folder. */
@@ -138,7 +138,7 @@ final class RealFileTree implements FileTree {
     long size = (Long) found.get("size");
     long modified = ((FileTime) found.get("lastModifiedTime")).to(TimeUnit.NANOSECONDS);
     long changed = ((FileTime) found.get("ctime")).to(TimeUnit.NANOSECONDS);
-    // The inode is left out, because FAT numbers its files anew at each mount.
+    // The inode is excluded, because FAT assigns new inode numbers at each mount.
     long fingerprint = mix(mix(mix(size) + modified) + changed) | 1;
     Kind kind = top.protectedKeys().contains(found.get("fileKey")) ? Kind.OTHER : kindOf(found);
     return Optional.of(
@@ -183,7 +183,7 @@ final class RealFileTree implements FileTree {
 
   @Override
   public void setModified(String path, long nanos) throws IOException {
-    // By its path, because a view of an open folder drops the nanoseconds.
+    // Access the file by path, because an attribute view from an open folder drops the nanoseconds.
     BasicFileAttributeView view =
         Files.getFileAttributeView(
             root().folder().path().resolve(path),

@@ -26,7 +26,9 @@ final class ReceiverRunner {
 
   private static final long IDLE_MILLIS = 86_400_000;
 
-  /** Further reports are dropped, and their sources repeat them. */
+  /**
+   * Maximum number of queued reports. Further reports are dropped, and their sources resend them.
+   */
   private static final int REPORTS_MAX = 1_024;
 
   private final CollectEnvironment environment;

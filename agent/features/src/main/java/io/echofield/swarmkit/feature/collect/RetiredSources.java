@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * Their state stays, so a source that is added again sends nothing twice. Not thread-safe.
  */
 final class RetiredSources {
-  /** The file in a source's state which says that the base knows of its removal. */
+  /** Name of the marker file which records that the base knows of a source's removal. */
   static final String MARKER = "retired";
 
   private final CollectEnvironment environment;
@@ -30,7 +30,7 @@ final class RetiredSources {
     this.environment = environment;
   }
 
-  /** Finds the sources that have a state, but none of these names. */
+  /** Finds the sources that have stored state but are no longer active. */
   void findAllExcept(Set<String> active) throws IOException {
     pending.clear();
     for (Path state : FolderListing.orEmpty(environment.stateFolder())) {

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
  * The receiver's hidden folder for one source, with its position and the data that is still
  * arriving. Not thread-safe.
  *
- * <p>It lies beside the collected files, so a restored or replaced disk takes the position back
- * with them. The position is the name of an empty folder, so that a job which moves all files away
- * leaves it alone.
+ * <p>The inbox is on the same disk as the collected files, so restoring or replacing that disk also
+ * resets the position. The position is stored as the name of an empty folder, so it survives jobs
+ * that move all files away.
  */
 final class SourceInbox {
   private static final String ROOT = ".echofield";
@@ -40,7 +40,7 @@ final class SourceInbox {
     return ROOT + "/" + station;
   }
 
-  /** Whether a path is that of a piece. Its files are what counts towards the quota. */
+  /** Whether a path is a downloaded piece. Only the unpacked files count towards the quota. */
   static boolean isDownload(String path) {
     return path.startsWith(ROOT)
         && path.chars().filter(c -> c == '/').count() > 2
@@ -70,8 +70,8 @@ final class SourceInbox {
   }
 
   /**
-   * Returns the position. A backup that was unpacked over the folder adds one; the earliest
-   * applies.
+   * Returns the stream position. Restoring a backup over the folder can leave several position
+   * markers, in which case the earliest applies.
    */
   StreamPosition position() throws IOException {
     return markers().stream()

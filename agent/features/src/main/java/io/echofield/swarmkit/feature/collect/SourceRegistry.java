@@ -12,9 +12,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/**
- * What the receiver has heard of each source. It is only shown, and decides nothing. Thread-safe.
- */
+/** The last reported state of each source, kept by the receiver for display only. Thread-safe. */
 final class SourceRegistry {
   /** Maximum number of sources of one station, including those that it has not retired yet. */
   private static final int SOURCES_PER_STATION_MAX = 4 * CollectSource.COUNT_MAX;

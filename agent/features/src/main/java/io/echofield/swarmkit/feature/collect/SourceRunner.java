@@ -20,7 +20,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Runs one source on the real disk, on a thread of its own, so that a hung disk stops no other. */
+/**
+ * Runs one source on the real disk, on a thread of its own, so that a hung disk does not block
+ * other sources.
+ */
 final class SourceRunner {
   /** How often an idle source checks that its folder is still the same, and mounted. */
   private static final long CHECK_MILLIS = 60_000;
@@ -30,10 +33,13 @@ final class SourceRunner {
   /** How long changes are gathered before they are examined. */
   private static final long GATHER_MILLIS = 500;
 
-  /** A step that has not used the folder for this long waits for a disk. */
+  /** Time without folder activity after which a running step is considered blocked on the disk. */
   private static final long HUNG_MILLIS = 300_000;
 
-  /** Further receipts are dropped, and the repeated report brings them again. */
+  /**
+   * Maximum number of queued receipts. Further receipts are dropped, and are sent again when the
+   * report is repeated.
+   */
   private static final int RECEIPTS_MAX = 16;
 
   private final CollectSource source;
@@ -171,7 +177,8 @@ final class SourceRunner {
   }
 
   /**
-   * Returns the longest pause with which {@code max_wait} and {@code expect} are noticed in time.
+   * Returns the longest check interval that still detects violations of {@code max_wait} and {@code
+   * expect} in time.
    */
   private long checkMillis() {
     long shortest = Math.min(source.maxWaitMillis(), source.expectMillis().orElse(Long.MAX_VALUE));
@@ -180,8 +187,8 @@ final class SourceRunner {
   }
 
   /**
-   * Returns why the folder cannot be used. If it is another one now, it is watched and scanned
-   * again.
+   * Returns why the folder cannot be used; empty if it is usable. A folder that was replaced is
+   * watched and scanned again.
    */
   private Optional<SourceFault> checkFolder(FolderScanner scanner) throws IOException {
     Optional<Object> key = Optional.empty();
@@ -227,7 +234,9 @@ final class SourceRunner {
     }
   }
 
-  /** Closes the stream, so that the next step starts from what is on disk. Returns the pause. */
+  /**
+   * Closes the stream, so that the next step starts from what is on disk. Returns the retry delay.
+   */
   private long fail(IOException error) {
     summary =
         summaryWith(
@@ -255,7 +264,7 @@ final class SourceRunner {
         stream.saveClock();
       }
     } catch (IOException e) {
-      // The next start recovers as after a crash.
+      // Ignore the error. The next start performs crash recovery.
     }
     session = Optional.empty();
   }

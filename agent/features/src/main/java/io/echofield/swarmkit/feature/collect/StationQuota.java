@@ -8,13 +8,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Limits what one station stores on the receiver, and keeps the disk's reserve. Not thread-safe.
+ * Enforces one station's storage quota on the receiver, and keeps the disk's reserved space free.
+ * Not thread-safe.
  */
 final class StationQuota {
   /** Files and folders are counted in blocks of this size. */
   static final int BLOCK_BYTES = 4_096;
 
-  /** A station may have one file for this many bytes of the disk: half of the inodes of ext4. */
+  /** Disk bytes per allowed file, which limits a station to half of the inodes on ext4. */
   private static final int DISK_BYTES_PER_FILE = 32 * 1_024;
 
   /** Number of files allowed on the smallest disks, for which ext4 creates more inodes. */
@@ -84,7 +85,8 @@ final class StationQuota {
   }
 
   /**
-   * Returns what is left of the quota. If that is too little, checks whether files were moved away.
+   * Returns the remaining quota. If it is insufficient, recounts the usage in case files were moved
+   * away.
    */
   private long leftBytes(FileTree.Space space, long wantedBytes) {
     long start = clock.getAsLong();
@@ -120,7 +122,7 @@ final class StationQuota {
         }
       }
     } catch (IOException e) {
-      // A folder that the node cannot read was not created by the station.
+      // Skip unreadable folders, which cannot have come from the station.
     }
   }
 

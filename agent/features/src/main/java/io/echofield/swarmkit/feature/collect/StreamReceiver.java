@@ -29,14 +29,16 @@ import java.util.stream.Collectors;
 
 /**
  * The receiver's side of the protocol: it fetches the pieces that sources offer, stores them in
- * order, and signs for what is synced. Only its disk says what it has. Not thread-safe.
+ * order, and sends signed receipts for synced data. Its disk is the only record of received data.
+ * Not thread-safe.
  */
 final class StreamReceiver implements AutoCloseable {
   /** A download is given up if its source has not repeated the offer for this long. */
   private static final long ABANDONED_MILLIS = 900_000;
 
   /**
-   * With at least this much room, a source is asked for a smaller piece instead of having to wait.
+   * Minimum free space at which the receiver asks a source for a smaller piece instead of making it
+   * wait.
    */
   private static final long USEFUL_ROOM_BYTES = 128 * 1_024;
 
@@ -57,8 +59,8 @@ final class StreamReceiver implements AutoCloseable {
       Author author, SourceKey key, long serial, SourceReport report, long millis) {}
 
   /**
-   * A piece that is being fetched. It stays open after its end, so the next one inherits its
-   * window.
+   * The download of a piece. It stays open after completion, so that the next download inherits its
+   * request window.
    */
   private static final class Arrival {
     private Request request;
@@ -102,7 +104,7 @@ final class StreamReceiver implements AutoCloseable {
     }
   }
 
-  /** Starts to fetch the offered piece, or returns the receipt that says why not. */
+  /** Starts fetching the offered piece, or returns a receipt with the reason for declining it. */
   private Optional<PieceReceipt.Builder> consider(Request request) throws IOException {
     PieceOffer offer = request.report().getOffer();
     if (!request.report().hasOffer() || !offer.getAfter().equals(inbox(request.key()).position())) {
@@ -184,7 +186,7 @@ final class StreamReceiver implements AutoCloseable {
     return receipt;
   }
 
-  /** Does some work, and sends its receipt or the reason why it failed. */
+  /** Runs the work for a request, then sends the resulting receipt or the failure reason. */
   private void answer(Request request, Answer work) {
     Optional<PieceReceipt.Builder> receipt;
     String detail = "";
@@ -234,7 +236,7 @@ final class StreamReceiver implements AutoCloseable {
     return !arrivals.isEmpty();
   }
 
-  /** Forgets the sources of all machines but these, which are the members. */
+  /** Removes the sources of all machines that are not among the given members. */
   void retainStations(Map<Author, NodeId> members) {
     for (Arrival arrival : List.copyOf(arrivals.values())) {
       if (!members.containsKey(arrival.request.author())) {

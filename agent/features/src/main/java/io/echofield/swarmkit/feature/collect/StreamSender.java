@@ -22,19 +22,22 @@ import java.util.random.RandomGenerator;
  * report until a receipt answers it. Times are those of the stream's clock. Not thread-safe.
  */
 final class StreamSender implements AutoCloseable {
-  // Pieces grow while they arrive quickly. On a slow line they stay small, so files appear early.
+  // The piece size grows while delivery is fast. On a slow link it stays small, so that the first
+  // files arrive early.
   private static final int PIECE_BYTES_MIN = 32 * 1_024;
   private static final int PIECE_BYTES_FIRST = 256 * 1_024;
   private static final long QUICK_PIECE_MILLIS = 10_000;
   private static final long SLOW_PIECE_MILLIS = 60_000;
 
-  /** How often the base is told about a backlog that changes. */
+  /** Interval at which a changing backlog is reported to the base. */
   private static final long REFRESH_MILLIS = 300_000;
 
-  /** How often a source without news checks the receiver's position. */
+  /** Interval at which an idle source checks the receiver's position. */
   private static final long IDLE_REPORT_MILLIS = 6 * 3_600_000;
 
-  /** Minimum pause before a costly report that only serves to delete files. */
+  /**
+   * Minimum delay on a metered or slow route before a report is sent only to allow file deletion.
+   */
   private static final long COSTLY_DELETE_PAUSE_MILLIS = 3_600_000;
 
   private static final long NO_ANSWER_MILLIS = 120_000;
@@ -90,10 +93,11 @@ final class StreamSender implements AutoCloseable {
   }
 
   /**
-   * Sets the conditions for the next calls.
+   * Updates the contact with the base and the folder's error state.
    *
-   * @param contact empty while the base is unreachable
-   * @param fault why the folder cannot be used; no file is touched while there is one
+   * @param contact the contact with the base; empty while the base is unreachable
+   * @param fault the error that makes the folder unusable, if any; no file is accessed while it
+   *     persists
    */
   void update(Optional<BaseContact> contact, Optional<SourceFault> fault) {
     if (!contact.equals(base) || fault.isPresent() != folderFault.isPresent()) {
@@ -108,7 +112,7 @@ final class StreamSender implements AutoCloseable {
   }
 
   /**
-   * Handles a verified receipt. One that does not answer the latest report may be old, and is
+   * Handles a verified receipt. Receipts that do not match the latest report may be stale, and are
    * ignored.
    */
   void onReceipt(Author from, CollectNote note) throws IOException {
@@ -136,7 +140,7 @@ final class StreamSender implements AutoCloseable {
       endExchange();
       hasNews = true;
     }
-    // Half of the room leaves enough for the header and for partly filled blocks.
+    // Use half of the receiver's free space, to allow for the header and partly filled blocks.
     pieceBytes = (int) Math.max(PIECE_BYTES_MIN, Math.min(pieceBytes, receipt.getRoomBytes() / 2));
   }
 
@@ -152,7 +156,7 @@ final class StreamSender implements AutoCloseable {
     }
   }
 
-  /** Does what is due, and returns the milliseconds until it should be called again. */
+  /** Performs any due work, and returns the delay in milliseconds until the next call. */
   long step() throws IOException {
     if (folderFault.isEmpty()) {
       stream.advance();
@@ -268,7 +272,7 @@ final class StreamSender implements AutoCloseable {
 
   SourceSummary summary() {
     SourceSummary.Builder summary = stream.summary().setHold(hold());
-    // The other faults would only be consequences of this one.
+    // Report only the folder error, because all other errors would follow from it.
     folderFault.ifPresent(fault -> summary.clearFaults().addFaults(fault));
     return summary.build();
   }

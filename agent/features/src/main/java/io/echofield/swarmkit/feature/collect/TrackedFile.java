@@ -4,10 +4,10 @@ import io.echofield.swarmkit.core.id.Bytes;
 import java.nio.ByteBuffer;
 
 /**
- * What a source knows about one file. Times are those of the source's own clock.
+ * The tracked state of one file. Times use the source's own clock.
  *
- * @param generation of the queues that {@code stage} refers to
- * @param fingerprint of the file's attributes when it was last seen
+ * @param generation the generation of the queues that {@code stage} refers to
+ * @param fingerprint the fingerprint of the file's attributes when it was last seen
  * @param changedMillis when the source first saw that fingerprint
  * @param waitingSinceMillis when the source first saw data that has not been delivered
  */
@@ -27,7 +27,7 @@ record TrackedFile(
     IDLE(0),
     /** The file is sent once it has stopped changing. */
     SETTLING(1),
-    /** The file waits for a piece, or is in one. */
+    /** The file is waiting to be packed into a piece, or is already packed. */
     READY(2),
     UNREADABLE(3),
     /** The file was delivered, and is deleted once it is old enough. */
@@ -55,10 +55,10 @@ record TrackedFile(
   }
 
   /**
-   * The newest version of a file for which the receiver has signed.
+   * The newest version of a file that the receiver has confirmed with a signed receipt.
    *
-   * @param piece the number of the piece that completed it; 0 if there is no such version
-   * @param fingerprint of the attributes with which the file had this content; 0 if unknown
+   * @param piece the number of the piece that completed this version; 0 if no version was delivered
+   * @param fingerprint the file's attribute fingerprint when it had this content; 0 if unknown
    */
   record Delivered(long piece, long size, long modifiedNanos, long fingerprint, Bytes hash) {
     static final Delivered NOTHING =

@@ -26,7 +26,7 @@ final class WorkerThread {
   /**
    * Creates a thread that is not started yet.
    *
-   * @param step returns the milliseconds until it is due again
+   * @param step runs one step, and returns the delay in milliseconds until the next step
    * @param cleanUp runs on the thread after the last step
    */
   WorkerThread(String name, LongSupplier step, Runnable cleanUp) {
@@ -41,7 +41,7 @@ final class WorkerThread {
     thread.start();
   }
 
-  /** Lets a step begin within this time. Never blocks. */
+  /** Schedules a step to start within the given time. Never blocks. */
   synchronized void wake(long millis) {
     long due = LinkThread.monoMillis() + millis;
     if (due < wakeMillis) {

@@ -1,5 +1,5 @@
 /**
- * Brings the files of a station's folders to the base, beside the ledger.
+ * Transfers files from a station's folders to the base, outside the ledger.
  *
  * <p>On a station, {@code FolderScanner} finds files, {@code FileTracker} decides when each is
  * ready, {@code PiecePlanner} packs them into a piece, and {@code StreamSender} offers it. On the
@@ -7,6 +7,6 @@
  * receipt goes back. {@code FolderStream} has the rules by which a receipt releases files.
  *
  * <p>These classes get their disk, clock and transport as parameters, so a simulation can run them.
- * {@code SourceRunner} and {@code ReceiverRunner} give them real ones.
+ * {@code SourceRunner} and {@code ReceiverRunner} supply the real implementations.
  */
 package io.echofield.swarmkit.feature.collect;

@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
  * Stores the logged-in browsers and the one-time login codes. The file contains only hashes, so a
  * backup of it grants no access. Thread-safe.
  *
- * <p>Logins end with the log epoch in which they were made. A restored node begins a new one, and
- * cannot know which logins were ended after its backup.
+ * <p>A login is valid only in the log epoch in which it was created. A restored node starts a new
+ * epoch, and cannot know which logins were revoked after its backup.
  */
 final class BrowserLogins {
   private static final Logger LOG = LoggerFactory.getLogger(BrowserLogins.class);

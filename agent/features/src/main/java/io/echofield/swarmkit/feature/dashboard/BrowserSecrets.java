@@ -36,9 +36,9 @@ final class BrowserSecrets {
   }
 
   /**
-   * Returns the valid secret of a request or else of its cookie, and renews that cookie. Safari
-   * deletes what a page stores after some weeks without a visit, but not what a server sets. The
-   * cookie authorises no other request.
+   * Returns the valid secret from the request, falling back to its cookie, and renews the cookie.
+   * Safari deletes script-written storage after some weeks without a visit, but keeps cookies set
+   * by the server. The cookie authorises no other request.
    */
   static Optional<String> renewCookie(
       HttpExchange exchange, String kind, Predicate<String> isValid) {

@@ -102,8 +102,8 @@ final class Dashboard {
   }
 
   /**
-   * Handles {@code page.link}. With {@code renew} the links are new, and earlier ones and all
-   * logins stop working.
+   * Handles {@code page.link}. If {@code renew} is set, creates new links and invalidates all
+   * earlier links and logins.
    *
    * @param url {@code http.url}; may be empty
    */
@@ -153,7 +153,7 @@ final class Dashboard {
         .with("used", Documents.time(login.lastUsed().toEpochMilli()));
   }
 
-  /** Returns the port for other machines; empty if they are not served. */
+  /** Returns the port for remote access; empty if remote access is disabled. */
   Optional<Integer> remotePort() {
     return remote.map(HttpPort::port);
   }

@@ -111,7 +111,7 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
     respond(exchange, call, () -> calls.call(call, UrlArguments.read(readable.get(), query)));
   }
 
-  /** Sends the answer of a call, or why it failed. */
+  /** Sends the result of an API call, or its error. */
   static void respond(HttpExchange exchange, String call, Supplier<ApiAnswer> work)
       throws IOException {
     ApiAnswer answer;

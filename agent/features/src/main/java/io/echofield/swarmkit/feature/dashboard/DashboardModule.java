@@ -62,7 +62,7 @@ public final class DashboardModule extends FeatureModule {
     return AfterCommitHook.of((node, now) -> epoch = node.epoch());
   }
 
-  /** Returns the port for other machines; empty if they are not served. */
+  /** Returns the port for remote access; empty if remote access is disabled. */
   public Optional<Integer> remotePort() {
     return dashboard.flatMap(Dashboard::remotePort);
   }

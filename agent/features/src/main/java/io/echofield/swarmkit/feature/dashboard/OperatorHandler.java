@@ -83,8 +83,8 @@ final class OperatorHandler {
   }
 
   /**
-   * Logs a browser in. Revokes {@code previousLogin}, its previous login, whose token it is about
-   * to discard.
+   * Logs a browser in and revokes {@code previousLogin}, whose token the browser is about to
+   * discard.
    */
   private ApiAnswer logIn(String code, Optional<BrowserLogins.Login> previousLogin) {
     Optional<BrowserLogins.Grant> granted = logins.logIn(code);

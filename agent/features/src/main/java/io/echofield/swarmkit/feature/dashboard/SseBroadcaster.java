@@ -38,7 +38,7 @@ final class SseBroadcaster implements AutoCloseable {
 
   private static final int EVENTS_MAX = 200;
 
-  /** Fields that differ in each answer although nothing happened. */
+  /** Fields that change in every response even if nothing has happened. */
   private static final Set<String> VOLATILE_FIELDS =
       Set.of(
           "time",

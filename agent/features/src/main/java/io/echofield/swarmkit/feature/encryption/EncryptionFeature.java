@@ -31,7 +31,7 @@ final class EncryptionFeature implements Feature {
   private static final String CALL = "swarm.encrypt";
   private static final String COMMAND = "echofield swarm encrypt";
 
-  /** Entries that arrive within this time are read together. */
+  /** Debounce delay for processing new ledger entries. */
   private static final long DEBOUNCE_MILLIS = 1_000;
 
   private final FeatureContext node;

@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /** The poll that asks whether members can read encrypted messages (K-17). */
 public final class EncryptionPoll {
-  /** The note by which a member answers. */
+  /** The note text with which a member answers the poll. */
   public static final String ANSWER = "reads encrypted";
 
   static final RecordType<Boolean> TYPE =

@@ -85,7 +85,7 @@ final class EventLogger {
     driver.addHook(AfterCommitHook.of((core, now) -> newestEvent = Optional.of(core.now())));
   }
 
-  /** Records what has changed; the first call also reads the earlier events. Not thread-safe. */
+  /** Records changes as events. The first call also loads the stored events. Not thread-safe. */
   void poll() {
     if (!initialised) {
       initialised = true;

@@ -26,7 +26,10 @@ record FleetEvent(
     String text,
     String rule,
     boolean resolved) {
-  /** Ends the text about a new machine. It is stored, and the dashboard looks for it. */
+  /**
+   * Suffix of the event text for a new machine. Stored events contain it, and the dashboard matches
+   * on it.
+   */
   static final String ARRIVED = " is new here.";
 
   FleetEvent {

@@ -28,7 +28,7 @@ final class RepairEventFinder {
 
   private long cursor = -1;
 
-  /** Whether no backlog is left. */
+  /** Whether all ledger entries have been processed. */
   boolean isCaughtUp(SwarmNode node) {
     return cursor >= node.ledger().arrivals();
   }

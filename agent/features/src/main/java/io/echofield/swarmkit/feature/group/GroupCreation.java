@@ -269,8 +269,8 @@ final class GroupCreation {
    * Checks that the machines can run the task and returns them. Omits this machine if it cannot run
    * the task and was not named explicitly.
    *
-   * @param strict whether one machine that cannot run it is an error. Otherwise its task fails,
-   *     unless the machine gets the action first
+   * @param strict whether to reject the group if any machine cannot run the action. Otherwise that
+   *     machine's task fails, unless the action becomes available first
    */
   private List<Author> checkMachines(
       Command.AddTask task,

@@ -134,7 +134,10 @@ final class GroupDocuments {
                         peer -> nowMillis - peer.lastSeenWallMillis() < RESTART_GRACE_MILLIS));
   }
 
-  /** {@code forDisplay}: counts machines that are still cancelling separately. */
+  /**
+   * Counts the machines by status. If {@code forDisplay} is set, machines that are still cancelling
+   * are counted separately.
+   */
   private Map<ReportedStatus, Integer> counts(boolean forDisplay) {
     Map<ReportedStatus, Integer> counts = new LinkedHashMap<>();
     roll.members().stream()
@@ -379,7 +382,7 @@ final class GroupDocuments {
   private String describeFailure(String reason, String output) {
     Optional<String> exit = ScriptEnd.exitCode(reason);
     String cause = exit.map("exit "::concat).orElse(reason);
-    // After a rollback the reason says all, and the output is only a log.
+    // After a rollback, show only the failure reason, because the output is just a log.
     boolean isLog = group.hook().rollbackTime().isPresent() && exit.isEmpty();
     return output.isEmpty() || output.equals(reason) || isLog ? cause : cause + ": " + output;
   }

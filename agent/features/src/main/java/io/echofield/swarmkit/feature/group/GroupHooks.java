@@ -7,7 +7,10 @@ import java.util.Set;
 
 /** Finds the hook for a group. */
 final class GroupHooks {
-  /** For readers that need only a group's plan and notes, not the states of its machines. */
+  /**
+   * An instance without hooks, for callers that need a group's plan and notes but not its machines'
+   * states.
+   */
   static final GroupHooks NONE = new GroupHooks(Set.of());
 
   private static final GroupHook DEFAULT = (action, parameters, isRoll) -> true;

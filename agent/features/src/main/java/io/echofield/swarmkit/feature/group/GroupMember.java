@@ -22,14 +22,17 @@ record GroupMember(int index, Author machine, State state, boolean hasTask, Cont
     /** The prerequisite task can no longer succeed. */
     BLOCKED,
     REMOVED,
-    /** The group's hook objects to its result, and the roll has stopped waiting for it. */
+    /**
+     * The group's hook rejects the machine's result, and the roll has stopped waiting for the
+     * machine.
+     */
     CONTRADICTED,
     RUNNING,
-    /** It reported that it is done, but the proof that the roll needs is missing. */
+    /** The machine reported success, but the confirmation that the roll requires is missing. */
     UNCONFIRMED,
     /** The machine must first run its task of an earlier roll, which has not been added yet. */
     BEHIND,
-    /** It gets its task once its input has arrived. */
+    /** The machine is waiting for its input files, and gets its task once they have arrived. */
     RECEIVING,
     WAITING;
 

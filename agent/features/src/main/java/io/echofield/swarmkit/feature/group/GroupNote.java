@@ -32,7 +32,7 @@ sealed interface GroupNote {
         .or(() -> Mark.read(text));
   }
 
-  /** A decision without details. */
+  /** A note that consists of a single keyword. */
   enum Mark implements GroupNote {
     APPROVED("approved"),
     ENDED("ended");
@@ -53,7 +53,7 @@ sealed interface GroupNote {
     }
   }
 
-  /** The machines with these indexes have got these tasks. */
+  /** Records the tasks that were added for the machines with the given indexes. */
   record Added(List<Integer> indexes, List<TaskKey> keys) implements GroupNote {
     private static final String PREFIX = "added ";
     private static final Pattern TASK = Pattern.compile(" ([0-9]{1,5}):([0-9a-f]{16})");
@@ -77,7 +77,7 @@ sealed interface GroupNote {
     }
   }
 
-  /** The leader had no objection to a machine's result. */
+  /** Records that a machine's result passed the roll leader's check. */
   record Checked(int index) implements GroupNote {
     private static final Pattern TEXT = Pattern.compile("runs ([0-9]{1,5})");
 
@@ -93,7 +93,9 @@ sealed interface GroupNote {
     }
   }
 
-  /** A person has ended the stops up to this number, and lets the roll pass these machines. */
+  /**
+   * Records that a user resumed the roll after the given stop number, skipping the given machines.
+   */
   record Continued(int stop, List<Integer> skipped) implements GroupNote {
     private static final Pattern TEXT =
         Pattern.compile(RollStop.CONTINUED_PREFIX + "([0-9]{1,9})(?: without ([0-9 ]+))?");
@@ -135,7 +137,7 @@ sealed interface GroupNote {
     }
   }
 
-  /** A roll of a shared script may run only the texts with these hashes. */
+  /** Restricts a roll of a shared script to the script versions with the given hashes. */
   record Scripts(List<String> hashes) implements GroupNote {
     private static final String PREFIX = "texts";
 

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Follows the notes on a group's head: which tasks exist, and what people have decided.
+ * Tracks the notes on a group's head task, which record the added tasks and the users' decisions.
  *
  * <p>A note has no signature of its own. A note that allows more tasks to run applies only once it
  * is verified; a note that holds tasks back applies immediately. Not thread-safe.
@@ -33,10 +33,10 @@ final class GroupNotes {
   private static final int SKIPPED_MAX = 64;
   private static final int PAGE_ENTRIES = 256;
 
-  /** A note that waits for its head signature. */
+  /** A note that is not yet covered by a signature of its log's head. */
   private record Unverified(StoredEntry stored, GroupNote note) {}
 
-  /** The accepted texts of a script, and when they were accepted. */
+  /** The accepted versions of a script, and when they were accepted. */
   private record AcceptedTexts(GroupNote.Scripts scripts, HybridTime time) {}
 
   private final TaskView head;
@@ -224,7 +224,7 @@ final class GroupNotes {
     return ended;
   }
 
-  /** Whether a note still waits for its head signature. */
+  /** Whether any note is not yet covered by a signature of its log's head. */
   boolean hasUnverified() {
     return !unverified.isEmpty();
   }

@@ -46,7 +46,7 @@ record GroupPlan(
     int batch,
     List<Author> machines,
     int reachableCount) {
-  /** The parameter of the head with the client's request ID. */
+  /** Name of the head task's parameter that holds the client's request ID. */
   static final String REQUEST = "request";
 
   private static final String PARAMETER_PREFIX = "param.";
@@ -78,7 +78,7 @@ record GroupPlan(
     return batch > 0;
   }
 
-  /** Whether a machine is done only when it has reported that it is back. */
+  /** Whether each machine must confirm its reboot before it is considered done. */
   boolean awaitsBoot() {
     return isRoll() && RebootReport.isRequested(action, spec.parameters());
   }
@@ -111,7 +111,7 @@ record GroupPlan(
     return write.apply(TYPE.command(head));
   }
 
-  /** Returns the head and its parts. */
+  /** Returns the keys of the head task and of the tasks that hold the rest of the plan. */
   static List<TaskKey> tasks(TaskView head, Function<TaskKey, Optional<TaskView>> tasks) {
     return CHAIN.follow(head, tasks).keys();
   }
@@ -142,7 +142,7 @@ record GroupPlan(
    * Parses the plan in a head task; empty if the task is not a head, is unverified or malformed, or
    * a part is missing.
    *
-   * @param tasks looks up a part
+   * @param tasks looks up a task by its key
    */
   static Optional<GroupPlan> of(TaskView head, Function<TaskKey, Optional<TaskView>> tasks) {
     if (!TYPE.matches(head)) {

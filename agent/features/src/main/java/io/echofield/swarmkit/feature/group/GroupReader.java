@@ -160,7 +160,7 @@ final class GroupReader {
     return Optional.ofNullable(indexByMachine.get(machine)).flatMap(index -> task(node, index));
   }
 
-  /** Returns the group that this one follows. */
+  /** Returns the group that this group runs after, if any. */
   Optional<GroupReader> predecessor() {
     predecessor = predecessor.or(() -> plan.after().flatMap(id -> of(client, hooks, id.key())));
     return predecessor;
@@ -231,7 +231,10 @@ final class GroupReader {
     return plan.isRoll() && hook.proof() == GroupHook.Proof.CHECKED_RESULT;
   }
 
-  /** Returns what contradicts a machine's result. Confined to the driver thread. */
+  /**
+   * Returns the hook's reason for rejecting a machine's result, if any. Confined to the driver
+   * thread.
+   */
   Optional<String> objection(SwarmNode node, int index) {
     if (!checksResults() || notes.isChecked(index)) {
       return Optional.empty();
@@ -250,7 +253,8 @@ final class GroupReader {
   }
 
   /**
-   * Returns a put by which this node still sends input to a machine. Confined to the driver thread.
+   * Returns an unfinished transfer of input from this node to the machine, if any. Confined to the
+   * driver thread.
    */
   Optional<TaskView> pendingPackage(SwarmNode node, int index) {
     return !needsInput() || notes.task(index).isPresent()
@@ -305,7 +309,8 @@ final class GroupReader {
     return node.ledger()
         .task(after.get().key())
         .filter(first -> first.isSettled() && first.status() != TaskStatus.DONE)
-        // A failed input stops the roll, which only a task can do.
+        // A machine whose input transfer failed must still get its task, because only a task can
+        // stop the roll.
         .filter(first -> notes.task(index).isPresent() || !isInput(first, index))
         .map(first -> State.BLOCKED)
         .orElse(State.WAITING);

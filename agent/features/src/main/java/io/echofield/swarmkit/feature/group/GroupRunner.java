@@ -36,7 +36,10 @@ final class GroupRunner implements AutoCloseable {
   private static final long POLL_MILLIS_MIN = 200;
   private static final long POLL_MILLIS_MAX = 5_000;
 
-  /** Longest wait for an objection to end: beacons that support a result may arrive after it. */
+  /**
+   * Maximum time to wait for a rejected result to be confirmed. The beacons that confirm a result
+   * may arrive after the result.
+   */
   private static final long OBJECTION_MILLIS_MAX = 60_000;
 
   /** An unfinished group. */
@@ -96,12 +99,12 @@ final class GroupRunner implements AutoCloseable {
     return problems;
   }
 
-  /** Returns the heads of the unfinished groups, as far as they are known yet. */
+  /** Returns the head tasks of the unfinished groups found so far. */
   List<TaskKey> unfinished() {
     return List.copyOf(unfinished.keySet());
   }
 
-  /** Takes the first step of a new group, or the next one of a group whose request is repeated. */
+  /** Starts a new group, or advances an existing group if its request was repeated. */
   synchronized void begin(GroupReader group) {
     ActiveGroup active = unfinished.computeIfAbsent(group.key(), key -> new ActiveGroup(group));
     if (context.isLive()) {
@@ -235,7 +238,8 @@ final class GroupRunner implements AutoCloseable {
         .flatMap(lastRoll -> lastRoll.membersIn(GroupMember.State.RUNNING).stream())
         .filter(member -> roll.members().get(member.index()).state() != member.state())
         .forEach(member -> active.missingSinceByMachine.remove(member.machine()));
-    // A machine may change again while this roll waits for others.
+    // Record passed checks now, because a machine's state may change while the roll waits for other
+    // machines.
     GroupNotes notes = active.group.notes();
     roll.membersIn(GroupMember.State.DONE).stream()
         .filter(member -> !notes.hasUnverified() && !notes.isChecked(member.index()))

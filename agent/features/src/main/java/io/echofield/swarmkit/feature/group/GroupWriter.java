@@ -33,8 +33,8 @@ final class GroupWriter {
   }
 
   /**
-   * Adds the tasks of these machines. Each commit also has the note that lists its tasks. The
-   * commands are queued together, or each would wait behind the results of those before it.
+   * Adds the tasks for the given machines. Each commit includes the note that lists its tasks. All
+   * commands are queued together, so that they do not wait behind the results of earlier tasks.
    */
   void add(GroupReader group, List<GroupMember> machines) {
     List<Command> commands = new ArrayList<>();
@@ -96,7 +96,7 @@ final class GroupWriter {
         tasks.stream().filter(isLegal).map(task -> command.apply(task.id().key())).toList();
     int changed = 0;
     for (ApiAnswer answer : client.commands(commands, "task")) {
-      // A task that has ended meanwhile refuses the step with this code.
+      // FAILED means that the task has ended in the meantime, so it is skipped.
       if (answer.exit() != Exit.FAILED) {
         answer.orRefuse();
         changed++;
@@ -105,7 +105,7 @@ final class GroupWriter {
     return changed;
   }
 
-  /** Returns the tasks that {@code swarm replace} has added in place of those of these machines. */
+  /** Returns the replacement tasks that {@code swarm replace} added for the given machines. */
   private List<TaskView> replacementTasks(GroupReader group, List<GroupMember> machines) {
     List<Bytes> salts =
         client.query(

@@ -32,7 +32,7 @@ import java.util.Optional;
  * attempt and the boot in which it ran, so a restart of the agent alone reports nothing.
  */
 final class RebootReport implements ExecutionHook {
-  /** Begins the note of a machine that is back. Released nodes compare it. */
+  /** Prefix of the note that confirms a reboot. Released nodes match this text. */
   private static final String CONFIRMATION_PREFIX = "back after the reboot, attempt ";
 
   private static final int FILE_BYTES_MAX = 256;
@@ -51,7 +51,7 @@ final class RebootReport implements ExecutionHook {
     return "true".equals(parameters.get(Orders.CONFIRM));
   }
 
-  /** Returns the note by which a task's machine reported that it is back. */
+  /** Returns the note in which the task's machine confirmed its reboot. */
   static Optional<Entry> confirmation(TaskView task) {
     return task.remarks().stream()
         .filter(remark -> task.target().equals(Optional.of(remark.author())))

@@ -27,8 +27,8 @@ record Roll(int batch, int reachableCount, List<GroupMember> members, Set<Intege
   }
 
   /**
-   * Returns the machine that stops the roll: the first whose task has ended without being done, or
-   * else the first whose turn did not come in time.
+   * Returns the machine that stops the roll: the first whose task ended unsuccessfully, or else the
+   * first that timed out waiting for its turn.
    */
   Optional<GroupMember> firstFailure() {
     return members.stream()
@@ -46,8 +46,9 @@ record Roll(int batch, int reachableCount, List<GroupMember> members, Set<Intege
    * Returns the absent or unconfirmed machines that the task may have harmed. They pause the roll,
    * and stop it after a timeout.
    *
-   * <p>An order can also cut off a machine that has not run it yet. But once the roll waits only
-   * for machines that were absent, which may take weeks, the others are free to leave.
+   * <p>An order can also disconnect a machine that has not run it yet. However, once the roll is
+   * waiting only for absent machines, which may take weeks, other machines may go offline without
+   * stopping it.
    */
   List<GroupMember> missingMembers() {
     boolean waitsOnlyForAbsent =
@@ -87,7 +88,10 @@ record Roll(int batch, int reachableCount, List<GroupMember> members, Set<Intege
     return reachable.stream().allMatch(GroupMember::isDue) ? reachable : List.of();
   }
 
-  /** Whether a batch waits for a machine's input. Else the leader, which has it, came first. */
+  /**
+   * Whether the batch must wait for this machine to receive its input. Without the wait, the leader
+   * would run first, because it already has the input.
+   */
   private boolean awaitsPackages(GroupMember member) {
     return member.state() == State.RECEIVING && member.index() < reachableCount;
   }
@@ -120,7 +124,7 @@ record Roll(int batch, int reachableCount, List<GroupMember> members, Set<Intege
         .toList();
   }
 
-  /** Whether no machine is left to get a task or, in a roll, to be watched. */
+  /** Whether no machine still needs a task or, in a roll, still needs monitoring. */
   boolean isComplete() {
     return batch == 0
         ? members.stream()

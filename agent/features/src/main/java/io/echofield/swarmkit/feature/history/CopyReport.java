@@ -31,8 +31,8 @@ public final class CopyReport {
   }
 
   /**
-   * Adds to a document whether anything of a period is {@code known}, and the lists {@code away}
-   * and {@code missing}, newest first.
+   * Adds a period's coverage to a document: {@code known} (whether any data exists), and the lists
+   * {@code away} and {@code missing}, newest first.
    *
    * @param gapReason the reason why history that the peer still has was not fetched
    */

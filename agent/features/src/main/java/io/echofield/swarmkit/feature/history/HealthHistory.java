@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the results of health cycles: each one for about a day, summaries of ten minutes for two
- * weeks and of hours for a year, in at most 3 MB.
+ * Stores health cycle results in at most 3 MB: individual cycles for about a day, ten-minute
+ * summaries for two weeks, and hourly summaries for a year.
  *
  * <p>Cycles are written every few minutes, to reduce wear on SD cards; a crash loses the unwritten
  * ones. Summaries are rebuilt from the finer samples, so a crash does not affect them further.
@@ -52,7 +52,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   /** Summaries are written in groups of this size. */
   private static final int SUMMARIES_PER_WRITE = 6;
 
-  /** Number of files of a finer ring that are read to rebuild unwritten summaries. */
+  /** Number of recent higher-resolution files that are read to rebuild unwritten summaries. */
   private static final int RECENT_FILES = 2;
 
   private static final long CLOSE_TIMEOUT_MILLIS = 2_000;
@@ -152,7 +152,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
     }
   }
 
-  /** Continues where the last process stopped. */
+  /** Loads the state left by the previous process. */
   private void load() {
     if (loaded) {
       return;
@@ -232,7 +232,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   /**
    * Visits the samples of one ring.
    *
-   * @param before samples that begin with this cycle or later come from a finer ring
+   * @param before the first cycle that is read from a higher-resolution ring instead
    * @param lastVisited holds the number of the last cycle visited
    */
   private static void forEachInRing(

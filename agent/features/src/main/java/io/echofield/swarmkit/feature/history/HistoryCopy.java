@@ -21,10 +21,9 @@ import java.util.stream.Stream;
 /**
  * Stores the summaries that another node has sent, in a folder named by its key ID.
  *
- * <p>Each excerpt is a file {@code part-FROM-UNTIL}, which appears complete or not at all. So the
- * names say which time is known, also after a crash. Empty files {@code away-FROM-UNTIL} say when
- * the node was out of contact, and {@code wanted} that its history is still to be fetched.
- * Thread-safe.
+ * <p>Each excerpt is written atomically to a file {@code part-FROM-UNTIL}, so the file names show
+ * which periods are covered, even after a crash. Empty {@code away-FROM-UNTIL} files record when
+ * the node was unreachable, and a {@code wanted} file marks a pending fetch. Thread-safe.
  */
 public final class HistoryCopy extends SampleStore {
   /** Maximum size of one node's history. The oldest excerpts are deleted first. */
@@ -97,7 +96,7 @@ public final class HistoryCopy extends SampleStore {
     return missing;
   }
 
-  /** Stores an excerpt in place of those that it contains. */
+  /** Stores an excerpt, replacing any excerpts that it covers. */
   void add(HistorySlice excerpt) throws IOException {
     synchronized (lock) {
       create();

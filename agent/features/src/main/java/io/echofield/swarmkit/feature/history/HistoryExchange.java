@@ -150,7 +150,7 @@ public final class HistoryExchange implements AutoCloseable {
    * Fetches the missing parts of a peer's recent history.
    *
    * @param allowMetered whether a user has accepted the cost of metered links
-   * @return completes with the reason why something may still be missing
+   * @return a future for the reason why part of the history may still be missing
    */
   public CompletableFuture<HistoryGap> fetch(Author peer, long spanMillis, boolean allowMetered) {
     long now = System.currentTimeMillis();

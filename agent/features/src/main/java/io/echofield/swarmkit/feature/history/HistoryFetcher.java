@@ -66,7 +66,7 @@ final class HistoryFetcher {
     int attempts;
     int answers;
 
-    /** Completes with the reason why something is still missing; ASKING if nothing is. */
+    /** Completes with the reason for any remaining gap, or with ASKING if there is no gap. */
     CompletableFuture<HistoryGap> outcome = new CompletableFuture<>();
 
     Fetch(Window period, boolean allowMetered, boolean afterReturn, long dueMono) {
@@ -78,8 +78,8 @@ final class HistoryFetcher {
   }
 
   /**
-   * Creates a fetcher. {@code onFinished} is called for each returned peer that need not be asked
-   * again.
+   * Creates a fetcher. {@code onFinished} is called for each reconnected peer that need not be
+   * asked again.
    */
   HistoryFetcher(
       Author self,
@@ -223,8 +223,8 @@ final class HistoryFetcher {
   }
 
   /**
-   * Ends a fetch. Unless {@code permanently} is set, a returned peer is asked again when it is next
-   * seen.
+   * Ends a fetch. Unless {@code permanently} is set, a reconnected peer is asked again when it is
+   * next seen.
    */
   private void finish(Author peer, HistoryGap why, boolean permanently) {
     Fetch fetch = fetchByPeer.remove(peer);

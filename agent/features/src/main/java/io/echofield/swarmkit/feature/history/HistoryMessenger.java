@@ -124,7 +124,7 @@ final class HistoryMessenger {
     return wantedReply ? Optional.of(message) : Optional.empty();
   }
 
-  /** Returns the message that a part completes. Parts must arrive in their order. */
+  /** Adds a part, and returns the message once it is complete. Parts must arrive in order. */
   private Optional<Bytes> reassemble(Part part) {
     Bytes before =
         part.offset() == 0 ? Bytes.EMPTY : partialBySender.getOrDefault(part.sender(), Bytes.EMPTY);
@@ -191,7 +191,7 @@ final class HistoryMessenger {
     return Optional.of(Kind.LIMIT);
   }
 
-  /** Whether an answer has the newest part of what a request asks for. */
+  /** Whether a response covers the most recent part of the requested period. */
   private static boolean satisfies(HistoryMessage answer, HistoryMessage request) {
     return Math.abs(answer.clockMillis() - request.clockMillis())
             < HistorySlice.CLOCK_SKEW_MILLIS_MAX

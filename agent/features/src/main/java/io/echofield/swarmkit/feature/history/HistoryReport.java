@@ -94,7 +94,7 @@ public final class HistoryReport {
   /**
    * Adds the values of one reading over a period to a document, oldest first.
    *
-   * @return the names of all readings, if this one is not among them
+   * @return the names of all known readings if the requested reading is unknown; otherwise empty
    */
   public Optional<SortedSet<String>> addPoints(
       String name, long spanMillis, int pointsMax, Map<String, Object> document)

@@ -81,7 +81,7 @@ record HistorySlice(Window window, Bytes summaries) {
     List<Sample> found = new ArrayList<>();
     history.forEachSummary(
         sample -> {
-          // A clock that is not set says nothing about the times of earlier processes.
+          // If the clock is not set, its offset applies only to samples from the current process.
           boolean unset = !clockSet && history.isFromThisProcess(sample);
           long from = unset ? sample.fromMillis() : times.startMillis(sample);
           long moved = from + (clockSet || unset ? shift : 0);

@@ -42,7 +42,7 @@ final class Periods {
     long from = times.startMillis(sample);
     long last = previous.map(times::endMillis).orElse(SampleTimes.UNKNOWN);
     if (last != SampleTimes.UNKNOWN && from != SampleTimes.UNKNOWN) {
-      // If cycles are missing in between, the node ran, and nothing is known of that time.
+      // A gap in the cycle numbers means that the node was running but its samples were lost.
       boolean follows = sample.firstCycle() <= previous.get().lastCycle() + 1;
       if (from - last
           > (follows && sample.run() == previous.get().run() ? sameProcessGapMillis : gapMillis)) {
@@ -100,7 +100,7 @@ final class Periods {
   /**
    * Returns the periods, newest first.
    *
-   * @param nowMillis open periods last until now, if the newest sample is recent
+   * @param nowMillis the current time, to which open periods extend if the newest sample is recent
    */
   Deque<Period> all(boolean live, long nowMillis) {
     long last = previous.map(times::endMillis).orElse(SampleTimes.UNKNOWN);

@@ -38,7 +38,7 @@ final class Points {
   private void add(ReadingSummary summary, long from, long to) {
     long bucket = to == SampleTimes.UNKNOWN ? to : Math.floorDiv(to - fromMillis, stepMillis);
     Point last = points.isEmpty() ? null : points.get(points.size() - 1);
-    // A clock that was set back starts new steps, but only a limited number.
+    // Setting the clock back creates extra points, so their number is capped.
     if (last == null || (last.bucket != bucket && points.size() < 2 * max)) {
       points.add(new Point(bucket, from, to, summary));
     } else {

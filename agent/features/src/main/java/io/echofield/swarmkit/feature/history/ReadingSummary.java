@@ -35,7 +35,7 @@ record ReadingSummary(
   /**
    * Joins this reading with that of a later sample.
    *
-   * @param offsetMillis how much later the other one's sample begins
+   * @param offsetMillis the start of the other sample, relative to the start of this sample
    */
   ReadingSummary merge(ReadingSummary other, long offsetMillis) {
     int all = cycleCount + other.cycleCount;

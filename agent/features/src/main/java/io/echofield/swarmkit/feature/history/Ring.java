@@ -43,8 +43,8 @@ final class Ring {
   private final long bytesMax;
 
   /**
-   * Whether the newest file can be appended to; false until this process has started or checked
-   * one.
+   * Whether the newest file can be appended to; false until this process has created or validated a
+   * file.
    */
   private boolean appendable;
 
@@ -115,7 +115,7 @@ final class Ring {
   /**
    * Adds samples, and deletes old files if necessary.
    *
-   * @throws IOException if the disk refuses them; then none of them is stored
+   * @throws IOException if the write fails, in which case no sample is stored
    */
   void append(List<Sample> samples) throws IOException {
     byte[] block = SampleCodec.encode(samples);

@@ -67,8 +67,8 @@ record Sample(
   }
 
   /**
-   * Joins this sample with a later one. Of two reasons it keeps that of the worse state, or the
-   * newer one.
+   * Merges this sample with a later sample. For each reading, keeps the reason of the worse state,
+   * or the newer reason if the states are equal.
    */
   Sample merge(Sample other) {
     SortedMap<String, ReadingSummary> all = new TreeMap<>();

@@ -9,7 +9,7 @@ public abstract class SampleStore {
   SampleStore() {}
 
   /**
-   * Calls a reader while the files do not change.
+   * Runs the reader, preventing changes to the files in the meantime.
    *
    * @throws IOException if reading fails or times out
    */

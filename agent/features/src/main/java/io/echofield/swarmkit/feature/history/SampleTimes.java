@@ -5,8 +5,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Finds out when samples were taken. If a machine started without a clock, its earlier samples get
- * their time from the first one that the same process took with a valid clock.
+ * Determines when samples were taken. Samples taken before the clock was set are dated relative to
+ * the first sample that the same process took with a valid clock.
  */
 final class SampleTimes {
   /** The time of a sample whose process ended before its clock was set. */

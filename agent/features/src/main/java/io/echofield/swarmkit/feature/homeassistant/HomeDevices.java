@@ -34,10 +34,13 @@ public final class HomeDevices {
   /** Maximum number of readings per node that get a sensor. */
   static final int READINGS_MAX = 64;
 
-  /** A reading that a present node has not sent for this time is removed. */
+  /** Time after which a reading is removed if an online node stops sending it. */
   static final long READING_EXPIRY_MILLIS = 86_400_000;
 
-  /** Time to receive the retained messages first, so that existing devices keep their parts. */
+  /**
+   * Time to wait for retained messages before publishing, so that existing devices keep their
+   * components.
+   */
   static final long SETTLE_MILLIS = 2_000;
 
   /** Numbers in the health document that get no sensor. */
@@ -70,7 +73,7 @@ public final class HomeDevices {
   private final Map<String, DeviceText.Device> publishedByNode = new HashMap<>();
   private boolean republishAll;
 
-  /** What the newest health document says about the node itself. */
+  /** The node metadata from the newest health document. */
   private record Health(String version) {}
 
   /** A device that the broker retains, and the key of its node. */
@@ -79,7 +82,7 @@ public final class HomeDevices {
   /**
    * A node of the swarm.
    *
-   * @param key its key id
+   * @param key the node's key ID
    * @param page the URL of its dashboard; empty if it has none
    */
   public record Member(String key, String page) {}

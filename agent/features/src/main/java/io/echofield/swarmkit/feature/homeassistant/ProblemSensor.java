@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /**
  * Shows this node's list of problems in Home Assistant: one sensor whose state is the number of
- * those that need a user, and whose attributes are the list. Not thread-safe.
+ * problems that need attention, and whose attributes are the list. Not thread-safe.
  */
 public final class ProblemSensor {
   static final long POLL_INTERVAL_MILLIS = 10_000;
@@ -50,7 +50,7 @@ public final class ProblemSensor {
     this.overview = overview;
   }
 
-  /** The topic of the list. */
+  /** Returns the MQTT topic of the problem list. */
   public String topic() {
     return topicPrefix + "/problems";
   }

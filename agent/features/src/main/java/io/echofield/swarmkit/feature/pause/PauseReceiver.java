@@ -22,7 +22,7 @@ import java.util.function.BinaryOperator;
  * They never change a pause that was begun on this machine: somebody may be working on it.
  */
 final class PauseReceiver implements AutoCloseable {
-  /** Entries that arrive within this time are read together. */
+  /** Debounce delay for processing new ledger entries. */
   private static final long DEBOUNCE_MILLIS = 500;
 
   private final FeatureContext node;

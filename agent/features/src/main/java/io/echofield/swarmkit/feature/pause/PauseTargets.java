@@ -5,10 +5,11 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Provides the checks and the swarm as targets of a pause. Must not be called on the driver thread.
+ * Gives the pause feature access to the node's checks and to the swarm-wide pause. Must not be
+ * called on the driver thread.
  */
 public interface PauseTargets {
-  /** Returns the checks that the configuration and shared settings name now. */
+  /** Returns the checks currently defined by the configuration and shared settings. */
   List<NamedCheck> checks();
 
   /**

@@ -29,7 +29,7 @@ public final class Pauses {
    */
   private static final int FILE_BYTES_MAX = 4 << 20;
 
-  /** A line in the file of a pause that an operator has requested. */
+  /** Marker line in a pause file, indicating that a remote operator requested the pause. */
   private static final String REQUESTED_MARKER = "requested\n";
 
   private final Path nodeFile;

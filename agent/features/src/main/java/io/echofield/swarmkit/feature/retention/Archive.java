@@ -8,7 +8,7 @@ import java.util.Set;
 
 /** Stores entries before this node's retention floors delete them. One writer at a time. */
 public interface Archive {
-  /** The entries of one floor. Those of a task are added together. */
+  /** The archived entries of one retention floor. All entries of a task are added together. */
   interface Volume extends AutoCloseable {
     void add(List<Entry> entries) throws IOException;
 

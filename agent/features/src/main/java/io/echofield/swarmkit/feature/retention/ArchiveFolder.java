@@ -42,10 +42,11 @@ import java.util.zip.CRC32C;
 import org.slf4j.LoggerFactory;
 
 /**
- * The archive in the data folder: for each floor a bundle, and beside it the keys of its tasks.
+ * The archive in the data folder. Each retention floor has a bundle file and a file that lists its
+ * task keys.
  *
- * <p>Each volume is complete in itself, so people may move or delete old ones. A missing or damaged
- * file of keys only costs time. Thread-safe; one writer.
+ * <p>Each volume is self-contained, so users may move or delete old volumes. A missing or damaged
+ * key file only slows down lookups. Thread-safe with a single writer.
  */
 public final class ArchiveFolder implements Archive {
   private static final String BUNDLE_SUFFIX = ".bundle";

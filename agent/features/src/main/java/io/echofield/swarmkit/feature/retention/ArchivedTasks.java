@@ -159,7 +159,8 @@ final class ArchivedTasks implements Feature, TaskArchive {
   }
 
   private static boolean mayBeArchived(SwarmNode core, String prefix) {
-    // Forgotten tasks leave the ledger in steps, so it may still have a part of a group.
+    // Archived tasks are deleted from the ledger in steps, so the ledger may still contain part of
+    // a group.
     return core.ledger().floor().exists()
         && new Lookup(core)
             .tasks(prefix).stream().allMatch(task -> core.ledger().floor().forgets(task.create()));

@@ -92,7 +92,7 @@ final class FloorDraft {
   private int keptEntries;
 
   /**
-   * Begins a floor.
+   * Starts computing a retention floor.
    *
    * @param tasksToKeep the finished tasks that must be kept
    * @param forgotten tasks whose creation entry an earlier floor deleted, so that their late

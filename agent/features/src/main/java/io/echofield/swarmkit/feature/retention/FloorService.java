@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 final class FloorService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FloorService.class);
 
-  /** Entries that arrive within this time are read together. */
+  /** Debounce delay for processing new ledger entries. */
   private static final long DEBOUNCE_MILLIS = 1_000;
 
   private static final long INDEX_WAIT_MILLIS = 5_000;

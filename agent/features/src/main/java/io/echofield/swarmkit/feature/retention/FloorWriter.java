@@ -41,13 +41,13 @@ public final class FloorWriter {
   public interface Base {
     <T> T query(Function<SwarmNode, T> question);
 
-    /** Runs commands; one that is no longer legal is left out, any other refusal throws. */
+    /** Runs the commands, skipping any that are no longer valid. Throws on any other refusal. */
     void write(List<Command> commands);
 
     /** See {@link RecordTypes#tasksToRetain}. */
     Set<TaskKey> neededTasks();
 
-    /** Returns lists of tasks that are forgotten together or not at all. */
+    /** Returns groups of tasks that must be deleted together or not at all. */
     default List<List<TaskKey>> groups() {
       return List.of();
     }
@@ -60,7 +60,7 @@ public final class FloorWriter {
     /** The work is incomplete; run again soon. */
     UNFINISHED,
     WRITTEN,
-    /** More old entries must stay than a floor can list. */
+    /** The number of old entries to keep exceeds the capacity of a retention floor. */
     TOO_MANY_KEPT
   }
 
@@ -88,10 +88,11 @@ public final class FloorWriter {
   /**
    * Writes a floor if one is due.
    *
-   * @throws IOException if the archive fails; nothing is forgotten then
+   * @throws IOException if archiving fails, in which case nothing is deleted
    */
   public Result run() throws IOException {
-    // A restored base may lack its own later floors, and would forget more than was asked.
+    // A restored base may be missing its own latest retention floors, and would then delete too
+    // many tasks.
     if (base.query(
         node ->
             node.awaitsLostEntries() || node.isPruning() || !node.ledger().index().advanceAll())) {

@@ -25,7 +25,7 @@ public final class KeepPoll {
   public static final long TASKS_MIN = 100;
   public static final long TASKS_MAX = 100_000_000;
 
-  /** The note by which a member answers. */
+  /** The note text with which a member answers the poll. */
   public static final String ANSWER = "knows floors";
 
   private static final String TASKS = "tasks";

@@ -1,2 +1,5 @@
-/** Decides which finished tasks a swarm forgets, and archives them. The core follows floors. */
+/**
+ * Decides which finished tasks a swarm deletes, and archives them. The core applies the resulting
+ * retention floors.
+ */
 package io.echofield.swarmkit.feature.retention;

@@ -18,12 +18,13 @@ import java.util.stream.Stream;
 /**
  * The five time fields of a crontab line. Has no side effects.
  *
- * <p>The rules are those of Debian's cron 3.0pl1 (entry.c and cron.c). What it ignores silently is
- * refused here: a range that runs backwards, and characters after a field.
+ * <p>The rules are those of Debian's cron 3.0pl1 (entry.c and cron.c). Descending ranges and
+ * trailing characters in a field, which cron silently ignores, are rejected.
  *
  * @param text the line as written, with single spaces
  * @param values the matching values of each field, never modified; empty for {@code @reboot}
- * @param eitherDay whether the day of the month or the weekday is enough: neither begins with *
+ * @param eitherDay whether matching either the day of the month or the weekday is enough, because
+ *     neither field begins with *
  * @param wildcard whether the minute or the hour begins with *, so that it has no fixed times
  */
 public record CronLine(String text, List<BitSet> values, boolean eitherDay, boolean wildcard) {
@@ -42,7 +43,7 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
           "@yearly", "0 0 1 1 *",
           "@annually", "0 0 1 1 *");
 
-  /** {@code *}, a value or a range, and a step. */
+  /** Matches a list item: {@code *}, a value or a range, with an optional step. */
   private static final Pattern LIST_ITEM =
       Pattern.compile("(?:\\*|(\\w+)(?:-(\\w+))?)(?:/0*([1-9][0-9]{0,5}))?");
 
@@ -139,7 +140,7 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
             "never fires, as none of its months has such a day; change the third or fourth field");
   }
 
-  /** Returns what to do about a line with too few or too many words. */
+  /** Returns advice for a line with too few or too many fields. */
   private static String advice(List<String> words) {
     boolean named = NICKNAMES.containsKey(words.get(0)) || words.get(0).equals(REBOOT);
     int count = named ? 1 : FIELDS.size();

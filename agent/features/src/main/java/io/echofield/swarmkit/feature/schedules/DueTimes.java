@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * so that they do not run twice.
  */
 final class DueTimes {
-  /** A due time that is noticed later than this was missed. */
+  /** Delay after which a due run is considered missed. */
   private static final long MISSED_AFTER_MILLIS = 60_000;
 
   /** Time over which catch-up runs are spread, for machines that power up together. */
@@ -49,7 +49,7 @@ final class DueTimes {
   // Persistent state.
   private ZoneId zone;
 
-  /** The due time up to which nothing is left to do. */
+  /** The time up to which all due runs have been handled. */
   private long handledUntilMillis = NONE;
 
   private final List<Long> handledTimes = new ArrayList<>();
@@ -65,7 +65,8 @@ final class DueTimes {
    *
    * @param missed whether the due time passed while the node was stopped, or was skipped by a clock
    *     jump
-   * @param fromMillis when it may start; {@code fromMono} is the same by the monotonic clock
+   * @param fromMillis the earliest start time of the run; {@code fromMono} is the same time on the
+   *     monotonic clock
    */
   record DueRun(long millis, boolean missed, long fromMillis, long fromMono) {}
 

@@ -36,7 +36,7 @@ final class KeptSchedule {
   /** Whether a due time has passed during the current run. */
   boolean overlapped;
 
-  /** The due time that last waited for another job. */
+  /** The due time of the last run that had to wait for another job. */
   private OptionalLong queuedDueMillis = OptionalLong.empty();
 
   /** Monotonic time at which the current wait or run began, as far as this process has seen. */
@@ -117,8 +117,8 @@ final class KeptSchedule {
   }
 
   /**
-   * Clears the failures and skipped runs of a script without a timeout that keeps running; returns
-   * whether it did.
+   * Clears the failure and skip counts once a script without a timeout has been running steadily.
+   * Returns whether they were cleared.
    */
   boolean recoverIfSteady(long mono) {
     if (log.failures + log.skippedRuns == 0 || mono - sinceMono < STEADY_MILLIS) {
@@ -129,7 +129,7 @@ final class KeptSchedule {
     return true;
   }
 
-  /** Ends the current run. One that was cancelled is neither a success nor a failure. */
+  /** Ends the current run. A cancelled run is neither a success nor a failure. */
   void onEnded(RunResult result, boolean cancelled, long mono) {
     if (!cancelled) {
       log.recordEnd(log.startedMillis, result, log.longRunTask.isPresent());

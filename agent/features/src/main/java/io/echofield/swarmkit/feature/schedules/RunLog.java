@@ -8,9 +8,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The current and the last run of one schedule, and what the ledger says of them. Not thread-safe.
- */
+/** The current and last run of one schedule, and their tasks in the ledger. Not thread-safe. */
 final class RunLog {
   /** Rate limit for a flapping schedule: it records one failure in the ledger per this interval. */
   private static final long FAILURE_INTERVAL_MILLIS = 3_600_000;
@@ -25,7 +23,7 @@ final class RunLog {
   /** The task that represents the current run because it is taking long. */
   Optional<TaskId> longRunTask;
 
-  /** The task that stands for a run, on a machine where runs need approval. */
+  /** The task that requests approval for a run, on machines that require approval. */
   Optional<TaskId> approvalTask;
 
   /** The failed task that is to be cancelled when the schedule recovers. */
@@ -36,7 +34,10 @@ final class RunLog {
   /** Start time of the last finished run; -1 if there is none. */
   long lastRunMillis;
 
-  /** The text of the last run; after a failure the reason, and its output in further lines. */
+  /**
+   * The result of the last run. After a failure, the first line is the reason and the rest is the
+   * output.
+   */
   String result;
 
   /** Number of consecutive failed runs. */
@@ -51,7 +52,7 @@ final class RunLog {
   /** Whether the last run is a task, so that the ledger shows it already. */
   boolean isTask;
 
-  /** When the rate limit of failures has recovered completely. */
+  /** The time at which the rate limit for recording failures is fully reset. */
   private long rateLimitResetMillis;
 
   /** Restores the state that {@link #row} returned. */

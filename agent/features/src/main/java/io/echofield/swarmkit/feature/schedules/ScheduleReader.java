@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads {@code schedules} of a machine's own file, or of a shared one. */
+/** Parses the {@code schedules} section of a local or shared configuration file. */
 public final class ScheduleReader {
   /** The key that lets a script run in parallel with others. */
   public static final String PARALLEL = "parallel";

@@ -26,7 +26,7 @@ interface ScheduleRuns {
    */
   boolean start(TaskId run, ScheduledAction schedule);
 
-  /** Whether a run has not ended, though an earlier process may have started it. */
+  /** Whether a run is still in progress, including runs started by an earlier process. */
   boolean isRunning(TaskId run);
 
   /**

@@ -38,7 +38,7 @@ public record ScheduledAction(
 
   /**
    * Returns a schedule that is named after its action and service, such as {@code restart-web},
-   * with a number if one of the others has that name.
+   * with a numeric suffix if that name is taken.
    */
   public static ScheduledAction withUniqueName(
       List<ScheduledAction> others,

@@ -79,7 +79,10 @@ final class Scheduler {
   /** By name: the stored state of schedules that are no longer configured. */
   private final Map<String, Map<?, ?>> removedStateByName = new TreeMap<>();
 
-  /** The wall clock; while that is not set, its last good value plus the time that the node ran. */
+  /**
+   * The wall-clock time. While the clock is not set, this is its last valid value plus the node's
+   * running time since then.
+   */
   private long clockMillis;
 
   // In-memory state.
@@ -331,7 +334,7 @@ final class Scheduler {
     }
   }
 
-  /** Whether a run that could start must yield to one with an earlier time of day. */
+  /** Whether a run that is ready must wait for a run scheduled at an earlier time of day. */
   private boolean mustYield(KeptSchedule one, List<KeptSchedule> earlier) {
     if (isLate(one)) {
       // Runs that are not parallel wait for each other anyway.
@@ -423,7 +426,10 @@ final class Scheduler {
     }
   }
 
-  /** Brings the ledger up to date. A crash before the next save repeats a task, and loses none. */
+  /**
+   * Records the schedule's runs in the ledger. A crash before the next save may duplicate a task,
+   * but cannot lose it.
+   */
   private void updateLedger(KeptSchedule one) {
     RunLog log = one.log;
     if (log.currentRun.isPresent()

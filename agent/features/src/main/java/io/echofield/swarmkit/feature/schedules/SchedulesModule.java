@@ -13,7 +13,7 @@ import java.util.List;
 
 /** Guice module for scheduled actions. */
 public final class SchedulesModule extends FeatureModule {
-  /** The machine's own schedules, then shared ones. */
+  /** The configured schedules: local schedules first, then those from shared settings. */
   public static final Setting.Structured<ScheduledAction> SCHEDULES =
       new Setting.Structured<>(
           "schedules",

@@ -35,7 +35,7 @@ import java.util.stream.LongStream;
  * @param everyMillis the interval, at most a day unless all weekdays are allowed; 0 for times of
  *     day
  * @param weekdays the allowed days of the week; never empty
- * @param spreadMillis machines start at different moments within this time
+ * @param spreadMillis the window over which the machines' start times are staggered
  * @param cron the line that gave the times of day, and that selects the days
  */
 public record Timetable(
@@ -44,7 +44,7 @@ public record Timetable(
     Set<DayOfWeek> weekdays,
     long spreadMillis,
     Optional<CronLine> cron) {
-  /** The spread of times of day, unless a schedule has its own. */
+  /** Default window over which machines stagger a start at a fixed time of day. */
   public static final long DEFAULT_SPREAD_MILLIS = 300_000;
 
   public static final long DAY_MILLIS = 86_400_000;
@@ -110,7 +110,7 @@ public record Timetable(
     return cron.filter(CronLine::atBoot).isPresent();
   }
 
-  /** Whether each of its times is due once a day, however the clock is changed. */
+  /** Whether each scheduled time is due exactly once a day, regardless of clock changes. */
   boolean hasFixedTimes() {
     return !timesOfDay.isEmpty() && cron.filter(CronLine::wildcard).isEmpty();
   }

@@ -32,7 +32,9 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   /** Delay before a poll, so that entries that arrive together are read together. */
   private static final long DEBOUNCE_MILLIS = 200;
 
-  /** With more new entries than this, it is cheaper to run the job than to read them. */
+  /**
+   * Maximum number of new entries to inspect. Above this limit, it is cheaper to just run the job.
+   */
   private static final int ENTRIES_MAX = 500;
 
   /** Delay before the next poll if the job had to wait or very many entries arrived. */

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Finds in this node's ledger which text of a shared script other machines get. */
+/** Looks up in this node's ledger which version of a shared script other machines receive. */
 final class NewestScripts implements ScriptTexts {
   private final FeatureContext context;
 

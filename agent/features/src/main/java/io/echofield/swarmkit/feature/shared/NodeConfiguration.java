@@ -63,13 +63,13 @@ public interface NodeConfiguration {
   /** Returns the first error in the settings that does not depend on the machine. */
   Optional<String> firstError(SharedText text);
 
-  /** Returns what the operator should know about each of these shared settings on this machine. */
+  /** Returns this machine's remarks for the operator about each shared settings file. */
   Map<SharedText, List<String>> remarks(List<SharedText> texts);
 
   /**
    * Applies the shared settings over the node's own. Later ones take precedence.
    *
-   * @return false if nothing was changed, because an action runs
+   * @return false if a running action prevented the change
    */
   boolean apply(List<SharedText> texts) throws UnusableSettingsException;
 }

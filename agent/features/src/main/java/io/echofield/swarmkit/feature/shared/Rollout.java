@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * signed entry that created its task, so later changes to the task do not affect it.
  *
  * @param label {@code NAME=VALUE} of the target machines; empty for all
- * @param parts the tasks with the text; none if the sharing for these machines ends
+ * @param parts the tasks that hold the settings text; empty if this rollout stops sharing
  * @param newerLines the first part of {@link SplitText#newerLines}
  * @param scripts the first part of {@link SharedContent#packedScripts}
  */
@@ -166,7 +166,7 @@ record Rollout(
     return Optional.of(new Decoded.Accepted<>(SharedContent.of(yaml, texts.get(2))));
   }
 
-  /** Like {@link #content}; also empty if it is damaged. */
+  /** Like {@link #content}, but also returns empty if the content is damaged. */
   Optional<SharedContent> intactContent(SwarmNode node) {
     return content(node).flatMap(read -> read.fold(Optional::of, reason -> Optional.empty()));
   }

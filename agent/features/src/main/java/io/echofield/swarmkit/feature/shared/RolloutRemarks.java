@@ -65,7 +65,7 @@ public final class RolloutRemarks {
             Utf8.clip(answer.detail(), room - TRUNCATION_SUFFIX.length()) + TRUNCATION_SUFFIX);
   }
 
-  /** Whether the machine's version has seen the scripts and schedules. */
+  /** Whether the answer shows that the machine's release read the shared scripts and schedules. */
   static boolean hasReadAll(MemberAnswer answer) {
     return phrases(answer).anyMatch(READ_ALL_MARKER::equals);
   }
@@ -87,7 +87,7 @@ public final class RolloutRemarks {
             one -> one.startsWith(LACKS + SCRIPT) || one.startsWith(scriptRejected(script, "")));
   }
 
-  /** Returns the detail without the phrases that are only for programs. */
+  /** Returns the answer's detail text without its machine-readable markers. */
   static String displayText(MemberAnswer answer) {
     return phrases(answer)
         .filter(one -> !List.of(READ_ALL_MARKER, REPAIRS, READ_MASKED).contains(one))

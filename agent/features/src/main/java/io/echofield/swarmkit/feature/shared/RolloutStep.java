@@ -26,7 +26,7 @@ record RolloutStep(List<SharedText> texts, List<SharedText> suspects) {
   /**
    * Plans the next step. In both lists, later settings take precedence.
    *
-   * @param hasFailed whether a text was a suspect in a trial that failed
+   * @param hasFailed tests whether a settings file was a possible cause of a failed trial
    */
   static RolloutStep next(
       List<SharedText> knownGood, List<SharedText> wanted, Predicate<SharedText> hasFailed) {

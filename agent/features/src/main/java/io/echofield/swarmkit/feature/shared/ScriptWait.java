@@ -44,7 +44,7 @@ final class ScriptWait implements ExecutionHook {
    */
   private static final int TASKS_MAX = 4_096;
 
-  /** A task as it was last added, reopened, retried or approved. */
+  /** Identifies a task at its latest creation, reopening, retry or approval. */
   record Order(TaskKey key, int gen, int version, boolean approved) {}
 
   private record WaitingOrder(Entry create, long sinceMillis, long millisMax) {}
@@ -122,8 +122,9 @@ final class ScriptWait implements ExecutionHook {
    * Ends a poll, and releases the covered orders that need not wait any longer.
    *
    * @param upToDate whether the node runs with the newest settings that it knows of
-   * @param held returns the entries that the node has of a log
-   * @param requests returns the entries by which people asked for a task; none if it has ended
+   * @param held returns the entries of a log that this node stores
+   * @param requests returns the entries with which users requested a task; none if the task has
+   *     ended
    */
   void endPoll(
       List<Order> covered,

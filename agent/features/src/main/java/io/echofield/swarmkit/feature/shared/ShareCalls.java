@@ -39,7 +39,7 @@ final class ShareCalls {
       "too long: at most 32 kB, and 10 kB when compressed; remove comments";
   private static final String NODE_LABEL_PREFIX = NodeSettings.NODE_LABEL + "=";
 
-  /** The field that names another operator, whose settings applied until now. */
+  /** Name of the response field that identifies the operator whose settings are replaced. */
   private static final String REPLACES_FIELD = "replaces_operator";
 
   private final FeatureContext context;
@@ -61,9 +61,9 @@ final class ShareCalls {
   }
 
   /**
-   * Handles {@code config.share}: shares {@code text} of {@code file} with its {@code scripts}, or
-   * the {@code previous} one, or with {@code stop} none. With {@code check} it writes nothing. An
-   * invalid file gets an answer with {@code faults}.
+   * Handles {@code config.share}. Shares the {@code text} of {@code file} with its {@code scripts}.
+   * {@code previous} restores the previous version, {@code stop} stops sharing, and {@code check}
+   * only validates. For an invalid file, the response contains {@code faults}.
    */
   synchronized Map<String, Object> share(Arguments arguments) {
     requireClosedSwarm();
@@ -179,7 +179,7 @@ final class ShareCalls {
   }
 
   /**
-   * What is to be shared.
+   * The settings to be shared.
    *
    * @param content the settings; empty to stop sharing
    * @param restoredFrom the earlier rollout whose content is shared again, if any

@@ -40,7 +40,10 @@ public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> unfi
     return dataDir.resolve("shared-settings.json");
   }
 
-  /** Reads the file. A missing or damaged one has no texts: the node finds them in its ledger. */
+  /**
+   * Reads the file. A missing or damaged file is treated as empty, and the node recovers the
+   * settings from its ledger.
+   */
   public static SharedFile read(Path dataDir) {
     Path file = pathIn(dataDir);
     try {

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Lists the shared settings and what each machine has done with them. */
+/** Lists the shared settings and their status on each machine. */
 final class SharedReport {
   /**
    * Time after which a machine that has the settings but has not answered is assumed to be too old.

@@ -23,12 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a running node at the newest shared settings that it can use, and answers the operators.
+ * Applies the newest usable shared settings to a running node, and reports the outcome to the
+ * operators.
  *
- * <p>New settings are on trial until the node has completed a health cycle with them. The trial is
- * counted on disk before it begins. If the process dies in it, the next one starts with the old
- * texts and tries once more, since it may have been a power cut. {@link RolloutStep} decides which
- * texts are tried together.
+ * <p>New settings are on trial until the node completes a health cycle with them. Each attempt is
+ * recorded on disk beforehand. If the process dies during a trial, the next process starts with the
+ * old settings and retries once, since the cause may have been a power cut. {@link RolloutStep}
+ * decides which files are tried together.
  */
 public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SharedSettingsService.class);

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /**
  * Settings that an operator has shared.
  *
- * @param id key of the task that announces them
+ * @param id the key of the task that announces these settings
  * @param label {@code NAME=VALUE} of the target machines; empty for all
  * @param by name of the operator
  * @param yaml as the operator wrote it, but with {@link NodeConfiguration#maskedKeys} as comments

@@ -60,7 +60,7 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
         List.of());
   }
 
-  /** Returns for each label all that was shared for it, the newest first. */
+  /** Returns the rollouts grouped by label, newest first. */
   SortedMap<String, List<Rollout>> byLabel() {
     return shares.stream()
         .collect(Collectors.groupingBy(Rollout::label, TreeMap::new, Collectors.toList()));

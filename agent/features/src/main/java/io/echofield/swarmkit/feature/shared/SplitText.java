@@ -8,8 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A shared file in two texts, because release 05d015c2 refuses a whole text with an unknown key.
- * Each line is in one of them and empty in the other, so mistakes have the same place everywhere.
+ * A shared file split into two texts, because release 05d015c2 rejects any text with an unknown
+ * key. Each line appears in one text and is blank in the other, which preserves line numbers in
+ * errors.
  *
  * @param baseLines the lines that all releases understand: checks, limits and rules
  * @param newerLines the lines of {@code scripts} and {@code schedules}; empty if there are none

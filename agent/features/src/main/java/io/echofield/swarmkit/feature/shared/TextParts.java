@@ -19,8 +19,8 @@ final class TextParts {
   static final int PARTS_MAX = 16;
 
   /**
-   * Layout of parts that their head lists. A value may have 512 bytes. Two of this length and the
-   * rest of a task fit into an entry.
+   * Layout of parts that are listed in their head task. A parameter value is limited to 512 bytes;
+   * the chosen length lets two values and the rest of the task fit into one entry.
    */
   static final PartChain LISTED = new PartChain(List.of("a", "b"), 416, "", PARTS_MAX);
 

@@ -14,7 +14,7 @@ final class BudgetThrottle {
    */
   static final int SLOWDOWN_MAX = 4;
 
-  /** A forecast may exceed the rest of the budget by this much before the link slows down. */
+  /** Factor by which the forecast may exceed the remaining budget before the link is throttled. */
   private static final double TOLERANCE = 1.1;
 
   /**

@@ -46,7 +46,7 @@ final class LinkUsage {
   /** When counting began. */
   private Now startedAt;
 
-  /** Begins to count. */
+  /** Creates an empty usage record that starts at the given time. */
   LinkUsage(ZoneId zone, Now startedAt) {
     this.zone = zone;
     this.startedAt = startedAt;
@@ -126,7 +126,7 @@ final class LinkUsage {
    * Moves traffic with an impossible date (in the future, or before this program existed) to today.
    * Called only after the clock has been stable for a long time.
    *
-   * @return the bytes that were moved; 0 if all dates are possible
+   * @return the number of bytes moved; 0 if all dates are valid
    */
   long fixImpossibleDates(Now now) {
     LocalDate today = day(now.wallMillis());

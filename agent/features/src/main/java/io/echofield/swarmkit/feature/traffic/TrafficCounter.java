@@ -57,7 +57,7 @@ public final class TrafficCounter implements AutoCloseable {
   }
 
   /**
-   * Starts to count.
+   * Creates and starts a traffic counter.
    *
    * @param file stores the counts; if it is missing or damaged, they start at 0
    * @param tariffs the tariffs of the metered links; other links are counted too

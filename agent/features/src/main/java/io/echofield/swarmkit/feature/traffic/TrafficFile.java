@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the usage of links in a JSON file, which is replaced as a whole. Damage costs only the
- * counts of the links that cannot be read. Not thread-safe.
+ * Stores the usage of links in a JSON file, which is replaced as a whole. If the file is damaged,
+ * only the unreadable links lose their counts. Not thread-safe.
  */
 final class TrafficFile {
   private static final Logger LOG = LoggerFactory.getLogger(TrafficFile.class);

@@ -97,7 +97,7 @@ public final class AcceptedFolders {
         || SYSTEM_DIRECTORIES.stream().anyMatch(top -> (folder + "/").startsWith(top + "/"));
   }
 
-  /** Returns the last name of a plain path. */
+  /** Returns the last component of a normalised path. */
   public static String nameOf(String path) {
     return path.substring(path.lastIndexOf('/') + 1);
   }
@@ -134,7 +134,9 @@ public final class AcceptedFolders {
     }
   }
 
-  /** Opens a folder. Without {@code needsConsent}, the owner's own settings have named it. */
+  /**
+   * Opens a folder. {@code needsConsent} is false if the path comes from the owner's own settings.
+   */
   OpenFolder openFolder(String path, boolean needsConsent, boolean writes) throws IOException {
     return walk(path + "/", needsConsent ? requireAccepted(path + "/-") : path, writes, false);
   }

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class CommandInputs {
   private final Path dataDir;
 
-  /** Why the input of an open command cannot arrive. */
+  /** The failure reason for each open command whose input cannot be delivered. */
   private final Map<TaskKey, String> failureByTask = new ConcurrentHashMap<>();
 
   CommandInputs(Path dataDir) {

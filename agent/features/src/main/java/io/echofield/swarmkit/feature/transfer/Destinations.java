@@ -24,7 +24,7 @@ final class Destinations {
     return spool;
   }
 
-  /** Returns where a put would store its file now. */
+  /** Resolves the current destination path of a {@code file put}. */
   String pathOf(Transfer put) {
     String path = put.parameter(Transfer.PATH);
     return put.parameter(Transfer.OR_FILE).equals("true") ? folders.resolveDestination(path) : path;

@@ -23,7 +23,10 @@ import java.util.TreeMap;
  * byte again. Subclasses decide where the file goes. Not thread-safe.
  */
 abstract class Download {
-  /** Orders downloads by priority: the shortest goes first, unless its source keeps ignoring it. */
+  /**
+   * Orders downloads by priority: shortest first, except that downloads with repeatedly unanswered
+   * requests move back.
+   */
   static final Comparator<Download> PRIORITY =
       Comparator.comparingInt((Download one) -> Math.max(0, one.losses - (one.isOpen() ? 2 : 0)))
           .thenComparing(Download::isBackground)
@@ -33,7 +36,10 @@ abstract class Download {
   /** Number of hash mismatches after which the file is taken to have changed at its source. */
   private static final int MISMATCHES_MAX = 3;
 
-  /** Maximum number of parts that may arrive early, as on some brokers. One more means a loss. */
+  /**
+   * Maximum number of out-of-order parts, which some brokers produce. Exceeding this limit is
+   * treated as packet loss.
+   */
   private static final int EARLY_PARTS_MAX = 3;
 
   /** A file up to this size is requested with its hashes, which saves a round trip. */
@@ -79,10 +85,10 @@ abstract class Download {
 
   abstract boolean mayUseMeteredLinks();
 
-  /** Whether this download yields to all that an operator has asked for. */
+  /** Whether this download has lower priority than downloads requested by an operator. */
   abstract boolean isBackground();
 
-  /** Returns the time that decides between downloads of equal size. */
+  /** Returns the timestamp that breaks ties between downloads of equal size. */
   abstract long orderTime();
 
   /** Whether a file that the source offers replaces the expected one. */
@@ -90,7 +96,7 @@ abstract class Download {
 
   abstract PartialFile openFile(Manifest manifest) throws IOException;
 
-  /** Gives the complete file its name, and returns the result. */
+  /** Renames the complete file to its final name, and returns the result. */
   abstract End publish(PartialFile complete) throws IOException;
 
   /** Returns the reason for the failure if the source no longer has the file. */
@@ -108,7 +114,7 @@ abstract class Download {
     return end;
   }
 
-  /** Sets which file is read. */
+  /** Sets the ID and size of the file to download. */
   final void expect(Bytes fileId, long fileSize) {
     id = fileId;
     size = fileSize;
@@ -120,7 +126,7 @@ abstract class Download {
     close();
   }
 
-  /** Returns why this node or one on the way refuses to carry the bytes. */
+  /** Returns why this node or another node on the route refuses the transfer. */
   final Optional<Refusal> refusal() {
     return ownRefusal.or(() -> refusal);
   }
@@ -213,7 +219,7 @@ abstract class Download {
     }
   }
 
-  /** Appends bytes of the stream that begin at or before the first missing one. */
+  /** Appends stream data that starts at or before the first missing byte. */
   private void append(long offset, Bytes bytes) throws IOException {
     int hashesBytes = Manifest.hashesBytes(size);
     if (hashes.size() < hashesBytes && offset + bytes.size() > nextOffset()) {
@@ -245,7 +251,7 @@ abstract class Download {
     publishIfComplete();
   }
 
-  /** Verifies one more piece of what an earlier attempt left on the disk. */
+  /** Verifies the next piece of the partial file left by an earlier attempt. */
   final void check(long nowMillis) {
     runOrFail(
         () -> {
@@ -302,20 +308,20 @@ abstract class Download {
     refusal = Optional.empty();
   }
 
-  /** Whether this node, or one on the way, refuses to carry the bytes now. */
+  /** Whether this node or another node on the route currently refuses the transfer. */
   final boolean isRefused(NextHop nextHop, long nowMillis) {
     Optional<Refusal> previous = ownRefusal;
     ownRefusal = router.checkCost(nextHop, newRequest(id.isEmpty() ? 0 : 1, nextHop));
     if (ownRefusal.isPresent() && !ownRefusal.equals(previous)) {
-      // The source shows the reason to its operator.
+      // Send the refusal to the source, which shows it to its operator.
       router.send(Optional.of(nextHop), toSource(ownRefusal.get()));
     }
     return ownRefusal.isPresent() || (refusal.isPresent() && nowMillis < retryMillis);
   }
 
   /**
-   * Requests what the window has room for, and returns whether that was anything. The content of
-   * all but tiny files is requested only when the hashes have shown what is on the disk already.
+   * Sends as many requests as the window allows, and returns whether any was sent. Except for tiny
+   * files, content is requested only after the data on disk has been checked against the hashes.
    */
   final boolean request(
       NextHop nextHop, RequestWindow window, RequestWindow.Limit link, long nowMillis) {
@@ -371,7 +377,7 @@ abstract class Download {
     }
   }
 
-  /** Closes the file and keeps what has arrived. */
+  /** Closes the file and keeps the data received so far. */
   final void close() {
     try {
       if (file.isPresent()) {

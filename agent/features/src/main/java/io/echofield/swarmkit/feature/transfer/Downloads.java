@@ -19,9 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Decides which downloads request bytes. The sources on a link take turns, and of each source the
- * shortest download goes first. So few files are open, and a log does not wait for a large file.
- * Not thread-safe.
+ * Schedules downloads. The sources on a link take turns, and each source's shortest download goes
+ * first. This keeps few files open, and prevents a large file from delaying a log. Not thread-safe.
  */
 final class Downloads {
   /**
@@ -31,7 +30,7 @@ final class Downloads {
 
   private static final long SHORT_BYTES_MAX = 1 << 20;
 
-  /** A file without progress for this long is closed if another needs its place. */
+  /** Idle time after which an open file is closed if another download needs its slot. */
   private static final long IDLE_MILLIS = 10_000;
 
   private static final long POLL_MILLIS = 500;
@@ -59,7 +58,7 @@ final class Downloads {
     return Optional.ofNullable(all.get(task));
   }
 
-  /** Sets the downloads; closes and returns all others. */
+  /** Replaces the set of downloads. Closes and returns the downloads that were removed. */
   List<Download> keep(List<Download> downloads, long nowMillis) {
     Map<TaskKey, Download> before = new HashMap<>(all);
     all = new HashMap<>();
@@ -98,8 +97,8 @@ final class Downloads {
   }
 
   /**
-   * Of the puts to one path, returns the last whose source is reachable. The others wait until it
-   * has ended. If an earlier one has the same bytes, that continues instead.
+   * Chooses which of several puts to the same path runs while the rest wait. The latest put with a
+   * reachable source wins, unless an earlier put has the same content and can continue instead.
    */
   private Download choose(Collection<TaskDownload> puts) {
     List<TaskDownload> reachable =
@@ -125,13 +124,13 @@ final class Downloads {
     return sources.get(download.source());
   }
 
-  /** Takes a message from the source of a download. */
+  /** Handles a message from the source of a download. */
   void take(Download download, Content content, long nowMillis) {
     download.receive(content, sourceOf(download).window(), nowMillis);
     touch(download);
   }
 
-  /** Does what is due; returns when to call again. */
+  /** Performs any due work, and returns when to call again. */
   long step(long nowMillis) {
     for (Download download : List.copyOf(open)) {
       download.check(nowMillis);

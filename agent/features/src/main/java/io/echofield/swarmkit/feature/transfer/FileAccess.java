@@ -87,7 +87,7 @@ public final class FileAccess {
    * Gives an open draft its final owner and permissions.
    *
    * @param mode the mode of the source file
-   * @return who lost access, as a clause that begins with "; "; usually empty
+   * @return a clause that begins with "; " and names the users who lost access; usually empty
    */
   static String finish(OpenFolder folder, String draft, String name, int mode) throws IOException {
     PosixFileAttributeView view = folder.view(draft);
@@ -137,7 +137,7 @@ public final class FileAccess {
     if ((before & ~after & 06) != 0) {
       losers.add("all other users");
     }
-    // The old owner may still read it as a member of the group.
+    // The previous owner may still have read access through the file's group.
     String what = "access";
     if ((after & 04) != 0) {
       what = "write access";

@@ -133,7 +133,7 @@ final class FileCalls {
     return node.client().query(core -> new Lookup(core).task(arguments.text("id")));
   }
 
-  /** Handles {@code task.output} with all that this node has. */
+  /** Handles {@code task.output}, returning all output stored on this node. */
   TaskOutput output(Arguments arguments) throws IOException {
     Optional<Path> file = fileOfForgottenTask(arguments, Spool.FOLDER, Spool.FETCHED_NAME_PATTERN);
     Optional<Path> left =
@@ -196,7 +196,9 @@ final class FileCalls {
     return machine.flatMap(one -> parts.router().hop(one, core)).isPresent();
   }
 
-  /** Whether a remark may be about an action that wrote a report on its machine. */
+  /**
+   * Whether a task's result or note suggests that its action wrote a report on the target machine.
+   */
   private static boolean mayReferToReport(Entry remark) {
     String text = remark.body() instanceof Body.Result result ? result.text() : remark.noteText();
     return ReportTexts.suggestsReport(text);

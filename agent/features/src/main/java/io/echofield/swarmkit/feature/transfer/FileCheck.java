@@ -17,8 +17,9 @@ public record FileCheck(
   /**
    * One machine of the transfer.
    *
-   * @param earlierRelease whether it runs the first release; empty if its version is unknown
-   * @param acceptsOnly the folders that it accepts, if none of them has the path
+   * @param earlierRelease whether the machine runs the first release; empty if its version is
+   *     unknown
+   * @param acceptsOnly the folders that the machine accepts, if none of them contains the path
    */
   public record Machine(
       String node,
@@ -32,7 +33,7 @@ public record FileCheck(
     return machines.stream().map(Machine::node).toList();
   }
 
-  /** Returns the names of the machines that are reached in this way. */
+  /** Returns the names of the machines with the given route type. */
   public List<String> names(TransferRoute way) {
     return machines.stream().filter(machine -> machine.way() == way).map(Machine::node).toList();
   }

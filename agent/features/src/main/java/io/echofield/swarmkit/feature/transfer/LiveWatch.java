@@ -11,8 +11,8 @@ import io.echofield.swarmkit.wire.TransferMessage.Request;
 import java.util.Optional;
 
 /**
- * Reads the live output of one attempt for one watcher, a little ahead of it (Y-9). It has no
- * timer: if the watcher stops polling, the requests stop. Thread-safe.
+ * Reads the live output of one attempt for one watcher, with a small read-ahead buffer (Y-9). It
+ * has no timer: if the watcher stops polling, the requests stop. Thread-safe.
  */
 final class LiveWatch {
   /** Time without a poll after which read-ahead stops. */

@@ -43,7 +43,10 @@ final class LiveWatches {
     this.router = router;
   }
 
-  /** Whether a node may watch what another runs. As for final output, it must be an operator. */
+  /**
+   * Whether a node may watch another node's live output. As with final output, the watcher must be
+   * an operator.
+   */
   static boolean mayWatch(FeatureContext node, Author watcher, Author runner) {
     return watcher.equals(runner)
         || node.client()

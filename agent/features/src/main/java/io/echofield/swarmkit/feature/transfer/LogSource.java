@@ -5,7 +5,7 @@ import java.io.IOException;
 /** Reads a service's log with the necessary privileges. May block for a minute. */
 public interface LogSource {
   /**
-   * Returns the last lines.
+   * Returns the last lines of a service's log.
    *
    * @param sinceSeconds the earliest time, in seconds since the epoch; 0 for no limit
    * @throws IOException with a user-facing reason

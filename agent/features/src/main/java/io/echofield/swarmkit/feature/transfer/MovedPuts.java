@@ -27,10 +27,10 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends the files that {@code swarm replace} has moved. A transfer needs its machine's key, but a
- * replacement has only a name until it joins. So the put first waits as a task with that name,
- * which no node runs. Once the machine has joined, this adds it again for the key, with the tasks
- * that wait for it.
+ * Sends the files that {@code swarm replace} has redirected to a replacement machine. A transfer
+ * needs the machine's key, which is unknown until it joins. Until then, the put is a placeholder
+ * task addressed by name, which no node runs. After the join, the put and its dependent tasks are
+ * added again for the key.
  */
 final class MovedPuts implements Feature {
   /**
@@ -71,7 +71,8 @@ final class MovedPuts implements Feature {
     client.query(core -> core.roster().members()).stream()
         .filter(member -> names.contains(member.name().text()))
         .forEach(member -> move(client, member));
-    // An open transfer may be about to move: the roster changes first.
+    // Also poll while transfers are open, because swarm replace changes the roster before it moves
+    // them.
     if (!names.isEmpty() || !client.query(SwarmNode::transfers).isEmpty()) {
       timer.schedule(TOUCH_INTERVAL_MILLIS);
     }
@@ -90,7 +91,8 @@ final class MovedPuts implements Feature {
     tasks.stream()
         .filter(task -> task.target().isPresent())
         .forEach(task -> added.put(task.body().salt(), task.id()));
-    // Only the last put to a path is sent: added again, an earlier one could count as later (Y-7).
+    // Send only the latest put to each path. A re-added earlier put could be mistaken for the newer
+    // version (Y-7).
     Map<String, TaskView> lastPuts = new LinkedHashMap<>();
     tasks.stream().filter(MovedPuts::isWaitingPut).forEach(put -> lastPuts.put(pathOf(put), put));
     lastPuts.values().removeIf(put -> put.prerequisite().isPresent());

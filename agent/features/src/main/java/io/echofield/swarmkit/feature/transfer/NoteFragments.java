@@ -25,7 +25,7 @@ final class NoteFragments {
   /** Maximum number of incomplete notes. The oldest is dropped. */
   private static final int INCOMPLETE_MAX = 256;
 
-  /** Enough for the longest note in the shortest packets. */
+  /** Maximum number of fragments, enough for the longest note at the smallest packet size. */
   private static final int FRAGMENTS_MAX = 32;
 
   @GuardedBy("this")

@@ -32,7 +32,10 @@ final class Offers implements AutoCloseable {
   /** Maximum number of texts in memory; further transfers wait. */
   private static final int TEXTS_MAX = 8;
 
-  /** A file up to this size is copied, so that no change of the original fails its fetch. */
+  /**
+   * Maximum size of a file that is copied before sending, so that changes to the original cannot
+   * fail the fetch.
+   */
   static final int SNAPSHOT_BYTES_MAX = 16 << 20;
 
   private static final int SNAPSHOT_TRIES = 5;
@@ -86,7 +89,9 @@ final class Offers implements AutoCloseable {
     this.texts = texts;
   }
 
-  /** Sets the open transfers that this node is the source of, and forgets all others. */
+  /**
+   * Sets the open transfers that this node sends, and discards the state of all other transfers.
+   */
   void retainOnly(List<Transfer> transfers) {
     lastPut = Optional.empty();
     puts =
@@ -219,7 +224,7 @@ final class Offers implements AutoCloseable {
     };
   }
 
-  /** Returns what is prepared for a fetch. */
+  /** Returns the content that was prepared for a fetch task, if it is ready. */
   Optional<Source> preparedSource(TaskKey task) {
     try {
       Fetch fetch = fetches.get(task);
@@ -230,7 +235,8 @@ final class Offers implements AutoCloseable {
   }
 
   /**
-   * Returns the bytes that a reader asks for; empty if it has no such transfer here, or not yet.
+   * Returns the content for a request; empty if the requester has no matching transfer that is
+   * ready on this node.
    *
    * @throws IOException if the content no longer exists
    */

@@ -27,7 +27,10 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** Makes the texts that operators fetch from this node, and stores those that it fetched. */
+/**
+ * Produces the logs and other texts that operators fetch from this node, and stores texts fetched
+ * from other nodes.
+ */
 final class OutputTexts {
   private static final int DEFAULT_LINES = 200;
   private static final String UNIT_SUFFIX = ".service";
@@ -147,7 +150,7 @@ final class OutputTexts {
     return readOutput(task).map(output -> output.text() + serviceReport(output));
   }
 
-  /** Returns the output that is stored under a name, whose task the ledger may have forgotten. */
+  /** Returns the output stored under a name, even if its task is no longer in the ledger. */
   Optional<String> storedOutput(String name) throws IOException {
     return outputs.read(name).map(output -> output.text() + serviceReport(output));
   }

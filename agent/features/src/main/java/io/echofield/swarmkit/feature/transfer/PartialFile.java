@@ -59,7 +59,7 @@ final class PartialFile implements Closeable {
     }
   }
 
-  /** Checks one more piece of what is on the disk; returns whether all is checked. */
+  /** Verifies the next piece on disk, and returns whether verification is complete. */
   boolean check() throws IOException {
     if (checked) {
       return true;
@@ -90,12 +90,15 @@ final class PartialFile implements Closeable {
     return verifiedBytes == manifest.size();
   }
 
-  /** Whether the file was there already. */
+  /** Whether an identical file already existed at the destination. */
   boolean isUnchanged() {
     return usingExisting;
   }
 
-  /** Appends bytes. Returns false if they complete a piece that is wrong, which is then dropped. */
+  /**
+   * Appends bytes. If they complete a piece with the wrong hash, drops that piece and returns
+   * false.
+   */
   boolean append(Bytes bytes) throws IOException {
     for (int at = 0; at < bytes.size() && !isComplete(); ) {
       long end = manifest.pieceEnd(verifiedBytes);
@@ -136,7 +139,10 @@ final class PartialFile implements Closeable {
     }
   }
 
-  /** Returns who lost access by {@link #publish}, as the end of a result; usually empty. */
+  /**
+   * Returns a suffix for the task result that names the users who lost access in {@link #publish};
+   * usually empty.
+   */
   String remark() {
     return remark;
   }

@@ -48,7 +48,8 @@ final class PieceDownload extends Download {
   }
 
   /**
-   * Reports the end once. A refusal for its cost ends the download, because asking again costs too.
+   * Reports the outcome once the download has ended. A refusal due to link cost is final, because
+   * retrying would also cost traffic.
    */
   void reportIfEnded() {
     Optional<FetchResult.Kind> kind = outcome();

@@ -14,7 +14,10 @@ import java.util.function.Consumer;
 
 /** Carries pieces and notes in the packets of transfers (Y-10). Thread-safe. */
 final class PieceExchange implements PieceTransport {
-  /** The upper half of {@code attempt} in all its messages: a generation that no task reaches. */
+  /**
+   * The upper 16 bits of {@code attempt} in all piece and note messages: a generation number that
+   * no task reaches.
+   */
   static final int ATTEMPT = 0x7fff_0000;
 
   private final Author self;
@@ -45,7 +48,7 @@ final class PieceExchange implements PieceTransport {
     return message.attempt() >= ATTEMPT;
   }
 
-  /** Returns what stands for a hash in the field {@code task} of a message. */
+  /** Derives a pseudo task ID from a hash, for the {@code task} field of a message. */
   static TaskId taskId(Bytes hash) {
     return new TaskId(hash.slice(0, TaskId.BYTES));
   }

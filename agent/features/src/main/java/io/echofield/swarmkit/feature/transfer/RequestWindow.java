@@ -46,7 +46,7 @@ final class RequestWindow {
 
   private long roundTripMillis = Long.MAX_VALUE;
 
-  /** The round trip, or longer behind a rate limit. */
+  /** The baseline response time: the round-trip time, or longer if the link is rate-limited. */
   private long baseMillis = Long.MAX_VALUE;
 
   private long answerMillis;
@@ -87,14 +87,15 @@ final class RequestWindow {
     }
 
     /**
-     * Adapts the limit to an answer; {@code ratio} is below 1 if that was late. The number of
-     * requests falls before their size does, because some brokers limit messages and not bytes.
+     * Adjusts the limit after a response; {@code ratio} is below 1 if the response was late. The
+     * request count is reduced before the request size, because some brokers limit messages rather
+     * than bytes.
      */
     void onAnswered(double ratio) {
       double requests = (++limit.answers - answers) * ratio;
       double bytes = (limit.receivedBytes - receivedBytes) * ratio;
       double floor = ratio < 1 ? 0.75 : 1;
-      // At most what the answer brought is added, which doubles the window in each round trip.
+      // Grow by at most the size of the response, which doubles the window per round trip.
       requests = Math.min(Math.min(REQUESTS_MAX, limit.requests + 1), requests);
       bytes = Math.max(bytes, limit.bytes * (requests < REQUESTS_MIN ? floor : 1));
       limit.requests = Math.max(REQUESTS_MIN, Math.max(requests, limit.requests * floor));
@@ -205,7 +206,7 @@ final class RequestWindow {
     outstanding.stream().filter(one -> one.task.equals(task)).toList().forEach(this::remove);
   }
 
-  /** Ends a silence: the source was heard, or there is a reason to try it again soon. */
+  /** Marks the source as active, because it sent a message or should be retried soon. */
   void markActive(long nowMillis) {
     silent = false;
     lastMessageMillis = nowMillis;

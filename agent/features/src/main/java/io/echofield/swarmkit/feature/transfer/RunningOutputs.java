@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The output of the scripts that run on this machine. Like them, it outlives a reload. Thread-safe.
+ * The output of the scripts that run on this machine. Both the scripts and their output survive a
+ * reload. Thread-safe.
  */
 public final class RunningOutputs {
   private final Map<Attempt, LiveOutput> outputs = new ConcurrentHashMap<>();

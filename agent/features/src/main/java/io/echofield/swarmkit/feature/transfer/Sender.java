@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers requests with parts, and passes on the messages of other nodes, one after the other. It
- * remembers nothing: what is lost is requested again. Its thread exists only while it has work.
+ * Serves data requests and forwards other nodes' messages, one at a time. It keeps no
+ * retransmission state, because receivers request lost data again. Its thread exists only while it
+ * has work.
  */
 final class Sender implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
@@ -35,7 +36,7 @@ final class Sender implements AutoCloseable {
 
   private static final int MESSAGE_OVERHEAD_BYTES = 1_024;
 
-  /** Longest wait for room on a link. */
+  /** Maximum time to wait for space in a link's send queue. */
   private static final long SEND_TIMEOUT_MILLIS = 1_000;
 
   private static final long SEND_RETRY_MILLIS = 2;
@@ -45,13 +46,17 @@ final class Sender implements AutoCloseable {
   private final ProgressBoard board;
   private final ExecutorService executor = Daemons.onDemand("transfer-sender");
 
-  /** Reads pieces apart, so that a slow data disk delays neither logs nor forwarded packets. */
+  /**
+   * A separate thread for reading pieces, so that a slow data disk delays neither logs nor
+   * forwarded packets.
+   */
   private final ExecutorService pieceThread = Daemons.onDemand("piece-sender");
 
   private final Semaphore queueCapacity = new Semaphore(QUEUED_BYTES_MAX);
 
   /**
-   * For each node, until when messages for it are dropped, so that its dead link delays no others.
+   * The time until which messages to each node are dropped, so that one dead link does not delay
+   * other nodes.
    */
   private final Map<Author, Long> blockedUntilByNode = new ConcurrentHashMap<>();
 
@@ -65,7 +70,7 @@ final class Sender implements AutoCloseable {
     this.board = board;
   }
 
-  /** Queues a request for this node, or any message for another. Never blocks. */
+  /** Queues a request addressed to this node, or a message to be forwarded. Never blocks. */
   void enqueue(TransferMessage message) {
     submit(executor, message, () -> handle(message));
   }

@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The node's own folder for transfers: copies of the files that it puts, named by their IDs, and
- * what it fetches, named by the task. It exists only while it has files. Thread-safe.
+ * The node's spool folder. It holds copies of outgoing files, named by file ID, and fetched files,
+ * named by task. The folder exists only while it contains files. Thread-safe.
  */
 final class Spool {
   static final String FOLDER = "transfers";
@@ -67,7 +67,7 @@ final class Spool {
     return transfer.task().id() + ".part";
   }
 
-  /** Returns where the bytes of a fetch are, once they are complete. */
+  /** Returns the path at which a completed fetch is stored. */
   Path fetchedPath(Transfer transfer) {
     if (transfer.isInput()) {
       return input(transfer.task().id(), CommandInput.of(transfer.task()).orElseThrow());
@@ -80,7 +80,10 @@ final class Spool {
     return folder.resolve(command + "-" + input.file().hex() + ".input");
   }
 
-  /** Notes where a task has a partial file, so that it is found even if the task is forgotten. */
+  /**
+   * Records the path of a task's partial file, so that it can be found even after the task is
+   * deleted from the ledger.
+   */
   synchronized void recordPartialPath(Transfer transfer, String part) throws IOException {
     try (OpenFolder directory = open();
         FileChannel mark = directory.write(transfer.task().id() + MARKER_SUFFIX)) {
@@ -97,15 +100,17 @@ final class Spool {
         .filter(part -> part.endsWith("/.echofield-" + task.key() + ".part"));
   }
 
-  /** Returns where the source of a fetch keeps the version that it sends. */
+  /** Returns the path of the file snapshot that this node sends for a fetch. */
   Path snapshotPath(Transfer transfer) {
     return folder.resolve(transfer.task().id() + "-" + transfer.attempt() + ".copy");
   }
 
-  /** Creates an empty {@link #snapshotPath}; throws if the disk has no room for so many bytes. */
+  /**
+   * Creates an empty {@link #snapshotPath}; throws if the disk has no room for {@code size} bytes.
+   */
   synchronized FileChannel createSnapshot(Transfer transfer, long size) throws IOException {
     try (OpenFolder directory = open()) {
-      // Unlike a log that must arrive, the copy is optional, so it always leaves the reserve.
+      // A snapshot is optional, so unlike a fetched log it may never use the disk's reserved space.
       OpenFolder.requireSpace(folder, Offers.SNAPSHOT_BYTES_MAX, size);
       return directory.write(snapshotPath(transfer).getFileName().toString()).truncate(0);
     }
@@ -114,7 +119,7 @@ final class Spool {
   /**
    * Appends the next chunk of a file that a command uploads.
    *
-   * @param needed the files that open tasks put
+   * @param needed the IDs of the files that open put tasks still need
    * @return the file's ID, once it is complete
    */
   synchronized Optional<Bytes> upload(
@@ -162,12 +167,12 @@ final class Spool {
     uploads.put(name, new Manifest.Builder(size));
   }
 
-  /** Returns where the copy of a file is. */
+  /** Returns the path of a file's spooled copy. */
   Path copyPath(Bytes file) {
     return folder.resolve(file.hex());
   }
 
-  /** Returns the manifest of a copy; empty if that is gone. */
+  /** Returns the manifest of a spooled copy; empty if the copy no longer exists. */
   Optional<Manifest> manifest(Bytes file) {
     try {
       Bytes hashes = Bytes.copyOf(Files.readAllBytes(folder.resolve(file.hex() + HASHES_SUFFIX)));
@@ -187,7 +192,7 @@ final class Spool {
         .collect(Collectors.toSet());
   }
 
-  /** Deletes the files of a task, except a fetched one that its operator may still collect. */
+  /** Deletes the files of a task, except a fetched file that its operator may still collect. */
   void drop(TaskId task, Predicate<Path> awaited) throws IOException {
     for (Path file : FolderListing.orEmpty(folder)) {
       String name = file.getFileName().toString();

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Remembers which put was last stored at each path, so that no earlier one overwrites it (Y-7). The
- * ledger cannot say that, because it forgets finished tasks. Not thread-safe.
+ * Records the latest put stored at each path, so that an earlier put cannot overwrite it (Y-7). The
+ * ledger is not enough, because it deletes finished tasks. Not thread-safe.
  */
 final class StoredPuts {
   /** Maximum number of paths. The least recently written one is evicted. */
@@ -67,7 +67,10 @@ final class StoredPuts {
     this.file = dataDir.resolve("stored-puts");
   }
 
-  /** Returns the later put that is stored at a path. One from a wrong clock blocks no others. */
+  /**
+   * Returns the put stored at a path if it is newer than the given put. A stored put dated in the
+   * future does not block correctly dated puts from other logs.
+   */
   Optional<Stamp> findLater(String path, Stamp put) throws IOException {
     load();
     return Optional.ofNullable(stampByPath.get(path))

@@ -72,7 +72,7 @@ final class TaskDownload extends Download {
     board.update(key(), writtenBytes(), size(), refusal());
   }
 
-  /** Ends a put if a later one is stored at its path. */
+  /** Ends this put if a newer put has already been stored at the same path. */
   void endIfReplaced() {
     runOrFail(() -> replacedResult().ifPresent(this::endWith));
   }

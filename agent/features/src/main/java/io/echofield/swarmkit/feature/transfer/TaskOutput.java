@@ -4,11 +4,11 @@ import io.echofield.swarmkit.api.task.ReportedStatus;
 import java.util.Optional;
 
 /**
- * The answer of {@code task.output}: all that this node has of a task's output.
+ * The response of {@code task.output}: a task's output, as far as this node stores it.
  *
  * @param node the machine that runs the task
  * @param stored whether {@code text} is stored output, and not just the result in the ledger
- * @param moreThere whether that machine has more output
+ * @param moreThere whether the machine that ran the task has more output
  * @param hasFile whether {@code file.read} can return a fetched file
  * @param modified the modification time of that file's source
  * @param mode the permissions of that file's source, in octal

@@ -70,7 +70,8 @@ public final class TaskOutputs {
   }
 
   /**
-   * Replaces what is stored under a name, which is {@link #attemptName} or {@link #scheduleName}.
+   * Stores output under a name from {@link #attemptName} or {@link #scheduleName}, replacing any
+   * earlier output.
    */
   public void write(String name, Output output) throws IOException {
     synchronized (TaskOutputs.class) {
@@ -94,7 +95,7 @@ public final class TaskOutputs {
     }
   }
 
-  /** Returns what is stored under a name; empty if nothing is, or no longer. */
+  /** Returns the output stored under a name; empty if there is none. */
   public Optional<Output> read(String name) throws IOException {
     synchronized (TaskOutputs.class) {
       if (!Files.exists(file(name))) {
@@ -110,7 +111,7 @@ public final class TaskOutputs {
     }
   }
 
-  /** Returns when something was stored under a name; 0 if nothing is. */
+  /** Returns when the named output was stored; 0 if there is none. */
   long writtenMillis(String name) {
     return file(name).toFile().lastModified();
   }

@@ -20,10 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A task of a {@link TransferKind}, with the meaning of its parameters. The input of a command is a
+ * A typed view of a {@link TransferKind} task and its parameters. A command's input is treated as a
  * put into the spool.
  *
- * @param inputFor for such input, the node that would run the command
+ * @param inputFor the node that would run the command, if this transfer is a command's input
  */
 public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputFor) {
   // Names of parameters.
@@ -35,16 +35,22 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
   public static final String LINES = "lines";
   public static final String TASK = "task";
 
-  /** The mode of a file that is put, as three octal digits. */
+  /** Parameter for the mode of an uploaded file, as three octal digits. */
   public static final String MODE = "mode";
 
-  /** The modification time of a file that is put, in milliseconds since 1970. */
+  /** Parameter for the modification time of an uploaded file, in epoch milliseconds. */
   public static final String MODIFIED = "modified";
 
-  /** {@code true} if the folder in the path of a put may be meant as the file itself. */
+  /**
+   * Parameter that is {@code true} if the destination given for a put may be either a folder or the
+   * file itself.
+   */
   public static final String OR_FILE = "or_file";
 
-  /** In place of the path of a file to get: the folder to list, or / for the accepted ones. */
+  /**
+   * Parameter that replaces the path in a listing request: the folder to list, or / to list the
+   * accepted folders.
+   */
   public static final String FOLDER = "folder";
 
   /** {@code true} if the operator has accepted the cost of metered links. */
@@ -57,7 +63,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
     this(task, kind, Optional.empty());
   }
 
-  /** Like {@link #of}, and also for a command with input. */
+  /** Like {@link #of}, but also treats a command's input as a transfer. */
   static Optional<Transfer> ofTaskOrInput(TaskView task, Author self) {
     return CommandInput.of(task).isPresent()
         ? Optional.of(new Transfer(task, TransferKind.PUT, Optional.of(task.target().orElse(self))))
@@ -85,7 +91,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
     return inputFor.or(task::target).orElseThrow();
   }
 
-  /** Returns the node that has the bytes. */
+  /** Returns the node that sends the data. */
   Author source() {
     return kind == TransferKind.PUT ? task.creator() : target();
   }
@@ -112,7 +118,10 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
         .map(octal -> Integer.parseInt(octal, 8));
   }
 
-  /** Returns when the source was modified, once that is known. A fetch has it in its result. */
+  /**
+   * Returns the source file's modification time, if known. For a fetch, it is read from the task
+   * result.
+   */
   Optional<FileTime> modified() {
     try {
       return Optional.of(
@@ -120,7 +129,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
               ? FileTime.fromMillis(Long.parseLong(parameter(MODIFIED)))
               : FileTime.from(Instant.parse(TransferTexts.modifiedIn(task.result().orElse("")))));
     } catch (NumberFormatException | DateTimeParseException e) {
-      return Optional.empty(); // releases up to 0.2.0 send none
+      return Optional.empty(); // Releases up to 0.2.0 send no modification time.
     }
   }
 
@@ -163,7 +172,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
         : defaultValue;
   }
 
-  /** Returns the ID of the file that is put; empty if the task names none. */
+  /** Returns the ID of the uploaded file; empty if the task does not specify a file. */
   Optional<Bytes> file() {
     return Optional.of(parameter(FILE))
         .filter(hex -> hex.matches("[0-9a-f]{64}"))
@@ -184,7 +193,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
     return new TransferMessage(reader(), source(), 0, task.id(), attempt(), content);
   }
 
-  /** Returns what the source signs to name the file of this attempt. */
+  /** Returns the bytes that the source signs to bind a file ID to this attempt. */
   Bytes bytesToSign(SwarmId swarm, Bytes file) {
     Bytes attempt = Bytes.copyOf(ByteBuffer.allocate(Integer.BYTES).putInt(attempt()).array());
     return new SwarmHash(swarm).offerSignInput(task.id().bytes().concat(attempt).concat(file));

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** Handles {@code file.check}: what people should know before they add a transfer. */
+/** Handles {@code file.check}, which reports possible obstacles before a user adds a transfer. */
 final class TransferCheck {
   private final FeatureContext node;
   private final TransferParts parts;

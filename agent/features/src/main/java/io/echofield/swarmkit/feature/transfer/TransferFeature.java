@@ -89,7 +89,7 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   void onCommit(NodeDriver driver, SwarmNode core) {
     List<TaskView> open = core.transfers();
     List<Link> links = driver.links();
-    // A gateway and a node that sends a feed pass on the packets of others.
+    // Gateways and nodes that publish a feed forward other nodes' packets.
     boolean forwards =
         links.size() > 1 || (links.size() == 1 && core.publishesFeed(links.get(0).name()));
     synchronized (this) {

@@ -94,7 +94,7 @@ final class TransferList {
         replaced ? "replaced" : text);
   }
 
-  /** Returns why a transfer cannot move. */
+  /** Returns why a transfer cannot make progress. */
   private Optional<Obstacle> waitReason(Transfer transfer, SwarmNode core) {
     Author other =
         transfer.target().equals(core.self()) ? transfer.task().creator() : transfer.target();

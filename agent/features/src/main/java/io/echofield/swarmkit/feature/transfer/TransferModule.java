@@ -29,7 +29,9 @@ public final class TransferModule extends FeatureModule {
   public static final Setting<List<Path>> CONFIGURATION =
       new Setting.Derived<>("accept.configuration");
 
-  /** Whether {@code accept.logs} has this name, or has {@code *} and it is a unit of a service. */
+  /**
+   * Whether {@code accept.logs} allows a log, either by name or, for a service unit, by {@code *}.
+   */
   public static boolean acceptsLog(List<String> accepted, String log) {
     return accepted.contains(log) || (accepted.contains("*") && log.matches("[^/]+\\.service"));
   }

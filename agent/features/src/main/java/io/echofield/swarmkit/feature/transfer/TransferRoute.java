@@ -1,10 +1,12 @@
 package io.echofield.swarmkit.feature.transfer;
 
-/** How a transfer can reach a machine. The names are released JSON. */
+/** How a transfer can reach a machine. The constant names appear in JSON and must not change. */
 public enum TransferRoute {
   FREE,
   METERED,
-  /** Only a radio, folder or USB drive leads there, and these carry no transfers. */
+  /**
+   * The machine is reachable only by radio, folder or USB drive, which do not support transfers.
+   */
   NARROW,
   AWAY,
   UNKNOWN

@@ -37,7 +37,10 @@ final class TransferRouter {
   /** Maximum number of cached routes. Beyond it, the cache is cleared. */
   private static final int CACHED_ROUTES_MAX = 2_048;
 
-  /** A transfer leaves a tenth of a link's budget, and needs an eighth more than its size. */
+  /**
+   * A transfer must leave a tenth of a link's budget unused. Its overhead is estimated at an eighth
+   * of its size.
+   */
   private static final int BUDGET_RESERVE_DIVISOR = 10;
 
   private static final int OVERHEAD_DIVISOR = 8;
@@ -96,7 +99,10 @@ final class TransferRouter {
     watches = answers;
   }
 
-  /** Sets who handles this node's messages about pieces and notes. It must not block. */
+  /**
+   * Sets the handler for piece and note messages addressed to this node. The handler must not
+   * block.
+   */
   void deliverPiecesTo(Consumer<TransferMessage> handler) {
     pieces = handler;
   }

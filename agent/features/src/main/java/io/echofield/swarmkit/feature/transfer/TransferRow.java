@@ -9,8 +9,8 @@ import java.util.Optional;
  *
  * @param subject the path of a file, or a description of a text
  * @param file the hash of the file that a put sends
- * @param bytes how many have arrived, while the transfer is open
- * @param text its state in a few words
+ * @param bytes the number of bytes received, while the transfer is open
+ * @param text a short description of the transfer's state
  */
 public record TransferRow(
     String id,
@@ -27,7 +27,9 @@ public record TransferRow(
     Optional<Long> secondsLeft,
     Optional<Obstacle> waits,
     String text) {
-  /** Why an open transfer makes no progress. The names are released JSON. */
+  /**
+   * Why an open transfer makes no progress. The constant names appear in JSON and must not change.
+   */
   public enum Obstacle {
     AWAY,
     /** No broker or HTTP link leads to the other machine. */
@@ -44,7 +46,7 @@ public record TransferRow(
     return action.equals(kind.action().text());
   }
 
-  /** Returns whether it fetches a file, and not a text. */
+  /** Whether the transfer fetches a file rather than a text such as a log. */
   public boolean fetchesFile() {
     return is(TransferKind.GET) && subject.startsWith("/");
   }

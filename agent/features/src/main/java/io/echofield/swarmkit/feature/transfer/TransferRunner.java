@@ -47,9 +47,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the open transfers of this node, and ends those of which it is the target. All their
- * state is in the ledger and in their partial files, so a new process simply continues. Its thread
- * exists only while there is something to do.
+ * Runs this node's open transfers, and completes the transfer tasks targeted at this node. All
+ * state is in the ledger and in partial files, so transfers resume after a restart. Its thread
+ * exists only while it has work.
  */
 final class TransferRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TransferRunner.class);
@@ -132,7 +132,9 @@ final class TransferRunner implements AutoCloseable {
     wake();
   }
 
-  /** Starts to download a piece, in place of any other in its folder. Never blocks. */
+  /**
+   * Starts downloading a piece, replacing any other download into the same folder. Never blocks.
+   */
   void addPiece(Path folder, PieceDownload download) {
     pieceByFolder.put(folder, download);
     wake();
@@ -351,7 +353,8 @@ final class TransferRunner implements AutoCloseable {
   }
 
   /**
-   * Adds the pieces to the downloads of tasks. A source chooses a piece's ID, so it may collide.
+   * Combines the piece downloads with the task downloads. IDs may collide, because the source
+   * chooses a piece's ID.
    */
   private List<Download> withPieces(List<TaskDownload> ofTasks) {
     Map<TaskKey, Download> byKey = new LinkedHashMap<>();

@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
  * them too, so their words must not change.
  */
 public final class TransferTexts {
-  /** The reason with which a command cancels a fetch that has found a folder. */
+  /** The cancel reason used when a fetched path turns out to be a folder. */
   public static final String CANCELLED_AS_FOLDER = "it is a folder";
 
-  /** The refusal of a path that is relative or not normalised. */
+  /** The error message for a path that is relative or not normalised. */
   static final String BAD_PATH = "a path begins with / and has no . or .. in it";
 
-  /** Begins the output of a task if its machine has deleted the rest. */
+  /** Prefix of a task's output when its machine has deleted the rest of the output. */
   static final String NOT_KEPT = "(the rest was not kept)\n";
 
   private static final String IS_FOLDER = " is no ordinary file;";
@@ -50,17 +50,17 @@ public final class TransferTexts {
     };
   }
 
-  /** Returns the refusal to read a folder as a file. */
+  /** Returns the error message for reading a folder as a file. */
   static String folder(String path) {
     return path + IS_FOLDER + " see it with: echofield file list NODE PATH";
   }
 
-  /** Returns the refusal to use an accepted folder itself as a file. */
+  /** Returns the error message for using an accepted folder itself as a file. */
   static String acceptedFolder(String path) {
     return path + IS_ACCEPTED_FOLDER + " name a file in it";
   }
 
-  /** Returns the result of a put that a later one has made needless. */
+  /** Returns the result text of a put that was superseded by a later put. */
   static String replacedBy(String later) {
     return REPLACED + later;
   }
@@ -74,7 +74,7 @@ public final class TransferTexts {
     return Texts.format(", modified %s, mode %03o", modified, mode);
   }
 
-  /** Returns the end of the result of a fetch. A text has no attributes. */
+  /** Returns the size and attribute suffix of a fetch result. Fetched texts have no attributes. */
   static String summary(long bytes, String attributes) {
     return " (" + Texts.size(bytes) + attributes + ")";
   }
@@ -94,7 +94,9 @@ public final class TransferTexts {
     return found.matches() ? found.group(1) : "";
   }
 
-  /** Returns the line that replaces a part of an output which the owner has not accepted. */
+  /**
+   * Returns the placeholder line for output that the machine's owner does not allow to be fetched.
+   */
   static String leftOut(String why) {
     return LEFT_OUT + why + "\n";
   }

@@ -38,7 +38,7 @@ public final class Installations {
   /**
    * Records this machine's installation, unless nothing has changed.
    *
-   * @param packages none if the machine accepts no upgrades
+   * @param packages the installed packages; empty if the machine accepts no upgrades
    * @param trial the attempt in which this version is on trial
    */
   public void publish(List<String> packages, Optional<Installation.Trial> trial) {
@@ -62,7 +62,7 @@ public final class Installations {
     node.records().write(TYPE, "", next.build());
   }
 
-  /** Names an attempt of a task. */
+  /** Returns the trial identifier for a task attempt. */
   public static Installation.Trial trial(TaskKey task, int gen, int term) {
     return Installation.Trial.newBuilder()
         .setTask(ByteString.copyFrom(task.bytes().toArray()))
@@ -99,10 +99,11 @@ public final class Installations {
 
   /**
    * Returns a test of whether a running upgrade has begun its trial. Releases up to 0.2.0 write no
-   * record, so without one the task's note decides.
+   * record, so the task's note is used as a fallback.
    */
   public Predicate<TaskView> onTrial() {
-    // Reading all records would make a leader wait that has just restarted for its own upgrade.
+    // Read only recent records. A full read would delay a roll leader that has just restarted after
+    // its own upgrade.
     node.client().repeatUntilDone(core -> core.ledger().index().advanceRecent());
     List<StoredRecord<Installation>> recent =
         node.client().query(core -> TYPE.recent(core, RECENT_MAX));

@@ -15,7 +15,10 @@ public final class PackageVersions {
 
   private PackageVersions() {}
 
-  /** Returns the version that a program of this package reports; empty unless a commit has it. */
+  /**
+   * Returns the version that the packaged program reports; empty unless the package was built from
+   * an unmodified commit.
+   */
   public static Optional<String> programVersion(String packageVersion) {
     Matcher build = BUILD.matcher(packageVersion);
     if (!build.find() || packageVersion.endsWith(".changed")) {
@@ -36,7 +39,10 @@ public final class PackageVersions {
     return Stream.of(number.group().split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
   }
 
-  /** Whether a program's version shows that it is not from this package; false if it is empty. */
+  /**
+   * Whether a program's version shows that it was not built from this package; false if the version
+   * is empty.
+   */
   static boolean isOtherBuild(String programVersion, String packageVersion) {
     Matcher build = BUILD.matcher(packageVersion);
     if (programVersion.isEmpty() || !build.find()) {

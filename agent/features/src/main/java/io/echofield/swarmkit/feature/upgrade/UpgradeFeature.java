@@ -18,7 +18,10 @@ import java.util.Optional;
 
 /** Reports on this machine's installation, to the guard of an upgrade and to other members. */
 final class UpgradeFeature implements Feature, OrderCommands {
-  /** Delay of the record after a start, so that a trial usually needs no second one. */
+  /**
+   * Delay between startup and publishing the installation record, so that an upgrade trial usually
+   * needs only one record.
+   */
   private static final long PUBLISH_DELAY_MILLIS = 10_000;
 
   private final FeatureContext node;
@@ -71,7 +74,8 @@ final class UpgradeFeature implements Feature, OrderCommands {
 
   @Override
   public Optional<String> example(Action action) {
-    // The order alone would find no package on the machine.
+    // Suggest the upgrade command, because running the action directly would not send the package
+    // to the machine.
     return UpgradeTexts.isOrdersHelp(action.help())
         ? Optional.of("echofield upgrade FILE.signed")
         : Optional.empty();

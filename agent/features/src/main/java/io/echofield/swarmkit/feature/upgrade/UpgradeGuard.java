@@ -42,7 +42,7 @@ public final class UpgradeGuard {
         .map(version -> UpgradeProblem.ROLLBACK_FAILED.reason().with("version", version));
   }
 
-  /** Waits for the guard's result, which is a line in the format of root's answers. */
+  /** Waits for the guard's result, a line in the root process's response format. */
   public String await(String attempt) throws RemedyException {
     long start = System.nanoTime();
     try {

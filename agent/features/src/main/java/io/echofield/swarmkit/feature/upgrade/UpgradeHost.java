@@ -8,9 +8,9 @@ import io.echofield.swarmkit.remedy.RemedyException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Port: the parts of an agent that must work after an upgrade. */
+/** Provides access to the parts of an agent that must work after an upgrade. */
 public interface UpgradeHost {
-  /** Returns the latest script of each lane. */
+  /** Returns the latest script job of each execution lane. */
   List<Job.RunAction> scripts();
 
   /** Returns the orders that the node offers now. */
@@ -29,6 +29,6 @@ public interface UpgradeHost {
   /** Whether a member's messages arrive on a configured link. Confined to the driver thread. */
   boolean hears(SwarmNode core, Author member);
 
-  /** Sends root's process a request that changes nothing, and waits for its answer. */
+  /** Sends a no-op request to the root process, and waits for the response. */
   void probeRoot(long deadlineNanos) throws RemedyException;
 }

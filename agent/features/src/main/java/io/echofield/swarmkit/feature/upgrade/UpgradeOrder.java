@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The order that installs signed packages, on a machine whose owner has named their keys. */
+/**
+ * The order that installs signed packages. It is available on machines whose owner has configured
+ * the signing keys.
+ */
 public final class UpgradeOrder {
   private static final String NAME = UpgradeConsent.ACTION.text();
 

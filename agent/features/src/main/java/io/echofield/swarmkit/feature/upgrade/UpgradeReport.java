@@ -25,10 +25,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports to the {@linkplain UpgradeGuard guard} what works in this agent, while the order {@code
- * upgrade} runs. The old version's report says what the new one must prove.
+ * Reports to the {@linkplain UpgradeGuard guard} which parts of this agent work while the {@code
+ * upgrade} order runs. The old version's report is the baseline that the new version must match.
  *
- * <p>The guard belongs to the old version, so later ones must keep all lines of the report.
+ * <p>The guard belongs to the old version, so later versions must keep all lines of the report.
  */
 final class UpgradeReport {
   private static final Path FILE = Path.of("/run/echofield/upgrade-report");
@@ -51,7 +51,9 @@ final class UpgradeReport {
   private boolean reachedRoot;
   private long nextRootCallNanos = System.nanoTime();
 
-  /** Creates a report that calls {@code onTrial} when a trial begins; that must not block. */
+  /**
+   * Creates a report that calls {@code onTrial} when a trial begins. The callback must not block.
+   */
   UpgradeReport(
       FeatureContext node, UpgradeHost host, UpgradeGuard guard, Consumer<Job.RunAction> onTrial) {
     this.host = host;

@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
  * G-8). Their words must not change.
  */
 public final class UpgradeTexts {
-  /** Begins the order's help. The installed packages follow; in release 3775dedd, the folder. */
+  /**
+   * Prefix of the upgrade order's help text. It is followed by the installed packages or, in
+   * release 3775dedd, by the folder.
+   */
   private static final String HELP = "installs the signed packages ";
 
   private static final String ON_TRIAL = " has started and is on trial";
@@ -27,7 +30,7 @@ public final class UpgradeTexts {
     return HELP + String.join(", ", packages);
   }
 
-  /** Returns the packages in {@link #help}; none if it names none. */
+  /** Parses the package names from a {@link #help} text; empty if it lists no packages. */
   public static List<String> packages(String help) {
     return help.startsWith(HELP + UpgradeOrder.PACKAGE)
         ? List.of(help.substring(HELP.length()).split(", ", -1))
@@ -45,16 +48,20 @@ public final class UpgradeTexts {
         .anyMatch(one -> one.body() instanceof Body.Note note && note.text().endsWith(ON_TRIAL));
   }
 
-  /** Returns the package's version in a result, unless the machine has checked that it runs. */
+  /**
+   * Returns the package version from an upgrade result; empty if the machine has already verified
+   * that this version runs.
+   */
   static Optional<String> uncheckedVersion(String result) {
     return Optional.of(INSTALLED.matcher(result))
         .filter(Matcher::find)
         .map(found -> found.group(1));
   }
 
-  /** Whether the help of an action {@code upgrade} shows that it is a script of the owner. */
+  /** Whether the help text shows that an {@code upgrade} action is the owner's own script. */
   public static boolean isOwnersScript(String help) {
-    return !help.isEmpty() && !isOrdersHelp(help); // a full profile drops the help
+    // The help text is omitted when a node's profile reaches its size limit.
+    return !help.isEmpty() && !isOrdersHelp(help);
   }
 
   /** Whether this is the help of the order that the package provides. */
