@@ -15,8 +15,8 @@ import java.util.OptionalLong;
  * of mice and keyboards are ignored. The thresholds apply only while no battery is charging.
  * Returns no reading on a machine without a battery.
  *
- * <p>Rules compare the charge itself, so they also need {@code charger_up}: 1 while a battery is
- * charging or full, else 0. Only this node sees it.
+ * <p>Rules test the raw charge level, so the check also reports {@code charger_up}: 1 while a
+ * battery is charging or full, else 0. That reading is not sent to peers.
  */
 final class BatteryCheck implements DetailedCheck {
   private final Path powerSupplyFolder;

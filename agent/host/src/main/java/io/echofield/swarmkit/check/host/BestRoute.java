@@ -34,7 +34,7 @@ final class BestRoute {
   /**
    * Checks that packets to a host would leave through this interface.
    *
-   * @throws WrongInterfaceException if they would leave through another one
+   * @throws WrongInterfaceException if the packets would leave through another interface
    */
   void requireInterface(String expected, String host, long deadlineNanos)
       throws IOException, InterruptedException {

@@ -6,7 +6,10 @@ import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.Reading;
 import java.util.List;
 
-/** A check that finds details or reasons besides its readings, so it implements {@link #look}. */
+/**
+ * A health check that reports details or reasons in addition to its readings, through {@link
+ * #look}.
+ */
 public interface DetailedCheck extends HealthCheck {
   @Override
   Findings look(long deadlineNanos) throws CheckException;

@@ -58,7 +58,7 @@ final class DiskCheck implements DetailedCheck {
     this.inodes = new Inodes(folder);
   }
 
-  /** Checks the disk with the node's data. */
+  /** Returns a check for the disk that holds the node's data. */
   static DiskCheck ofData(Path proc, Path folder, Limit freePct) {
     MountWatch mount = new MountWatch(proc, ExtraDisk.FSTAB, Optional.empty());
     return new DiskCheck("disk", folder, true, freePct, mount);
@@ -145,7 +145,7 @@ final class DiskCheck implements DetailedCheck {
   List<Reading> readings(long totalBytes, long unallocatedBytes, long usableBytes) {
     long usedBytes = totalBytes - unallocatedBytes;
     if (usedBytes + usableBytes <= 0) {
-      // A file store without a size, like some network mounts.
+      // Some file systems, such as network mounts, report no size.
       return List.of();
     }
     long used = ReadingMath.percentMilli(usedBytes, usedBytes + usableBytes);

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A disk other than the one with the node's data.
+ * An additional disk to monitor, besides the node's data disk.
  *
  * @param folder an absolute path on the disk
  * @param mount whether the folder is a mount point; if empty, it is detected

@@ -26,7 +26,7 @@ record FilePattern(Path pattern) {
     return folder;
   }
 
-  /** Receives files; called once for each. */
+  /** A callback for each matching file. */
   interface Visitor {
     void visit(Path file) throws IOException;
   }

@@ -37,8 +37,8 @@ public final class HostChecks {
   /**
    * Returns the checks, reading kernel files from the given folders.
    *
-   * @param proc instead of {@code /proc}
-   * @param sys instead of {@code /sys}
+   * @param proc the folder to use as {@code /proc}
+   * @param sys the folder to use as {@code /sys}
    */
   public static SortedMap<String, HealthCheck> all(
       Path proc, Path sys, Path dataFolder, CheckSettings settings) {

@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Measures the memory in use on systems without {@code /proc}: {@code mem_pct}. The JVM only knows
- * free pages. A Mac has hardly any, because it fills them with files that it can drop, so there
- * {@code vm_stat} reports the available ones. Elsewhere only free memory counts.
+ * Measures memory usage ({@code mem_pct}) on systems without {@code /proc}. The JVM reports only
+ * free memory. macOS uses nearly all spare memory as a file cache, so there the check reads the
+ * available memory from {@code vm_stat}.
  */
 final class JvmMemoryCheck implements HealthCheck {
   private static final Path VM_STAT = Path.of("/usr/bin/vm_stat");

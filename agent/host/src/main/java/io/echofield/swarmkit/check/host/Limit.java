@@ -4,8 +4,8 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 
 /**
- * Two thresholds of one reading, in thousandths of its unit. A value equal to a threshold counts as
- * beyond it.
+ * The degraded and critical thresholds of a reading, in thousandths of its unit. Both are
+ * inclusive.
  */
 public record Limit(long degradedMilli, long criticalMilli) {
   /** Returns thresholds given in whole units. */

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * {@code /proc/meminfo}.
  *
  * <p>On kernels without {@code MemAvailable} (before 3.14), free memory, buffers and cache count as
- * available. In a container or service with a limit, that limit is the total, and available is what
- * is left of it, or of the machine's memory if that is less.
+ * available. In a container or service with a limit, that limit is the total, and the available
+ * memory is the unused part of the limit, capped at the machine's available memory.
  */
 final class MemoryCheck implements DetailedCheck {
   private final Path file;

@@ -5,10 +5,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Checks that a folder is on its own disk and not on the disk below an empty mount point.
+ * Detects that a folder's disk is unmounted, which would leave the folder on the parent file
+ * system.
  *
- * <p>The folder belongs on the mount that {@code /etc/fstab} defines for it, or on the one that it
- * was on at the first check, whichever is deeper.
+ * <p>The expected mount point is the deeper of two: the folder's entry in {@code /etc/fstab}, and
+ * its mount point at the first check.
  */
 final class MountWatch {
   private static final Path ROOT = Path.of("/");

@@ -9,12 +9,11 @@ import java.util.OptionalLong;
  * A user-defined check from the configuration.
  *
  * @param name prefix of the names of its readings, {@code [a-z][a-z0-9_]*}
- * @param subject what it checks
+ * @param subject the resource or service to check
  * @param intervalMillis minimum interval between runs while the check is healthy; if empty, it runs
  *     in every cycle
  * @param timeoutMillis timeout of one run; if empty, the subject's default
- * @param after name of the check on which this one depends: while that is down, this one reports no
- *     failure
+ * @param after name of a prerequisite check; failures are suppressed while the prerequisite is down
  * @param pause daily period in which the check does not run
  */
 public record NamedCheck(
@@ -37,7 +36,7 @@ public record NamedCheck(
 
   /** What a check examines. */
   public interface Subject {
-    /** Returns the configuration's word for this kind of subject. */
+    /** Returns the configuration key for this kind of check. */
     String kind();
 
     /** Returns a one-line description of the subject. */

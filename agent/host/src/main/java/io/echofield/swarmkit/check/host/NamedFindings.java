@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Creates the findings of one reading with its reason. */
+/** Creates check results that consist of a single reading and its reason. */
 final class NamedFindings {
   static final SortedMap<String, String> NO_REASONS = Collections.emptySortedMap();
 

@@ -83,7 +83,7 @@ final class PluginNumbers {
     return List.copyOf(readings.values());
   }
 
-  /** Returns the label of each reading that could not be named after it, and what was left out. */
+  /** Returns the original labels of renamed readings, and notes about omitted values. */
   SortedMap<String, String> reasons() {
     return new TreeMap<>(reasons);
   }

@@ -30,7 +30,7 @@ record PluginOutput(String output, String errors) {
     return errorLines.get(trace ? errorLines.size() - 1 : 0);
   }
 
-  /** Returns the numbers, as readings of the check with this name. */
+  /** Parses the performance data into readings of the given check. */
   PluginNumbers numbers(String check) {
     List<String> data = performanceData(output);
     return new PluginNumbers(check, data.isEmpty() ? performanceData(errors) : data);

@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
  */
 final class Prober {
   /**
-   * Ports that routers and servers often have open, or refuse: web, DNS, SSH. One answer is enough.
+   * Ports on which routers and servers usually accept or actively refuse a connection: web, DNS,
+   * SSH. Any response shows that the host is reachable.
    */
   private static final List<Integer> COMMON_PORTS = List.of(443, 80, 53, 22);
 
@@ -117,7 +118,8 @@ final class Prober {
   }
 
   /**
-   * Sends an ICMP echo if this process may do so, as root may; otherwise Java tries one more port.
+   * Sends an ICMP echo request. Without the privilege to do so, Java falls back to the TCP echo
+   * port.
    */
   private static void echo(Target target, long deadlineNanos) throws IOException {
     InetAddress address = EgressInterface.resolve(target.host())[0];
@@ -163,7 +165,7 @@ final class Prober {
   }
 
   /**
-   * Probes on a thread of its own.
+   * Starts the probe on a new thread.
    *
    * @return the thread, to be interrupted when the answer is no longer needed
    */

@@ -33,7 +33,8 @@ public record ReachTargets(List<Target> targets) implements NamedCheck.Subject {
   }
 
   /**
-   * Returns half a cycle, so that a silent target does not delay the next check, and at most 5 s.
+   * Returns the probe timeout: half a health cycle, at most 5 s, so that an unresponsive target
+   * does not delay the next check.
    */
   static long networkTimeoutMillis(long cycleMillis) {
     return Math.max(TIMEOUT_MILLIS_MIN, Math.min(TIMEOUT_MILLIS_MAX, cycleMillis / 2));

@@ -63,7 +63,7 @@ final class ResourcePressure {
    * @param cpuMicros time in which processes waited for a CPU; empty if it is not counted
    * @param memoryMicros time in which processes waited for memory; empty if it is not counted
    * @param faults major page faults
-   * @param running processes that run or wait for a CPU, without this one
+   * @param running number of runnable processes, excluding the current process
    * @param serviceCpuMillis CPU time of the service
    */
   record Snapshot(
@@ -74,7 +74,7 @@ final class ResourcePressure {
       long running,
       long serviceCpuMillis) {}
 
-  /** Returns the current counters, to compare later ones with them. */
+  /** Returns a snapshot of the counters as a baseline for later comparison. */
   Snapshot snapshot(Service service) {
     return new Snapshot(
         System.nanoTime(),

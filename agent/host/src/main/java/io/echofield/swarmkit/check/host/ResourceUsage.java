@@ -15,7 +15,7 @@ public record ResourceUsage(Resource resource, Optional<Limit> limit)
     implements NamedCheck.Subject {
   private static final long TIMEOUT_MILLIS = 5_000;
 
-  /** What is measured. */
+  /** The measured resource. */
   public enum Resource {
     CPU(Limit.of(90, 99)),
     SWAP(Limit.of(50, 90));
@@ -28,7 +28,7 @@ public record ResourceUsage(Resource resource, Optional<Limit> limit)
       this.criticalMilli = defaultLimit.criticalMilli();
     }
 
-    /** Returns the name of its check. */
+    /** Returns the name of this resource's check. */
     public String key() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -37,7 +37,7 @@ public record ResourceUsage(Resource resource, Optional<Limit> limit)
       return key() + "_pct";
     }
 
-    /** Returns the limits that apply if the configuration gives only one of them. */
+    /** Returns the default thresholds, used when the configuration sets only one threshold. */
     public Limit defaultLimit() {
       return new Limit(degradedMilli, criticalMilli);
     }

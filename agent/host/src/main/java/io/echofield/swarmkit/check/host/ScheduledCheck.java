@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * Runs a named check as the configuration defines it: how often, for how long, and after which
  * other check.
  *
- * <p>Checks that depend on this one call it too, from any thread. It runs once per cycle, which it
- * recognises by the common deadline.
+ * <p>Dependent checks also call this check, from any thread. It still runs only once per cycle:
+ * calls with the same deadline share the result.
  */
 final class ScheduledCheck implements DetailedCheck {
   private final String name;
@@ -77,8 +77,8 @@ final class ScheduledCheck implements DetailedCheck {
   }
 
   /**
-   * Whether the last result may be used again. A failure is checked in every cycle, because a rule
-   * waits for several in a row before it acts.
+   * Whether the cached result is still usable. A failing check reruns in every cycle, because rules
+   * act only after several consecutive failures.
    */
   private boolean isFresh() {
     return lastFailure.isEmpty()
@@ -112,14 +112,14 @@ final class ScheduledCheck implements DetailedCheck {
     return findings.readings().stream().allMatch(reading -> reading.state() == HealthState.OK);
   }
 
-  /** Whether the check is down in this cycle, or waits for another one that is down. */
+  /** Whether this check or its prerequisite is down in this cycle. */
   private boolean isDown(long deadlineNanos) {
     try {
       Findings now = look(deadlineNanos);
       return Stream.concat(now.readings().stream(), now.details().stream())
           .anyMatch(reading -> matches(reading, "_up", 0) || isUnavailable(reading));
     } catch (CheckException e) {
-      return false; // unknown, so the dependent check is evaluated on its own
+      return false; // The state is unknown, so do not suppress the dependent check.
     }
   }
 

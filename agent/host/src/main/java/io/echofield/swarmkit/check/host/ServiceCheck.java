@@ -95,7 +95,10 @@ final class ServiceCheck implements DetailedCheck {
     }
   }
 
-  /** Asks the manager again before a service counts as down: a stop also makes a probe fail. */
+  /**
+   * Queries the service manager again before reporting a failure, because a deliberate stop also
+   * fails the probe.
+   */
   private Findings confirmFailure(Findings probed, long deadlineNanos) throws InterruptedException {
     if (!probed.readings().contains(downReading())) {
       return probed;

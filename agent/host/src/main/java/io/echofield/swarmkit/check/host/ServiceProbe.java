@@ -3,12 +3,12 @@ package io.echofield.swarmkit.check.host;
 import io.echofield.swarmkit.core.time.Spans;
 import java.nio.file.Path;
 
-/** How a check recognises that a service does its work. */
+/** The method used to test that a service is working. */
 public interface ServiceProbe {
   /** Returns the probe as it is written in the configuration. */
   String text();
 
-  /** The service has a process; nothing else is checked. */
+  /** Requires only that the service has a running process. */
   record Running() implements ServiceProbe {
     @Override
     public String text() {
@@ -16,7 +16,7 @@ public interface ServiceProbe {
     }
   }
 
-  /** The service answers: a port accepts, or a page is returned with a status from 200 to 399. */
+  /** Requires that a port accepts connections, or that a URL returns a status from 200 to 399. */
   record Answer(Target target) implements ServiceProbe {
     @Override
     public String text() {

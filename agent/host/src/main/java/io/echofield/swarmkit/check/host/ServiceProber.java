@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
-/** Checks whether a service does its work. */
+/** Tests whether a service is working. */
 final class ServiceProber {
   private final ServiceProbe probe;
   private final HangGuard hangGuard = new HangGuard();
@@ -51,7 +51,8 @@ final class ServiceProber {
   /**
    * Runs the probe once.
    *
-   * @param ageMillis how long the service has been running: an older file proves nothing
+   * @param ageMillis the service's uptime; a file written before the service started does not show
+   *     that it works
    * @param startNanos when the whole check began, for the timeout message
    */
   Result probe(long ageMillis, long startNanos, long deadlineNanos)

@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
-/** Remembers when a service was started, as far as this process noticed. */
+/** Records the observed start times of a service. */
 final class ServiceStarts {
   private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
 

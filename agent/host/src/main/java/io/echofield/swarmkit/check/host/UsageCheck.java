@@ -47,7 +47,8 @@ final class UsageCheck implements DetailedCheck {
   @Override
   public Findings look(long deadlineNanos) throws CheckException {
     boolean isCpu = resource == ResourceUsage.Resource.CPU;
-    // The first sample is short, and shows mostly the start of the agent.
+    // Skip the thresholds for the first CPU sample, which is short and dominated by the agent's
+    // startup.
     boolean applyLimits = hysteresis.isPresent() && !(isCpu && previousTicks.isEmpty());
     long percent = isCpu ? measureCpu() : measureSwap();
     HealthState state = applyLimits ? hysteresis.orElseThrow().classify(percent) : HealthState.OK;

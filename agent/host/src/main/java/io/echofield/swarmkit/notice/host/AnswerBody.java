@@ -93,7 +93,10 @@ final class AnswerBody {
 
   private final String text;
 
-  /** The values of JSON by their paths, in lower case without _ and -: {@code error/code}. */
+  /**
+   * The JSON values by path, such as {@code error/code}. Paths are lower case, with _ and -
+   * removed.
+   */
   private final Map<String, String> valueByPath;
 
   /** Parses a response body, which may be truncated anywhere. */

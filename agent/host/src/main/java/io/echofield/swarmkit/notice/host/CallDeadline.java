@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Ends a call at its deadline. A DNS lookup has no timeout of its own, and reading from a mail
- * server has one for each line only.
+ * Enforces an overall deadline on a network call. DNS lookups have no timeout, and the SMTP timeout
+ * applies only per line.
  */
 final class CallDeadline {
   private CallDeadline() {}

@@ -9,8 +9,8 @@ import io.echofield.swarmkit.notice.Destination;
 import java.util.Map;
 
 /**
- * Calls the URL of a service that raises an alarm when the calls end, such as a push monitor of
- * Uptime Kuma or a check of healthchecks.io. Thread-safe.
+ * Calls the URL of a service that raises an alarm when heartbeats stop arriving, such as a push
+ * monitor of Uptime Kuma or a check of healthchecks.io. Thread-safe.
  */
 public final class HeartbeatCall {
   private final WebClient web;

@@ -12,7 +12,7 @@ import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.TopicPublisher;
 
-/** Creates this machine's senders. Thread-safe. */
+/** Creates the alert senders for this machine. Thread-safe. */
 public final class HostSenders implements AlertSenders {
   private final TopicPublisher publisher;
   private final WebClient web;

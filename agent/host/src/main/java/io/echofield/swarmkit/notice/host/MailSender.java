@@ -50,7 +50,7 @@ final class MailSender implements DeliveryService {
     this.receiver = receiver;
   }
 
-  /** How one connection ended. */
+  /** The outcome of one SMTP connection. */
   private record Attempt(SmtpDialogue dialogue, Optional<MessagingException> failure) {}
 
   @Override
@@ -86,10 +86,11 @@ final class MailSender implements DeliveryService {
 
   private Attempt attempt(Address to, Alert alert, List<String> recipients, Optional<String> name)
       throws DeliveryException {
-    // Unlike other sockets, that of a channel is closed when its thread is interrupted.
+    // Use a SocketChannel because, unlike a plain socket, it closes when the thread is interrupted.
     try (SocketChannel channel = SocketChannel.open()) {
       Socket socket = channel.socket();
-      // The library checks the certificate against this name, and would otherwise look one up.
+      // Attach the host name for the certificate check; otherwise the library does a reverse
+      // lookup.
       InetAddress host =
           InetAddress.getByAddress(to.host(), InetAddress.getByName(to.host()).getAddress());
       socket.connect(new InetSocketAddress(host, to.port()), ServerProbe.CONNECT_MILLIS_MAX);

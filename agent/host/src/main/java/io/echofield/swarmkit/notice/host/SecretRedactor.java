@@ -49,7 +49,7 @@ final class SecretRedactor {
    */
   SecretRedactor(Address address, Collection<String> extraSecrets) {
     if (address.service() == Service.MAIL) {
-      // A server may repeat a line of the login that it did not understand.
+      // A server may echo the encoded credentials in an error message.
       secrets.add(base64(address.password()));
       secrets.add(base64(address.user() + "\0" + address.user() + "\0" + address.password()));
     } else {

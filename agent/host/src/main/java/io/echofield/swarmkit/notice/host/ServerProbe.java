@@ -18,7 +18,7 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 
-/** Checks whether a server can be reached, and why not. */
+/** Tests whether a server is reachable, and explains connection failures. */
 final class ServerProbe {
   /** Connect timeout, long enough for a satellite link or a modem that has to wake up. */
   static final int CONNECT_MILLIS_MAX = 30_000;

@@ -13,7 +13,7 @@ import org.eclipse.angus.mail.smtp.SMTPTransport;
 
 /**
  * One connection to a mail server, which remembers the replies. The library's exceptions omit some
- * of them, and do not show whether the server may have the mail. Not thread-safe.
+ * of them, and do not show whether the server may have accepted the mail. Not thread-safe.
  */
 final class SmtpDialogue extends SMTPTransport {
   /** Timeout for the greeting and for commands: the longest that RFC 5321, 4.5.3.2, recommends. */
@@ -28,7 +28,7 @@ final class SmtpDialogue extends SMTPTransport {
   /** Timeout for RSET and QUIT. It is short, because the result is already known. */
   private static final int CLOSING_MILLIS_MAX = 2_000;
 
-  /** The server's reply to a command; the command of its greeting is empty. */
+  /** The server's reply to a command. For the greeting, {@code command} is empty. */
   record Reply(String command, int code, String text) {
     boolean isRefusal() {
       return code >= 400;
@@ -108,7 +108,7 @@ final class SmtpDialogue extends SMTPTransport {
       } else if (!reply.isRefusal()) {
         refusal = Optional.empty();
       } else if (refusal.isEmpty() || refusal.get().isPermanent()) {
-        // After "try later" to EHLO, the library tries HELO, and that reply says less.
+        // After a temporary EHLO failure the library tries HELO, whose reply is less informative.
         refusal = Optional.of(reply);
       }
     }
@@ -128,17 +128,19 @@ final class SmtpDialogue extends SMTPTransport {
     return receipt;
   }
 
-  /** Returns the reply that ended the dialogue, other than those about recipients. */
+  /** Returns the refusal that ended the session, excluding refusals of individual recipients. */
   Optional<Reply> refusal() {
     return refusal;
   }
 
-  /** Returns the replies about the recipients, in their order. */
+  /** Returns the replies to the RCPT commands, in recipient order. */
   List<Reply> recipientReplies() {
     return List.copyOf(recipientReplies);
   }
 
-  /** Whether the whole mail was sent, so that the server may have it without saying so. */
+  /**
+   * Whether the whole mail was sent, in which case it may be delivered even without a confirmation.
+   */
   boolean isDataSent() {
     return dataSent;
   }

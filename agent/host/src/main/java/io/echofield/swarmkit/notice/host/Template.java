@@ -73,7 +73,7 @@ public final class Template {
   private static final Pattern FORM_DATA =
       Pattern.compile("\\w+=[^&]*&[\\w.\\[\\]-]+=|(?:text|message|msg|body|content|payload)=\\{");
 
-  /** The beginning of a form's last field, if its value is JSON. */
+  /** Matches the start of a form's last field if that field contains JSON. */
   private static final Pattern JSON_FIELD = Pattern.compile("=(?:\\[\\s*)?\\{\\s*\"[^&]*$");
 
   private static final String FOREIGN_PLACEHOLDER_ERROR =

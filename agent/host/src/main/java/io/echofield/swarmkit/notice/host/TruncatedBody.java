@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 
-/** Reads the start of a response, which may never end. */
+/** Reads only the start of a response body, because the body may be unbounded. */
 final class TruncatedBody implements HttpResponse.BodySubscriber<String> {
   static final int BYTES_MAX = 8_192;
 

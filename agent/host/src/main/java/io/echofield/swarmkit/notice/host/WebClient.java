@@ -60,7 +60,7 @@ final class WebClient {
   }
 
   /**
-   * Makes a request, and follows no redirect.
+   * Sends a request without following redirects.
    *
    * @param service the service, whose name is used in all messages
    * @param body the request body, or empty for none

@@ -177,7 +177,7 @@ public final class CleanDirectoryHandler implements RemediationHandler {
     }
   }
 
-  /** Fails with the reason if cleaning did not help. */
+  /** Throws an exception with a diagnosis if cleaning freed no space. */
   private static void requireSpaceFreed(FolderCleanup sweep, Path folder, long deadlineNanos)
       throws RemedyException {
     FullDiskDiagnosis diagnosis = new FullDiskDiagnosis(folder, deadlineNanos);

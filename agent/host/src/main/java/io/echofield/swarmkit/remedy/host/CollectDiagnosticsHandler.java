@@ -132,7 +132,10 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
     return text.append("--- node\n").append(nodeSummary.get()).append('\n').toString();
   }
 
-  /** Reads a file of the kernel. Some kernels list pressure files that cannot be read. */
+  /**
+   * Reads a kernel file, tolerating errors: on some kernels the pressure files exist but are
+   * unreadable.
+   */
   private static String readKernelFile(Path file) {
     try {
       return Files.readString(file, StandardCharsets.ISO_8859_1);

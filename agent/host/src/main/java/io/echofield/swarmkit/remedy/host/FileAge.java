@@ -27,7 +27,7 @@ final class FileAge {
    * Returns the later of the file's modification time and the time at which it arrived in its
    * folder.
    *
-   * @param attributes as read through the open folder
+   * @param attributes the file's attributes, read relative to the open directory
    * @param clock corrects both timestamps
    * @throws IOException if the file was replaced after {@code attributes} were read
    */

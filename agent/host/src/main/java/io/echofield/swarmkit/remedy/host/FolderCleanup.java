@@ -37,7 +37,7 @@ final class FolderCleanup {
   private final boolean dryRun;
   private final long deadlineNanos;
 
-  /** Called before each file: whether enough space is free. */
+  /** Tests whether enough space is free. Called before each file. */
   private final BooleanSupplier hasEnoughSpace;
 
   /** Some files that a dry run would delete. */
@@ -53,7 +53,7 @@ final class FolderCleanup {
   private Optional<IOException> firstFailure = Optional.empty();
   private String stopReason = "";
 
-  /** Files that processes had open for writing at the beginning. */
+  /** The files that were open for writing when the cleanup started. */
   private Optional<Map<Object, OpenFiles.OpenFile>> writerByFileKey = Optional.empty();
 
   private Optional<FileClock> clock = Optional.empty();
@@ -195,7 +195,7 @@ final class FolderCleanup {
     return deletedFiles > 0;
   }
 
-  /** Describes in one line what was done, or would have been. */
+  /** Returns a one-line summary of the cleanup or dry run. */
   String result() {
     return (dryRun ? "would delete " : "deleted ") + describeDeleted();
   }

@@ -124,7 +124,9 @@ final class FullDiskDiagnosis {
     return describe(files, "has", "have", "");
   }
 
-  /** Names the largest file, and counts the others if together they are larger. */
+  /**
+   * Describes the largest file, and adds the number of other files if their total size is greater.
+   */
   private String describe(
       List<FileSize> files, String singularVerb, String pluralVerb, String unit) {
     FileSize most = Collections.max(files, Comparator.comparingLong(FileSize::bytes));
@@ -142,9 +144,8 @@ final class FullDiskDiagnosis {
   }
 
   /**
-   * Names the process that has the file open. A recorder that writes one file after the other has
-   * closed it already, and may have failed to write the next one. So otherwise names the process
-   * that has written most among those writing to the same folder.
+   * Describes the process that has the file open. If the file is already closed, as with a recorder
+   * that writes a series of files, falls back to the heaviest writer in the same folder.
    */
   private String describeWriter(Path file) {
     List<OpenFiles.OpenFile> written =
@@ -206,7 +207,7 @@ final class FullDiskDiagnosis {
     try {
       return key(Files.readAttributes(file, BasicFileAttributes.class));
     } catch (IOException e) {
-      // Only the process in its container sees the file under this name.
+      // The path is valid only inside the process's container.
       return file.toString();
     }
   }

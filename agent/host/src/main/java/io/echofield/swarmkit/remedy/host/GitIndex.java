@@ -39,8 +39,8 @@ final class GitIndex {
   }
 
   /**
-   * Returns the folders at and below one folder of a working tree that have tracked files, each
-   * with the first of them. Files like {@code .gitkeep} do not count: they only keep a folder.
+   * Maps each folder with tracked files, at or below {@code folder}, to its first tracked file.
+   * Ignores placeholders such as {@code .gitkeep}.
    *
    * @param tree the root of the working tree; its {@code .git} is a folder, or a file that points
    *     to one

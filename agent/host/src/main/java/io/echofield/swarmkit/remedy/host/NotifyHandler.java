@@ -73,7 +73,7 @@ public final class NotifyHandler implements RemediationHandler {
     return new NotifyHandler(dataFolder, clock, node, alertSink, name);
   }
 
-  /** Returns the text of an action that names no address; empty if it names one. */
+  /** Returns the notification text if the action has no destination; otherwise empty. */
   public static Optional<String> textWithoutAddress(SortedMap<String, String> parameters) {
     if (DESTINATION_KEYS.stream().anyMatch(parameters::containsKey)) {
       return Optional.empty();
@@ -95,7 +95,8 @@ public final class NotifyHandler implements RemediationHandler {
     try {
       append(now + " " + text + "\n");
     } catch (IOException e) {
-      // The alert may be about this full disk, so still send it elsewhere.
+      // Continue with the other destinations, since the alert may be about this very disk being
+      // full.
       errors.add("cannot write " + dataFolder.resolve(FILE));
     }
     // Prefix the node's name, because some services show only the text.
@@ -118,7 +119,7 @@ public final class NotifyHandler implements RemediationHandler {
     if (!errors.isEmpty() && !accepted) {
       throw OneLine.failure("logged, but " + errorText);
     }
-    // Report success if one destination has it: a retry would repeat the alert there.
+    // Succeed if any destination received the alert, because a retry would send it a duplicate.
     return OneLine.result("notified: " + text + (errors.isEmpty() ? "" : "; but " + errorText));
   }
 

@@ -13,10 +13,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Finds the files of installed packages on Debian and its descendants, whose dpkg lists them.
+ * Finds the files of installed packages from dpkg's lists on Debian-based systems.
  *
- * <p>On other systems it finds none. There, {@link ProtectedData} still protects the package
- * database, and {@link CleanableFolder} the folders in which packages keep their programs.
+ * <p>On other systems no package files are found. There, {@link ProtectedData} still protects the
+ * package database, and {@link CleanableFolder} the folders in which packages keep their programs.
  */
 final class PackageFiles {
   private static final String LIST_SUFFIX = ".list";
@@ -27,14 +27,14 @@ final class PackageFiles {
     this.dpkgInfoFolder = dpkgInfoFolder;
   }
 
-  /** Uses the packages of this machine. */
+  /** Creates an instance that reads this machine's dpkg database. */
   PackageFiles() {
     this(Path.of("/var/lib/dpkg/info"));
   }
 
   /**
-   * Returns the folders at and below one folder that have files of packages, each with a
-   * description of one such file. Reads all lists, but keeps only what it returns.
+   * Maps each folder with package files, at or below {@code folder}, to a description of one such
+   * file. Scans all dpkg lists but keeps only the matches in memory.
    */
   Map<Path, String> findBelow(Path folder) throws IOException {
     Map<Path, String> folders = new HashMap<>();

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 public final class ProgramHandler implements RemediationHandler {
   public static final String NAME = "command";
 
-  /** Parameter that names the user who runs an action: {@value #ROOT}, or the node's own. */
+  /** Parameter that selects the user who runs an action: {@value #ROOT} or the node's user. */
   public static final String RUN_AS = "as";
 
   public static final String ROOT = "root";

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * A kind of data whose files only its own program may delete, such as a database or a repository.
  *
- * <p>Source: the folders that these programs make, or the layouts that they document.
+ * <p>Source: each program's observed or documented directory layout.
  *
  * @param description a description for messages, such as "a git repository"
  * @param markers the file names that together identify it: {@code *.ibd} matches an extension,
@@ -149,7 +149,7 @@ record ProtectedData(String description, List<String> markers, List<Path> exempt
     return BY_NAME.keySet().stream().filter(name -> !name.startsWith("*") && !name.endsWith("#"));
   }
 
-  /** Collects the names in one folder until they show what it holds. */
+  /** Detects protected data from the file names in a folder. */
   static final class Detector {
     private final Path folder;
     private final Predicate<ProtectedData> filter;

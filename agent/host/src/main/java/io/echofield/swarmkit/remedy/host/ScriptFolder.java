@@ -31,9 +31,9 @@ import java.util.regex.Pattern;
  * A folder of scripts. Each executable defines an action named after the file, with {@code _}
  * replaced by {@code -}.
  *
- * <p>In the folder of an installed node, only root may be able to change a script, the folder, the
- * folders above it and whatever a link leads to. So nobody else can exchange a script between the
- * check and its start. In any other folder, the node's user may change them too.
+ * <p>On an installed node, the scripts, their parent folders and all link targets must be writable
+ * only by root, so that nobody else can replace a script after it was checked. Other script folders
+ * may also be writable by the node's user.
  *
  * @param path the folder's absolute path
  */
@@ -60,7 +60,7 @@ public record ScriptFolder(Path path) {
   public record Contents(List<Action> scripts, SortedMap<String, String> faults) {}
 
   /**
-   * Reads the folder; a missing one is empty.
+   * Reads the scripts in the folder. A missing folder is treated as empty.
    *
    * @param isNameTaken whether another action has the name of this script
    */
@@ -93,7 +93,7 @@ public record ScriptFolder(Path path) {
     return found;
   }
 
-  /** Returns the name of a file's action, which may be illegal. */
+  /** Derives an action name from a script's file name, without validating it. */
   public static String actionOf(Path file) {
     return file.getFileName().toString().replace('_', '-');
   }

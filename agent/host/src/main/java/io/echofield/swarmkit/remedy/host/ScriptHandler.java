@@ -69,7 +69,7 @@ public final class ScriptHandler implements RemediationHandler {
     return Action.of(name, Orders.SCRIPT, RiskClass.R2, fixed, List.of());
   }
 
-  /** Returns how much longer than other actions this one may take, in nanoseconds. */
+  /** Returns the extra time that this action gets beyond the standard timeout, in nanoseconds. */
   public static long extraNanos(Action action) {
     return action.handler().equals(Orders.SCRIPT) && action.fixed().containsKey(TIMEOUT)
         ? TimeUnit.MILLISECONDS.toNanos(Long.parseLong(action.fixed().get(TIMEOUT)))
@@ -129,7 +129,9 @@ public final class ScriptHandler implements RemediationHandler {
     return text + (text.isEmpty() || text.endsWith("\n") ? "" : "\n") + line + "\n";
   }
 
-  /** Returns the end of the output, and passes all of it on if there is more. */
+  /**
+   * Returns the tail of the output. If that truncates it, also passes the full output to the sink.
+   */
   private String truncateOutput(String output, boolean isCommand) {
     String end =
         isCommand ? CommandOrder.result(CommandOutput.parse(output)) : ScriptOutput.tail(output);

@@ -16,8 +16,8 @@ final class ScriptOutput {
   private ScriptOutput() {}
 
   /**
-   * Returns the last {@value OneLine#RESULT_BYTES_MAX} bytes, in whole characters, and marked if
-   * there were more. The line feed is the only control character in them.
+   * Returns the last {@value OneLine#RESULT_BYTES_MAX} bytes of the output, cut at a character
+   * boundary and marked if truncated. The result has no control characters except line feeds.
    */
   static String tail(String output) {
     String plain = sanitise(output);
