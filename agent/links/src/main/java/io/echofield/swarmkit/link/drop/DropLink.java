@@ -119,9 +119,7 @@ public final class DropLink extends RecordingLink {
     }
   }
 
-  /**
-   * Deletes the folder that a node wrote with a key that it has given up. Its link must be stopped.
-   */
+  /** Deletes the folder that a node wrote under its former key. The link must be stopped. */
   public static void removeOwn(
       DropLinkSettings settings,
       NodeId node,
@@ -325,7 +323,7 @@ public final class DropLink extends RecordingLink {
     return true;
   }
 
-  /** Uses the folder with this name as the node's own. */
+  /** Selects the folder that this node writes to. */
   private void useFolder(NodeId name) {
     if (folderName.filter(name::equals).isEmpty()) {
       folderName = Optional.of(name);
@@ -380,7 +378,7 @@ public final class DropLink extends RecordingLink {
     }
   }
 
-  /** Shows the link as up, with the refused files in the folder, if any. */
+  /** Sets the link's status to up, and mentions any refused files. */
   private void reportUp() {
     long refused = peers.refusedEntries();
     String entries = refused == 1 ? " entry" : " entries";

@@ -31,7 +31,7 @@ final class FileNames {
   /** Identifies a retained payload by channel and slot. */
   record RetainedSlot(Channel channel, int slot) {}
 
-  /** Identifies a file of frames. Sorted by session and then by counter. */
+  /** Identifies a frame batch file. Ordered by session, then by counter. */
   record Batch(long session, long counter) implements Comparable<Batch> {
     private static final Comparator<Batch> ORDER =
         Comparator.comparingLong(Batch::session).thenComparingLong(Batch::counter);

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Chooses the folder that a node writes: the one with its name, or, if another node with that name
- * uses it, one with the start of its key appended. Two writers in one folder would replace each
- * other's files. The beacon in a folder shows who uses it.
+ * Chooses the folder that a node writes to. It is named after the node; if a different node with
+ * the same name already uses it, a key prefix is appended, so that the two do not overwrite each
+ * other's files. A folder's beacon identifies its owner.
  */
 final class FolderChoice {
   private static final int KEY_DIGITS = 8;
@@ -46,7 +46,7 @@ final class FolderChoice {
     return hasYielded || otherWriter(nowWallMillis).isPresent() ? nameWithKeySuffix() : name;
   }
 
-  /** Whether this node has to leave the folder with its name, which it currently writes. */
+  /** Whether this node must give up its default folder to another node with the same name. */
   boolean mustYield(long nowWallMillis) {
     hasYielded |= otherWriter(nowWallMillis).filter(other -> other.compareTo(self) < 0).isPresent();
     return hasYielded;

@@ -33,7 +33,7 @@ public final class FrameFile {
   }
 
   /**
-   * The content of a file.
+   * The decoded content of a frame file.
    *
    * @param error why reading stopped before the end of the file; the returned frames are intact
    */
@@ -51,12 +51,12 @@ public final class FrameFile {
     return out.array();
   }
 
-  /** Returns the intact frames of a file; none if it is of another kind. */
+  /** Returns the intact frames in a file; empty if it is not a frame file. */
   public static List<Bytes> payloads(byte[] file) {
     return decode(file).frames().stream().map(Frame::payload).toList();
   }
 
-  /** Reads a file. Accepts any bytes. */
+  /** Decodes a frame file, tolerating malformed input. */
   static Content decode(byte[] file) {
     List<Frame> frames = new ArrayList<>();
     ByteBuffer in = ByteBuffer.wrap(file);

@@ -89,7 +89,7 @@ final class OwnFolder {
     }
   }
 
-  /** Deletes all files of frames. */
+  /** Deletes all frame batch files. */
   void deleteSent() throws IOException {
     for (Batch batch : sizeByBatch.keySet()) {
       Files.deleteIfExists(outFolder.resolve(FileNames.nameOf(batch)));
@@ -104,7 +104,7 @@ final class OwnFolder {
     FolderSync.force(folder);
   }
 
-  /** Adds a file of frames and returns when it is on the disk. */
+  /** Writes a frame batch file durably. */
   void send(List<FrameFile.Frame> frames) throws IOException {
     byte[] file = FrameFile.encode(frames);
     Batch batch = new Batch(session, counter + 1);
@@ -184,7 +184,9 @@ final class OwnFolder {
     }
   }
 
-  /** Returns the age of a file; a deleted one counts as old, so that the ring forgets it. */
+  /**
+   * Returns a file's age. A missing file is treated as expired, so that it is no longer tracked.
+   */
   private static long ageMillis(Path file, long nowWallMillis) throws IOException {
     return Files.exists(file, LinkOption.NOFOLLOW_LINKS)
         ? nowWallMillis - Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS).toMillis()

@@ -116,12 +116,12 @@ final class PeerFolder {
     this.wallMillis = wallMillis;
   }
 
-  /** Reads the beacon and the HEAD again as if they were new. */
+  /** Marks the beacon and HEAD files as unread, so that they are delivered again. */
   void forgetRetained() {
     forget(slot -> slot.channel() != Channel.TAIL);
   }
 
-  /** Reads these tail segments again as if they were new. */
+  /** Marks the matching tail segments as unread, so that they are delivered again. */
   void forgetTails(TailFilter filter) {
     forget(slot -> slot.channel() == Channel.TAIL && filter.matches(writer, slot.slot()));
   }
@@ -158,8 +158,8 @@ final class PeerFolder {
   }
 
   /**
-   * Reads changed retained files of this node itself, to learn how far its own log went and whether
-   * another process writes them.
+   * Reads this node's own retained files if they changed, to find its last published log position
+   * and to detect a duplicate node.
    */
   void readOwn(List<Channel> channels, boolean retained) throws IOException {
     for (Channel channel : channels) {
@@ -293,7 +293,7 @@ final class PeerFolder {
     return frame.channel() == Channel.SYNC ? Optional.empty() : Optional.of(writer);
   }
 
-  /** Returns the attributes of a file that may be read; refuses any other. */
+  /** Returns a file's attributes, or reports the file as refused if it may not be read. */
   private Optional<BasicFileAttributes> readableAttributes(
       Path file, String name, Set<String> presentNames, boolean legal) throws IOException {
     Optional<BasicFileAttributes> attributes = attributes(file);
@@ -341,7 +341,7 @@ final class PeerFolder {
     }
   }
 
-  /** Refuses an entry once, until it disappears. */
+  /** Reports a directory entry as refused, only once for as long as it exists. */
   private void refuse(String name, Set<String> presentNames, String reason) {
     presentNames.add(name);
     finish(name, NO_STAMP, 0, Optional.of(reason));

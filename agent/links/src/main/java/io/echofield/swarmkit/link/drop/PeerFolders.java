@@ -40,8 +40,8 @@ final class PeerFolders {
   }
 
   /**
-   * Prepares to read a folder that has just become available: its files count as retained, and this
-   * node's own come first.
+   * Starts reading a newly available shared folder, beginning with this node's own files. All
+   * existing files are treated as retained.
    */
   void readOwn() throws IOException {
     folderByNode.values().forEach(PeerFolder::forgetRetained);

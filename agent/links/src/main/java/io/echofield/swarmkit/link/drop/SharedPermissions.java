@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Gives new files and folders the permissions of the shared folder, whatever the user's umask is.
  *
- * <p>Changes what it can and never fails: FAT and many network shares give all files the same
- * permissions, and some systems have none. Never follows a symbolic link in place of the new file.
+ * <p>All changes are best effort: FAT and many network shares give all files the same permissions,
+ * and some systems have none. Never follows a symbolic link in place of the new file.
  */
 public final class SharedPermissions {
   private static final Logger log = LoggerFactory.getLogger(SharedPermissions.class);
@@ -22,7 +22,7 @@ public final class SharedPermissions {
   private static final String GROUP = "gid";
   private static final String UNIX = "unix:";
 
-  // Bits of a mode, see inode(7).
+  // File mode bits; see inode(7).
   private static final int INHERITED_BITS = 03777; // All mode bits except setuid.
   private static final int SETGID = 02000;
   private static final int OWNER_ALL = 0700;
@@ -34,7 +34,7 @@ public final class SharedPermissions {
   private SharedPermissions() {}
 
   /**
-   * Prepares a folder in which other nodes create their own: gives it the group, permissions,
+   * Prepares a folder in which other nodes create subfolders: gives it the group, permissions,
    * setgid and sticky bits of its parent.
    */
   public static void share(Path folder) {

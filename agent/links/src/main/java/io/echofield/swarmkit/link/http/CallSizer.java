@@ -22,7 +22,7 @@ final class CallSizer {
     return bytes;
   }
 
-  /** Reports how long a call with this many bytes took. */
+  /** Adjusts the request size based on the duration of a completed call. */
   void recordDuration(int callBytes, long millis) {
     if (millis > SLOW_MILLIS) {
       halve();
@@ -41,7 +41,7 @@ final class CallSizer {
     bytes = Math.max(BYTES_MIN, bytes / 2);
   }
 
-  /** Reports that a proxy refuses calls of this size. */
+  /** Lowers the size limit after a proxy rejected a request as too large. */
   void onTooLarge(int callBytes) {
     ceiling = Math.max(BYTES_MIN, callBytes / 2);
     bytes = Math.min(bytes, ceiling);

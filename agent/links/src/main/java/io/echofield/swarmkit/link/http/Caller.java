@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** One connection of another node to a hub. Thread-safe; never blocks. */
+/** The hub's state for one connected node. Thread-safe; never blocks. */
 final class Caller {
   /**
    * Maximum number of concurrent calls per node. A node needs two, and a third after one was
@@ -35,7 +35,7 @@ final class Caller {
    */
   private final Object receiveLock = new Object();
 
-  /** Number of the last accepted frame; written only while holding {@code intake}. */
+  /** Number of the last accepted frame; written only while holding {@code receiveLock}. */
   private volatile long lastAccepted;
 
   // Guarded by this.
@@ -102,7 +102,7 @@ final class Caller {
   /**
    * Changes what a metered caller receives, and drops frames that it no longer wants.
    *
-   * @return the channels that it did not receive before
+   * @return the newly subscribed channels
    */
   synchronized Set<Channel> subscribe(Listening requested) {
     Optional<Listening> before = subscription;
@@ -182,8 +182,8 @@ final class Caller {
   }
 
   /**
-   * Keeps a call open until there are frames for it. Its arrival means that the caller no longer
-   * relies on the previous one, so unconfirmed frames will be sent again.
+   * Holds a long poll open until frames are available. A new poll supersedes the previous poll, so
+   * unacknowledged frames are resent.
    *
    * @return the previous call, which has to be ended without frames
    */
@@ -199,7 +199,7 @@ final class Caller {
     return before;
   }
 
-  /** Returns the waiting call if it is time to answer it, and removes it. */
+  /** Removes and returns the pending long poll if its response is due. */
   synchronized Optional<LongPoll> releaseIfDue(long nowMillis) {
     responseScheduled = false;
     Optional<LongPoll> due =
@@ -212,8 +212,8 @@ final class Caller {
   }
 
   /**
-   * Whether to schedule an answer: a call waits, there are frames for it, and no answer is
-   * scheduled.
+   * Whether a response should be scheduled: a long poll is pending, frames are queued, and no
+   * response is scheduled yet.
    */
   synchronized boolean tryScheduleResponse() {
     boolean due = longPoll.isPresent() && !responseScheduled && outbound.hasMore();

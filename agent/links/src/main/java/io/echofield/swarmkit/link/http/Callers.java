@@ -34,7 +34,7 @@ final class Callers {
   /** Idle time after which a caller is removed. */
   static final long SILENT_MILLIS_MAX = 60_000;
 
-  /** Longest pause between two calls of a caller that is still connected. */
+  /** Maximum gap between requests for a client to be considered connected. */
   private static final long CALL_GAP_MILLIS_MAX = 1_000;
 
   /** Idle time after which a member is assumed to have crashed or lost its network. */
@@ -158,12 +158,12 @@ final class Callers {
     return taken;
   }
 
-  /** Returns how many bytes may wait for one member. */
+  /** Returns the queue limit per member, in bytes. */
   private int bytesPerMember() {
     return Math.min(OutboundFrames.BYTES_MAX, BYTES_MAX / Math.max(1, callerBySession.size()));
   }
 
-  /** Answers the waiting call of this caller soon, if there is one and there are frames for it. */
+  /** Schedules a response to the caller's pending long poll if frames are queued. */
   void wake(Caller caller) {
     if (caller.tryScheduleResponse()) {
       var unused =
@@ -197,7 +197,7 @@ final class Callers {
     }
   }
 
-  /** Whether a member is connected and not silent. */
+  /** Whether any connected member has been active recently. */
   boolean hasActiveMember() {
     long now = LinkThread.monoMillis();
     return callerBySession.values().stream()

@@ -11,8 +11,8 @@ import java.util.Collections;
 import java.util.Set;
 
 /**
- * Random values that callers must sign. The hub remembers used ones and not issued ones, so that
- * requests from strangers fill no memory. Thread-safe.
+ * Issues random challenges for callers to sign. Only redeemed challenges are stored, so
+ * unauthenticated requests consume no memory. Thread-safe.
  */
 final class Challenges {
   private static final long LIFETIME_MILLIS = 60_000;
@@ -50,7 +50,7 @@ final class Challenges {
     return ours && age >= 0 && age <= LIFETIME_MILLIS && usedChallenges.add(challenge);
   }
 
-  /** Returns how long ago a valid challenge was issued, which is its caller's round trip. */
+  /** Returns the age of a valid challenge, which equals the caller's round-trip time. */
   static long ageMillis(Bytes challenge) {
     return LinkThread.monoMillis() - ByteBuffer.wrap(challenge.toArray()).getLong();
   }

@@ -48,7 +48,7 @@ final class HttpClientCalls {
 
   private static final int OK = 200;
 
-  /** Longest answer that is read from a server that is not a hub. */
+  /** Maximum number of bytes read from a response that does not come from a hub. */
   private static final int ERROR_BODY_BYTES_MAX = 4_096;
 
   static {
@@ -132,7 +132,7 @@ final class HttpClientCalls {
   }
 
   /**
-   * Gives new connections twice the time that the first one took, but at least {@link
+   * Sets the connect timeout to twice the duration of the first connect, but at least {@link
    * #DEFAULT_DIAL_TIMEOUT}.
    */
   synchronized void adaptDialTimeout(long firstMillis) {
@@ -166,12 +166,12 @@ final class HttpClientCalls {
     }
   }
 
-  /** Ends a running {@link #probeSocket}. */
+  /** Aborts a running {@link #probe}. */
   void abortProbe() {
     Sockets.close(probeSocket);
   }
 
-  /** Reports that the hub also reads short calls in a header, which saves a packet each. */
+  /** Enables sending short messages in an HTTP header, which saves one packet per call. */
   void enableHeaderCalls() {
     headerSupport = headerSupport == HeaderSupport.UNKNOWN ? HeaderSupport.USED : headerSupport;
   }
@@ -180,8 +180,8 @@ final class HttpClientCalls {
    * Calls the hub.
    *
    * @param answerBytesMax maximum size of the response; a longer one is an error
-   * @return a call whose answer is the part after the code, or fails with a {@link CallException}.
-   *     Cancelling it ends the call
+   * @return a cancellable call that yields the response after its result code, or fails with a
+   *     {@link CallException}
    */
   PendingCall call(byte[] body, Duration timeout, int answerBytesMax) {
     boolean inHeader =

@@ -92,7 +92,7 @@ record HttpFault(String reason, String advice, boolean isPersistent, Optional<St
       return status;
     }
 
-    /** Whether more time might have helped. */
+    /** Whether the failure was a timeout. */
     boolean isTimeout() {
       return getCause() instanceof HttpTimeoutException || getCause() instanceof TimeoutException;
     }

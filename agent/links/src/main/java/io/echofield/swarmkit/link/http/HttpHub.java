@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The hub forwards the frames of one caller to this node and to all other callers, as a broker
  * does, and keeps retained frames for those that connect later. It stores everything in memory, so
- * callers start again after a restart of this process. One thread of its own listens until {@link
+ * callers start again after a restart of this process. A dedicated thread listens until {@link
  * #stop}, and checks every second for callers that are silent or no longer allowed.
  */
 public final class HttpHub extends RecordingLink {
@@ -170,13 +170,13 @@ public final class HttpHub extends RecordingLink {
     retainedFrames.keepOnlyEncrypted();
   }
 
-  /** Restarts the server with a new certificate. Callers lose no more than one answer. */
+  /** Restarts the server with a new certificate. Each caller loses at most one response. */
   public void renewTls() {
     restartRequested = true;
     thread.wake();
   }
 
-  /** Returns the port in use; before the hub listens, the configured one. */
+  /** Returns the bound port, or the configured port if the hub is not listening yet. */
   public int port() {
     return port;
   }
@@ -264,7 +264,7 @@ public final class HttpHub extends RecordingLink {
     }
   }
 
-  /** Gives a new caller the retained frames of the others. */
+  /** Sends the other nodes' retained frames to a newly connected caller. */
   private void onConnect(Caller caller) {
     if (caller.isMember()) {
       offerRetained(caller, EnumSet.allOf(Channel.class));

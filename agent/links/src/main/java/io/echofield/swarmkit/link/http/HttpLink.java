@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The client side of an HTTP link, which connects to another node's hub.
  *
- * <p>One thread of its own calls that node until {@link #stop}. The link accepts retained payloads
- * at any time and keeps the newest of each slot until it is connected. It accepts others only while
- * it is up and drops them when it goes down. Frames of an interrupted call are sent again; their
+ * <p>A dedicated thread polls the hub until {@link #stop}. The link accepts retained payloads at
+ * any time and keeps the newest of each slot until it is connected. It accepts others only while it
+ * is up and drops them when it goes down. Frames of an interrupted call are sent again; their
  * numbers let the other side recognise duplicates.
  */
 public final class HttpLink extends RecordingLink {

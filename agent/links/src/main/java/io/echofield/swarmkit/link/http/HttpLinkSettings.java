@@ -27,7 +27,7 @@ public record HttpLinkSettings(
     Proxies proxies,
     Optional<Tariff> tariff) {
   /**
-   * The login at a reverse proxy.
+   * The credentials for a reverse proxy.
    *
    * @param password read for each call, so that a changed file takes effect
    */

@@ -21,8 +21,7 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * One connection to a hub, from the proof of membership to the last call. Runs on the link's
- * thread.
+ * One connection to a hub, from authentication to the final request. Runs on the link's thread.
  *
  * <p>A long poll waits at the hub for frames and carries the frames to send. If more are queued
  * meanwhile, a second call carries them. Both sides number their frames, so an interrupted call
@@ -80,10 +79,10 @@ final class HttpSession {
 
   private static final long IDLE_MILLIS = 60_000;
 
-  /** About the size of the headers of a call and its answer. */
+  /** Approximate combined size of the request and response headers. */
   private static final int HEADER_BYTES = 256;
 
-  /** How often to check whether the hub ended a replaced call. */
+  /** Interval for checking whether the hub has closed a superseded long poll. */
   private static final long REPLACED_CHECK_MILLIS = 1_000;
 
   // Set at construction.
@@ -104,7 +103,7 @@ final class HttpSession {
   private long failingSinceMillis;
   private HttpFault fault;
 
-  /** Whether the hub sends only what a metered caller wants. */
+  /** Whether the hub supports filtered feeds for metered callers. */
   private boolean hubSupportsFeeds;
 
   /** The subscription that the last long poll requested. */
@@ -114,7 +113,7 @@ final class HttpSession {
    * An HTTP call in progress.
    *
    * @param waitSeconds how long the hub may delay its answer
-   * @param replaced whether a later call took its place, so that the hub ends it
+   * @param replaced whether a later call superseded this call, which the hub then closes
    */
   private record Exchange(
       PendingCall pendingCall,
@@ -128,7 +127,10 @@ final class HttpSession {
       return pendingCall.isDone();
     }
 
-    /** Returns this call after {@code later} replaced it: its answer acknowledges those frames. */
+    /**
+     * Returns a copy marked as superseded by {@code later}. Its response acknowledges the frames of
+     * the later call.
+     */
     Exchange replacedBy(Exchange later) {
       return new Exchange(
           pendingCall, later.lastFrame, later.frames, later.bytes, 0, true, later.startedMillis);
@@ -213,7 +215,7 @@ final class HttpSession {
     return millis;
   }
 
-  /** Reports a call that the hub answered immediately. */
+  /** Records the round-trip time of a call that the hub answered immediately. */
   private void recordRoundTrip(long millis, int bodyBytes) {
     int bytes = HEADER_BYTES + bodyBytes;
     link.speed.onAnswer(millis, bytes, bytes + deliveredBytes, LinkThread.monoMillis());
@@ -390,7 +392,7 @@ final class HttpSession {
       } else {
         link.uploadSizer.recordDuration(
             exchange.bytes(), transferMillis(now - exchange.startedMillis()));
-        // A replaced call may have ended by itself, before the later one arrived.
+        // A superseded call may have completed before its replacement reached the hub.
         if (!exchange.replaced() || (exchange.frames() > 0 && taken >= exchange.lastFrame())) {
           recordRoundTrip(now - exchange.startedMillis(), exchange.bytes());
         }
@@ -430,7 +432,7 @@ final class HttpSession {
     }
   }
 
-  /** Whether a call was interrupted while it waited, as by a proxy that ends silent calls. */
+  /** Whether a long poll was cut off, for example by a proxy's idle timeout. */
   private static boolean wasCutOff(CallException e, Exchange exchange, long lastedMillis) {
     return !e.isUnreachable()
         && lastedMillis > LongPollTimeout.SECONDS_MIN * 1_000L

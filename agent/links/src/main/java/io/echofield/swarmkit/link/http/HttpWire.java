@@ -37,8 +37,8 @@ final class HttpWire {
   static final String HEADER = "EF";
 
   /**
-   * Longest message in a header. The JDK sends headers and body in a packet each, and Base64 costs
-   * less than the second packet up to about this size.
+   * Maximum size of a message sent in an HTTP header. The JDK sends headers and body in separate
+   * packets; up to about this size, the Base64 overhead is smaller than a second packet.
    */
   static final int HEADER_BYTES_MAX = 300;
 
@@ -50,7 +50,7 @@ final class HttpWire {
     int code();
   }
 
-  /** What a caller requests. */
+  /** The type of a request. */
   enum Kind implements MessageType {
     /** Requests a challenge. */
     ASK(0),
@@ -71,7 +71,7 @@ final class HttpWire {
     }
   }
 
-  /** The result, at the start of an answer. */
+  /** The result code at the start of a response. */
   enum Code implements MessageType {
     DONE(0),
     /** The caller did not prove that it is a member. */
@@ -80,7 +80,7 @@ final class HttpWire {
     UNKNOWN(2),
     /** Too many callers. */
     FULL(3),
-    /** This version does not know such a call. */
+    /** This version does not understand the request. */
     MALFORMED(4);
 
     private final int code;
@@ -196,7 +196,7 @@ final class HttpWire {
     return Arrays.stream(Listening.values()).filter(each -> code(each) == code).findFirst();
   }
 
-  /** Something that writes to a stream. */
+  /** Writes a message's content to a stream. */
   interface Content {
     void write(DataOutputStream out) throws IOException;
   }
@@ -215,7 +215,7 @@ final class HttpWire {
     }
   }
 
-  /** Returns a call of a {@link Kind}, or an answer with a {@link Code}. */
+  /** Encodes a request with its {@link Kind}, or a response with its {@link Code}. */
   static byte[] message(MessageType type, Content content) {
     return bytes(
             out -> {

@@ -9,11 +9,11 @@ public interface HubAuthenticator {
   /** A caller's level of access. */
   enum Rank {
     MEMBER,
-    /** Has an invitation: may ask to become a member, and receives only the answer. */
+    /** An invited node, which may only request membership and receive the response. */
     GUEST
   }
 
-  /** Checks the proof of a caller; returns empty for an unknown one. */
+  /** Authenticates a caller and returns its access level; empty if the caller is unknown. */
   Optional<Rank> admit(Bytes publicKey, Bytes statement, Proof proof);
 
   /** Whether a connected caller is still allowed; called every second. */

@@ -9,7 +9,8 @@ public interface HubCredentials {
    *
    * @param mac 32 bytes, computed with a secret that the hub knows too
    * @param signature 64 bytes, made with the key that the caller presents as its own
-   * @param membership the roster's entry that names this key, for a hub that may lack it; or empty
+   * @param membership the roster entry for this key, in case the hub does not have it yet; may be
+   *     empty
    */
   record Proof(Bytes mac, Bytes signature, Bytes membership) {}
 

@@ -60,7 +60,7 @@ final class HubExchange {
     }
   }
 
-  /** Sends the answer, which has this size, and ends the call. */
+  /** Sends a response of the given size and closes the exchange. */
   synchronized void send(int size, Content answer) throws IOException {
     if (closed) {
       return;

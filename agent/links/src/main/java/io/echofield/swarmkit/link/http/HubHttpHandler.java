@@ -38,8 +38,8 @@ import java.util.function.Supplier;
 /**
  * Reads the HTTP calls to a hub and writes its answers.
  *
- * <p>A call that waits for frames occupies no thread. One that is transferred slowly occupies one
- * until its timeout, unless others need it; see {@link CallThreads}.
+ * <p>A waiting long poll does not occupy a thread. A slow transfer holds a thread until it times
+ * out or another request needs the thread; see {@link CallThreads}.
  */
 final class HubHttpHandler {
   /** How long a connection stays open between two calls. */
@@ -76,7 +76,7 @@ final class HubHttpHandler {
    *
    * @param connectListener receives each new caller
    * @param subscribeListener called with the channels that a caller has newly subscribed to
-   * @param ackListener receives a caller after each of its acknowledgements
+   * @param ackListener called each time a caller acknowledges frames
    * @param frameConsumer receives the frames of callers; returns false if a frame cannot be
    *     accepted now
    */
@@ -141,7 +141,7 @@ final class HubHttpHandler {
     }
   }
 
-  /** Answers a browser, or a link with a wrong path. */
+  /** Rejects a request from a browser or from a link configured with the wrong path. */
   private static void refuse(HttpExchange exchange) throws IOException {
     byte[] text = BROWSER_MESSAGE.getBytes(StandardCharsets.US_ASCII);
     exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=us-ascii");

@@ -22,7 +22,7 @@ final class LimitedBody implements BodySubscriber<byte[]> {
   /**
    * Creates the reader of one body.
    *
-   * @param traffic counts what is read
+   * @param traffic counts the bytes read
    * @param onFirstByte runs before the first byte that is not skipped
    */
   LimitedBody(int bytesMax, Traffic traffic, Runnable onFirstByte) {

@@ -16,7 +16,7 @@ final class LongPollTimeout {
    */
   private static final long MARGIN_MILLIS_MIN = 2_500;
 
-  /** Time after which a longer wait is tried again; doubles each time that it fails. */
+  /** Initial delay before a longer poll timeout is tried again; doubles after each failed trial. */
   static final long TRIAL_MILLIS_MIN = 3_600_000;
 
   static final long TRIAL_MILLIS_MAX = 24 * TRIAL_MILLIS_MIN;
@@ -31,7 +31,7 @@ final class LongPollTimeout {
   /** The limits before the current trial; null if there is none. */
   private Limits limitsBeforeTrial;
 
-  /** How long the last interrupted call had lasted; 0 if a later one lasted longer. */
+  /** Duration of the last interrupted poll; reset to 0 when a later poll lasts longer. */
   private long suspectedLimitMillis;
 
   private long stableMillis;
@@ -95,8 +95,8 @@ final class LongPollTimeout {
   }
 
   /**
-   * Records a long poll that was interrupted or never answered. Once may be chance; twice after
-   * about the same time is a limit of the network.
+   * Records a long poll that was interrupted or never answered. Two failures after a similar
+   * duration indicate a network timeout; a single failure may be random.
    */
   void recordFailure(long millis) {
     if (limitsBeforeTrial != null) {
@@ -108,8 +108,8 @@ final class LongPollTimeout {
     boolean repeated = Math.abs(millis - suspectedLimitMillis) <= millis / 5;
     suspectedLimitMillis = repeated ? 0 : millis;
     if (repeated) {
-      // A call that was never answered does not tell when the network dropped it, and trying that
-      // again would delay what the hub has to send by minutes.
+      // An unanswered poll does not reveal when the network dropped it, and repeating the trial
+      // would delay the hub's frames by minutes.
       boolean unanswered = millis >= seconds() * 1_000L;
       trialMillis = unanswered ? TRIAL_MILLIS_MAX : trialMillis;
       long safe =

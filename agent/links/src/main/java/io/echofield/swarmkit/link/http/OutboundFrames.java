@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 /**
  * Frames for one peer, numbered from 1 and kept until it acknowledges them.
  *
- * <p>They are sent in order, except that a retained payload replaces an older one for the same slot
- * that still waits. Holds at most {@value #FRAMES_MAX} frames and {@value #BYTES_MAX} bytes,
+ * <p>Frames are sent in order, except that a retained payload replaces an older one for the same
+ * slot that still waits. Holds at most {@value #FRAMES_MAX} frames and {@value #BYTES_MAX} bytes,
  * including those in flight, and accepts no more. Thread-safe.
  */
 final class OutboundFrames {
@@ -26,7 +26,7 @@ final class OutboundFrames {
 
   private final Deque<HttpFrame> inFlight = new ArrayDeque<>();
 
-  /** Frames that already have numbers and must be sent again before the waiting ones. */
+  /** Numbered frames to resend before any unsent frames. */
   private final Deque<HttpFrame> resendQueue = new ArrayDeque<>();
 
   /**
@@ -130,10 +130,7 @@ final class OutboundFrames {
     return new Batch(first, batch);
   }
 
-  /**
-   * Reports that the other side has all frames up to this number; returns those that it confirms
-   * for the first time.
-   */
+  /** Acknowledges all frames up to this number, and returns the newly acknowledged frames. */
   synchronized List<HttpFrame> acknowledge(long number) {
     List<HttpFrame> confirmed = new ArrayList<>();
     while (lastAcknowledged < number && !(inFlight.isEmpty() && resendQueue.isEmpty())) {

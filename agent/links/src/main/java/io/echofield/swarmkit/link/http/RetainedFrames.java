@@ -67,7 +67,10 @@ final class RetainedFrames {
     lastReceivedByReader.put(reader, lastNumber);
   }
 
-  /** Returns all frames except those of the reader itself and the tail segments that it has. */
+  /**
+   * Returns the retained frames for a reader, excluding its own frames and the tail segments that
+   * it has already received.
+   */
   synchronized List<HttpFrame> forReader(Author reader) {
     long known = lastReceivedByReader.getOrDefault(reader, 0L);
     return frames.entrySet().stream()

@@ -4,8 +4,8 @@ import io.echofield.swarmkit.core.sync.AirShare;
 import java.util.OptionalInt;
 
 /**
- * Decides how much of its channel a node uses, from what its radio reports each minute. All nodes
- * hear the same channel, so any number of them share it without settings.
+ * Adjusts a node's share of airtime to the channel load that its radio reports each minute. All
+ * nodes observe the same load, so they share the channel without configuration.
  *
  * @param dutyPercent the region's duty cycle: the percentage of an hour in which a radio may
  *     transmit; 100 if unlimited
@@ -39,10 +39,7 @@ public record AirtimeThrottle(Modem modem, double dutyPercent, double sharePerce
   private static final int SLOWDOWN_MAX = 8;
   private static final int MICROS_PER_PERCENT = 10_000;
 
-  /**
-   * Returns the throttle before the first report; the configured share never exceeds half of the
-   * duty cycle.
-   */
+  /** Returns the initial throttle; the configured share never exceeds half of the duty cycle. */
   public static AirtimeThrottle of(Modem modem, double dutyPercent, OptionalInt configuredPercent) {
     double share =
         configuredPercent.isPresent()
@@ -52,7 +49,7 @@ public record AirtimeThrottle(Modem modem, double dutyPercent, double sharePerce
   }
 
   /**
-   * Returns the throttle after a report of the radio.
+   * Returns a throttle adjusted to the radio's latest load report.
    *
    * @param busyPercent the channel utilisation in the last minute
    * @param sentPercent the percentage of the last hour in which this radio transmitted

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.LongAdder;
 /**
  * Finds the radio's reports in the bytes of its port: {@code 94 C3}, a length of two bytes, a
  * message. Log text and junk are counted and skipped. There is no checksum, so a report that was
- * cut off may take the next one with it. Not thread-safe, except for the counters.
+ * cut off may also corrupt the next report. Not thread-safe, except for the counters.
  */
 final class Framing {
   static final int MESSAGE_BYTES_MAX = 512;
@@ -47,14 +47,14 @@ final class Framing {
         .array();
   }
 
-  /** Returns bytes that wake a radio, and help to complete a request that was cut off. */
+  /** Returns padding bytes that wake the radio and flush any truncated request. */
   static byte[] filler(int count) {
     byte[] filler = new byte[count];
     Arrays.fill(filler, START_BYTE_2);
     return filler;
   }
 
-  /** Returns the reports that these bytes complete. */
+  /** Consumes received bytes and returns any reports that are now complete. */
   List<Report> decode(Bytes bytes, long nowMono) {
     List<Report> reports = new ArrayList<>();
     if (nowMono - lastReadMono > GAP_MILLIS_MAX) {

@@ -30,7 +30,7 @@ public final class MeshtasticLink extends RecordingLink {
   private final LinkThread thread = new LinkThread(recorder);
   private final Framing framing = new Framing();
 
-  /** Present while the link is up. */
+  /** The current radio session; empty while the link is down. */
   private volatile Optional<RadioSession> session = Optional.empty();
 
   // Confined to the link's thread.

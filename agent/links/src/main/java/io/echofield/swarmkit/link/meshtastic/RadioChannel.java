@@ -60,7 +60,7 @@ record RadioChannel(String text, String preset, Modem modem, double dutyPercent)
   private static final Map<Integer, Integer> BANDWIDTHS =
       Map.of(31, 31_250, 62, 62_500, 200, 203_125, 400, 406_250, 800, 812_500, 1_600, 1_625_000);
 
-  /** At 2.4 GHz each preset is this many times as wide. */
+  /** Factor by which a preset's bandwidth is multiplied in the 2.4 GHz band. */
   private static final double WIDE_BANDWIDTH_FACTOR = 3.25;
 
   private static final double ROUTER_DUTY_PERCENT = 10;
@@ -107,7 +107,10 @@ record RadioChannel(String text, String preset, Modem modem, double dutyPercent)
     return new RadioChannel(region[0] + " " + modulation + " " + frequency, name, modem, duty);
   }
 
-  /** Returns the frequency or slot that is set; {@code wrap} is the last slot, or 0. */
+  /**
+   * Describes the explicitly configured frequency or slot, if any. Slot numbers wrap around after
+   * {@code wrap}, unless it is 0.
+   */
   private static Optional<String> configuredFrequency(Settings.Lora lora, long wrap) {
     long slot = Integer.toUnsignedLong(lora.getSlot());
     if (lora.getFrequencyMhz() > 0) {

@@ -122,7 +122,7 @@ final class RadioClient {
    * Passes a packet to the radio, and returns the ID that the radio's queue status will refer to.
    */
   int send(Packet.Builder packet, int portNumber, ByteString payload) throws RadioFault {
-    // Radios drop a packet whose ID they have seen lately, also from an earlier client.
+    // Use a random ID: radios drop packets with a recently seen ID, even from a previous client.
     int id = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
     packet
         .setId(id)

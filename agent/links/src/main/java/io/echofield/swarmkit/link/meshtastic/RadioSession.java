@@ -161,14 +161,14 @@ final class RadioSession {
     }
   }
 
-  /** Handles the radio's answer to the oldest frame. */
+  /** Handles the radio's queue status, which accepts or refuses the oldest pending frame. */
   private void onQueueStatus(Report.Queue queue, long now) {
     int refusal = queue.getRefusal();
     watch.setDutyCycleExceeded(refusal == DUTY_CYCLE_EXCEEDED);
     if (SUCCESS_CODES.contains(refusal)) {
       int bytes = frames.remove().payload().size();
       recorder.recordSent(bytes);
-      // A queue that is half full needs time to empty.
+      // Wait longer if the radio's queue is more than half full, so that it can drain.
       earliestSendMono +=
           queue.getFree() < queue.getSize() / 2 ? 4 * watch.share().pauseMillis(bytes) : 0;
       return;

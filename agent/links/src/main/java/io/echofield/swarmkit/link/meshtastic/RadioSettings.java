@@ -153,7 +153,7 @@ final class RadioSettings {
     };
   }
 
-  /** Returns the version without the commit that follows it. */
+  /** Returns the firmware version without its commit suffix. */
   private String firmware() {
     Matcher version = VERSION.matcher(device.orElseThrow().getFirmware().toStringUtf8());
     return version.find() ? version.group() : "unknown";

@@ -121,7 +121,9 @@ record RadioSetup(
         "switch off its managed mode, or name one of its channels by `channel:`");
   }
 
-  /** Returns the command that undoes what the link changed; empty if it changed nothing. */
+  /**
+   * Returns the command that removes the channel added by this link; empty if no channel was added.
+   */
   String removalCommand() {
     return channel.addedByLink() ? removalCommand(command, channel.index()) : "";
   }

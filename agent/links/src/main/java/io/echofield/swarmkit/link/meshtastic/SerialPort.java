@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Opens a serial port of Linux through a shell and two {@code cat}s, which end with this process.
  *
- * <p>Java cannot open it itself: it lacks {@code O_NOCTTY}, so the port would become the terminal
- * of a service, and unplugging the radio would end the node by SIGHUP.
+ * <p>Java cannot open the port directly: it lacks {@code O_NOCTTY}, so the port would become the
+ * terminal of a service, and unplugging the radio would end the node by SIGHUP.
  */
 final class SerialPort {
   private static final int EXIT_LOCKED = 11;

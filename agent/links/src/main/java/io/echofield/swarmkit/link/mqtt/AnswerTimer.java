@@ -4,7 +4,8 @@ import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.LinkThread;
 
 /**
- * Times one request of a connection at a time, and reports it to {@link LineSpeed}. Thread-safe.
+ * Measures response times on a connection, one request at a time, and reports them to {@link
+ * LineSpeed}. Thread-safe.
  */
 final class AnswerTimer {
   // Request IDs. A publish uses the ID of its queue item, which is positive.
@@ -54,7 +55,7 @@ final class AnswerTimer {
     }
   }
 
-  /** Returns how long the last timed answer took. */
+  /** Returns the most recently measured response time. */
   synchronized long lastMillis() {
     return lastMillis;
   }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 
 /**
- * One connection to a broker, used once.
+ * A single-use connection to a broker.
  *
  * <p>Hides the two Paho clients. All methods are called from the link's thread only, and each
  * returns within its time limit.
@@ -25,7 +25,7 @@ interface BrokerConnection {
    */
   int REASON_REFUSED_MIN = 0x80;
 
-  /** The pauses between requests for a subscription that the broker refuses because of a limit. */
+  /** Retry delays for a subscription that the broker refused because of a rate limit or quota. */
   List<Integer> SUBSCRIBE_PAUSES_MILLIS = List.of(250, 1_000, 2_000);
 
   /**
@@ -83,7 +83,7 @@ interface BrokerConnection {
   /** Sends a ping and waits for the answer. */
   void pingAndWait() throws ConnectException;
 
-  /** Whether {@link #publish} may be called now. If not, it may be a moment later. */
+  /** Whether {@link #publish} may be called now. A false result is temporary. */
   boolean canPublish();
 
   /**
@@ -106,7 +106,7 @@ interface BrokerConnection {
   void abandon();
 
   /**
-   * What the client sends in CONNECT.
+   * The parameters of the CONNECT packet.
    *
    * @param password empty without a user name
    * @param ownPings whether the link sends the pings, not Paho
@@ -137,13 +137,13 @@ interface BrokerConnection {
    * A subscription.
    *
    * @param noLocal asks the broker not to return the link's own messages, if it supports that
-   * @param required whether the link is useless without it
+   * @param required whether the link cannot work without this subscription
    * @param qos the maximum QoS of delivered messages, 0 or 1
    */
   record Filter(String topic, boolean noLocal, boolean required, int qos) {
     /**
-     * Subscribes at QoS 0. If a message is lost, the next digests show it. QoS 1 would cost an
-     * answer to each message, and a cluster such as NATS would replicate each answer.
+     * Creates a QoS 0 subscription; the next digest comparison detects lost messages. QoS 1 would
+     * add an acknowledgement per message, which a cluster such as NATS would also replicate.
      */
     Filter(String topic, boolean noLocal, boolean required) {
       this(topic, noLocal, required, 0);

@@ -1,19 +1,19 @@
 package io.echofield.swarmkit.link.mqtt;
 
 /**
- * Decides whether a broker still answers. One that hangs, or is behind a dead network, sends
- * nothing at all, while a slow one sends something. Thread-safe; times are monotonic milliseconds.
+ * Detects an unresponsive broker. A hung or unreachable broker sends nothing at all, whereas a slow
+ * broker still sends some data. Thread-safe; times are monotonic milliseconds.
  *
- * <p>Paho itself detects a dead broker only at the ping after the unanswered one: 20 to 30 s after
- * the last answer, with a keep-alive of 10 s.
+ * <p>Paho itself detects a dead broker only when the next ping is due: 20 to 30 s after the last
+ * answer, with a keep-alive of 10 s.
  */
 final class BrokerLiveness {
   /** Assumed minimum throughput, that of a 9,600 bit/s link. */
   private static final int BYTES_PER_MILLI = 1;
 
   /**
-   * Factor between the slowest answer so far and the timeout: on a link that lost packets, one
-   * answer took a quarter of the longest wait.
+   * The timeout as a multiple of the slowest response so far. On a lossy link, the longest observed
+   * wait was four times a measured response time.
    */
   private static final int SLOWEST_FACTOR = 4;
 
@@ -32,17 +32,17 @@ final class BrokerLiveness {
     this.lastCheckMillis = monoMillis;
   }
 
-  /** Returns the keep-alive that gives this timeout on a link that answers quickly. */
+  /** Returns the keep-alive interval that results in the given timeout on a fast link. */
   static long keepAliveMillis(long timeoutMillis) {
     return timeoutMillis * 5 / 4;
   }
 
-  /** Reports that the link sent something that any broker answers immediately. */
+  /** Records that the link sent a request that expects an immediate response. */
   synchronized void onRequest() {
     awaitingResponse = true;
   }
 
-  /** Reports that the broker sent something. */
+  /** Records that data arrived from the broker. */
   synchronized void onReceive() {
     slowestMillis = Math.max(slowestMillis, waitedMillis);
     waitedMillis = 0;
@@ -53,7 +53,7 @@ final class BrokerLiveness {
    * Whether the broker has not answered for so long that the link should try another one. Must be
    * called at least every second.
    *
-   * @param bytesInFlight size of the publishes without an answer
+   * @param bytesInFlight total size of the unacknowledged publishes
    * @param keepAliveMillis the timeout is 0.8 times this, and up to twice this on slow links
    */
   synchronized boolean isUnresponsive(long bytesInFlight, long keepAliveMillis, long monoMillis) {

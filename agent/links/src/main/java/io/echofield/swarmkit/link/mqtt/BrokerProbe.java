@@ -68,7 +68,7 @@ public final class BrokerProbe {
     this.topics = settings.naming().topics();
   }
 
-  /** What a finding means for a swarm. */
+  /** The impact of a test result on a swarm. */
   public enum Verdict {
     GOOD,
     /** The swarm works, but more slowly or with fewer features. */
@@ -85,9 +85,9 @@ public final class BrokerProbe {
   public record Finding(String subject, String found, Verdict verdict, String next) {}
 
   /**
-   * Runs the tests in order, each only if the earlier ones allow it.
+   * Runs the tests in order, skipping tests whose prerequisites failed.
    *
-   * @param self a name that no node has
+   * @param self an unused node name
    */
   public static List<Finding> run(MqttLinkSettings settings, NodeId self)
       throws InterruptedException {
@@ -149,8 +149,8 @@ public final class BrokerProbe {
   }
 
   /**
-   * Whether to connect again as a link does: some brokers close the connection at the first packet
-   * of a version that they do not know, and {@link ProtocolChoice} then changes to the other one.
+   * Whether to retry with the other MQTT version, as a link would. Some brokers just close the
+   * connection on an unsupported version; see {@link ProtocolChoice}.
    */
   private static boolean shouldTryOtherVersion(
       ConnectNegotiator negotiator, MqttFault fault, int attempt, long millis) {
@@ -189,7 +189,7 @@ public final class BrokerProbe {
     }
   }
 
-  /** Checks that messages return on each topic of a node. */
+  /** Checks that published messages are delivered back on every topic that a node uses. */
   private void testExchange(MqttFault.Parties parties)
       throws ConnectException, InterruptedException {
     if (findings.stream().anyMatch(finding -> finding.verdict() == Verdict.BAD)) {
@@ -268,7 +268,8 @@ public final class BrokerProbe {
   }
 
   /**
-   * Tests a subscription, and a topic for it, that tasks do not depend on. Reports only a failure.
+   * Tests an optional subscription and its topic, which tasks do not depend on. Reports only
+   * failures.
    */
   private void testOptional(
       String subject, String filter, Optional<String> topic, MqttFault.Parties parties)
@@ -313,8 +314,8 @@ public final class BrokerProbe {
   }
 
   /**
-   * Tests retained messages as nodes need them: each reads its own by name and those of all others
-   * by a wildcard, which some brokers do not support.
+   * Tests that retained messages are delivered to both exact and wildcard subscriptions. Nodes use
+   * both, but some brokers do not support the latter.
    */
   private void testRetained(String topic) throws ConnectException, InterruptedException {
     boolean byName = false;
@@ -426,7 +427,7 @@ public final class BrokerProbe {
   private final class Mailbox implements Listener {
     private record Message(String topic, Bytes payload, boolean retained) {}
 
-    /** A PUBACK, or with ID 0 the end of the connection. */
+    /** A PUBACK; an item ID of 0 means that the connection closed. */
     private record Answer(long itemId, int code) {}
 
     private final BlockingQueue<Message> inbox = new LinkedBlockingQueue<>(4_096);

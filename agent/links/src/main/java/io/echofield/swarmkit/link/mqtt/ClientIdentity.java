@@ -4,7 +4,7 @@ import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectOptions;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Account;
 import java.util.Optional;
 
-/** Client ID and account of a connection that is not a link, so it has no will. */
+/** The client ID and account of an auxiliary MQTT connection, which has no last will. */
 final class ClientIdentity implements ConnectNegotiator.Client {
   private final MqttLinkSettings settings;
   private final String clientId;

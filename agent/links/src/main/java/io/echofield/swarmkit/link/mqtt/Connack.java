@@ -8,21 +8,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * The broker's answer to CONNECT, read from the bytes of its CONNACK packet. Paho keeps little of
- * it, and only the code of a refusal.
+ * The broker's answer to CONNECT, read from the bytes of its CONNACK packet. Paho exposes few of
+ * these fields, and for a refusal only the reason code.
  *
  * @param code 0 if accepted; otherwise the reason as in section 3.2.2.2 of MQTT 5 or 3.2.2.3 of
  *     3.1.1
  * @param receiveMaximum maximum number of unacknowledged publishes
- * @param packetBytesMax largest packet that it accepts; {@link Integer#MAX_VALUE} if it gives none
+ * @param packetBytesMax the broker's maximum packet size; {@link Integer#MAX_VALUE} if unspecified
  * @param qosMax the highest QoS that the broker supports
- * @param retainAvailable whether it stores retained messages
+ * @param retainAvailable whether the broker stores retained messages
  * @param reason the broker's reason string; may be empty
- * @param serverReference address that the broker gives instead of its own; may be empty
+ * @param serverReference the address to which the broker redirects the client; may be empty
  * @param allowsGateways whether members may publish the health of other nodes ({@link
  *     GatewayRight})
  * @param keepAliveSeconds the broker closes the connection if it receives nothing for 1.5 times as
- *     long; {@link Integer#MAX_VALUE} if it gives no time of its own
+ *     long; {@link Integer#MAX_VALUE} if unspecified
  */
 record Connack(
     int code,
@@ -51,7 +51,7 @@ record Connack(
   private static final int USER_PROPERTY = 0x26;
   private static final int PACKET_BYTES_MAX = 0x27;
 
-  /** Returns an answer of which only the code is known. */
+  /** Returns a CONNACK with the given reason code and default properties. */
   static Connack of(int code) {
     return new Parser(code).build();
   }

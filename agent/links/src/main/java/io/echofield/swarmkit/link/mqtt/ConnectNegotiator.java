@@ -36,9 +36,9 @@ final class ConnectNegotiator {
   /** The client that wants to connect. */
   interface Client {
     /**
-     * Returns what the next CONNECT sends.
+     * Returns the options for the next CONNECT packet.
      *
-     * @param disabled features that the broker refused before, so that CONNECT does without them
+     * @param disabled features to omit because the broker refused them earlier
      */
     ConnectOptions connectOptions(DisabledFeatures disabled, boolean slowLine);
 
@@ -137,7 +137,7 @@ final class ConnectNegotiator {
     dialler.abort();
   }
 
-  /** Closes what is left of the last connection. */
+  /** Releases the socket and threads of the previous connection. */
   void releaseConnection() throws InterruptedException {
     dialler.closeSocket();
     PahoThreads.stopSenders();
@@ -239,7 +239,7 @@ final class ConnectNegotiator {
     }
   }
 
-  /** Returns the code of the CONNACK, because Paho does not know all codes of brokers. */
+  /** Returns the reason code from the raw CONNACK, because Paho does not recognise every code. */
   private static int code(ConnectException e, Optional<Connack> connack) {
     return connack
         .map(Connack::code)

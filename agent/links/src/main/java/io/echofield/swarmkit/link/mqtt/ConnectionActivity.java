@@ -30,7 +30,7 @@ final class ConnectionActivity {
     this.lastSentMillis = monoMillis;
   }
 
-  /** Reports that something was sent. */
+  /** Records that data was sent. */
   synchronized void onSend(long monoMillis) {
     unconfirmedIdleMillis = Math.max(unconfirmedIdleMillis, monoMillis - lastActivityMillis);
     lastActivityMillis = monoMillis;
@@ -38,7 +38,9 @@ final class ConnectionActivity {
     awaitingResponse = true;
   }
 
-  /** Reports that something arrived, so the connection survived its idle times until now. */
+  /**
+   * Records that data arrived, which proves that the connection survived the preceding idle period.
+   */
   synchronized void onReceive(long monoMillis) {
     survivedIdleMillis =
         Math.max(
@@ -48,12 +50,12 @@ final class ConnectionActivity {
     awaitingResponse = false;
   }
 
-  /** Returns for how long nothing was sent or received. */
+  /** Returns the time since data was last sent or received. */
   synchronized long idleMillis(long monoMillis) {
     return monoMillis - lastActivityMillis;
   }
 
-  /** Returns for how long nothing was sent. */
+  /** Returns the time since data was last sent. */
   synchronized long millisSinceLastSend(long monoMillis) {
     return monoMillis - lastSentMillis;
   }

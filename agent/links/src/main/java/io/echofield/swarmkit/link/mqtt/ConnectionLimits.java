@@ -27,7 +27,7 @@ record ConnectionLimits(
    */
   static final int ENVELOPE_BYTES = 48;
 
-  /** Returns the limits before a connection, which every broker is expected to accept. */
+  /** Returns conservative limits for use before a connection is established. */
   static ConnectionLimits defaults() {
     return new ConnectionLimits(1, LinkLimits.LAN_FRAME_BYTES, true, 1, false);
   }

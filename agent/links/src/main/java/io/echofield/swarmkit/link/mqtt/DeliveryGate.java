@@ -45,7 +45,10 @@ final class DeliveryGate {
     return true;
   }
 
-  /** Runs {@code onOpen}, then the waiting deliveries, and lets later ones pass. */
+  /**
+   * Opens the gate: runs {@code onOpen} and then all buffered deliveries. Later deliveries run
+   * immediately.
+   */
   synchronized void open(Runnable onOpen) {
     onOpen.run();
     state = State.OPEN;

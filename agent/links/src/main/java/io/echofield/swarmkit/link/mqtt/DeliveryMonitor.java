@@ -16,8 +16,8 @@ final class DeliveryMonitor {
   static final long ECHO_TIMEOUT_MILLIS = 10_000;
 
   /**
-   * Longest wait for the answer to any publish while some are in flight. The link notices a broker
-   * behind a dead network by then.
+   * Timeout for the next acknowledgement while publishes are in flight. It bounds the time to
+   * detect an unreachable broker.
    */
   private static final long ANSWER_MILLIS_MAX = 20_000;
 
@@ -42,7 +42,7 @@ final class DeliveryMonitor {
   }
 
   /**
-   * Reports that the broker accepted a message.
+   * Records that the broker accepted a message.
    *
    * @param beacon whether it was this node's beacon, to which it has subscribed itself
    */
@@ -51,18 +51,18 @@ final class DeliveryMonitor {
     firstBeaconMillis = beacon ? Math.min(firstBeaconMillis, monoMillis) : firstBeaconMillis;
   }
 
-  /** Reports that the broker delivered a message. */
+  /** Records that the broker delivered a message. */
   synchronized void onReceive(long monoMillis) {
     anyReceived = true;
     lastReceivedMillis = monoMillis;
   }
 
   /**
-   * Whether publishes have had no answer for too long. An answer waits behind all that the broker
-   * sent before, such as the retained messages of a large fleet. A new connection would get these
-   * again, so the timeout is longer while messages arrive.
+   * Whether publish acknowledgements have timed out. They queue behind earlier data from the
+   * broker, such as a large fleet's retained messages. Reconnecting would fetch that backlog again,
+   * so the timeout is extended while messages arrive.
    *
-   * @param sinceMillis when the last answer came, or nothing was in flight
+   * @param sinceMillis the last time that an acknowledgement arrived or nothing was in flight
    */
   synchronized boolean isStalled(long sinceMillis, long monoMillis) {
     if (slowTimeoutMillis > 0) {

@@ -36,7 +36,7 @@ final class DeniedTopics {
   private final Map<String, Tally> tallyByTopic = new HashMap<>();
   private String lastDeniedTopic; // Null if no topic is currently denied.
 
-  /** Reports that the broker denied a publish. Returns whether the topic is blocked from now on. */
+  /** Records that the broker denied a publish. Returns whether the topic is blocked from now on. */
   synchronized boolean recordDenial(String topic, long monoMillis) {
     Tally tally = tallyByTopic.computeIfAbsent(topic, any -> new Tally());
     lastDeniedTopic = topic;
@@ -45,7 +45,7 @@ final class DeniedTopics {
   }
 
   /**
-   * Reports that the broker closed the connection while this topic was unanswered. Returns whether
+   * Records that the broker closed the connection while this topic was unanswered. Returns whether
    * the topic is blocked from now on.
    */
   synchronized boolean recordDisconnect(String topic, long monoMillis) {
@@ -58,7 +58,7 @@ final class DeniedTopics {
     return blocked;
   }
 
-  /** Reports that the broker accepted a payload. */
+  /** Records that the broker accepted a payload. */
   synchronized void recordSuccess(String topic) {
     tallyByTopic.remove(topic);
     if (topic.equals(lastDeniedTopic)) {
@@ -73,7 +73,7 @@ final class DeniedTopics {
     tally.bytes += payloadBytes;
   }
 
-  /** Returns the refused payloads of each topic that has not worked since. */
+  /** Returns the refused payload totals for each topic that is still denied. */
   synchronized List<SetAside> setAside(Function<String, MqttFault> faultOfTopic) {
     List<SetAside> all = new ArrayList<>();
     new TreeMap<>(tallyByTopic)
@@ -93,7 +93,7 @@ final class DeniedTopics {
     return tally != null && monoMillis < tally.blockedUntilMillis;
   }
 
-  /** Returns the latest topic that was denied and has not worked since. */
+  /** Returns the most recently denied topic, unless a later publish to it succeeded. */
   synchronized Optional<String> lastDeniedTopic() {
     return Optional.ofNullable(lastDeniedTopic);
   }

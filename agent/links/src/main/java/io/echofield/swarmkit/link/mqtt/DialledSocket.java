@@ -240,12 +240,13 @@ final class DialledSocket extends Socket {
 
   @Override
   public void connect(SocketAddress endpoint, int timeout) {
-    // Connected already; the address Paho names is not used.
+    // The socket is already connected, so Paho's address is ignored.
   }
 
   @Override
   public synchronized void setSoTimeout(int timeout) throws SocketException {
-    // Paho asks for 1 s, only to see whether it should stop. Closing the socket ends a read too.
+    // Ignore Paho's 1 s timeout, which only polls for shutdown. Closing the socket also unblocks a
+    // read.
     socket.setSoTimeout(0);
   }
 
@@ -261,7 +262,7 @@ final class DialledSocket extends Socket {
 
   @Override
   public void shutdownInput() {
-    // Paho calls this just before close, which is enough. TLS sockets may not support it.
+    // Do nothing: Paho calls close() next, and TLS sockets may not support a half-close.
   }
 
   /**

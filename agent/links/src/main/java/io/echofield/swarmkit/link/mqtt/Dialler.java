@@ -38,8 +38,8 @@ import java.util.stream.Stream;
  */
 final class Dialler {
   /**
-   * Connect timeout for each of several addresses; a single one gets {@link
-   * DialledSocket#DIAL_MILLIS_MAX}.
+   * Connect timeout per address if there are several. With a single address, {@link
+   * DialledSocket#DIAL_MILLIS_MAX} applies.
    */
   private static final int FAILOVER_DIAL_MILLIS = 2_000;
 
@@ -50,8 +50,8 @@ final class Dialler {
   private static final long FAILOVER_CONNACK_MILLIS = 4_000;
 
   /**
-   * Maximum number of IP addresses tried for one name; a name with more belongs to a service in
-   * which any of them answers.
+   * Maximum number of IP addresses tried per host name. Longer lists belong to load-balanced
+   * services, where any address will do.
    */
   private static final int ADDRESSES_PER_NAME_MAX = 8;
 
@@ -82,7 +82,9 @@ final class Dialler {
     this.traffic = traffic;
   }
 
-  /** No address answers. Contains the reason for each, in the order in which they were tried. */
+  /**
+   * Thrown when no broker address responds. Contains each address's failure, in the order tried.
+   */
   static final class NoAnswerException extends IOException {
     private static final long serialVersionUID = 1L;
     private final transient Map<Address, IOException> failures;
@@ -130,7 +132,7 @@ final class Dialler {
             : FAILOVER_CONNACK_MILLIS);
   }
 
-  /** Reports that the broker at the current address accepted this node. */
+  /** Records that the broker at the current address accepted this node. */
   void recordAccepted() {
     knownBrokers.add(current());
   }
@@ -141,7 +143,7 @@ final class Dialler {
   }
 
   /**
-   * Reports that the broker at the current address does not serve this node. The next search starts
+   * Records that the broker at the current address does not serve this node. The next search starts
    * with the address after it.
    *
    * @return whether an address is left that was not tried since the last working connection
@@ -160,14 +162,14 @@ final class Dialler {
     return refusals != 0;
   }
 
-  /** Reports that the broker at the current address serves this node. */
+  /** Records that the broker at the current address serves this node. */
   void recordSuccess() {
     refusals = 0;
     useFullTimeouts = false;
     speed.onSuccess();
   }
 
-  /** Ends a search from another thread. Later searches fail. */
+  /** Aborts the current and all future connection attempts. May be called from another thread. */
   void abort() {
     aborted = true;
     Sockets.close(socket);
@@ -246,7 +248,7 @@ final class Dialler {
     throw reason == null ? new IOException("stopped") : reason;
   }
 
-  /** Returns the IP addresses of the broker, or of the proxy, which then resolves the broker's. */
+  /** Resolves the broker's host name, or the proxy's host name if a proxy is used. */
   private static List<InetAddress> resolve(Address address, Optional<ProxyServer> proxy)
       throws IOException {
     if (proxy.isEmpty()) {
@@ -260,8 +262,7 @@ final class Dialler {
   }
 
   /**
-   * Returns all IP addresses of a name, those to avoid last: the kernel of a broker that hangs
-   * still answers.
+   * Sorts previously failed addresses last, because a hung broker still accepts TCP connections.
    */
   static List<InetAddress> sortFailedLast(
       List<InetAddress> all, Collection<InetAddress> failedAddresses) {
@@ -282,14 +283,15 @@ final class Dialler {
         : e;
   }
 
-  /** Whether more time might have helped. */
+  /** Whether the failure was caused by a timeout. */
   static boolean isTimeout(Throwable failure) {
     return failure != null
         && (failure instanceof SocketTimeoutException || isTimeout(failure.getCause()));
   }
 
   /**
-   * Whether the address did not answer at all. A wrong answer is the more useful reason to report.
+   * Whether the address was unreachable. Other failures are more informative, so they are reported
+   * in preference.
    */
   private static boolean isUnreachable(IOException e) {
     return e instanceof ConnectException

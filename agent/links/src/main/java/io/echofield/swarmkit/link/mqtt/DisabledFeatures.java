@@ -36,7 +36,8 @@ final class DisabledFeatures {
   private int consecutiveCloses;
 
   /**
-   * Whether CONNECT names a last will. Without one, others notice later that this node vanished.
+   * Whether CONNECT includes a last will. Without a will, peers take longer to notice that this
+   * node is gone.
    */
   boolean isWillEnabled() {
     return willEnabled;
@@ -66,7 +67,7 @@ final class DisabledFeatures {
   }
 
   /**
-   * Reports that the broker refused CONNECT with this code. Returns whether the next CONNECT can do
+   * Records that the broker refused CONNECT with this code. Returns whether the next CONNECT can do
    * without the refused feature.
    */
   boolean onConnectRefused(int code) {
@@ -86,7 +87,7 @@ final class DisabledFeatures {
     return false;
   }
 
-  /** Reports that the broker refused a packet of about this size as too large. */
+  /** Records that the broker refused a packet of about this size as too large. */
   void onPacketTooLarge(int bytes) {
     packetBytesMax = Math.min(packetBytesMax, reducedLimit(bytes));
   }
@@ -96,7 +97,7 @@ final class DisabledFeatures {
   }
 
   /**
-   * Reports that the broker closed the connection while a packet of this size was the oldest in
+   * Records that the broker closed the connection while a packet of this size was the oldest in
    * flight: brokers of MQTT 3.1.1 have no other way to refuse a large one. Returns whether the link
    * now sends smaller packets.
    */
@@ -110,7 +111,7 @@ final class DisabledFeatures {
     return true;
   }
 
-  /** Reports that the broker accepted a packet of this size. */
+  /** Records that the broker accepted a packet of this size. */
   void onAccepted(int bytes) {
     consecutiveCloses = bytes > SUSPECT_BYTES_MIN ? 0 : consecutiveCloses;
   }

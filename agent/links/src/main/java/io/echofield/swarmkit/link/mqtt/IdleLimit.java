@@ -7,11 +7,10 @@ import java.util.concurrent.TimeUnit;
  * Learns how long the network keeps an idle connection, so that a link sends as few pings as
  * possible. Cellular networks silently drop such connections after 1 to 30 minutes.
  *
- * <p>Begins with an idle time that most networks allow and tries the next longer one after each
- * success. If a connection was dead after a longer time, the link returns to the shorter one and
- * tries nothing longer for a day. It gives up a time that worked before only if two connections in
- * a row die, because they also end for other reasons. The state is kept across reconnects. Not
- * thread-safe; times are monotonic milliseconds.
+ * <p>Starts with an idle time that most networks allow and increases it after each success. If a
+ * longer time kills the connection, reverts to the previous value for a day. A proven value is
+ * reduced only after two consecutive failures, because connections also drop for other reasons. The
+ * state is kept across reconnects. Not thread-safe; times are monotonic milliseconds.
  */
 final class IdleLimit {
   /** Response timeout after which the connection is considered dead. */
@@ -80,7 +79,7 @@ final class IdleLimit {
     return answerMillisMax;
   }
 
-  /** Reports that a connection still worked after this idle time. */
+  /** Records that a connection still worked after this idle time. */
   void recordSuccess(long idleMillis, long monoMillis) {
     if (idleMillis >= millis()) {
       confirmedStep = Math.max(confirmedStep, step);
@@ -91,7 +90,7 @@ final class IdleLimit {
     }
   }
 
-  /** Reports that a connection was dead after this idle time. */
+  /** Records that a connection was dead after this idle time. */
   void recordFailure(long idleMillis, long monoMillis) {
     if (idleMillis < steps.get(0)) {
       return; // No network drops an idle connection this soon, so the cause was something else.

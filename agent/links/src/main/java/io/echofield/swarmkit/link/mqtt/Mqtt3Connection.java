@@ -22,7 +22,7 @@ import org.eclipse.paho.client.mqttv3.persist.MemoryPersistence;
  * An MQTT 3.1.1 connection through Paho, for brokers that do not support MQTT 5. The numbered rules
  * are those of {@link Mqtt5Connection}.
  *
- * <p>This version cannot refuse a single publish: the broker accepts and discards it, or closes the
+ * <p>MQTT 3.1.1 cannot refuse a single publish: the broker accepts and discards it, or closes the
  * connection.
  */
 final class Mqtt3Connection implements BrokerConnection {
@@ -205,7 +205,7 @@ final class Mqtt3Connection implements BrokerConnection {
 
     @Override
     public void onFailure(IMqttToken token, Throwable cause) {
-      // The connection ended before the answer. connectionLost() reports that once for all.
+      // The connection closed before the acknowledgement; connectionLost() reports the failure.
     }
   }
 

@@ -287,7 +287,7 @@ final class Mqtt5Connection implements BrokerConnection {
 
     @Override
     public void onFailure(IMqttToken token, Throwable cause) {
-      // The connection ended before the answer. disconnected() reports that once for all.
+      // The connection closed before the acknowledgement; disconnected() reports the failure.
     }
   }
 
@@ -318,7 +318,7 @@ final class Mqtt5Connection implements BrokerConnection {
 
     @Override
     public void mqttErrorOccurred(MqttException exception) {
-      // Paho continues or reports disconnected().
+      // Nothing to do: Paho either recovers or calls disconnected().
     }
 
     @Override

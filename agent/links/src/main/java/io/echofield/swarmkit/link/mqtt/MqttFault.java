@@ -69,7 +69,8 @@ record MqttFault(String reason, String advice, boolean isPersistent, Optional<St
   }
 
   /**
-   * Adds that the link tries its other addresses, if the reason names some of them but not all.
+   * Appends a note that the link is trying other addresses, if the failure affects only some of
+   * them.
    *
    * @param addresses all addresses of the link
    */
@@ -132,7 +133,7 @@ record MqttFault(String reason, String advice, boolean isPersistent, Optional<St
       return new Parties(other, clientId, user, login, client);
     }
 
-    /** Returns who logs in, as the subject of a sentence. */
+    /** Describes the login identity for use in error messages. */
     @Override
     public String user() {
       return login == Login.ANONYMOUS && hasCertificate() ? "this link's certificate" : user;

@@ -80,9 +80,9 @@ final class MqttIdentity implements ConnectNegotiator.Client {
   }
 
   /**
-   * Returns the same ID for each connection, so that a broker ends the node's old half-dead one. It
-   * contains tag, root and link, so that neither two nodes with one name end each other's
-   * connection, nor two links of one node.
+   * Returns a stable client ID, so that the broker closes the node's stale connection on reconnect.
+   * The ID includes the client tag, topic root and link name, to avoid collisions between nodes
+   * with the same name and between links of one node.
    */
   private String clientId() {
     return settings.naming().clientId().orElseGet(this::defaultClientId);

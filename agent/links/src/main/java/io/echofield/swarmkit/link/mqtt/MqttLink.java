@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A link through an MQTT broker, version 5 or 3.1.1.
  *
- * <p>One thread of its own connects, sends and reconnects until {@link #stop}. The link accepts
+ * <p>A dedicated thread connects, sends and reconnects until {@link #stop}. The link accepts
  * retained payloads at any time and keeps the newest of each topic until it is connected. It
  * accepts others only while it is up and drops them when it goes down, since the node resends what
  * no peer has confirmed.
@@ -59,8 +59,8 @@ public final class MqttLink extends RecordingLink {
   /** Factor by which the reconnect delay after a refusal exceeds the normal maximum. */
   private static final int REFUSAL_BACKOFF_FACTOR = 3;
 
-  // On a metered link, an attempt that no server answers costs some 0.1 kB, any other one 4 kB and
-  // more. So the longest wait after a failure depends on its kind.
+  // On a metered link, the maximum backoff depends on the failure: an unanswered attempt costs
+  // about 0.1 kB, but an attempt that reaches a server costs at least 4 kB.
   private static final long METERED_STABLE_MILLIS = 30_000;
   private static final long METERED_CAP_MILLIS = 60_000;
   private static final long METERED_REACHED_CAP_MILLIS = 120_000;
@@ -233,7 +233,8 @@ public final class MqttLink extends RecordingLink {
     } else if (denials.isBlocked(topic, LinkThread.monoMillis())) {
       sender.accept(Optional.of(MqttFault.ofDeniedPublish(topic, negotiator.parties())));
     } else if (rateLimit.isActive(LinkThread.monoMillis()) && queue.backlog(topic) > 0) {
-      // The caller retries after its timeout, and each queued copy would arrive in the end.
+      // Fail instead of queueing: the caller retries after a timeout, which would deliver
+      // duplicates.
       sender.accept(Optional.of(MqttFault.ofRateLimit("delays messages", parties())));
     } else if (!queue.offer(topic, json, sender)) {
       sender.accept(
@@ -279,7 +280,7 @@ public final class MqttLink extends RecordingLink {
    * {@inheritDoc}
    *
    * <p>Publishes on the swarm's own broker only if that broker announced the permission, because
-   * those of earlier releases close the connection. Publishes nothing on a metered link.
+   * brokers of earlier releases close the connection. Publishes nothing on a metered link.
    */
   @Override
   public void show(NodeId other, Bytes json) {
@@ -527,8 +528,8 @@ public final class MqttLink extends RecordingLink {
   }
 
   /**
-   * Whether to leave a silent broker for the next address. A single address is left to Paho's
-   * pings, unless the link sends its own.
+   * Whether to abandon an unresponsive broker. With a single address, detection is left to Paho
+   * unless the link sends its own pings.
    */
   boolean isBrokerUnresponsive(BrokerLiveness liveness) {
     long now = LinkThread.monoMillis();
@@ -541,7 +542,7 @@ public final class MqttLink extends RecordingLink {
         && liveness.isUnresponsive(queue.bytesInFlight(), settings.times().keepAliveMillis(), now);
   }
 
-  /** Returns when to send pings on this connection; empty if Paho does. */
+  /** Returns the ping schedule for this connection; empty if Paho sends the pings. */
   Optional<PingSchedule> pingSchedule(ConnectNegotiator.AcceptedConnection<?> accepted) {
     if (!accepted.options().ownPings()) {
       return Optional.empty();
@@ -565,12 +566,12 @@ public final class MqttLink extends RecordingLink {
     return topics.meteredSubscriptions(hello.node(), requested, own, enrolment, isMetered());
   }
 
-  /** Returns what a metered link is to receive. */
+  /** Returns the subscription mode of a metered link. */
   Listening listening() {
     return listening;
   }
 
-  /** Returns the subscriptions that the node needs only for a while: tails and packets. */
+  /** Returns the temporary subscriptions for log tails and transfer packets. */
   List<Filter> onDemandFilters() {
     return packetsExpected
         ? Stream.concat(tailFilters.stream(), Stream.of(topics.packetsFor(hello.node()))).toList()
@@ -582,7 +583,7 @@ public final class MqttLink extends RecordingLink {
     return readsFeed() && listening != Listening.ALL;
   }
 
-  /** Forgets what the node wanted to receive on an earlier connection. */
+  /** Resets the subscription mode to the feed for a new connection. */
   void listenToFeed() {
     listening = Listening.FEED;
   }

@@ -146,7 +146,7 @@ public record MqttLinkSettings(
   }
 
   /**
-   * The login on the broker.
+   * The credentials for the broker.
    *
    * @param password read for each connection, so that a changed file takes effect
    * @param isSwarmAccount whether the account comes from the swarm's keys and not from an operator
@@ -157,7 +157,7 @@ public record MqttLinkSettings(
    * Time limits in milliseconds.
    *
    * @param keepAliveMillis 1,000 to 300,000; the link notices a silent broker within twice this
-   *     time. A metered link learns its own and does not use this one
+   *     time. A metered link ignores this value and adapts its keep-alive automatically
    * @param backoffBaseMillis pause before the first retry, 1 or more
    * @param backoffCapMillis longest pause between retries, not below the base
    */
@@ -181,9 +181,9 @@ public record MqttLinkSettings(
   }
 
   /**
-   * A radio behind the broker.
+   * The limits of a radio network that the broker forwards to.
    *
-   * @param frameBytes largest payload that it carries
+   * @param frameBytes maximum payload size of the radio
    * @param bytesPerSecond this node's share of the channel
    * @param bitsPerSecond capacity of the whole channel
    */

@@ -38,7 +38,7 @@ final class MqttSession implements BrokerConnection.Listener {
    */
   private static final long OWN_BEACON_TIMEOUT_MILLIS = 500;
 
-  /** Longest wait for the reason of a closed connection, which Paho reports last. */
+  /** Timeout for Paho to report why a connection closed. */
   private static final long REASON_MILLIS_MAX = 500;
 
   /** Pseudo reason code for a broker that stopped responding without closing the connection. */
@@ -47,9 +47,9 @@ final class MqttSession implements BrokerConnection.Listener {
   /**
    * How a session ended.
    *
-   * @param upMillis how long it was up; 0 if it never was
-   * @param reconnectNow whether to reconnect immediately, because the next session avoids what
-   *     ended this one
+   * @param upMillis how long the link was up; 0 if it never came up
+   * @param reconnectNow whether to reconnect immediately, because the cause of the disconnect has
+   *     been worked around
    */
   record Outcome(MqttFault fault, long upMillis, boolean reconnectNow) {
     Outcome(MqttFault fault, long upMillis) {
@@ -101,7 +101,7 @@ final class MqttSession implements BrokerConnection.Listener {
   }
 
   /**
-   * Uses the connection, which the broker has accepted, and returns when it has ended.
+   * Runs the session on an accepted connection, and blocks until the connection ends.
    *
    * @param accepted the accepted connection that this session listens to
    */
@@ -262,7 +262,7 @@ final class MqttSession implements BrokerConnection.Listener {
     }
   }
 
-  /** Ends the spare subscriptions, to stay within {@link Topics#SUBSCRIPTIONS_MAX}. */
+  /** Drops non-essential subscriptions to stay within {@link Topics#SUBSCRIPTIONS_MAX}. */
   private void dropDisposableFiltersIf(boolean needed) throws ConnectException {
     if (needed) {
       connection.resubscribe(disposableFilters, List.of(), this::onSubscribeResult);
@@ -503,7 +503,7 @@ final class MqttSession implements BrokerConnection.Listener {
     } else {
       link.queue.complete(itemId).ifPresent(item -> completePublish(item, reasonCode));
     }
-    // An accepted payload gives the link's thread no work, unless others wait.
+    // A successful acknowledgement need not wake the link's thread unless more payloads are queued.
     if (reasonCode >= BrokerConnection.REASON_REFUSED_MIN
         || link.lineMode.isSlow()
         || link.queue.hasNext(Integer.MAX_VALUE)) {
@@ -575,7 +575,7 @@ final class MqttSession implements BrokerConnection.Listener {
    * Finds out what made the broker close the connection. A broker of MQTT 3.1.1 has no other way to
    * refuse a publish, so the oldest unanswered one is suspected, for its size or its topic.
    *
-   * @return whether smaller packets may pass
+   * @return whether the broker may accept smaller packets
    */
   private boolean blameOldestPublish() {
     if (link.rateLimit.isActive(LinkThread.monoMillis())) {

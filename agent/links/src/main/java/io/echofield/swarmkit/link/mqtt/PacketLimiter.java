@@ -140,8 +140,8 @@ final class PacketLimiter extends InputStream {
   }
 
   /**
-   * Passes one byte of the ticket for each share of the rest that has arrived. Otherwise Paho would
-   * receive nothing for long on a slow link, and time out.
+   * Feeds Paho the ticket byte by byte as the withheld payload arrives. Otherwise Paho would see no
+   * data for a long time on a slow link, and time out.
    */
   private int passTicket(byte[] target, int offset) throws IOException {
     while (remainder.remaining() > remainder.capacity() / TICKET_BYTES * (bodyToPass - 1)) {
@@ -238,7 +238,7 @@ final class PacketLimiter extends InputStream {
 
   /**
    * Whether the next packet is a PUBLISH at QoS 0 with a short topic and properties of at most 127
-   * bytes. MQTT 3.1.1 has the payload in their place, which then begins even earlier.
+   * bytes. MQTT 3.1.1 has no properties, so its payload starts even earlier.
    */
   private boolean beginsPayloadEarly() throws IOException {
     input.mark(PREFIX_BYTES);

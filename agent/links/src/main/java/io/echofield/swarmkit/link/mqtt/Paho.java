@@ -18,7 +18,7 @@ final class Paho {
 
   private Paho() {}
 
-  /** A call to a client of either version. */
+  /** A call to the MQTT 3.1.1 or MQTT 5 client. */
   interface Call {
     void run() throws MqttException, org.eclipse.paho.client.mqttv3.MqttException;
   }
@@ -66,7 +66,8 @@ final class Paho {
   }
 
   /**
-   * Returns Paho's message, or that of the cause if there is one. An end of the stream has none.
+   * Returns the message of the exception's cause, or Paho's own message if there is no cause.
+   * Supplies a default for end-of-stream errors, which have no message.
    */
   static String describe(Throwable e) {
     return e.getCause() == null

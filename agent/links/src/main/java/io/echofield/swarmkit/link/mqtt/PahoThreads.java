@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
  * can be told from those of other links.
  */
 final class PahoThreads {
-  /** How long a link waits for its client's senders before it dials again. */
+  /** Maximum time to wait for Paho's sender threads to exit before reconnecting. */
   static final long END_MILLIS_MAX = 1_000;
 
   private static final String SENDER_NAME = "MQTT Snd";
@@ -34,7 +34,7 @@ final class PahoThreads {
   private PahoThreads() {}
 
   /**
-   * Returns a group for a thread that opens clients.
+   * Returns a thread group for a thread that creates Paho clients.
    *
    * <p>Paho 1.2.5 closes a client without waiting for its threads, and sets their fields to null. A
    * thread that is in the middle of a packet then ends with a NullPointerException. It was to end

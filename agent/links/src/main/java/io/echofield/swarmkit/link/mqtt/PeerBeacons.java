@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Remembers the topics of peers' beacons until the link ends, to read them by name after a
- * reconnection.
+ * Remembers peers' beacon topics, so that the link can subscribe to each exact topic after a
+ * reconnect.
  *
  * <p>RabbitMQ and AWS IoT Core deliver a retained message only to a subscription of its exact
  * topic. With wildcards alone a node would show the old state of a peer for minutes, because peers
@@ -39,8 +39,9 @@ final class PeerBeacons {
   }
 
   /**
-   * Records a received message. Nodes read beacons, tails and their own head by name too, so only
-   * other retained messages show that the broker supports wildcards for them.
+   * Records a received message, to detect whether the broker delivers retained messages to wildcard
+   * subscriptions. Beacons, tails and the node's own head are no evidence, because they also have
+   * exact subscriptions.
    */
   synchronized void onMessage(String topic, boolean retained) {
     if (wildcardsSuffice) {
@@ -55,7 +56,7 @@ final class PeerBeacons {
   }
 
   /**
-   * Returns what to subscribe to after the wildcards, packet by packet.
+   * Returns the exact-topic subscriptions that follow the wildcards, grouped by SUBSCRIBE packet.
    *
    * @param self this node, which reads its own beacon anyway
    */

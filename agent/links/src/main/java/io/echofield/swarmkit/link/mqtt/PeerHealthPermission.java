@@ -19,12 +19,12 @@ final class PeerHealthPermission {
     suspicions = 0;
   }
 
-  /** Reports that the broker denied a peer's health document. */
+  /** Records that the broker denied a peer's health document. */
   synchronized void recordDenial() {
     disabled = true;
   }
 
-  /** Reports that the broker may have closed the connection because of a peer's health document. */
+  /** Records that the broker may have closed the connection because of a peer's health document. */
   synchronized void recordDisconnect() {
     disabled |= ++suspicions >= SUSPICIONS_MAX;
   }

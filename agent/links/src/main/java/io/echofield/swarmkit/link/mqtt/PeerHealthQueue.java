@@ -11,7 +11,7 @@ import java.util.Optional;
  * So they never delay the ledger, and a broker that forbids them refuses only one. Thread-safe.
  */
 final class PeerHealthQueue {
-  /** The pause after a document, as a multiple of the time until the broker accepted it. */
+  /** Pause after each health document, as a multiple of the broker's acknowledgement time. */
   private static final int PAUSE_FACTOR = 4;
 
   private static final long PAUSE_MILLIS_MAX = 60_000;
@@ -40,7 +40,7 @@ final class PeerHealthQueue {
     this.queue = queue;
   }
 
-  /** Adds a document, or replaces the one that waits for this topic. */
+  /** Queues a document, replacing any queued document for the same topic. */
   synchronized void offer(String topic, Bytes json) {
     documentByTopic.put(topic, json);
   }
@@ -83,7 +83,7 @@ final class PeerHealthQueue {
             .findFirst();
   }
 
-  /** Reports that the broker accepted a message on any topic. */
+  /** Records that the broker accepted a message on any topic. */
   synchronized void onAccepted(String topic, long nowMillis) {
     if (completeInFlight(topic)) {
       retryByTopic.remove(topic);
@@ -91,7 +91,7 @@ final class PeerHealthQueue {
     }
   }
 
-  /** Reports that the broker denied a message on any topic, or closed the connection after it. */
+  /** Records that the broker denied a message on any topic, or closed the connection after it. */
   synchronized void onRefused(String topic, long nowMillis) {
     if (completeInFlight(topic)) {
       Retry last = retryByTopic.get(topic);

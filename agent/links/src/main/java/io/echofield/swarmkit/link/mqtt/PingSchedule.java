@@ -11,7 +11,10 @@ import java.util.concurrent.TimeUnit;
  * receives nothing for 1.5 times the keep-alive.
  */
 final class PingSchedule {
-  /** A ping is sent this long before the keep-alive ends, or a tenth of it if that is less. */
+  /**
+   * Maximum margin between a ping and the keep-alive deadline. The margin is also capped at a tenth
+   * of the keep-alive.
+   */
   private static final long MARGIN_MILLIS_MAX = 5_000;
 
   private final IdleLimit idleLimit;
@@ -21,7 +24,7 @@ final class PingSchedule {
   private long waitUntilMillis = Long.MIN_VALUE / 2;
 
   /**
-   * @param keepAliveSeconds the one announced in CONNECT, or the broker's own
+   * @param keepAliveSeconds the keep-alive sent in CONNECT, or the broker's override
    */
   PingSchedule(IdleLimit idleLimit, ConnectionActivity activity, int keepAliveSeconds) {
     this.idleLimit = idleLimit;
@@ -38,7 +41,7 @@ final class PingSchedule {
     return Math.max(Math.min(idle, unsent), waitUntilMillis - monoMillis);
   }
 
-  /** Reports that the link sends a ping. Until its answer is due, no other one is needed. */
+  /** Records that a ping was sent, and suppresses further pings until its response is due. */
   void onPingSent(long monoMillis) {
     waitUntilMillis = monoMillis + idleLimit.answerMillisMax();
   }

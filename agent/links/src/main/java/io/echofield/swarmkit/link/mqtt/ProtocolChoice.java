@@ -41,7 +41,7 @@ final class ProtocolChoice {
   private Version version = Version.V5;
   private int silentCloses;
 
-  /** Whether 3.1.1 was chosen without an answer to version 5. */
+  /** Whether MQTT 3.1.1 is a guess, made because the broker did not respond to MQTT 5. */
   private boolean v3Guessed;
 
   /**

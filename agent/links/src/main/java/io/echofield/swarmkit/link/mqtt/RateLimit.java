@@ -80,7 +80,7 @@ final class RateLimit {
     gapMillis *= 0.97; // Thirteen accepted messages undo the slowdown from one refusal.
   }
 
-  /** Reports a refused message. Those that were in flight together count as one. */
+  /** Records a refused message. Messages that were in flight together count as a single refusal. */
   synchronized void onRefused(String topic, long now) {
     if (!sentSinceRefusal) {
       return;
@@ -97,7 +97,7 @@ final class RateLimit {
     exhaustedMillis = Math.min(exhaustedMillis, now + EXHAUSTED_MILLIS);
   }
 
-  /** Reports that the broker closed the connection because of a limit. */
+  /** Records that the broker closed the connection because of a limit. */
   synchronized void onClosed(long now) {
     closedGapMillis = Math.min(GAP_MILLIS_MAX, Math.max(PAUSE_MILLIS, closedGapMillis * 2));
     endMillis = Math.max(endMillis, now + CLOSED_HOLD_MILLIS);

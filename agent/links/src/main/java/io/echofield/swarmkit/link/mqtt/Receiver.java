@@ -45,9 +45,9 @@ final class Receiver {
     if (BrokerProbe.isTest(bytes)) {
       return;
     }
-    // MQTT 3.1.1 has no no-local, so drop the link's own messages here. The node needs two kinds:
-    // retained ones, which show how old they are, and beacons with its name, because only the node
-    // can tell that another one sent them. It also checks its health, which a bridge may put back.
+    // MQTT 3.1.1 lacks the no-local option, so drop echoes here. The node still needs its own
+    // retained messages, to see how old they are; beacons with its name, to detect a duplicate
+    // node; and its health document, which a bridge may restore.
     boolean own = source.get().writer().filter(self::equals).isPresent();
     boolean echo = own && !retained && echoes.contains(bytes);
     if (echo && !health && source.get().channel() != Channel.BEACON) {

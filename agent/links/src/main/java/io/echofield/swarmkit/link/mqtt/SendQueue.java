@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 /**
  * Payloads that wait to be sent, and those in flight.
  *
- * <p>They are sent in order, except that a retained payload replaces an older one for the same
+ * <p>Payloads are sent in order, except that a retained payload replaces an older one for the same
  * topic that still waits: later readers see only the newest anyway. Holds at most {@value
  * #FRAMES_MAX} payloads and {@value #BYTES_MAX} bytes, including those in flight, and accepts no
  * more. Thread-safe.
@@ -84,8 +84,8 @@ final class SendQueue {
   }
 
   /**
-   * Moves the next payload to those in flight and returns it; empty if none waits or {@code window}
-   * are in flight.
+   * Marks the next payload as in flight and returns it; empty if the queue is empty or the window
+   * is full.
    */
   Optional<Item> take(int window) {
     return take(window, topic -> true);
@@ -105,8 +105,8 @@ final class SendQueue {
   }
 
   /**
-   * Requeues an in-flight payload ahead of later ones for its topic. A retained one is dropped if
-   * there is a newer one.
+   * Requeues an in-flight payload ahead of later payloads for its topic. Drops a retained payload
+   * that has been superseded.
    *
    * @param onRefused receives the topic before the payload can be taken again
    */
@@ -133,7 +133,10 @@ final class SendQueue {
     return waiting.values().stream().filter(item -> item.topic().equals(topic)).count();
   }
 
-  /** Removes a payload from those in flight after any answer; empty if it is not in flight. */
+  /**
+   * Removes and returns an in-flight payload once the broker has responded; empty if the ID is not
+   * in flight.
+   */
   synchronized Optional<Item> complete(long id) {
     Item item = inFlight.remove(id);
     if (item != null) {
@@ -159,7 +162,7 @@ final class SendQueue {
   }
 
   /**
-   * Reports that the connection ended. Retained payloads are requeued, those in flight first,
+   * Records that the connection ended. Retained payloads are requeued, those in flight first,
    * unless a newer one waits. The others are dropped: their entries are in the ledger, and the node
    * resends what no peer has confirmed.
    *

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * A second connection to a link's broker, for messages outside the swarm. What the broker refuses
  * here does not affect the link.
  *
- * <p>One thread of its own connects, listens, publishes and reconnects until {@link #close}.
- * Refused messages appear in the log.
+ * <p>A dedicated thread connects, listens, publishes and reconnects until {@link #close}. Refused
+ * messages appear in the log.
  */
 public final class SideConnection implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SideConnection.class);
@@ -77,7 +77,9 @@ public final class SideConnection implements AutoCloseable {
     /** Receives a message; {@code payload} is empty if a retained message was deleted. */
     void onMessage(String topic, Bytes payload);
 
-    /** Returns what to publish now. Called about once a second while the connection is up. */
+    /**
+     * Returns the messages to publish now. Called about once a second while the connection is up.
+     */
     List<Retained> pollOutgoing();
   }
 
@@ -262,7 +264,7 @@ public final class SideConnection implements AutoCloseable {
   private final class Inbox implements BrokerConnection.Listener {
     final BlockingQueue<ReceivedMessage> messages = new LinkedBlockingQueue<>(INBOX_MESSAGES_MAX);
 
-    /** The newest publish of each topic until its final answer, by item ID. */
+    /** The latest unacknowledged publish of each topic, by item ID. */
     final Map<Long, Retained> publishById = new ConcurrentHashMap<>();
 
     /** The IDs of publishes that a rate limit refused. */

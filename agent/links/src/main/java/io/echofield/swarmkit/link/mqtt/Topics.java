@@ -13,8 +13,8 @@ import java.util.Optional;
 /**
  * Maps the channels of one swarm to topics and back. Has no side effects.
  *
- * <p>A topic has at most {@value #TOPIC_BYTES_MAX} bytes and 7 slashes, which is what the narrowest
- * known MQTT proxy of a radio accepts. A prefix required by a shared broker is not included.
+ * <p>A topic has at most {@value #TOPIC_BYTES_MAX} bytes and 7 slashes, the limit of the most
+ * restrictive known radio MQTT proxy. A prefix required by a shared broker is not included.
  *
  * <pre>
  * root/health/node             HEALTH
@@ -85,17 +85,17 @@ record Topics(String prefix, String root, String cell) {
     return qualify("tasks/" + writer);
   }
 
-  /** Returns the topic on which {@code writer} sends packets of transfers to one node. */
+  /** Returns the topic on which {@code writer} sends transfer packets to one node. */
   String packets(NodeId writer, NodeId to) {
     return qualify(PACKETS + writer + "/" + to);
   }
 
-  /** Returns the subscription of the packets for a node. */
+  /** Returns the filter for transfer packets addressed to a node. */
   Filter packetsFor(NodeId self) {
     return new Filter(qualify(PACKETS + "+/" + self), false, false);
   }
 
-  /** Returns the writer if this is a topic of packets for {@code self}. Accepts any text. */
+  /** Returns the sender if the topic carries transfer packets for {@code self}; otherwise empty. */
   Optional<NodeId> writerOfPacket(String topic, NodeId self) {
     if (!topic.contains(PACKETS) || !topic.startsWith(qualify(PACKETS))) {
       return Optional.empty();
@@ -117,8 +117,8 @@ record Topics(String prefix, String root, String cell) {
   }
 
   /**
-   * Returns what a node subscribes to, in this order: its own retained topics first, so that it
-   * learns how far its own log went before it hears others.
+   * Returns a node's subscriptions in order. Its own retained topics come first, so that it learns
+   * its last published log position before it receives peers' messages.
    */
   List<List<Filter>> subscriptions(NodeId self) {
     return List.of(
@@ -135,10 +135,10 @@ record Topics(String prefix, String root, String cell) {
   }
 
   /**
-   * Returns what a node subscribes to on a metered link.
+   * Returns a node's subscriptions on a metered link.
    *
-   * @param includeOwn whether to read its own retained topics, which each connection does once. The
-   *     beacon is last, so that both have arrived when it does
+   * @param includeOwn whether to include the node's own retained topics, which each connection
+   *     reads once. The beacon comes last, so its arrival marks the end
    * @param enrolment whether the node waits for an enrolment message
    * @param allTails whether to read all tails while there is no feed
    */
@@ -164,14 +164,14 @@ record Topics(String prefix, String root, String cell) {
     return all;
   }
 
-  /** Returns the subscription of some tail segments. */
+  /** Returns the subscription for the selected tail segments. */
   Filter tails(TailFilter filter) {
     String writer = filter.writer().map(NodeId::text).orElse("+");
     String slot = filter.slot().isPresent() ? Integer.toString(filter.slot().getAsInt()) : "+";
     return new Filter(qualify("ledger/tail/" + writer + "/" + slot), true, false);
   }
 
-  /** Returns what a node subscribes to on a radio link. */
+  /** Returns a node's subscriptions on a radio link. */
   List<List<Filter>> radioSubscriptions() {
     return List.of(List.of(new Filter(qualify(RADIO + "/+"), true, true, 1)));
   }

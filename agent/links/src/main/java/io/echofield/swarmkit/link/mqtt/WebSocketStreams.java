@@ -59,7 +59,7 @@ final class WebSocketStreams {
   }
 
   /**
-   * What to request from the server.
+   * The host and path of the WebSocket endpoint.
    *
    * @param host the host and port, for the Host header
    * @param path starts with a slash

@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Examines a broker that nothing is known about yet. Sends it no name, no password and nothing
- * about this node, and only listens.
+ * Passively probes an unknown broker, without sending credentials or any information about this
+ * node.
  *
  * <p>Uses MQTT 3.1.1, which every broker supports. Everything that it reads is bounded, so a
  * stranger can occupy one thread for a few seconds and nothing more.
@@ -31,7 +31,7 @@ public final class BeaconProbe {
   /** Maximum size of a packet from the broker; beacons are far smaller. */
   static final int PACKET_BYTES_MAX = 65_536;
 
-  /** Packets after which the probe gives up. */
+  /** Maximum number of packets that the probe reads. */
   static final int PACKETS_MAX = 512;
 
   /** Timeout for receiving a beacon, long enough for one that is not retained. */
@@ -153,8 +153,8 @@ public final class BeaconProbe {
   }
 
   /**
-   * Returns the part after the topic. At QoS 0, which the subscription requests, there is no packet
-   * ID in between.
+   * Returns the payload of a PUBLISH, which follows the topic. At QoS 0, which the subscription
+   * requests, there is no packet ID in between.
    */
   private static Bytes payload(int kind, byte[] body) throws IOException {
     int topic = body.length < 2 ? 0 : ((body[0] & 0xFF) << 8) | (body[1] & 0xFF);

@@ -81,11 +81,11 @@ public final class Broadcasts implements AutoCloseable {
   /**
    * A datagram received from another machine on a local network.
    *
-   * @param network the name of the interface on which it came
+   * @param network the name of the receiving interface
    */
   public record Datagram(String network, InetAddress from, Bytes content) {}
 
-  /** Listens on the port, together with other nodes of this machine. */
+  /** Binds the broadcast port, which other nodes on this machine may share. */
   public Broadcasts() throws IOException {
     socket = new MulticastSocket(PORT);
   }
@@ -160,7 +160,10 @@ public final class Broadcasts implements AutoCloseable {
     return localAddresses.stream().anyMatch(local -> local.hasNeighbour(address));
   }
 
-  /** Sends on every network what {@code content} returns for this machine's address there. */
+  /**
+   * Broadcasts a datagram on every network. {@code content} builds the payload from the local
+   * address.
+   */
   public void send(Function<InetAddress, Bytes> content) {
     for (LocalAddress local : localAddresses) {
       byte[] bytes = content.apply(local.interfaceAddress().getAddress()).toArray();

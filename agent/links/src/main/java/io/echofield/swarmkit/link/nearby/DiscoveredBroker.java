@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * A broker's unverified mDNS announcement.
  *
- * @param key distinguishes it from others on this network; any text
+ * @param key an opaque string that identifies the broker on this network
  * @param host its name on the local network, {@code [a-z0-9-]{1,32}}
  * @param addresses IP addresses on the local network, at least one
  * @param port 1 to 65,535

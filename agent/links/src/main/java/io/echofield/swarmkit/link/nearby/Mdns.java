@@ -107,7 +107,7 @@ public final class Mdns implements AutoCloseable {
     return advertisement.isPresent();
   }
 
-  /** Returns what others announce at the moment, in a stable order. */
+  /** Returns the brokers that are currently advertised by others, in a stable order. */
   public List<DiscoveredBroker> discoveredBrokers() {
     List<DiscoveredBroker> all = new ArrayList<>();
     responderByAttachment.values().forEach(responder -> all.addAll(responder.brokerByKey.values()));
@@ -135,7 +135,7 @@ public final class Mdns implements AutoCloseable {
     Responder(Network network) throws IOException {
       this.network = network;
       String host = "echofield-" + node;
-      // The library would look up a missing host name at a name server.
+      // Supply a host name to prevent a reverse DNS lookup by the library.
       InetAddress own = InetAddress.getByAddress(host, network.localAddress().getAddress());
       this.jmdns = JmDNS.create(own, host);
       jmdns.addServiceListener(TYPE, this);
@@ -213,8 +213,8 @@ public final class Mdns implements AutoCloseable {
     }
 
     /**
-     * Whether another service can be remembered. A broker of the swarm may replace one of the
-     * others.
+     * Makes room for another service if possible. A broker of this swarm may evict an unrelated
+     * broker.
      */
     private boolean tryMakeRoom(boolean isVerified) {
       if (brokerByKey.size() < BROKERS_MAX) {

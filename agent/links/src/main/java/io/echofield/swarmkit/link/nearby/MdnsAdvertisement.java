@@ -4,9 +4,9 @@ import io.echofield.swarmkit.core.id.NodeId;
 import java.util.Optional;
 
 /**
- * This node's own broker, as others find it on the local network.
+ * The mDNS advertisement of this node's broker.
  *
- * @param claim shows other members that it belongs to the swarm; if it is empty, the advertisement
- *     does not say whose broker it is
+ * @param claim proves to members that the broker belongs to the swarm; empty for an anonymous
+ *     advertisement
  */
 public record MdnsAdvertisement(NodeId node, int port, Optional<TxtRecord> claim) {}

@@ -20,7 +20,7 @@ record Network(InetAddress localAddress, int prefixBits) {
   }
 
   /**
-   * Whether another machine of this network may have this address. The node never connects to any
+   * Whether the address belongs to another host on this subnet. The node never connects to any
    * other address, nor to this machine, because anyone can announce any address.
    */
   boolean hasNeighbour(InetAddress address) {

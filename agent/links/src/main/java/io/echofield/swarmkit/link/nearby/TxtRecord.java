@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /**
  * What a node's embedded broker states about itself in the TXT record of its advertisement.
  *
- * <p>Anyone can repeat a record, but the pin binds it to a key that only the broker has.
+ * <p>Anyone can replay a record, but the pin binds it to a key that only the broker has.
  *
  * @param pin SHA-256 of the broker's public key, 32 bytes; empty if it listens without TLS
  * @param proof 32 bytes, computed with a key of the swarm over pin, port and node
@@ -29,7 +29,7 @@ public record TxtRecord(NodeId node, Bytes pin, Bytes proof) {
   /** Matches the canonical URL-safe Base64 encoding of 32 bytes. */
   private static final Pattern HASH = Pattern.compile("[A-Za-z0-9_-]{42}[AEIMQUYcgkosw048]");
 
-  /** Creates a record with a proof by {@code key}, the key for the swarm's frames. */
+  /** Creates a record authenticated with the swarm's frame key. */
   public static TxtRecord of(NodeId node, Bytes pin, int port, Bytes key) {
     return new TxtRecord(node, pin, proof(node, pin, port, key));
   }
