@@ -49,21 +49,21 @@ public record BrokerAccess(
   }
 
   /**
-   * Returns the table of an open swarm without tools: any node that knows the account key may log
-   * in.
+   * Returns the access table of an open swarm with no tool accounts: any node that knows the
+   * account key may log in.
    */
   public static BrokerAccess open(Bytes accountKey) {
     return new BrokerAccess(accountKey, new TreeMap<>(), true, List.of(), List.of());
   }
 
-  /** A former member, by the name and public key that it had. */
+  /** The name and public key of a former member. */
   public record Removed(NodeId node, Bytes publicKey) {}
 
   /**
    * A machine that may log in to join the swarm, or one whose invitation is no longer valid. It
    * uses its future node name and the {@link BrokerAccounts} password for that name.
    *
-   * @param node its name; empty for any name that no member has
+   * @param node the invited node's name; empty to allow any unused name
    * @param accountKey the secret of this invitation, never that of the swarm; if it is empty, any
    *     password is accepted over TLS, for a node that does not know its swarm's members yet
    * @param over why the invitation is no longer valid, as sent to the machine; empty if it is valid

@@ -4,7 +4,7 @@ package io.echofield.swarmkit.broker;
 public final class BrokerException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** The cause, as far as a caller can react to it. */
+  /** The failure categories that callers can handle. */
   public enum Reason {
     /** The broker package is not installed; the node works without it. */
     NOT_INSTALLED,

@@ -26,7 +26,7 @@ public record BrokerSettings(
     Optional<TlsListener> tls,
     boolean insecure,
     BrokerAccess access) {
-  /** What a client without a user name may do on the loopback listener. */
+  /** The permissions of anonymous clients on the loopback listener. */
   public enum Anonymous {
     /** Anonymous clients may only subscribe to {@code <root>/health/#}. */
     HEALTH,

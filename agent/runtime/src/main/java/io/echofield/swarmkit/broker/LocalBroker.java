@@ -3,7 +3,7 @@ package io.echofield.swarmkit.broker;
 import java.util.function.Consumer;
 
 /**
- * Port: the MQTT broker that a node may run for itself and the nodes around it.
+ * The MQTT broker that a node may run for itself and the nodes around it.
  *
  * <p>The module {@code broker-embed} implements it, as a supervised child process or inside the
  * node's own process. Without that module the port stays unbound. Any thread may call the methods.

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.health.Reading;
 import java.util.List;
 
 /**
- * Port: measures one aspect of the machine's health, such as free disk space.
+ * Measures one aspect of the machine's health, such as free disk space.
  *
  * <p>The node runs all its checks in parallel, on worker threads, and calls one check again only
  * after the previous call has returned. A check may block until its deadline. After that it is

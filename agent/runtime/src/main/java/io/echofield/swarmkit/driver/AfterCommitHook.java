@@ -4,10 +4,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Now;
 import java.util.function.BiConsumer;
 
-/**
- * Port: examines the node after each batch, when everything so far is durable, and acts through the
- * driver.
- */
+/** A hook that inspects the node after each committed batch, and may submit work to the driver. */
 public interface AfterCommitHook {
   /**
    * Runs the hook. Called on the driver thread. May read the node, never blocks, and calls only

@@ -16,10 +16,10 @@ import java.util.Optional;
  * thread.
  */
 final class Batch {
-  /** Number of writes that causes a commit, even if more events wait. */
+  /** Maximum number of writes per batch; reaching it forces a commit. */
   static final int WRITES_MAX = 1_000;
 
-  /** Bytes of writes that cause a commit, even if more events wait. */
+  /** Maximum size of a batch's writes; reaching it forces a commit. */
   static final long BYTES_MAX = 1 << 20;
 
   // pending writes, and the effects that follow once they are durable

@@ -204,7 +204,7 @@ final class CommitLoop {
     gauges.add(gauge);
   }
 
-  /** Reports to the core how much it uses of a resource, if that changed. */
+  /** Reports a gauge's resource usage to the core if it has changed. */
   private void measure(Gauge gauge) {
     Usage usage = gauge.measure(monoMillis());
     if (!node.limits().changesReading(usage)) {
@@ -438,7 +438,7 @@ final class CommitLoop {
   }
 
   /**
-   * Writes the continuity record. A failure costs only the proof of continuity: the store is
+   * Writes the continuity record. A failure loses no data, only the continuity check: the store is
    * already committed and holds the same data.
    */
   private void saveContinuity(Continuity record) {

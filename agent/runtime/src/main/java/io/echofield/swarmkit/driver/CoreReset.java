@@ -8,6 +8,6 @@ import java.util.Optional;
  * A store failure after which the core must be rebuilt from the durable state.
  *
  * @param restored the durable state; empty while the store cannot be read
- * @param writesDurable whether the writes turned out to be durable nevertheless
+ * @param writesDurable whether the writes were persisted despite the failure
  */
 record CoreReset(StoreException cause, Optional<Restored> restored, boolean writesDurable) {}

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 
 /**
- * Port: receives enrolment messages from machines that do not know the swarm's key.
+ * Receives enrolment messages from machines that do not know the swarm's key.
  *
  * <p>Called on any thread; never blocks for long and never throws. Anyone on the link can send any
  * number of such messages.

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.node.event.RelayedNode;
 import java.util.Optional;
 
-/** Port: renders a node's health as JSON for operators and standard tools. Thread-safe. */
+/** Renders a node's health as JSON for operators and standard tools. Thread-safe. */
 public interface HealthText {
   /** Returns the node's health document, or its offline document if {@code report} is empty. */
   Bytes render(long session, Optional<HealthReport> report);

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Port: starts work that may block, and reports its end as an event. Called on the driver thread;
- * returns immediately.
+ * Runs blocking jobs in the background and reports their completion as events. Called on the driver
+ * thread; returns immediately.
  */
 public interface Jobs {
   void start(Job job, Consumer<Function<Now, Event>> onEnd);

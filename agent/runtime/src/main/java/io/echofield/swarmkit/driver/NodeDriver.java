@@ -53,7 +53,7 @@ public final class NodeDriver {
   private final List<AfterCommitHook> hooks = new ArrayList<>();
 
   /**
-   * Creates a node that does not run yet.
+   * Creates a node without starting it.
    *
    * @param enrolment receives messages from machines that do not know the swarm's key
    * @param hook called after each batch, if present
@@ -285,7 +285,7 @@ public final class NodeDriver {
   }
 
   /**
-   * Reads the node on its own thread, between two batches. Completes exceptionally with {@link
+   * Runs a query on the driver thread, between two batches. Completes exceptionally with {@link
    * StoreRefusedException} if the store cannot be read.
    */
   public <T> CompletableFuture<T> query(Function<SwarmNode, T> query) {
@@ -298,7 +298,8 @@ public final class NodeDriver {
    * Sends a shutdown notice on all links, flushes them, closes the store, and returns when that is
    * done. Idempotent. A node that has failed sends no notice.
    *
-   * @param planned whether a person asked for it; otherwise its peers expect the node back
+   * @param planned whether an operator requested the stop; otherwise peers expect the node to
+   *     return
    */
   public void stop(long graceMillis, boolean planned) {
     try {

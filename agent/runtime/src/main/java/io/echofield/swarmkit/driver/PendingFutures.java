@@ -6,7 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Futures for callers of the node; all of them complete at the latest when its thread ends. */
+/**
+ * Tracks the futures returned to callers, and ensures that all complete when the driver thread
+ * exits.
+ */
 final class PendingFutures {
   // Set at construction.
   private final CompletableFuture<Optional<Throwable>> termination = new CompletableFuture<>();
@@ -19,7 +22,10 @@ final class PendingFutures {
     return termination;
   }
 
-  /** Creates a future that fails at the latest when the thread ends. Thread-safe. */
+  /**
+   * Creates a future that fails if it is still incomplete when the driver thread exits.
+   * Thread-safe.
+   */
   <T> CompletableFuture<T> create() {
     CompletableFuture<T> future = new CompletableFuture<>();
     long number = idSequence.incrementAndGet();

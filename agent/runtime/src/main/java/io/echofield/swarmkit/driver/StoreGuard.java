@@ -108,7 +108,7 @@ final class StoreGuard {
     return readOnly.isEmpty() ? nextDiskCheckMono : retryMono;
   }
 
-  /** Returns the failure of a command or query while the store is down. */
+  /** Returns the exception with which commands and queries fail while the store is down. */
   StoreRefusedException refusal() {
     ReadOnly why = readOnly.orElseThrow();
     Reason reason = why.cause() == ReadOnly.Cause.FULL ? Reason.NO_SPACE : Reason.IO;
@@ -184,7 +184,7 @@ final class StoreGuard {
   }
 
   /**
-   * Checks whether the store still works, or works again, if that is due.
+   * Rechecks the store's health if a check is due, and recovers the store if possible.
    *
    * @return the state to rebuild the core from; empty if it need not or cannot be rebuilt
    * @throws StoreException as {@link #commit}

@@ -53,7 +53,7 @@ final class Watchdog {
     }
   }
 
-  /** Starts a thread that watches until the node has ended. */
+  /** Starts the watchdog thread, which runs until the node stops. */
   void start(CompletableFuture<?> ended) {
     CountDownLatch stopped = new CountDownLatch(1);
     var unused = ended.whenComplete((cause, failure) -> stopped.countDown());

@@ -15,7 +15,7 @@ public record Airtime(
   private static final double PER_CENT = 100;
   private static final long HOUR_SECONDS = 3_600;
 
-  /** Returns how long the channel is busy with this number of bytes, in seconds. */
+  /** Returns the airtime needed to send this many bytes, in seconds. */
   public double seconds(long bytes) {
     return bytes * BITS / bitsPerSecond;
   }

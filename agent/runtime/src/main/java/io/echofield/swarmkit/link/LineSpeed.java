@@ -97,7 +97,7 @@ public final class LineSpeed {
     long run() throws E, InterruptedException;
   }
 
-  /** Returns how long to wait for an answer on a slow line with this round trip. */
+  /** Returns the response timeout for a slow connection with the given round-trip time. */
   public static long slowTimeoutMillis(long roundTripMillis) {
     return Math.max(
         SLOW_TIMEOUT_MILLIS_MIN,
@@ -133,7 +133,7 @@ public final class LineSpeed {
         : Optional.empty();
   }
 
-  /** Returns the round trip if the line is slow. */
+  /** Returns the round-trip time if the connection is slow; otherwise empty. */
   public Optional<RoundTrip> slowRoundTrip() {
     return roundTrip().filter(RoundTrip::slow);
   }
@@ -177,7 +177,7 @@ public final class LineSpeed {
     dialMillis = millis;
   }
 
-  /** Reports that an attempt to connect timed out. */
+  /** Records that an attempt to connect timed out. */
   public synchronized void onTimeout() {
     timeoutFactorIndex = (timeoutFactorIndex + 1) % TIMEOUT_FACTORS.size();
   }
@@ -187,7 +187,7 @@ public final class LineSpeed {
     return TIMEOUT_FACTORS.get(timeoutFactorIndex) > 1;
   }
 
-  /** Reports that the connection works. */
+  /** Records that the connection works. */
   public synchronized void onSuccess() {
     timeoutFactorIndex = 0;
   }
@@ -219,7 +219,7 @@ public final class LineSpeed {
   /**
    * Records the round-trip time of a response.
    *
-   * @param requestBytes the size of its request
+   * @param requestBytes the size of the request
    * @param carriedBytes total bytes sent and received while waiting for the response
    */
   public synchronized void onAnswer(

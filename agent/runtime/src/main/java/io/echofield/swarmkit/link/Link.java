@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Port: a configured connection to other nodes, such as an MQTT broker or a shared folder.
+ * A configured connection to other nodes, such as an MQTT broker or a shared folder.
  *
  * <p>A link only carries payloads. It connects and reconnects on its own and reports its state, but
  * decides nothing about the ledger. It may lose, repeat or reorder payloads: the node notices and
@@ -57,8 +57,8 @@ public interface Link {
   default void show(NodeId other, Bytes json) {}
 
   /**
-   * Sets what a metered link receives; after each connection it is {@link Listening#FEED} until the
-   * node says otherwise. Never blocks. Does nothing on other links.
+   * Sets the subscription mode of a metered link, which resets to {@link Listening#FEED} on each
+   * connection. Never blocks. Does nothing on other links.
    */
   default void listen(Listening listening) {}
 

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 
 /**
- * Receives what a link reports to its node.
+ * Receives a link's events on behalf of the node.
  *
  * <p>A link may call these methods from any thread. They never block for long and never throw.
  */
@@ -45,7 +45,7 @@ public interface LinkEvents {
    * Reports that a node left without a shutdown notice, for example because the broker published
    * its MQTT will. The node treats this as a hint.
    *
-   * @param session the run of that node's process that ended
+   * @param session the number of the session that ended
    */
   void vanished(NodeId node, long session);
 

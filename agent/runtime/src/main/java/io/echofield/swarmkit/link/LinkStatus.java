@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param next what an operator can do about it; empty if nothing
  * @param sinceWallMillis when the link entered this state
  * @param refusedFrames payloads that the link or the transport refused, in both directions
- * @param found whether the node discovered the link itself, so that no configuration names it
+ * @param found whether the link was discovered automatically rather than configured
  * @param wireBytes estimated total traffic since the link was created (see {@link Traffic}); 0 if
  *     unknown
  * @param roundTrip how long the other end takes to answer, if the link measures that
@@ -145,7 +145,10 @@ public record LinkStatus(
     return roundTrip.filter(RoundTrip::slow).isPresent();
   }
 
-  /** Whether the link does not work. One that has only just begun to connect is not broken. */
+  /**
+   * Whether the link is failing. A link that has only just started connecting is not considered
+   * broken.
+   */
   public boolean isBroken(long nowWallMillis) {
     return switch (state) {
       case UP, AWAY -> false;

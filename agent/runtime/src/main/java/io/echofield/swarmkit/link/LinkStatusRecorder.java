@@ -54,8 +54,8 @@ public final class LinkStatusRecorder {
   }
 
   /**
-   * Sets the state with a reason and a next step for operators; both may be empty. The time of
-   * entry changes only if the state does.
+   * Sets the state with a reason and a next step for operators; both may be empty. The timestamp is
+   * updated only if the state changes.
    */
   public synchronized void setState(State newState, String newReason, String newAdvice) {
     reachedOverSlowLine = state != State.UP && speed.slowRoundTrip().isPresent();

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.sync.Channel;
 /**
  * A payload that the node wants to send.
  *
- * @param channel where on the link it belongs
+ * @param channel the channel on which to send the payload
  * @param slot 0 to {@link Channel#slots} - 1: a newer payload replaces the one in the same slot of
  *     a retained channel
  */

@@ -5,7 +5,7 @@ package io.echofield.swarmkit.link;
  * broker denies the topic.
  *
  * @param what the topic or other destination
- * @param frames number of payloads that were meant for it
+ * @param frames number of unsent payloads
  * @param bytes size of these payloads
  * @param reason a phrase for an operator
  * @param next what an operator can do; empty if nothing

@@ -33,7 +33,7 @@ public final class StallTimer {
    */
   private static final long RUNNABLE_NANOS_MIN = CHECK_INTERVAL_MILLIS * 10_000;
 
-  /** Odd while the watched thread is waiting; changes with each answer. */
+  /** Progress counter: odd while the watched thread is waiting, and advanced by each response. */
   private final AtomicLong progress = new AtomicLong();
 
   // used only by the checking thread

@@ -30,7 +30,7 @@ public final class FileErrors {
     return e.getMessage() == null ? e.toString() : e.getMessage();
   }
 
-  /** Returns what to do about a file or folder that could not be written. */
+  /** Returns advice for fixing a failed write to a file or folder. */
   public static String advice(Path target, IOException e) {
     if (e instanceof AccessDeniedException) {
       return "check its owner and permissions";

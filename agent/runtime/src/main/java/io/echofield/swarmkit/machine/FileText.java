@@ -12,12 +12,11 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /**
- * Reads the text files that people write, as editors save them: in UTF-8, or in UTF-16 as on
- * Windows, with or without byte order marks, with any line ends. Takes linear time.
+ * Reads user-edited text files in UTF-8 or UTF-16, with or without byte order marks and with any
+ * line endings. Runs in linear time.
  *
- * <p>A file begins with an ASCII character, so a zero byte beside it shows UTF-16 (YAML 1.2,
- * section 5.2). Text in an older code page is not guessed, since nothing in it shows which one it
- * is.
+ * <p>Files start with an ASCII character, so an adjacent zero byte indicates UTF-16 (YAML 1.2,
+ * section 5.2). Legacy code pages cannot be detected reliably and are not supported.
  */
 public final class FileText {
   /** The character that the lenient methods substitute for undecodable bytes. */
@@ -113,7 +112,7 @@ public final class FileText {
   public static String decode(byte[] bytes) throws NoTextException {
     Charset charset = detectCharset(bytes);
     CharBuffer out = CharBuffer.allocate(bytes.length);
-    // A new decoder reports wrong bytes; it does not replace them.
+    // A new decoder reports malformed input instead of replacing it.
     boolean isBad = charset.newDecoder().decode(ByteBuffer.wrap(bytes), out, true).isError();
     String text = out.flip().toString();
     if (isBad) {

@@ -37,7 +37,10 @@ final class FileTimeZone extends TimeZone {
     setID(MachineZone.nameOf(zone.getId()));
   }
 
-  /** Returns a zone with these rules; empty if Java has the same under that name. */
+  /**
+   * Returns a time zone with these rules; empty if Java's built-in zone of that name has the same
+   * rules.
+   */
   static synchronized Optional<TimeZone> ifDifferent(String name, ZoneRules rules) {
     Set<String> known = ZoneRulesProvider.getAvailableZoneIds();
     if (known.contains(name) && areEquivalent(ZoneId.of(name).getRules(), rules)) {

@@ -9,13 +9,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Makes calls that may hang for ever, for example on a dead network disk, on a thread of their own.
- * Makes no further call while one hangs. Not thread-safe.
+ * Runs calls that may hang, such as I/O on a dead network disk, on a separate thread. Rejects new
+ * calls while an earlier call is stuck. Not thread-safe.
  */
 public final class HangGuard {
-  /**
-   * Extra time for a call that observes a deadline itself, so that it can still report its reason.
-   */
+  /** Grace period that lets a call with its own deadline report its own timeout error. */
   public static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
   private Optional<FutureTask<?>> currentCall = Optional.empty();

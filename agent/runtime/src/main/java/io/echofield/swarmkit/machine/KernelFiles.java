@@ -28,7 +28,7 @@ public final class KernelFiles {
     try (InputStream in = Files.newInputStream(file)) {
       return Optional.of(new String(in.readNBytes(bytesMax), StandardCharsets.UTF_8));
     } catch (IOException e) {
-      // Sensors come and go, and some answer with an I/O error. Both count as missing.
+      // Sensors may disappear or return I/O errors. Treat both as a missing file.
       return Optional.empty();
     }
   }
@@ -64,7 +64,7 @@ public final class KernelFiles {
           ? OptionalLong.of(Long.parseLong(text.get().strip()))
           : OptionalLong.empty();
     } catch (NumberFormatException e) {
-      // Not the expected file: treat it as missing.
+      // The content is not a number, so treat the file as missing.
       return OptionalLong.empty();
     }
   }

@@ -21,7 +21,7 @@ public final class MachineZone {
   private static final Path FILE = Path.of("/etc/localtime");
   private static final Path ZONES = Path.of("/usr/share/zoneinfo");
 
-  // guarded by the class, as the default zone belongs to the process
+  // Guarded by the class lock, because the default time zone is process-wide.
   private static boolean followsSystemZone;
   private static String lastRules = "";
 
@@ -55,7 +55,7 @@ public final class MachineZone {
       lastRules = rules;
       Optional<String> name = name(file, rules, ZONES);
       name.ifPresent(known -> System.setProperty(PROPERTY, known));
-      // With null, Java reads the property when it next needs the zone.
+      // A null default makes Java reread user.timezone on next use.
       TimeZone.setDefault(
           rules.endsWith(UTC)
               ? null

@@ -25,7 +25,8 @@ public final class RootFiles {
    * path.
    *
    * @param path an absolute path
-   * @throws IOException if somebody else could change one of them; the message says what to type
+   * @throws IOException if another user could modify the path; the message includes a command to
+   *     fix it
    */
   public static void check(Path path) throws IOException {
     Path current = path.getRoot();

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 
-/** The user that owns the files of this process. */
+/** The operating system user that this process runs as. */
 public final class ThisUser {
   /** The user of the installed service. */
   public static final String SERVICE_USER = "echofield";
@@ -27,9 +27,9 @@ public final class ThisUser {
   }
 
   /**
-   * Returns the user, which equals the owner of its files.
+   * Returns the current user as a principal that can be compared with file owners.
    *
-   * @throws IOException if the system does not know its own user
+   * @throws IOException if the current user cannot be looked up
    */
   public static UserPrincipal principal() throws IOException {
     // The lookup treats a number as a user ID, even if that user has no name.

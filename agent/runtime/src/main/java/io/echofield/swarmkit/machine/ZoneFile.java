@@ -71,7 +71,10 @@ final class ZoneFile {
     }
   }
 
-  /** Reads a header and its data. The second block replaces the first, which ends in 2038. */
+  /**
+   * Reads a header and its data. The 64-bit block supersedes the 32-bit block, which only covers
+   * dates until 2038.
+   */
   private void readBlock(ByteBuffer bytes, int timeBytes) {
     bytes.position(bytes.position() + HEADER_BYTES - 6 * Integer.BYTES);
     int indicators = bytes.getInt() + bytes.getInt();

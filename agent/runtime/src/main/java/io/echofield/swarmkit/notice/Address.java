@@ -82,7 +82,7 @@ public record Address(
 
   /**
    * Matches an address. Group 1 is user and password, 2 or 3 the host, 4 the port, 5 the path, 6
-   * the options. Only the last @ ends the user, because many users are mail addresses.
+   * the options. The login extends to the last @, because user names are often email addresses.
    */
   private static final Pattern URL_PATTERN =
       Pattern.compile(
@@ -278,7 +278,7 @@ public record Address(
     return !password.isEmpty() || options.containsKey("token") || service == Service.TELEGRAM;
   }
 
-  /** Returns the beginning of a URL to this server: {@code https://ntfy.example.org:443}. */
+  /** Returns the server's origin, such as {@code https://ntfy.example.org:443}. */
   public String origin() {
     String name = host.contains(":") ? "[" + host + "]" : host;
     return (tls ? "https://" : "http://") + name + ":" + port;

@@ -23,7 +23,7 @@ public record Alert(
     this(node, text, incident, time, urgent, "");
   }
 
-  /** Returns this alert with another link. */
+  /** Returns a copy of this alert with the given link URL. */
   public Alert withLink(String address) {
     return new Alert(node, text, incident, time, urgent, address);
   }

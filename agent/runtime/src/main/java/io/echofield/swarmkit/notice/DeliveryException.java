@@ -87,7 +87,7 @@ public final class DeliveryException extends Exception {
     return outcome == Outcome.PERMANENT;
   }
 
-  /** Whether some recipients have the alert, so that it must not go to all of them again. */
+  /** Whether some recipients received the alert, so that a retry must skip them. */
   public boolean isPartial() {
     return outcome == Outcome.PARTLY_DEFERRED || outcome == Outcome.PARTLY_REFUSED;
   }

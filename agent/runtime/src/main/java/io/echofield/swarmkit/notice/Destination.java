@@ -44,14 +44,14 @@ public record Destination(
   }
 
   /**
-   * Returns its display name, without any secret: {@code ntfy at ntfy.example.org}. At most 80
-   * characters.
+   * Returns the destination's display name, without any secret: {@code ntfy at ntfy.example.org}.
+   * At most 80 characters.
    */
   public String name() {
     String name =
         switch (kind) {
           case TOPIC -> "topic " + address;
-          // Arguments may be secrets.
+          // Omit the arguments, which may contain secrets.
           case PROGRAM -> "program " + address.strip().split("\\s", 2)[0];
           case URL ->
               address.startsWith(FILE)

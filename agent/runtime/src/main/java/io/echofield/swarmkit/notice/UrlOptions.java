@@ -17,7 +17,8 @@ public final class UrlOptions {
   private UrlOptions() {}
 
   /**
-   * Returns the options by their names in lower case. Several {@code to} become one list.
+   * Parses the query into options with lower-case names. Repeated {@code to} options are merged
+   * into one list.
    *
    * @param query null if the address has none
    * @param aliases maps the option names of other tools to ours

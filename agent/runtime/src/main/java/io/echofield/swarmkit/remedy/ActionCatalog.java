@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The actions that tasks may name on this node: those of its configuration, which never change, and
- * its {@link Orders}, which may. An order takes precedence over a configured action of the same
- * name. Thread-safe.
+ * The actions that tasks may name on this node: the fixed set from its configuration, and its
+ * {@link Orders}, which can change at run time. An order takes precedence over a configured action
+ * of the same name. Thread-safe.
  */
 public final class ActionCatalog {
   /** Reason with which a task for an unknown action fails. */

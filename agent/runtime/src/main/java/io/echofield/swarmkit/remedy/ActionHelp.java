@@ -3,7 +3,7 @@ package io.echofield.swarmkit.remedy;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Describes actions in one line, for people on other machines. Has no side effects. */
+/** Generates one-line action descriptions for display on other nodes. Has no side effects. */
 public final class ActionHelp {
   /** Help for parameters of the built-in handlers. */
   private static final Map<String, String> HELP_BY_PARAMETER =

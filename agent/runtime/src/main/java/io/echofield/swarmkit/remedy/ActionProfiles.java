@@ -96,7 +96,8 @@ public final class ActionProfiles {
 
   private static Parameter fromProfile(NodeProfile.Parameter advertised) {
     Parameter.Kind kind = kind(advertised);
-    // A default that seems illegal here is still legal on the other node, so allow any value then.
+    // If the advertised default fails local validation, allow any value: the other node accepts
+    // that default.
     Optional<String> defaultValue = advertised.defaultValue();
     boolean valid = defaultValue.flatMap(kind::fault).isEmpty();
     return new Parameter(

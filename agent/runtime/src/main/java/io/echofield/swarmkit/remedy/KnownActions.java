@@ -7,7 +7,8 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 /**
  * The actions of this node that are known at the moment.
  *
- * @param complete false if the node may have others, for example because its plugins are not loaded
+ * @param complete false if the node may have more actions, for example because its plugins are not
+ *     loaded
  */
 public record KnownActions(
     ActionCatalog catalog, boolean complete, IncomingActions incomingActions) {

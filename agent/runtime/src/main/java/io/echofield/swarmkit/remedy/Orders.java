@@ -24,8 +24,8 @@ public record Orders(
   public static final String REBOOT = "reboot";
 
   /**
-   * The parameter with which {@value #REBOOT} also reports that the machine is back. Versions that
-   * cannot do that refuse it.
+   * Parameter that makes {@value #REBOOT} confirm that the machine is back up. Versions without
+   * this feature reject the parameter.
    */
   public static final String CONFIRM = "confirm";
 
@@ -62,7 +62,10 @@ public record Orders(
     return scriptError(missing).map(FailureText::badScript).orElse(ActionCatalog.UNSUPPORTED);
   }
 
-  /** Returns why the script for an action cannot be run, even if its file name has a suffix. */
+  /**
+   * Returns why an action's script cannot be run. The script's file extension is ignored in the
+   * lookup.
+   */
   public Optional<String> scriptError(ActionName action) {
     return errorByScript.entrySet().stream()
         .filter(fault -> (fault.getKey() + ".").startsWith(action + "."))

@@ -223,7 +223,7 @@ public record Parameter(String name, Kind kind, Optional<String> defaultValue, S
     }
   }
 
-  /** An {@link Argument} that is appended to a folder and must not lead out of it. */
+  /** An {@link Argument} that is appended to a folder and must not escape that folder. */
   public record Below(int bytesMax) implements Kind {
     /**
      * Matches a path with a {@code .} or {@code ..} segment. A single dot is refused too, because

@@ -45,8 +45,8 @@ public final class PrecautionPolicy {
   }
 
   /**
-   * Returns the reading that is 0 when the action cannot disturb anything: a service without
-   * processes.
+   * Returns the name of the process-count reading of the service that an action restarts. If that
+   * reading is 0, the restart disrupts nothing.
    */
   private static Optional<String> idleReading(Action action) {
     return action.handler().equals(RESTART)

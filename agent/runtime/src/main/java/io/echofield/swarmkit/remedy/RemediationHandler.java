@@ -3,7 +3,7 @@ package io.echofield.swarmkit.remedy;
 import java.util.SortedMap;
 
 /**
- * Port: the code behind one or more actions, which runs their tasks.
+ * Implements one or more actions and runs their tasks.
  *
  * <p>A handler must touch only what its parameters name and refuse what it does not understand. The
  * node calls one handler at a time, on a worker thread; only an order may run concurrently. A

@@ -29,7 +29,7 @@ public final class RemedyException extends Exception {
     return new RemedyException(message, true);
   }
 
-  /** Whether nothing was tried because what the action names does not exist. */
+  /** Whether the action was not attempted because its target does not exist. */
   public boolean isUntried() {
     return untried;
   }

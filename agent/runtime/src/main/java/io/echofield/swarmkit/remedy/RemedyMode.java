@@ -9,7 +9,7 @@ import java.util.Optional;
 public enum RemedyMode {
   /** Runs nothing. */
   OFF("off"),
-  /** Asks handlers only what they would do. */
+  /** Handlers only report what they would do. */
   DRY_RUN("dry-run"),
   /** Runs an action after an operator has approved the task. */
   APPROVE("approve"),

@@ -1,16 +1,19 @@
 package io.echofield.swarmkit.remedy;
 
 /**
- * Writes and reads the words by which a task's result shows that its machine has a report to fetch.
- * Released nodes look for them, so they must not change.
+ * Formats and recognises the phrases in a task result that indicate a diagnostics report. Released
+ * nodes match these phrases, so they must not change.
  */
 public final class ReportTexts {
-  /** Begins the name of a report's file. */
+  /** Prefix of a report's file name. */
   public static final String FILE_PREFIX = "diagnostics-";
 
   private ReportTexts() {}
 
-  /** Returns the beginning of the result of a restart, before which a report is saved. */
+  /**
+   * Returns the prefix of a restart's result. It implies a report, because diagnostics are saved
+   * before a restart.
+   */
   public static String restarted(String service) {
     return "restarted " + service;
   }

@@ -7,8 +7,7 @@ public enum RiskClass {
   /** Only observes and reports. */
   R0(Capability.R0, "harmless actions"),
   /**
-   * Changes something locally that can be repeated and disturbs no one, such as cleaning the node's
-   * own temporary folder.
+   * Makes a repeatable, non-disruptive local change, such as cleaning the node's temporary folder.
    */
   R1(Capability.R1, "repairs"),
   /** Disturbs a service, for example by restarting it or a network interface. */
@@ -34,7 +33,7 @@ public enum RiskClass {
     return capability;
   }
 
-  /** Whether only operators may request it from other nodes. */
+  /** Whether only operators may request actions of this class on other nodes. */
   public boolean needsOperator() {
     return compareTo(R2) >= 0;
   }

@@ -148,7 +148,7 @@ public final class RuleText {
     return words.get(position);
   }
 
-  /** Returns the next word and moves on, but never past the end. */
+  /** Consumes and returns the next word, without advancing past the end of the input. */
   private Word nextWord() {
     Word word = peek();
     position = Math.min(position + 1, words.size() - 1);

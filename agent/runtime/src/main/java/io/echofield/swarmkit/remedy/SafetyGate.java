@@ -54,7 +54,7 @@ public final class SafetyGate implements ExecutionGate {
   /**
    * @param policy decides which precautions apply to an action
    * @param situation called once for each decision, on the driver thread; must not block
-   * @param scripts knows which scripts may still arrive, with or after the orders that name them
+   * @param scripts reports scripts that may still be in transit when their orders arrive
    */
   public SafetyGate(
       ActionCatalog catalog,
@@ -96,13 +96,13 @@ public final class SafetyGate implements ExecutionGate {
     }
   }
 
-  /** Knows whether scripts are still arriving; must not block. */
+  /** Reports whether scripts are still being received; must not block. */
   public interface ScriptSource {
     /** Returns why an order, or a task for an unknown action, must wait; empty if it need not. */
     Optional<String> waitReason(TaskView task, Optional<Action> order);
   }
 
-  /** Knows the input that tasks need; must not block. */
+  /** Reports whether a task's input is available; must not block. */
   public interface InputSource {
     /** Returns why a command cannot start with its input; empty if it can, or needs none. */
     Optional<Verdict> checkInput(TaskView command);
@@ -127,7 +127,7 @@ public final class SafetyGate implements ExecutionGate {
       return Optional.empty();
     }
 
-    /** Returns what else an order must wait for; empty if nothing. */
+    /** Returns any additional reason for an order to wait; empty if there is none. */
     default Optional<String> orderHoldReason(boolean parallel) {
       return Optional.empty();
     }
@@ -137,7 +137,7 @@ public final class SafetyGate implements ExecutionGate {
       return false;
     }
 
-    /** Returns why an action that must wait would be refused afterwards; empty if it may run. */
+    /** Returns why a waiting action would be refused once its wait ends; empty if it may run. */
     default Optional<String> refusal(Action action, Precautions precautions) {
       return Optional.empty();
     }
@@ -198,7 +198,7 @@ public final class SafetyGate implements ExecutionGate {
         .orElseGet(() -> runVerdict(checked, action, order.isPresent(), now.mode()));
   }
 
-  /** Returns the mode of a rule. A node that is off does nothing, whatever a rule says. */
+  /** Returns a rule's effective mode. If the node's mode is off, that overrides the rule's mode. */
   private RemedyMode mode(String rule, Situation now) {
     return now.mode() == RemedyMode.OFF ? RemedyMode.OFF : dryRuns.mode(rule).orElse(now.mode());
   }
@@ -410,8 +410,8 @@ public final class SafetyGate implements ExecutionGate {
   }
 
   /**
-   * Returns why this node's setting does not let a plain member request an action that the roster
-   * allows.
+   * Returns why {@code accept.from_members} denies a non-operator an action that the roster allows;
+   * empty if it is allowed.
    */
   private static Optional<String> checkAcceptSetting(
       Member member, RiskClass risk, FromMembers setting) {

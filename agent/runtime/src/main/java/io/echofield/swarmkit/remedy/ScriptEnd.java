@@ -52,7 +52,10 @@ public final class ScriptEnd {
     return reason.startsWith(KILLED_PREFIX);
   }
 
-  /** Whether a reason says that a script ended by itself, with an error. */
+  /**
+   * Whether a failure reason indicates that the script exited with an error, rather than being
+   * killed.
+   */
   public static boolean isEnded(String reason) {
     return reason.startsWith(ENDED_PREFIX);
   }

@@ -2,14 +2,17 @@ package io.echofield.swarmkit.remedy;
 
 import io.echofield.swarmkit.core.id.ActionName;
 
-/** What the consent {@code upgrades} allows: one order, and puts into one folder (G-7). */
+/**
+ * The permissions granted by the {@code upgrades} consent: running the upgrade action and uploading
+ * files to the upgrade folder (G-7).
+ */
 public final class UpgradeConsent {
   public static final ActionName ACTION = new ActionName("upgrade");
 
-  /** Where operators put the packages. */
+  /** The folder to which operators upload packages. */
   public static final String FOLDER = "/var/lib/echofield/upgrades";
 
-  /** The consent as advice writes it after {@code config accept}. */
+  /** The argument of {@code config accept} that grants this consent, as shown in hints. */
   public static final String WORD = "upgrades=KEY";
 
   private UpgradeConsent() {}

@@ -11,7 +11,9 @@ import java.math.BigInteger;
 public final class BasePoint {
   private BasePoint() {}
 
-  /** Returns the product's encoding (RFC 8032 section 5.1.2), as a number. */
+  /**
+   * Multiplies the base point by a scalar and returns the encoded point (RFC 8032 section 5.1.2).
+   */
   public static BigInteger times(BigInteger number) {
     PointTable base = PointTables.SHARED.of(CurvePoint.BASE).orElseThrow();
     return base.timesMinus(number.mod(CurvePoint.ORDER), base, BigInteger.ZERO).encoded();

@@ -189,8 +189,7 @@ public final class BrokerCertificate {
   }
 
   /**
-   * Returns this node's key and then the inherited ones, each as one line of text. They are
-   * secrets.
+   * Exports this node's key followed by the inherited keys, one line each. The result is secret.
    */
   public List<String> exportAll() throws KeyException {
     return Stream.concat(
@@ -209,7 +208,7 @@ public final class BrokerCertificate {
   }
 
   /**
-   * Replaces the key in a keys folder by that of a lost node, which its members have pinned.
+   * Replaces the broker key with the exported key of a lost node, so that members' pins stay valid.
    *
    * @throws KeyException if the text is damaged, or the key cannot be written
    */
@@ -265,7 +264,7 @@ public final class BrokerCertificate {
     return KeyPin.pinOf(key.getPublic());
   }
 
-  /** Returns {@link #pin}, and then those of the inherited keys. */
+  /** Returns {@link #pin} followed by the pins of the inherited keys. */
   public List<Bytes> allPins() throws KeyException {
     return Stream.concat(Stream.of(pin()), inheritedKeys().stream().map(ServerKey::pin)).toList();
   }

@@ -6,9 +6,9 @@ import java.util.Arrays;
 /**
  * Numbers modulo 2^255 - 19 as ten signed limbs of 26 bits, the lowest first.
  *
- * <p>Only {@link #times} carries. Its operands may be sums or differences of up to four of its
- * results: their limbs stay below 2^29, and ten products of those below 2^62. A result may be
- * written over an operand. Not constant-time, so it must not be used for secrets.
+ * <p>Only {@link #times} propagates carries. Its operands may be sums or differences of up to four
+ * of its results: their limbs stay below 2^29, and ten products of those below 2^62. A result may
+ * be written over an operand. Not constant-time, so it must not be used for secrets.
  */
 final class CurveField {
   static final BigInteger PRIME = BigInteger.ONE.shiftLeft(255).subtract(BigInteger.valueOf(19));
@@ -125,7 +125,7 @@ final class CurveField {
     long c16 = (c15 >> BITS) + a7 * b9 + a8 * b8 + a9 * b7;
     long c17 = (c16 >> BITS) + a8 * b9 + a9 * b8;
     long c18 = (c17 >> BITS) + a9 * b9;
-    // The lower half, with the upper one wrapped around.
+    // Compute the lower half of the product and fold in the upper half.
     long c0 = a0 * b0;
     long c1 = a0 * b1 + a1 * b0;
     long c2 = a0 * b2 + a1 * b1 + a2 * b0;
@@ -191,7 +191,7 @@ final class CurveField {
         // Use bit masks instead of branches, which the CPU could not predict.
         int odd = -(lowG & 1);
         int swap = odd & (-delta >> 31);
-        // An odd g gets f added; or subtracted if delta is above 0, and then f becomes the old g.
+        // If g is odd, add f to it. If also delta > 0, subtract f instead and set f to the old g.
         lowG += ((lowF ^ swap) - swap) & odd;
         q += ((u ^ swap) - swap) & odd;
         r += ((v ^ swap) - swap) & odd;

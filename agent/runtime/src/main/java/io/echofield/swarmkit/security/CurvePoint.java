@@ -144,7 +144,7 @@ final class CurvePoint {
     return littleEndian(bytes.toArray()).equals(encoded());
   }
 
-  /** Returns the first multiples of this point. */
+  /** Returns the multiples 1 to {@code count} of this point. */
   Multiples multiples(int count) {
     int[] ownInverse = CurveField.inverse(z);
     Multiples point = Multiples.of(times(x, ownInverse), times(y, ownInverse));
@@ -177,7 +177,7 @@ final class CurvePoint {
     if (factor == 0) {
       return;
     }
-    // The negative has -x: sum and difference change places, and so do f and g.
+    // Negating a point negates x, which swaps the sum with the difference, and f with g.
     boolean negative = factor < 0;
     other.read(Math.abs(factor), negative ? f : e, negative ? e : f, g);
     plusAndMinus(y, x, b, a);

@@ -32,7 +32,7 @@ public final class Ed25519Keys {
   }
 
   /**
-   * Returns the key pair of a seed.
+   * Derives a key pair from a seed.
    *
    * <p>The JDK cannot compute a public key from a seed directly, but its generator takes the seed
    * from its random source. Each call checks that it did, and Ed25519Test checks the result against

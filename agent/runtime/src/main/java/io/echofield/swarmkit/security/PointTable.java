@@ -31,17 +31,19 @@ final class PointTable {
     }
   }
 
-  /** Returns a table of 8 kB, with which a product takes 64 additions and 28 doublings. */
+  /**
+   * Returns an 8 kB table, with which a scalar multiplication takes 64 additions and 28 doublings.
+   */
   static PointTable narrow(CurvePoint.Multiples point) {
     return new PointTable(point, NARROW_DIGIT_BITS, NARROW_COLUMNS);
   }
 
-  /** Returns a table of 500 kB, with which a product takes 32 additions. */
+  /** Returns a 500 kB table, with which a scalar multiplication takes 32 additions. */
   static PointTable wide(CurvePoint.Multiples point) {
     return new PointTable(point, WIDE_DIGIT_BITS, 1);
   }
 
-  /** Returns s times the point of this table, minus k times that of the other one. */
+  /** Returns s·P - k·Q, where P is this table's point and Q is the point of {@code other}. */
   CurvePoint timesMinus(BigInteger s, PointTable other, BigInteger k) {
     int[] plus = digits(s);
     int[] minus = other.digits(k);
@@ -62,8 +64,8 @@ final class PointTable {
   }
 
   /**
-   * Returns the digits of a number, the lowest first; with 4 bits they are from -8 to 7. The number
-   * leaves the top three bits free, so the highest digit carries nothing.
+   * Splits a scalar into signed digits, least significant first (-8 to 7 for 4-bit digits). The
+   * scalar's top three bits are zero, so there is no final carry.
    */
   private int[] digits(BigInteger number) {
     byte[] bytes = number.toByteArray();

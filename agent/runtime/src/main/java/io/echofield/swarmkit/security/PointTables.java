@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
  * Caches precomputed tables: a narrow one for each point, and a wide one while a point is used
  * heavily.
  *
- * <p>Both give the same products, so timing affects only the speed. Thread-safe. The thread that
- * needs a table builds it without a lock, so no other waits.
+ * <p>Narrow and wide tables give the same results, so the choice affects only speed. Thread-safe.
+ * Tables are built without a lock, so other threads do not wait.
  */
 final class PointTables {
   /**
@@ -89,13 +89,13 @@ final class PointTables {
     }
   }
 
-  /** The tables of one point. */
+  /** The precomputed tables for one curve point. */
   private final class CachedTables {
     private final CurvePoint.Multiples point;
     private final PointTable narrow;
     private volatile PointTable currentTable;
 
-    // guarded by this; while the table is wide, only review() begins a period
+    // Guarded by this. While the wide table is in use, only review() starts a new counting period.
     private long periodStartNanos = clockNanos.getAsLong();
     private int uses;
     private boolean wide;

@@ -38,13 +38,13 @@ public final class PrefetchVerifier implements Verifier {
   private final Verifier delegate;
   private final ThreadPoolExecutor executor;
 
-  // guarded by itself; by signature
+  // Guarded by its own monitor.
   private final Map<Bytes, Check> checkBySignature = BoundedMap.fifo(CHECKS_MAX);
 
   private record Check(SignatureCheck expected, Future<List<Boolean>> results, int index) {}
 
   /**
-   * Creates a verifier that uses other cores.
+   * Creates a verifier that checks signatures in advance on background threads.
    *
    * @param cores number of CPU cores; with one core, nothing is prefetched
    */

@@ -21,7 +21,7 @@ import java.util.Set;
 
 /**
  * Reads and writes short texts in files that only one user can read (0600), replaced atomically.
- * File systems without such permissions are used without them.
+ * Permissions are skipped on file systems that do not support them.
  */
 public final class PrivateText {
   private static final Set<PosixFilePermission> GROUP_OR_OTHERS_WRITE =
@@ -76,7 +76,8 @@ public final class PrivateText {
           PosixFileAttributeView view =
               Files.getFileAttributeView(temporary, PosixFileAttributeView.class);
           try {
-            // Set the group before its permission: the user's own group may include everybody.
+            // Change the group before granting read access, because the user's default group may
+            // include everyone.
             view.setGroup(group);
             view.setPermissions(PosixFilePermissions.fromString("rw-r-----"));
           } catch (FileSystemException e) {

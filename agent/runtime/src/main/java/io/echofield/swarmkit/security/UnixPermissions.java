@@ -10,7 +10,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Checks the file permissions of other users.
+ * Checks whether files are accessible to other users.
  *
  * <p>FAT, exFAT and usually NTFS store no permissions: all files have those of the mount, and
  * {@code chmod} changes nothing, often without an error.
@@ -25,7 +25,10 @@ public final class UnixPermissions {
 
   private UnixPermissions() {}
 
-  /** Whether the file system of this path has permissions; FAT on Linux claims to. */
+  /**
+   * Whether the path's file system reports support for POSIX permissions. FAT on Linux does,
+   * although it does not store them.
+   */
   public static boolean areSupported(Path path) {
     return path.getFileSystem().supportedFileAttributeViews().contains("posix");
   }

@@ -17,7 +17,7 @@ public sealed interface Setting<T> {
    * A setting that is written as one value.
    *
    * @param parser parses a string, or rejects it with a description of the allowed values
-   * @param formatter returns a value as {@code config show} prints it
+   * @param formatter formats a value for {@code config show}
    */
   record Single<T>(
       String name, T byDefault, Function<String, Decoded<T>> parser, Function<T, String> formatter)
@@ -30,9 +30,9 @@ public sealed interface Setting<T> {
   /**
    * A list setting whose items have keys of their own.
    *
-   * @param itemName returns what follows the setting's name in {@code config show}; duplicate names
-   *     are an error
-   * @param formatter returns an item as {@code config show} prints it
+   * @param itemName returns an item's key suffix in {@code config show}; duplicate names are an
+   *     error
+   * @param formatter formats an item for {@code config show}
    */
   record Structured<E>(
       String name,

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.function.Function;
 
 /**
- * Port: the keys of one item of a {@link Setting.Structured}. Not thread-safe.
+ * Gives access to the keys of one item of a {@link Setting.Structured} setting. Not thread-safe.
  *
  * <p>A bad value is reported with its line, and reads as missing. Keys that the reader never asks
  * for, and keys without a value, are reported too. {@link ValueReader} has parsers.

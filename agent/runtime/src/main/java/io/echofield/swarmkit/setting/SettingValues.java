@@ -15,7 +15,7 @@ public final class SettingValues {
     this.valueByName = valueByName;
   }
 
-  @SuppressWarnings("unchecked") // only `with` stores values, and names are unique
+  @SuppressWarnings("unchecked") // Safe cast: only with() stores values.
   public <T> T get(Setting<T> setting) {
     return (T) valueByName.getOrDefault(setting.name(), setting.byDefault());
   }

@@ -5,8 +5,8 @@ import io.echofield.swarmkit.core.node.event.ContinuityFound;
 import java.io.IOException;
 
 /**
- * Port: persists the continuity record outside the store, so that a starting node can detect that
- * one of the two was replaced. Called on the driver thread while the store is open.
+ * Persists the continuity record outside the store, so that a starting node can detect that one of
+ * the two was replaced. Called on the driver thread while the store is open.
  */
 public interface ContinuityStore {
   /** Returns the record as it is now; an unreadable one is reported as damaged. Never throws. */

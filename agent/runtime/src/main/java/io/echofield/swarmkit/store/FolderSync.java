@@ -12,13 +12,12 @@ public final class FolderSync {
   private FolderSync() {}
 
   /**
-   * Returns when all names in the folder are durable, or when the file system offers no way to make
-   * them so.
+   * Syncs the folder's directory entries to disk, if the file system supports it.
    *
    * @throws IOException if the disk fails
    */
   public static void force(Path folder) throws IOException {
-    // A read-only folder has no new names. On squashfs and erofs, syncing one fails.
+    // Skip read-only folders: they have no new entries, and syncing fails on squashfs and erofs.
     if (!Files.isWritable(folder)) {
       return;
     }

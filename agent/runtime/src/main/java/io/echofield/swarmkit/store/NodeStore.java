@@ -17,7 +17,7 @@ public interface NodeStore extends AutoCloseable {
    */
   Restored open() throws StoreException;
 
-  /** Returns what {@link #open} would return now: everything committed so far. */
+  /** Returns the currently committed state, as {@link #open} would. */
   Restored restored();
 
   /**
@@ -72,7 +72,10 @@ public interface NodeStore extends AutoCloseable {
    */
   default void checkDisk(boolean testWrite) throws StoreException {}
 
-  /** Returns the files in use that are no longer in the folder. Thread-safe; takes no lock. */
+  /**
+   * Returns the store files that are in use but have disappeared from the folder. Thread-safe;
+   * takes no lock.
+   */
   default List<Path> lostFiles() {
     return List.of();
   }

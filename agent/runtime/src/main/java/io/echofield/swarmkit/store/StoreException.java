@@ -7,7 +7,7 @@ package io.echofield.swarmkit.store;
 public final class StoreException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** The cause, as far as a caller can react to it. */
+  /** The failure categories that callers can handle. */
   public enum Reason {
     /** Another process has locked the folder. */
     HELD,

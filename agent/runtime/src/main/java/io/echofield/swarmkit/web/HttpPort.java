@@ -86,7 +86,7 @@ public final class HttpPort {
     HttpContext unused = server.createContext(path, handler);
   }
 
-  /** Sends a complete response. HEAD gets no body: the JDK would print a warning about one. */
+  /** Sends a complete response. Omits the body for HEAD requests, to avoid a JDK warning. */
   public static void send(HttpExchange exchange, int status, byte[] body) throws IOException {
     if (exchange.getRequestMethod().equalsIgnoreCase("HEAD")) {
       exchange.sendResponseHeaders(status, -1);
@@ -125,7 +125,8 @@ public final class HttpPort {
     properties.putIfAbsent("sun.net.httpserver.idleInterval", String.valueOf(IDLE_SECONDS_MAX));
     // By default a thread wakes every second to look for calls that take too long.
     properties.putIfAbsent("sun.net.httpserver.timerMillis", "10000");
-    // Sessions in memory halve the bytes of a resumed TLS handshake: a ticket has 1 kB.
+    // Keep TLS sessions in memory. A 1 kB session ticket would double the size of a resumed
+    // handshake.
     properties.putIfAbsent("jdk.tls.server.enableSessionTicketExtension", "false");
   }
 }

@@ -71,7 +71,7 @@ public record LoginPage(String url, String site, boolean certain) {
         + (certain ? "" : "; if it asks for no login, give " + requester + " that address");
   }
 
-  /** Makes an address from the network safe for a line of the log or a terminal. */
+  /** Sanitises an untrusted address for output to a log or terminal. */
   public static String printable(String address) {
     String text = address.replaceAll("[^!#-~]", "?");
     return text.length() <= URL_CHARACTERS_MAX

@@ -25,8 +25,8 @@ import java.util.function.Predicate;
  * DNS does not respond, that takes 10 s or more, and clients give up. A loopback client is resolved
  * from {@code /etc/hosts}.
  *
- * <p>One thread serves all connections and never waits for one of them. A connection has at most
- * one buffer of bytes that the other end has not taken yet; meanwhile nothing more is read.
+ * <p>A single thread serves all connections with non-blocking I/O. Each connection holds at most
+ * one buffer of unsent data, and reading pauses until that buffer drains.
  */
 final class Relay {
   private static final int BUFFER_BYTES = 32_768;
@@ -67,7 +67,7 @@ final class Relay {
   }
 
   /**
-   * Listens, and accepts connections after {@link #start}.
+   * Binds the listening socket. Connections are accepted only after {@link #start}.
    *
    * @throws IOException if the address cannot be bound
    */
@@ -102,8 +102,8 @@ final class Relay {
   }
 
   /**
-   * Accepts no more connections, and closes the others once the server has closed them and the
-   * clients have received the remaining data. Returns when the address is free.
+   * Accepts no more connections, and closes existing connections once the server has closed them
+   * and the clients have received the remaining data. Returns when the address is free.
    */
   void close() {
     closing = true;
@@ -127,7 +127,7 @@ final class Relay {
         selectOnce(TimeUnit.NANOSECONDS.toMillis(SHUTDOWN_DRAIN_NANOS_MAX) / 10);
       }
     } catch (IOException e) {
-      // Only closing failed, which frees the address all the same.
+      // Ignore a failed close; the address is released anyway.
     } finally {
       List.copyOf(pairs).forEach(ConnectionPair::close);
     }

@@ -61,7 +61,7 @@ public final class AesSiv {
     }
   }
 
-  /** Returns the message; empty if it was made with another key or was changed. */
+  /** Decrypts a message; empty if the key is wrong or the data was modified. */
   public synchronized Optional<Bytes> decrypt(Bytes associated, Bytes encrypted) {
     if (encrypted.size() < TAG_BYTES) {
       return Optional.empty();

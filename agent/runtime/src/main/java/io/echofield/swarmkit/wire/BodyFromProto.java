@@ -103,7 +103,7 @@ final class BodyFromProto {
         Limits.inRange(proto.getVersion(), versionMin, versionMax, "spec version"),
         Limits.inRange(proto.getPriority(), 0, PRIORITY_MAX, "priority"),
         Limits.unsigned(proto.getNotAfter()),
-        Math.max(1, attempts), // 0 in the schema means 1
+        Math.max(1, attempts), // An encoded 0 stands for the default of 1.
         parameters);
   }
 

@@ -46,7 +46,7 @@ public final class BundleCheck {
    *
    * @param validBytes length of the valid prefix; the rest must be ignored
    * @param hasNextFile whether another file follows this one
-   * @param fault why the valid part ends before the file does
+   * @param fault the error that ended the valid part, if any
    */
   public record Extent(long validBytes, boolean hasNextFile, Optional<BundleReader.Broken> fault) {
     public boolean isIntact() {

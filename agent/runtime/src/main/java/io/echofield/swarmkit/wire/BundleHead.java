@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The first record of a bundle: its swarm, and who made it when.
+ * The first record of a bundle, which identifies its swarm, creator and creation time.
  *
  * @param keyId ID of the bundle's encryption key; empty if it is not encrypted
  * @param wrappedKeys as in {@link BundleKey}

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The key with which a bundle is encrypted.
  *
- * @param wrapped copies of the key that the bundle carries, each for the owner of a private key
+ * @param wrapped copies of the key included in the bundle, each encrypted for one recipient
  */
 public record BundleKey(Bytes frameKey, List<Bytes> wrapped) {
   public BundleKey {

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.time.HybridTime;
  * @param maker the node that created and signed the bundle
  * @param time creation time, by the creator's clock
  * @param entries number of entries
- * @param volume its number among the files that were written together; 0 in a snapshot
+ * @param volume this file's number in a multi-file bundle; 0 in a snapshot
  * @param name the creator's node name, unverified; may be empty
  */
 public record BundleManifest(

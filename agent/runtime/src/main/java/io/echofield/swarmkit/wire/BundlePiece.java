@@ -31,7 +31,7 @@ public record BundlePiece(
     return decode(payload, codec, Optional.empty());
   }
 
-  /** Decodes a record of a bundle with this frame key; without one an encrypted record is empty. */
+  /** Decodes a bundle record. Without a frame key, an encrypted record decodes as empty. */
   public static Decoded<BundlePiece> decode(
       Bytes payload, EntryCodec codec, Optional<Bytes> frameKey) {
     try {

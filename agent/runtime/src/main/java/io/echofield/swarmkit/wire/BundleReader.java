@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Reads the valid part of a bundle. Sizes are checked before anything is parsed; nothing in it
- * names a file. Not thread-safe.
+ * Reads the valid part of a bundle. Sizes are checked before anything is parsed; bundles contain no
+ * file paths. Not thread-safe.
  */
 public final class BundleReader {
   private final BundleRecords records;

@@ -39,8 +39,8 @@ final class BundleRecords {
   }
 
   /**
-   * One record: the field number of its kind, and its content as written. Entries are not parsed as
-   * a message, which might not keep their authors' bytes.
+   * A raw record: the field number of its type, and its unparsed content. Entries stay unparsed,
+   * because re-encoding could change the original bytes.
    *
    * @param payload the whole record without its length and checksum
    */

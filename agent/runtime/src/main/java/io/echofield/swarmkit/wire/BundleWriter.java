@@ -85,7 +85,7 @@ public final class BundleWriter {
             .build());
   }
 
-  /** Writes heads; at most as many items as a HEADS message may have. */
+  /** Writes a record of log heads, limited to the item count of one HEADS message. */
   public void writeHeads(Message.Heads heads) throws IOException {
     writeConfidential(
         BundleRecord.newBuilder().setHeads(MessageToProto.proto(heads)).build().toByteArray());
@@ -126,7 +126,7 @@ public final class BundleWriter {
   }
 
   private BundleEnd signDigest(boolean hasNextFile) {
-    // The digest continues after a checkpoint.
+    // Do not reset the digest, which also covers the records after a checkpoint.
     Bytes sha256 = Bytes.copyOf(SwarmHash.peekDigest(digest));
     return BundleEnd.newBuilder()
         .setSha256(Limits.proto(sha256))

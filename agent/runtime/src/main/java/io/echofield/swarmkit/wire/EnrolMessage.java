@@ -21,7 +21,10 @@ public sealed interface EnrolMessage {
   record JoinAnswer(Bytes invitation, Author joiner, Bytes nonce, Bytes sealed)
       implements EnrolMessage {}
 
-  /** A member requests the roster entries that it lacks; {@code rosterItems}: how many it has. */
+  /**
+   * A member's request for missing roster entries. {@code rosterItems} is the number that it
+   * already has.
+   */
   record KeyRequest(Author author, int rosterVersion, int rosterItems, Bytes nonce, Bytes signature)
       implements EnrolMessage {
     public static final int NONCE_BYTES = 8;
@@ -74,7 +77,7 @@ public sealed interface EnrolMessage {
       roster = List.copyOf(roster);
     }
 
-    /** Creates the refusal after which a machine asks again with a new key. */
+    /** Creates a refusal that makes the joining machine retry with a new key. */
     public static Grant refusedKey(String next) {
       return refused(NEEDS_NEW_KEY, next);
     }

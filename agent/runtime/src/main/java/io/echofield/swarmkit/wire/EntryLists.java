@@ -18,8 +18,8 @@ import java.util.List;
  * Encodes and decodes DELTA and ENTRIES by hand: entries are copied as byte strings in both
  * directions, never parsed and re-encoded.
  *
- * <p>Both may have their entries compressed, as a raw DEFLATE stream of the fields that would
- * otherwise be in the message.
+ * <p>Both message types may have their entries compressed, as a raw DEFLATE stream of the fields
+ * that would otherwise be in the message.
  *
  * <p>One invalid entry invalidates the whole message. Digests then reveal the missing entries, and
  * peers resend them.
@@ -148,7 +148,7 @@ final class EntryLists {
     void writeTo(CodedOutputStream out) throws IOException;
   }
 
-  /** Returns the bytes of these fields. */
+  /** Serialises the given fields. */
   static byte[] write(FieldWriter fields) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     CodedOutputStream out = CodedOutputStream.newInstance(bytes);
@@ -162,7 +162,8 @@ final class EntryLists {
   }
 
   /**
-   * The fields of a DELTA or ENTRIES message with unchanged entries; unknown fields are skipped.
+   * The raw fields of a DELTA or ENTRIES message, with entries left unparsed. Unknown fields are
+   * skipped.
    */
   private static final class RawFields {
     private final List<byte[]> entries = new ArrayList<>();

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * tag and the ciphertext of the rest follow, and there is no MAC (F-20). Thread-safe.
  */
 public final class FrameCipher {
-  /** An encrypted frame is this much longer than a plain one. */
+  /** Number of bytes that encryption adds to a frame. */
   static final int EXTRA_BYTES = AesSiv.TAG_BYTES - FrameEnvelope.MAC_FIELD_BYTES;
 
   /** Size of the unencrypted header: 2 bytes for the version and 8 for the sender. */
@@ -53,7 +53,7 @@ public final class FrameCipher {
     return payload.startsWith(ENCRYPTED_HISTORY_PREFIX);
   }
 
-  /** Returns the sender that an encrypted frame names. */
+  /** Returns the sender from an encrypted frame's header. */
   static Author sender(Bytes frame) {
     return new Author(frame.slice(PLAIN_PREFIX.size(), HEADER_BYTES));
   }

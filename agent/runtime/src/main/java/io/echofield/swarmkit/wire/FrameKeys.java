@@ -4,11 +4,11 @@ import io.echofield.swarmkit.core.id.Bytes;
 import java.util.List;
 
 /**
- * The keys for frames at one moment; 32 bytes each.
+ * A snapshot of the frame keys, 32 bytes each.
  *
  * @param current key for writing and reading frames
  * @param accepted further keys for reading frames
- * @param earlier keys whose frames are refused as outdated, not as foreign
+ * @param earlier previous keys, used only to tell outdated frames from those of another swarm
  * @param encrypted whether frames are written encrypted, and plain ones are refused
  */
 public record FrameKeys(

@@ -114,8 +114,8 @@ public final class FrameWire implements FrameCodec {
   }
 
   /**
-   * Returns this codec of a closed swarm, extended to recognise frames of an open one on the same
-   * topics.
+   * Returns a copy of this closed-swarm codec that also recognises frames from an open swarm on the
+   * same topics.
    */
   public FrameWire recognisingOpenSwarm(SwarmHash openHash, Bytes openFrameKey) {
     FrameWire other = new FrameWire(openHash, openFrameKey, self, entries);
@@ -172,7 +172,7 @@ public final class FrameWire implements FrameCodec {
     return covered.concat(macField(frameKeys.current(), covered));
   }
 
-  /** Returns the codec of transfers, which has the same keys. */
+  /** Returns a codec for transfer packets that uses the same keys. */
   public TransferWire transfers() {
     return new TransferWire(keys);
   }
@@ -200,7 +200,7 @@ public final class FrameWire implements FrameCodec {
     return senderOf(frame);
   }
 
-  /** Returns the sender that a frame of any swarm names; the MAC is not checked. */
+  /** Returns the claimed sender of a frame from any swarm, without checking the MAC. */
   public static Optional<Author> senderOf(Bytes frame) {
     if (FrameCipher.isEncrypted(frame)) {
       return Optional.of(FrameCipher.sender(frame));
@@ -231,9 +231,8 @@ public final class FrameWire implements FrameCodec {
   /**
    * {@inheritDoc}
    *
-   * <p>A small frame gets as many entries as fit when compressed. A large one is filled by the
-   * uncompressed size: one more frame costs little compared with its content, and counting would
-   * cost as much as compressing.
+   * <p>Small frames are filled by compressed size. Large frames are filled by uncompressed size,
+   * because an extra frame adds little overhead and measuring would cost as much as compressing.
    */
   @Override
   public int countFittingDelta(List<Entry> run, int frameBytesMax) {

@@ -50,10 +50,7 @@ public final class HealthJson {
   private static final List<String> STANDARD_READINGS =
       List.of("disk_pct", "mem_pct", "load1", "temp_c", "battery_pct");
 
-  /**
-   * Fields of the document itself; a reading with such a name is omitted, or the field would appear
-   * twice.
-   */
+  /** Reserved field names. Readings with these names are omitted to avoid duplicate JSON keys. */
   private static final Set<String> RESERVED_FIELDS =
       Set.of(
           "v",
@@ -87,7 +84,7 @@ public final class HealthJson {
       NodeId node, NodeId via, long wallMillis, boolean offline, long session) {}
 
   /**
-   * Returns the document of one health cycle.
+   * Returns the JSON document for a health report.
    *
    * @param version this node's software version; omitted if empty
    */

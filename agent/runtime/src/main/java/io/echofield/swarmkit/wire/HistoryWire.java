@@ -42,7 +42,7 @@ public final class HistoryWire {
     this.verifier = verifier;
   }
 
-  /** A part of a message, as {@code sender} sent it on a link. */
+  /** A fragment of a history message, as sent on a link by {@code sender}. */
   public record Part(Author sender, Author nextHop, int hops, int total, int offset, Bytes bytes) {}
 
   /**
@@ -52,7 +52,7 @@ public final class HistoryWire {
   public record SignedMessage(
       HistoryMessage message, Author author, Bytes publicKey, Bytes bytes) {}
 
-  /** Returns a message of this node with its signature. */
+  /** Encodes a message and signs it with this node's key. */
   public Bytes sign(HistoryMessage message) {
     Bytes content =
         Bytes.copyOf(

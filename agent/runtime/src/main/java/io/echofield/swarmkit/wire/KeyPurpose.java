@@ -12,7 +12,7 @@ public enum KeyPurpose {
   /** Encrypts the previous frame key in the roster. */
   CHAIN("chain");
 
-  /** Length of the ID by which a file names its key. */
+  /** Length of the key ID stored in an encrypted file. */
   static final int ID_BYTES = 8;
 
   private final String label;
@@ -25,7 +25,7 @@ public enum KeyPurpose {
     return new AesSiv(derive(frameKey, label));
   }
 
-  /** Returns the ID of a frame key, which does not reveal it. */
+  /** Derives a public identifier from a frame key without revealing the key. */
   public static Bytes idOf(Bytes frameKey) {
     return derive(frameKey, "id").slice(0, ID_BYTES);
   }

@@ -46,7 +46,7 @@ final class Limits {
     return Bytes.copyOf(field.toByteArray());
   }
 
-  /** Returns bytes of exactly this length. */
+  /** Returns the field's bytes, which must have exactly the given length. */
   static Bytes fixedBytes(ByteString field, int length, String fieldName) throws InvalidBytes {
     if (field.size() != length) {
       throw new InvalidBytes(fieldName + " has a wrong length");
@@ -54,7 +54,7 @@ final class Limits {
     return bytes(field);
   }
 
-  /** Returns bytes of exactly this length, or none. */
+  /** Returns the field's bytes, which must be empty or have exactly the given length. */
   static Bytes fixedBytesOrEmpty(ByteString field, int length, String fieldName)
       throws InvalidBytes {
     return field.isEmpty() ? Bytes.EMPTY : fixedBytes(field, length, fieldName);

@@ -31,7 +31,7 @@ record MessageShape(Map<Integer, Field> fields) {
     }
   }
 
-  /** How a field occurs; a message has at most one choice ({@code oneof}). */
+  /** The cardinality of a field. A message has at most one {@code oneof} group. */
   enum Cardinality {
     SINGLE,
     REPEATED,
@@ -67,7 +67,7 @@ record MessageShape(Map<Integer, Field> fields) {
       return cardinality == Cardinality.REPEATED && !isPacked();
     }
 
-    /** Whether a reader can tell its default value from its absence. */
+    /** Whether a field set to its default value can be distinguished from an absent field. */
     boolean hasPresence() {
       return cardinality == Cardinality.CHOICE
           || (cardinality == Cardinality.SINGLE && type == ValueType.MESSAGE);

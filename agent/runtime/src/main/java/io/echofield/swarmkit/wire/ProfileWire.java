@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Converts the profile in a beacon. Only people read it, so a profile that breaks a rule is ignored
+ * Converts the profile in a beacon. It is only informational, so an invalid profile is ignored
  * without refusing the beacon. Has no side effects.
  */
 public final class ProfileWire {

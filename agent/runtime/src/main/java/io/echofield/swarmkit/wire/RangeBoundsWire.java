@@ -8,9 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Encodes the upper bounds of ranges, each without the bytes that it shares with the one before:
- * see {@code Ranges.bounds} in {@code sync.proto}. Every list has only one form. Has no side
- * effects.
+ * Encodes the upper bounds of ranges with prefix compression; see {@code Ranges.bounds} in {@code
+ * sync.proto}. The encoding is canonical. Has no side effects.
  */
 final class RangeBoundsWire {
   private static final int END = 0;
@@ -28,7 +27,7 @@ final class RangeBoundsWire {
   /**
    * Encodes the upper bounds, which must be in ascending order.
    *
-   * @throws IllegalArgumentException if one is too long
+   * @throws IllegalArgumentException if a bound is too long
    */
   static ByteString write(List<Message.Ranges.Range> ranges) {
     ByteString.Output out = ByteString.newOutput();
@@ -72,7 +71,7 @@ final class RangeBoundsWire {
       Limits.require(
           shared <= previous.size() && rest <= bounds.size() - at, "range bound malformed");
       Limits.require(shared + rest <= FrameBounds.RANGE_UPPER_BYTES_MAX, "range bound too long");
-      // One test checks that bounds ascend and that no shared byte is repeated.
+      // This comparison checks both that bounds ascend and that the shared prefix is maximal.
       Limits.require(
           first == END
               || shared == previous.size()

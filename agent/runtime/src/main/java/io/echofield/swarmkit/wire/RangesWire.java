@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * Encodes RANGES: the kinds, bounds, fingerprints and IDs of all ranges, each in one field, as
- * {@code sync.proto} defines. Strict: one summary has only one form. Has no side effects.
+ * {@code sync.proto} defines. Only the canonical encoding is accepted. Has no side effects.
  */
 final class RangesWire {
   /**
@@ -89,7 +89,7 @@ final class RangesWire {
         ranges);
   }
 
-  /** Returns the bytes that a range adds, with its two bits of kind counted as a byte. */
+  /** Returns the encoded size of a range, rounding its two-bit kind up to one byte. */
   static int rangeBytes(Bytes previousBound, Message.Ranges.Range range) {
     int bytes = 1 + RangeBoundsWire.encodedSize(previousBound, range.upper());
     if (range.content() instanceof Message.Ranges.Content.Fingerprint) {
@@ -138,7 +138,7 @@ final class RangesWire {
     };
   }
 
-  /** Distributes fingerprints and IDs over the ranges; none may be left at the end. */
+  /** Assigns the decoded fingerprints and IDs to their ranges. All must be consumed. */
   private static final class Contents {
     private final Ranges proto;
     private final Bytes ids;

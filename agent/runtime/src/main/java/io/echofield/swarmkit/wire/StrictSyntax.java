@@ -51,7 +51,7 @@ final class StrictSyntax {
     }
   }
 
-  /** Returns the bit of a field's number; the schema has none above 63. */
+  /** Returns the bit mask for a field number, which must not exceed 63. */
   static long bit(int number) {
     if (number >= Long.SIZE) {
       throw new IllegalStateException("the schema has a field beyond 63: " + number);

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 final class TaskReference {
   private TaskReference() {}
 
-  /** Refuses a reference that does not match the kind. */
+  /** Rejects a task reference that is invalid for the entry's kind. */
   static void check(Body body, Bytes task) throws InvalidBytes {
     Limits.require(fits(body, task), "task reference does not fit the kind");
   }

@@ -26,11 +26,11 @@ public record TransferMessage(
   /** The body of a transfer message. */
   public sealed interface Content {}
 
-  /** Asks for a range of the stream. */
+  /** A request for a byte range of the transferred stream. */
   public record Request(
       Bytes file, int round, long offset, int length, int partBytes, long missing, boolean paid)
       implements Content {
-    /** Returns the same request for parts of at most this size. */
+    /** Returns a copy of this request with the part size capped at {@code bytesMax}. */
     public Request withPartLimit(int bytesMax) {
       return new Request(file, round, offset, length, Math.min(partBytes, bytesMax), missing, paid);
     }
@@ -39,7 +39,7 @@ public record TransferMessage(
   /** A chunk of the transferred stream. */
   public record Part(int round, long offset, Bytes bytes) implements Content {}
 
-  /** Names the file that the source has for this task. */
+  /** Announces the file that the source node offers for this task. */
   public record Offer(long size, Bytes file, Bytes signature) implements Content {}
 
   /** Reports that the receiver has the file or, if {@code error} is not empty, why it gave up. */

@@ -17,9 +17,7 @@ import java.util.Optional;
 public final class WireText {
   private WireText() {}
 
-  /**
-   * Returns the text of a frame that was made with one of these frame keys, or why there is none.
-   */
+  /** Formats a frame as text using any of the given keys, or returns why it cannot be decoded. */
   public static Decoded<String> ofFrame(Bytes frame, SwarmHash hash, List<Bytes> frameKeys) {
     Author sender =
         FrameWire.senderOf(frame).orElse(new Author(Bytes.copyOf(new byte[Author.BYTES])));

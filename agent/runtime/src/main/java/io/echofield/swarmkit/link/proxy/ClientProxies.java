@@ -119,7 +119,10 @@ public final class ClientProxies {
     return target.getScheme().equals("https") ? 443 : 80;
   }
 
-  /** Makes a client use a proxy. Its requests need the {@link #addCredentials} too. */
+  /**
+   * Configures a client to use a proxy. Callers must also call {@link #addCredentials} for each
+   * request.
+   */
   public static void configure(ProxyServer proxy, HttpClient.Builder client) {
     client.proxy(ProxySelector.of(InetSocketAddress.createUnresolved(proxy.host(), proxy.port())));
   }

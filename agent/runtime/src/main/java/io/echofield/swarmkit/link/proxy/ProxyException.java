@@ -234,7 +234,7 @@ public final class ProxyException extends IOException {
         null);
   }
 
-  /** Whether a host is probably on this side of the proxy. */
+  /** Whether a host is probably on the local network, and so needs no proxy. */
   private static boolean isPrivateHost(String host) {
     return !host.matches(".*[.:].*") || PRIVATE_HOSTS.contains(host, 0);
   }

@@ -21,7 +21,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /**
- * Presents one certificate to every server that asks for one.
+ * A key manager that presents the same client certificate to every server.
  *
  * <p>The JDK's key manager withholds the certificate if the server lists other CAs. The server then
  * reports only a missing certificate, which hides that it requires a different one.
@@ -75,7 +75,7 @@ final class ClientKey extends X509ExtendedKeyManager {
     return Optional.empty();
   }
 
-  /** Returns the key, if it belongs to this public key. */
+  /** Returns the private key if it matches the given public key. */
   private static Optional<PrivateKey> keyOf(PublicKey publicKey, PemFile.Key found) {
     byte[] der = found.der().toArray();
     try {
@@ -134,7 +134,7 @@ final class ClientKey extends X509ExtendedKeyManager {
   }
 
   private String alias(String... keyTypes) {
-    // Types are "EC", or "EC_RSA" for a key whose certificate has another signature.
+    // Types are "EC", or "EC_RSA" for a key whose certificate is signed with RSA.
     return Arrays.stream(keyTypes).anyMatch(type -> type.startsWith(key.getAlgorithm()))
         ? ALIAS
         : null;

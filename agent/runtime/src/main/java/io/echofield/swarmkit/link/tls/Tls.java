@@ -203,8 +203,8 @@ public final class Tls {
   }
 
   /**
-   * Returns what is known of the last connection, to explain why it failed. Waits for the end of a
-   * handshake.
+   * Returns the client's TLS state on the last connection, for diagnosing failures. Blocks while a
+   * handshake is in progress.
    */
   public TlsClient lastClientState() {
     SSLSocket last = socket;

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a link presented to a server, to explain why a connection failed.
+ * The client's side of a TLS handshake, used to diagnose connection failures.
  *
  * @param certificate the client certificate, if any
  * @param certificateRequested whether the server asked for a certificate, as far as known

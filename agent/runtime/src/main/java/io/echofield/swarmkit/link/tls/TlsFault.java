@@ -23,7 +23,7 @@ import javax.net.ssl.SSLException;
  * @param next advice for the operator; empty if the reason includes it
  */
 public record TlsFault(String reason, String next) {
-  /** The JDK's message for a certificate with other names: "No name matching mast found". */
+  /** The JDK's message for a host name mismatch: "No name matching mast found". */
   private static final Pattern WRONG_NAME =
       Pattern.compile("No (subject alternative|name matching).*", Pattern.DOTALL);
 
@@ -39,7 +39,7 @@ public record TlsFault(String reason, String next) {
    * Explains a TLS failure. Returns empty if the exception is unrelated to TLS.
    *
    * @param server kind of server that is expected, such as "broker"
-   * @param address of that server
+   * @param address the server's address
    */
   public static Optional<TlsFault> of(IOException e, String server, String address) {
     return of(e, server, address, Optional.empty());

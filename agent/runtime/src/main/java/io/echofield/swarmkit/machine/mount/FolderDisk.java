@@ -57,7 +57,7 @@ public final class FolderDisk {
    * @param isInFstab whether {@code mount} finds it in {@code /etc/fstab}
    */
   public record MissingDisk(Path point, boolean isInFstab) {
-    /** Returns what is wrong: {@code /mnt/nas is not mounted}. */
+    /** Returns the error message, such as {@code /mnt/nas is not mounted}. */
     public String reason() {
       return point + " is not mounted";
     }
@@ -120,7 +120,7 @@ public final class FolderDisk {
         .filter(point -> point.getNameCount() > 0);
   }
 
-  /** Remembers the disk that the folder is on now, because the folder is in use there. */
+  /** Records the folder's current mount point as the expected mount point. */
   public void rememberMount() {
     lastMountPoint =
         MountTable.current(proc).mountOf(resolveLinks(folder, any -> false)).map(Mount::point);

@@ -109,8 +109,8 @@ public final class MountTable {
   }
 
   /**
-   * Returns the mount that contains a path: the deepest one, and of several at the same place the
-   * last.
+   * Returns the deepest mount that contains a path. If mounts share a mount point, the last one
+   * wins.
    */
   public Optional<Mount> mountOf(Path path) {
     Optional<Mount> found = Optional.empty();

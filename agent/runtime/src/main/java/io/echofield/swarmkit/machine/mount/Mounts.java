@@ -44,7 +44,7 @@ public final class Mounts {
         .filter(point -> !now.has(point));
   }
 
-  /** Returns the mount point above a path, unless it is the root of the machine. */
+  /** Returns the mount point that contains a path; empty for the root file system. */
   private static Optional<Path> mountPointOf(Path path, MountTable table) {
     return table.mountOf(path).map(Mount::point).filter(point -> point.getNameCount() > 0);
   }

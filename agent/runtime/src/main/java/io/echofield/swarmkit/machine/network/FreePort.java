@@ -14,8 +14,8 @@ public final class FreePort {
   private FreePort() {}
 
   /**
-   * Returns a loopback port on which nothing listens. The system does not assign it to a connection
-   * or another server before it is used, because those get ports from 32,768.
+   * Returns a free loopback port. It lies below the ephemeral range (from 32,768), so the system
+   * will not assign it to another socket in the meantime.
    */
   public static int find() throws IOException {
     while (true) {

@@ -82,7 +82,7 @@ public final class Interfaces {
   /**
    * Takes an interface down and up, through the network manager that controls it, if any.
    *
-   * @return how it was done, in a few words
+   * @return a short description of the restart
    * @throws IOException if there is no such interface, it is the loopback, or it does not come up
    */
   public String restart(String name, long deadlineNanos) throws IOException, InterruptedException {

@@ -49,7 +49,7 @@ record NetworkSetup(String fingerprint, List<Route> routes, List<String> address
       return words.contains(NEXT_HOP);
     }
 
-    /** Returns the same route with only the next hops of this interface. */
+    /** Returns a copy of this route with only the next hops that use the given interface. */
     private Route restrictedTo(String name) {
       List<String> own = new ArrayList<>();
       int begin = 0;
@@ -141,8 +141,8 @@ record NetworkSetup(String fingerprint, List<Route> routes, List<String> address
     String all = runIp(deadlineNanos, "-o", family, "route", "show", "table", "all");
     Stream<String> lines = all.lines();
     if (all.length() >= Program.OUTPUT_BYTES_MAX) {
-      // The output was truncated. The list of one interface is shorter, but does not name the
-      // interface and lacks the routes with several next hops.
+      // The output was truncated, so list only this interface's routes. That listing omits the
+      // interface name and multipath routes.
       String own = runIp(deadlineNanos, "-o", family, "route", "show", "table", "all", "dev", name);
       lines = own.lines().map(line -> line + " dev " + name);
     }
@@ -157,7 +157,7 @@ record NetworkSetup(String fingerprint, List<Route> routes, List<String> address
   }
 
   /**
-   * Returns the part of a printed line that {@code ip} accepts; nothing if the route belongs to
+   * Converts a line of {@code ip route} output to command arguments; empty if the route belongs to
    * other interfaces.
    */
   private static List<String> words(String line, String name) {
@@ -189,7 +189,7 @@ record NetworkSetup(String fingerprint, List<Route> routes, List<String> address
    * Restores missing addresses and routes.
    *
    * @return the number of restored routes
-   * @throws IOException if one could not be restored; the others were
+   * @throws IOException if any route could not be restored; the remaining routes are still restored
    */
   int restore(String name, long deadlineNanos) throws IOException, InterruptedException {
     for (String address : addresses) {
@@ -226,7 +226,7 @@ record NetworkSetup(String fingerprint, List<Route> routes, List<String> address
     try {
       replace(route, deadlineNanos);
     } catch (IOException e) {
-      // Another interface of this route is down.
+      // Another interface of this multipath route is down, so restore only this interface's hops.
       replace(route.restrictedTo(name), deadlineNanos);
     }
   }

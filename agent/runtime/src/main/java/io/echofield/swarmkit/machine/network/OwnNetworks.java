@@ -64,7 +64,7 @@ public final class OwnNetworks {
   private final List<RankedNetwork> rankedNetworks;
 
   /**
-   * Orders networks by what the kernel says about them.
+   * Ranks the networks using the kernel's routing and interface data.
    *
    * @param root contains {@code proc/net} and {@code sys/class/net}
    */
@@ -81,7 +81,9 @@ public final class OwnNetworks {
     return current(OwnNetworks::hasAddress);
   }
 
-  /** Reads the networks that {@code wanted} accepts, also those with only a link-local address. */
+  /**
+   * Reads the networks that {@code wanted} accepts, including those with only a link-local address.
+   */
   public static OwnNetworks current(Predicate<OwnNetwork> wanted) {
     List<OwnNetwork> networks = new ArrayList<>();
     try {
@@ -138,7 +140,7 @@ public final class OwnNetworks {
         .orElse(List.of());
   }
 
-  /** Returns the addresses of all networks, also those inside this machine; no link-local ones. */
+  /** Returns all addresses except link-local ones, including those of host-internal networks. */
   public List<InetAddress> allAddresses() {
     return selectAddresses(ranked -> true, Address::isRoutable);
   }
@@ -180,7 +182,7 @@ public final class OwnNetworks {
       // A VXLAN uses a physical port, but is a separate network.
       return NetworkKind.VIRTUAL;
     }
-    // A bridge, bond or VLAN has the address of the ports below it.
+    // A bridge, bond or VLAN carries the address on behalf of its underlying ports.
     if (lowerDevices(folder).stream().anyMatch(port -> kind(port) == NetworkKind.PHYSICAL)) {
       return NetworkKind.PHYSICAL;
     }

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 /**
  * The program that listens on a TCP port of this machine, on systems with /proc.
  *
- * @param program its name, at most 15 characters; empty if only root may know it
- * @param pid 0 if only root may know it
+ * @param program the program's name, at most 15 characters; empty if visible only to root
+ * @param pid the process ID; 0 if visible only to root
  * @param unit the systemd service that runs it; empty if none does
  */
 public record PortUser(String program, long pid, Optional<String> unit) {

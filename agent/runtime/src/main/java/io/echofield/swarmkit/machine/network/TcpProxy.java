@@ -222,7 +222,7 @@ public final class TcpProxy implements AutoCloseable {
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
         freeNanos = throttle(count, freeNanos);
         if (!blackholing && filter.forwards(buffer, count)) {
-          // Count first, so that a receiver of the bytes always finds them counted.
+          // Count before forwarding, so that the counter is up to date when the bytes arrive.
           bytes.addAndGet(count);
           out.write(buffer, 0, count);
         }

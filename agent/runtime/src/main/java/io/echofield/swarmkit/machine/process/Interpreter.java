@@ -79,7 +79,10 @@ record Interpreter(List<String> words, boolean needsConversion) {
     return needsConversion ? Optional.of(new Interpreter(List.of(SHELL), true)) : Optional.empty();
   }
 
-  /** Returns the interpreter of a script, even if the kernel would find it. */
+  /**
+   * Returns a script's interpreter, including for scripts that the kernel can run directly.
+   * Defaults to the shell.
+   */
   static Interpreter ofScript(Path script) throws IOException {
     return of(script, true).orElse(new Interpreter(List.of(SHELL), false));
   }

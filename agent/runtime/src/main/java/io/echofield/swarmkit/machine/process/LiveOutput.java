@@ -40,13 +40,13 @@ public final class LiveOutput {
     }
   }
 
-  /** Returns a range of the log, as far as it exists. */
+  /** Returns a byte range of the log, clamped to the log's size. */
   public synchronized Bytes read(long offset, int length) {
     return Bytes.copyOf(log, (int) Math.min(size, offset), (int) Math.min(size, offset + length));
   }
 
   /**
-   * Decodes a range of a log that begins with a chunk.
+   * Decodes a range of the log. The range must start at a chunk boundary.
    *
    * @return the number of bytes consumed; the rest is an incomplete chunk
    */

@@ -27,7 +27,7 @@ public final class OpenFiles {
    *
    * @param key identifies the file, and is the same for all its hard links
    * @param path the file's current or last path
-   * @param deleted whether it has no name any more but still uses space
+   * @param deleted whether the file was deleted but still occupies space
    * @param openForWriting whether it is open for writing
    * @param processName name of the program, never its arguments
    */
@@ -40,7 +40,7 @@ public final class OpenFiles {
       long pid,
       String processName) {}
 
-  /** Returns the open files on one file system, as far as they are found before the deadline. */
+  /** Returns the open files on a file system. The list may be incomplete if the deadline passes. */
   public static List<OpenFile> onFileSystemOf(Path folder, long deadlineNanos) throws IOException {
     return scan(Optional.of(Files.getAttribute(folder, "unix:dev")), deadlineNanos);
   }

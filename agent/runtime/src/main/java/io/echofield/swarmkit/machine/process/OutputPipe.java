@@ -14,7 +14,7 @@ import java.io.InputStream;
 record OutputPipe(Process process, InputStream output) {
   private static final File CAT = new File("/bin/cat");
 
-  /** Starts a process with Java's pipe. */
+  /** Starts a process with the default output pipe, which Java closes when the process exits. */
   static OutputPipe start(ProcessBuilder builder) throws IOException {
     Process process = builder.start();
     return new OutputPipe(process, process.getInputStream());

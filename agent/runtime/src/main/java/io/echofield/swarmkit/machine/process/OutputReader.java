@@ -92,7 +92,10 @@ final class OutputReader implements Runnable {
     return new String(bytes(waitMillis), StandardCharsets.UTF_8);
   }
 
-  /** Returns the output so far, after a short wait for the rest of a program that has ended. */
+  /**
+   * Returns the captured output, after waiting briefly for any remaining output of an exited
+   * program.
+   */
   byte[] bytes(long waitMillis) {
     boolean interrupted = false;
     // Wait in short steps, so that a pause of the whole JVM does not use up the timeout.

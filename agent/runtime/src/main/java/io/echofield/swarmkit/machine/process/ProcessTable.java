@@ -192,8 +192,8 @@ public final class ProcessTable {
 
   private static List<Long> children(long pid) {
     try {
-      // Only the children of the main thread: other threads rarely have any, and checking all costs
-      // more.
+      // Read only the main thread's children. Other threads rarely have children, and scanning them
+      // is slower.
       Path file = PROC.resolve(pid + "/task/" + pid + "/children");
       String text = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
       return text.isEmpty() ? List.of() : Stream.of(text.split(" ")).map(Long::valueOf).toList();
@@ -215,7 +215,7 @@ public final class ProcessTable {
       }
       return pids;
     } catch (IOException | UncheckedIOException e) {
-      // The group is removed with its last process.
+      // The control group disappears when its last process exits.
       return List.of();
     }
   }
@@ -224,7 +224,7 @@ public final class ProcessTable {
     try {
       return Math.max(0, Uptime.millis() - stat.startTicks() * TICK_MILLIS);
     } catch (IOException e) {
-      // Without /proc there was no process to ask about.
+      // Process ages are unavailable without /proc.
       return 0;
     }
   }

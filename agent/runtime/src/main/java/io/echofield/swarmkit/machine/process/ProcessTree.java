@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 /**
  * A started program with all its descendants, even if they left its session.
  *
- * <p>With /proc they are recognised by session, process group, the marker in their environment and
- * their {@link LimitMark}. On other systems they are recognised by their parents, as seen while the
- * program ran.
+ * <p>With /proc, descendants are recognised by session, process group, the marker in their
+ * environment and their {@link LimitMark}. On other systems they are recognised by their parents,
+ * as seen while the program ran.
  */
 final class ProcessTree {
   private static final long KILL_MILLIS = 2_000;
@@ -42,7 +42,7 @@ final class ProcessTree {
             .orElse(0L);
   }
 
-  /** Waits for the program itself; returns false if it still runs at the deadline. */
+  /** Waits for the main process to exit; returns false on timeout. */
   boolean await(long deadlineNanos) throws InterruptedException {
     long left = deadlineNanos - System.nanoTime();
     while (!leader.waitFor(
@@ -82,7 +82,10 @@ final class ProcessTree {
         .toList();
   }
 
-  /** Waits for the end of all processes. That may take months, so it watches one at a time. */
+  /**
+   * Waits for all processes to exit. Polls only one process at a time, because the wait may last
+   * months.
+   */
   void awaitAll() throws InterruptedException {
     while (!allExited()) {
       Optional<Long> watched = liveProcesses().stream().map(ProcessHandle::pid).findFirst();

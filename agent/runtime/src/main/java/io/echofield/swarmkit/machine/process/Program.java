@@ -58,7 +58,10 @@ public final class Program {
   /** The {@code PATH} of started programs. */
   static final String SEARCH_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-  /** How long the children of an order's script may outlast it, within its deadline. */
+  /**
+   * Maximum time that child processes may outlive an order's script. The script's deadline still
+   * applies.
+   */
   private static final long CHILDREN_GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final long OUTPUT_DRAIN_MILLIS = 500;
@@ -105,7 +108,7 @@ public final class Program {
       this.output = output;
     }
 
-    /** Returns the output, including that of the grace period. */
+    /** Returns the output, including anything printed during the grace period. */
     public String output() {
       return output;
     }
@@ -120,7 +123,7 @@ public final class Program {
   /**
    * Options for running a program.
    *
-   * @param keepsChildren whether the processes that it started keep running if it ends in time
+   * @param keepsChildren whether child processes keep running if the program exits in time
    * @param capturesOutput whether to capture the output
    * @param separateStderr whether standard error is captured separately
    * @param script whether it gets the environment of a script
@@ -193,12 +196,12 @@ public final class Program {
   }
 
   /**
-   * Runs a program to its end, together with everything that it started.
+   * Runs a program to completion, and terminates any processes that it leaves behind.
    *
    * @param command an absolute path and its arguments
    * @param deadlineNanos the {@link System#nanoTime} at which it is asked to end
-   * @throws IOException if it cannot be started or must not be; the message gives the reason and
-   *     what to do
+   * @throws IOException if the program cannot be started or is not allowed; the message gives the
+   *     reason and what to do
    */
   public static Result run(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
@@ -253,8 +256,8 @@ public final class Program {
   }
 
   /**
-   * Like {@link #launch}, for a script with this text on standard input, such as a mailer, which
-   * may deliver later.
+   * Like {@link #launch}, but runs a script and writes {@code input} to its standard input. Suits
+   * mailers, which may deliver in the background.
    */
   public static Result launchScriptWithInput(List<String> command, String input, long deadlineNanos)
       throws IOException, InterruptedException {
@@ -272,7 +275,7 @@ public final class Program {
     return run(command, "", new Options(true, false), deadlineNanos);
   }
 
-  /** Like {@link #launch}, for a program that may become the service instead of starting it. */
+  /** Like {@link #launch}, for a program that may stay in the foreground as the service itself. */
   public static Result launch(
       List<String> command, ServiceDetector serviceDetector, long deadlineNanos)
       throws IOException, InterruptedException {
@@ -281,8 +284,8 @@ public final class Program {
   }
 
   /**
-   * Like {@link #launch}, with this text on standard input, and reads the output. For programs
-   * whose services write elsewhere.
+   * Like {@link #launch}, with this text on standard input, and reads the output. Use only if the
+   * started services redirect their output.
    */
   public static Result launchAndRead(List<String> command, String input, long deadlineNanos)
       throws IOException, InterruptedException {
@@ -391,8 +394,7 @@ public final class Program {
   }
 
   /**
-   * Kills the processes that programs of a killed agent left behind, except those that may keep
-   * running.
+   * Kills orphaned processes left over from a killed agent, except those marked to keep running.
    *
    * @return the number of killed processes
    */

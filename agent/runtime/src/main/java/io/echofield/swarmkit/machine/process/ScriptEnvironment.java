@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The environment of user-supplied scripts and programs: what cron sets, and what the command
- * {@code echofield} needs to find that node. The node's other variables may hold secrets.
+ * The environment for user-supplied scripts and programs: the variables that cron sets, plus those
+ * that {@code echofield} needs to find this node. Other variables are withheld because they may
+ * hold secrets.
  */
 final class ScriptEnvironment {
   /** Variables that scripts inherit, because they determine where a node registers itself. */

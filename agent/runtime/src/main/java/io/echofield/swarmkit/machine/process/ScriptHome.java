@@ -66,7 +66,7 @@ public final class ScriptHome {
   /**
    * Creates the home unless it exists, and moves the scripts' files into it.
    *
-   * @param needed whether the node's settings name a path, or one below it
+   * @param needed tests whether the node's settings refer to a path or to anything below it
    */
   public void create(Predicate<Path> needed) {
     if (!Files.exists(path())) {

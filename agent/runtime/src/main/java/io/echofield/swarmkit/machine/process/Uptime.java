@@ -21,10 +21,7 @@ public final class Uptime {
 
   private Uptime() {}
 
-  /**
-   * Returns the time since the start of the machine, or of the container that this process sees as
-   * its machine; empty if unknown.
-   */
+  /** Returns the uptime of the machine, or of the container if running in one; empty if unknown. */
   public static OptionalLong sinceStartMillis() {
     return ProcessTable.stat(INIT_PID).stream().mapToLong(ProcessTable::ageMillis).findFirst();
   }

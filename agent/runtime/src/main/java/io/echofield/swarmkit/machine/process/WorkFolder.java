@@ -51,7 +51,7 @@ record WorkFolder(Path path, boolean deleteOnClose) implements AutoCloseable {
     }
   }
 
-  /** Writes an executable file, so that the script can start itself again. */
+  /** Writes the script as an executable file, so that it can re-execute itself. */
   Path write(String name, String script) throws IOException {
     Path file = Files.writeString(path.resolve(name), script);
     return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));

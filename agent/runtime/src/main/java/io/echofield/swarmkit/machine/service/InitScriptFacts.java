@@ -130,8 +130,8 @@ record InitScriptFacts(
   }
 
   /**
-   * Whether the pid file stays after a stop. A program that writes the file itself removes it too;
-   * a script that writes it may not.
+   * Whether the pid file remains after the service stops. Daemons remove pid files that they wrote,
+   * but init scripts may not.
    */
   private static boolean leavesPidFile(String unquoted, List<String> pidFiles) {
     boolean makes =
@@ -143,7 +143,7 @@ record InitScriptFacts(
         && !isArgumentOf("\\b(?:rm|unlink)\\s", pidFiles, rest);
   }
 
-  /** Whether the name of a pid file follows a command. */
+  /** Whether the script passes one of the pid files to the given command. */
   private static boolean isArgumentOf(String command, List<String> pidFiles, String text) {
     return pidFiles.stream()
         .map(file -> Pattern.quote(Path.of(file).getFileName().toString()))
@@ -174,8 +174,8 @@ record InitScriptFacts(
   }
 
   /**
-   * Decides by its program whether a process is the service, and not another process that reuses
-   * its PID.
+   * Uses a process's executable to decide whether it is the service or an unrelated process that
+   * reused the PID.
    *
    * @param file the program that it runs; empty if that is not visible
    */
@@ -192,7 +192,8 @@ record InitScriptFacts(
             || file.map(path -> path.equals(realPath(wanted)) || path.equals(Path.of(wanted)))
                 .orElse(false);
     if (isSame) {
-      // One interpreter runs many services; other programs may rewrite their arguments.
+      // Arguments distinguish services that share an interpreter. Other programs may rewrite their
+      // arguments.
       List<String> own = words.stream().skip(1).filter(InitScriptFacts::isDistinctive).toList();
       return own.isEmpty()
               || !baseNameMatches(INTERPRETER, wanted)

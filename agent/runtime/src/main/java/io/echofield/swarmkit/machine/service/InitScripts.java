@@ -57,8 +57,8 @@ final class InitScripts implements ServiceManager {
   private final LastProcesses lastProcesses;
 
   /**
-   * Services that this program started and whose scripts did not return. Nothing else knows their
-   * processes.
+   * The processes of services that this agent started and whose init scripts stayed in the
+   * foreground. They are not tracked anywhere else.
    */
   private final LastProcesses foregroundProcesses;
 
@@ -114,7 +114,7 @@ final class InitScripts implements ServiceManager {
     return isConclusive(again) ? again : scriptState;
   }
 
-  /** Returns the state without asking the script. */
+  /** Returns the service's state without running its init script. */
   private Service stateWithoutScript(String name, InitScriptFacts facts) throws IOException {
     Optional<PidFile> pidFile = pidFiles(facts).findFirst();
     return pidFile.isPresent()
@@ -152,7 +152,7 @@ final class InitScripts implements ServiceManager {
   }
 
   /**
-   * Returns the state according to the script itself.
+   * Returns the state reported by the init script's {@code status} command.
    *
    * @param pidFileState the state according to the pid file, if there is one
    */
@@ -462,7 +462,9 @@ final class InitScripts implements ServiceManager {
     return Service.ofLiveProcess(name, Service.Kind.INIT_SCRIPT, main, pids);
   }
 
-  /** Whether another run of the script is starting or stopping something at the moment. */
+  /**
+   * Whether another invocation of the init script is currently starting or stopping the service.
+   */
   private static boolean isScriptRunning(Path script, Service service) {
     return ProcessTable.pids().stream()
         .filter(pid -> !service.pids().contains(pid))
@@ -477,8 +479,8 @@ final class InitScripts implements ServiceManager {
   }
 
   /**
-   * Whether a start command has been running for so long that it will not return, or left a loop
-   * behind.
+   * Whether a start command has run so long that it must be a foreground service or a leftover
+   * loop.
    */
   private static boolean isLongRunning(long pid) {
     return ProcessTable.stat(pid)
@@ -490,7 +492,7 @@ final class InitScripts implements ServiceManager {
     return service(name, Service.State.DOWN, reason);
   }
 
-  /** Returns a stopped service. A process that its script did not end still belongs to it. */
+  /** Returns the state of a stopped service, including any process that survived the stop. */
   private Service stoppedService(String name, String reason) {
     List<Long> left =
         lastProcesses

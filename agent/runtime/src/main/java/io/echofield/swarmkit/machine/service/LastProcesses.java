@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Remembers the process with which each service was last seen running. A second copy, or a change
- * of the clock, can make a pid file useless while the service still runs.
+ * Remembers the last known process of each service. Starting a second instance or changing the
+ * clock can invalidate the pid file of a running service.
  *
  * <p>Stored in files below /run, so that they survive a restart of the agent but not of the
  * machine. Safe for use by multiple threads and processes.

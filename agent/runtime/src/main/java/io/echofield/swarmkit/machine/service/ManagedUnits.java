@@ -88,7 +88,7 @@ public final class ManagedUnits {
     if (unit.value("ActiveState").equals("inactive") && !isEnabled(unit)) {
       throw new IOException("it is neither enabled nor started");
     }
-    // The crashed daemon of an init script looks to systemd like a script that has done its work.
+    // If an init script's daemon crashes, systemd still reports the unit as successfully exited.
     if (unit.value("SubState").equals("exited")
         && new Services(root)
             .status(name, deadlineNanos)

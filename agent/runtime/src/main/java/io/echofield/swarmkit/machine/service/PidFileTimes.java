@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
  * Detects PID reuse from timestamps: the service started before its pid file was written, whereas a
  * process that reuses the PID started afterwards.
  *
- * <p>The kernel measures a process's start time from boot, but a file has the time of the wall
- * clock. A board without a battery-backed clock sets it forward by days when it finds a network,
- * and then the order may be unknown.
+ * <p>A process's start time is relative to boot, but file timestamps use the wall clock. On a board
+ * without a battery-backed clock, the wall clock jumps when the network comes up, so the two may
+ * not be comparable.
  *
  * @param writtenMillis when the pid file was written, by the wall clock
  * @param writtenSinceBoot whether the file must have been written since boot

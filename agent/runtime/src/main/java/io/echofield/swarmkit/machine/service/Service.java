@@ -9,8 +9,8 @@ import java.util.Optional;
  *
  * @param name the name by which the service was looked up
  * @param kind the kind of service manager that runs it
- * @param pids its living processes, the main one first; may be empty although it runs, because some
- *     services only set something up and end
+ * @param pids the service's live processes, main process first; may be empty for an active one-shot
+ *     service
  * @param ageMillis how long its main process has been running; 0 if there is none
  * @param reason a short explanation of the state
  * @param restartLoop describes recent restarts by its manager if they suggest a restart loop;

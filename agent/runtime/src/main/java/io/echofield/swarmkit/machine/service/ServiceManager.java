@@ -18,7 +18,7 @@ interface ServiceManager {
     return status(name, deadlineNanos);
   }
 
-  /** Returns the names of all services that it runs or could start, in any order. */
+  /** Returns the names of all services that this manager runs or could start, in any order. */
   List<String> names(long deadlineNanos) throws IOException, InterruptedException;
 
   /** Whether a service that was stopped on purpose looks as if it had failed. */
@@ -31,7 +31,7 @@ interface ServiceManager {
       throws IOException, InterruptedException {}
 
   /**
-   * Asks the service to end; returns at the deadline at the latest.
+   * Asks the service to stop, and waits no longer than the deadline.
    *
    * @return a note for the user; usually empty
    */

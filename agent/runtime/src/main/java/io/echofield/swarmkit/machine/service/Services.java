@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * Finds and restarts the services of this machine by name, whether systemd, an init script, Docker
  * or Podman runs them. The managers are tried in this order. Thread-safe.
  *
- * <p>Checking a running service reads a few files of /proc. Only for a service in trouble may it
- * run a program.
+ * <p>Checking a running service only reads a few files in /proc. External programs are run only for
+ * unhealthy services.
  */
 public final class Services {
   /** Time without CPU activity after which a stopping process is killed. */
@@ -133,7 +133,7 @@ public final class Services {
   }
 
   /**
-   * Returns the names of all services, to find a misspelt one.
+   * Returns the names of all services, for spelling suggestions.
    *
    * @throws IOException if a manager gave no answer
    */
@@ -168,7 +168,8 @@ public final class Services {
   public record RestartResult(Service service, String remark) {}
 
   /**
-   * Ends a service, with KILL if necessary, and starts it and the units that stopped with it.
+   * Stops a service, with SIGKILL if necessary, then starts it and any dependent units that stopped
+   * with it.
    *
    * @throws IOException if no manager knows it, its process cannot be identified, or it does not
    *     run afterwards

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recognises init scripts that certainly have the command {@code status}.
+ * Detects init scripts that definitely support the {@code status} command.
  *
  * <p>Other scripts must not be called with {@code status}: some start their service for any
  * argument except {@code stop}, or pass it to a program that does. So in case of doubt, the command

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Manages services that systemd runs. Finds none if systemd did not start the machine. */
+/** Manages services that systemd runs. Finds no services if systemd is not the init system. */
 final class SystemdUnits implements ServiceManager {
   /** Age up to which a service may still be starting, so that systemctl is always queried. */
   private static final long STARTUP_MILLIS = 90_000;
@@ -101,7 +101,7 @@ final class SystemdUnits implements ServiceManager {
       initScriptUnits.add(name);
     }
     Service service = group.isEmpty() ? withoutProcess(name) : stateFromCgroup(name, group(group));
-    // Only systemd can tell when a start is over, however long it takes.
+    // Do not cache an activating unit: only systemd knows when its startup has finished.
     if (!group.isEmpty() && !unit.value("ActiveState").equals("activating")) {
       cachedUnitByName.put(name, new CachedUnit(group(group), main(service)));
     }
@@ -135,7 +135,7 @@ final class SystemdUnits implements ServiceManager {
         if (unit.isSuccessful()) {
           yield withState(service, Service.State.STOPPED, unit.state());
         }
-        // After a failure systemd decides next whether to restart it.
+        // After a failure, systemd has yet to decide whether to restart the unit.
         yield failing.orElseGet(() -> withState(service, Service.State.STARTING, unit.state()));
       }
       case "failed" -> failedState(service, unit, deadlineNanos);
@@ -149,7 +149,7 @@ final class SystemdUnits implements ServiceManager {
       return service;
     }
     if (service.pids().isEmpty() && unit.isFromInitScript()) {
-      // Unless the script names its pid file, systemd takes a crashed service for a running one.
+      // Unless the script names its pid file, systemd reports a crashed service as running.
       Optional<Service> seen =
           scripts
               .status(service.name(), deadlineNanos)
@@ -184,7 +184,7 @@ final class SystemdUnits implements ServiceManager {
         "failed: " + unit.failureReason());
   }
 
-  /** Returns the state of a unit that does not run, perhaps because nothing needs it now. */
+  /** Returns the state of an inactive unit, which may be waiting for on-demand activation. */
   private Service inactiveState(Service service, UnitReport unit, long deadlineNanos)
       throws IOException, InterruptedException {
     String name = service.name();

@@ -47,8 +47,8 @@ final class UnfinishedRestarts {
   /**
    * Records the start of a restart and the processes to stop.
    *
-   * @return these processes, and those that an earlier restart of the service left behind: its
-   *     manager may have forgotten them, and they keep its port
+   * @return the given processes plus any survivors of an earlier restart, which may still hold the
+   *     service's port although its manager no longer tracks them
    */
   List<ProcessTable.Stat> begin(String name, List<ProcessTable.Stat> processes) {
     List<ProcessTable.Stat> all = new ArrayList<>(leftoverProcesses(name));
@@ -71,7 +71,10 @@ final class UnfinishedRestarts {
     deleteQuietly(file(unit));
   }
 
-  /** Returns the units that earlier restarts of a service left stopped, with their last starts. */
+  /**
+   * Returns the units that earlier restarts of a service left stopped, mapped to their last start
+   * timestamps.
+   */
   Map<String, String> dependents(String service) {
     Map<String, String> units = new TreeMap<>();
     for (String name : Objects.requireNonNullElse(folder.toFile().list(), new String[0])) {
@@ -125,7 +128,7 @@ final class UnfinishedRestarts {
   /**
    * Returns the reported state, changed to down if an unfinished restart left the service stopped.
    *
-   * <p>Once anything else has started the service, the next stop counts as intended again.
+   * <p>Once the service has been started by other means, its next stop is treated as deliberate.
    */
   Service correctState(Service service) throws IOException {
     Path file = file(service.name());

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The units that must run again after the restart of another one: systemd propagates a stop to
- * them, but not a start. Not thread-safe.
+ * The dependent units to start again after a service is restarted, because systemd propagates stops
+ * but not starts. Not thread-safe.
  */
 final class UnitDependents {
   /**
@@ -111,8 +111,8 @@ final class UnitDependents {
   }
 
   /**
-   * Whether this process could start all dependent units after a stop. A transient unit is gone by
-   * then, some refuse a manual start, and one may be this process itself.
+   * Whether all dependent units can be started again after a stop. This fails for transient units,
+   * units that refuse a manual start, and this process's own unit.
    */
   boolean mayStop() {
     String groups = KernelFiles.readAll(Path.of("/proc/self/cgroup"));

@@ -45,12 +45,12 @@ record UnitReport(Map<String, String> valueByProperty) {
     return value("NRestarts").matches("[0-9]{1,9}") ? Integer.parseInt(value("NRestarts")) : 0;
   }
 
-  /** Returns the units that start this one when it is needed. */
+  /** Returns the units that activate this unit on demand. */
   List<String> triggers() {
     return units("TriggeredBy");
   }
 
-  /** Returns a list of units. systemctl quotes a name with a backslash as for a shell. */
+  /** Parses a property that lists units. systemctl shell-quotes names that contain a backslash. */
   List<String> units(String property) {
     return Stream.of(value(property).split(" "))
         .filter(unit -> !unit.isEmpty())
