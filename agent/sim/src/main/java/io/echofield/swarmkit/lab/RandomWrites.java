@@ -38,9 +38,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Generates batches like those of a core from a seed: tasks and their updates by a few authors,
- * gaps and forks in logs, the roster, and all other kinds of writes. The same seed gives the same
- * batches.
+ * Generates random write batches that resemble a real node's: tasks and their updates by a few
+ * authors, gaps and forks in logs, the roster, and all other kinds of writes. The same seed gives
+ * the same batches.
  */
 public final class RandomWrites {
   private static final int AUTHORS = 3;
@@ -99,7 +99,7 @@ public final class RandomWrites {
     writes.add(new Write.Digest(new LiveDigest(arrivals, sum())));
   }
 
-  /** Returns mostly the next sequence number; sometimes one after a gap, sometimes one in use. */
+  /** Returns a sequence number: usually the next, but sometimes with a gap or as a duplicate. */
   private long nextSeq(LogState state) {
     return switch (random.nextInt(12)) {
       case 0 -> state.maxSeq() + 3;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** A frame codec that encodes like another one and decodes with a given function. */
+/** A frame codec that delegates encoding to another codec and decodes with a given function. */
 public final class DecodingBy implements FrameCodec {
   private final FrameCodec codec;
   private final Function<Bytes, Decoded<Frame>> decode;

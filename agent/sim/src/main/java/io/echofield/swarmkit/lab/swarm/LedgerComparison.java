@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LogState;
 import java.util.Iterator;
 
-/** Compares what running nodes store. */
+/** Compares the ledgers of running nodes. */
 public final class LedgerComparison {
   private LedgerComparison() {}
 
@@ -29,7 +29,7 @@ public final class LedgerComparison {
         && one.signedSeq() == other.signedSeq();
   }
 
-  /** Returns the state of a ledger that must be equal on all nodes in the end. */
+  /** Returns, as text, the ledger state on which all nodes must converge. */
   static String text(Ledger ledger) {
     StringBuilder state = new StringBuilder(ledger.index().hash().hex());
     state.append(' ').append(ledger.live());

@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.lab.swarm;
 
 /**
- * How a virtual link treats frames in each direction.
+ * The loss, duplication and delay of a virtual link, in each direction.
  *
  * @param loss probability that a frame is lost, 0 to 1
- * @param duplicate probability that it arrives twice
+ * @param duplicate probability that a frame arrives twice
  * @param delayMinMillis shortest delay
  * @param delayMaxMillis longest delay; frames overtake each other within the range
  */

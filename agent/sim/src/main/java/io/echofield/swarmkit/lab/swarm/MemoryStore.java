@@ -28,8 +28,8 @@ import java.util.TreeSet;
 /**
  * An in-memory store for tests of the core.
  *
- * <p>It keeps its content across {@link #close} and {@link #open}, like a folder: to crash a node,
- * drop it and open the same store again. Throws on writes that no core may make.
+ * <p>The store keeps its content across {@link #close} and {@link #open}, like a folder: to crash a
+ * node, drop it and open the same store again. Throws on invalid writes.
  */
 public final class MemoryStore implements NodeStore {
   private final MemoryLedger ledger = new MemoryLedger();

@@ -30,8 +30,8 @@ import java.util.TreeSet;
  * A simulated attacker that knows the swarm key but is not a member. It sends junk, replays, forged
  * and false messages, and entries of another swarm.
  *
- * <p>It has a key that is in no roster, receives everything, and has a member that helps it. Not
- * thread-safe.
+ * <p>The attacker's key is not in any roster. It receives all traffic and colludes with one member.
+ * Not thread-safe.
  */
 public final class OutsideAttacker implements SwarmWatcher {
   private static final int RECEIVED_MAX = 64;
@@ -124,8 +124,8 @@ public final class OutsideAttacker implements SwarmWatcher {
   }
 
   /**
-   * Sends an entry that a member of both swarms wrote in the other one: in its original frame or in
-   * a new one.
+   * Sends an entry that a member wrote in another swarm, in either its original frame or a new
+   * frame.
    */
   public void foreign(VirtualCell cell) {
     VirtualNode victim = anyNode();

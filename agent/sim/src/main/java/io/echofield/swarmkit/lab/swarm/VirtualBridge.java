@@ -7,9 +7,8 @@ import io.echofield.swarmkit.lab.swarm.VirtualHealthTopics.Payload;
 import java.util.List;
 
 /**
- * Joins two brokers by a bridge that does not interpret its traffic: each forwards what it
- * receives, and when the bridge comes up, each publishes everything that it retains on the other,
- * old or new.
+ * Simulates a transparent bridge between two brokers. Each broker forwards all messages, and
+ * republishes all its retained messages on the other when the bridge comes up.
  *
  * <p>Source: the behaviour of two bridged mosquitto brokers; after a partition their retained
  * values end swapped.

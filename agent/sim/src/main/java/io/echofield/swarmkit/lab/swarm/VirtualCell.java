@@ -207,10 +207,7 @@ public final class VirtualCell {
     other.retained.putAll(kept);
   }
 
-  /**
-   * Returns a node's retained frames by channel; if a channel has several slots, that of the last
-   * one.
-   */
+  /** Returns a node's retained frames by channel, using the last slot of each channel. */
   public SortedMap<Channel, Bytes> retainedOf(VirtualNode node) {
     SortedMap<Channel, Bytes> kept = new TreeMap<>();
     retained.forEach(
@@ -232,7 +229,7 @@ public final class VirtualCell {
     swarm.deliver(writer, this, channel, writer.id(), true, frame);
   }
 
-  /** Returns the newest document by a gateway about a node. */
+  /** Returns the latest health document that a gateway published for a node. */
   public Optional<View> view(VirtualNode node) {
     return views.stream()
         .filter(view -> view.far().node().equals(node.id()))
@@ -301,7 +298,10 @@ public final class VirtualCell {
     air.ifPresent(radios -> radios.disconnect(node));
   }
 
-  /** Whether frames from one node can reach another: it is not mute, and the other is not deaf. */
+  /**
+   * Whether frames can pass between two nodes: the broker is up, the sender is not muted and the
+   * receiver is not deaf.
+   */
   public boolean canDeliver(VirtualNode from, VirtualNode to) {
     return up && !mute(from) && !deaf(to);
   }
@@ -367,7 +367,7 @@ public final class VirtualCell {
   }
 
   /**
-   * Returns how many milliseconds it takes until this frame has passed a transport that carries one
+   * Returns the milliseconds until this frame is transmitted, on a transport that sends one frame
    * at a time.
    */
   long airMillis(Bytes frame) {
@@ -412,7 +412,7 @@ public final class VirtualCell {
     }
   }
 
-  /** Handles a frame from a bridge and forwards it over the others. */
+  /** Handles a frame from a bridge and forwards it over the other bridges. */
   void onBridgedFrame(VirtualBridge source, NodeId writer, Channel channel, int slot, Bytes frame) {
     publishExternal(writer, channel, slot, frame);
     for (VirtualBridge bridge : bridges) {

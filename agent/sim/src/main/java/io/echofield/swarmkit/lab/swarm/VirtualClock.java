@@ -50,7 +50,8 @@ public final class VirtualClock {
   }
 
   /**
-   * Returns the swarm's time at which the monotonic clock will show this value, unless it stops.
+   * Converts a value of the monotonic clock to simulation time, assuming that the node is not
+   * suspended.
    */
   long timeAt(long monoMillis) {
     return bootMillis + suspendedMillis + monoMillis;

@@ -48,7 +48,8 @@ public final class VirtualLine {
   }
 
   /**
-   * Begins a new connection. Of the old one's frames, only those in the modem still use the line.
+   * Starts a new connection. Frames of the old connection only use bandwidth if they are already in
+   * the modem.
    */
   void connect(long nowMillis) {
     for (Direction direction : List.of(upstream, downstream)) {
@@ -62,7 +63,8 @@ public final class VirtualLine {
   }
 
   /**
-   * Counts sent bytes, or acknowledged ones if negative. Returns whether the congestion changed.
+   * Adjusts the count of unacknowledged bytes; a negative value acknowledges bytes. Returns whether
+   * the congestion state changed.
    */
   boolean queue(int bytes) {
     boolean before = isCongested();
@@ -74,7 +76,7 @@ public final class VirtualLine {
     private long freeAtMillis;
     private long lastArrivalMillis;
 
-    /** Takes a frame, and returns after how many milliseconds it arrives. */
+    /** Queues a frame and returns its delivery delay in milliseconds. */
     long transmit(int frameBytes, long nowMillis) {
       carriedBytes += frameBytes + OVERHEAD_BYTES;
       for (int left = frameBytes + OVERHEAD_BYTES; left > 0; left -= PACKET_BYTES) {

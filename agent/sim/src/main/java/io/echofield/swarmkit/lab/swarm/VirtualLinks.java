@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The links of one virtual node: connects it to its cells, and turns what happens to a link into
- * events of the core.
+ * The links of one virtual node: connects it to its cells, and converts link activity to core
+ * events.
  */
 final class VirtualLinks {
   private final VirtualNode node;
@@ -99,7 +99,7 @@ final class VirtualLinks {
     return modeByCell.containsKey(cell) && limits(cell).paid();
   }
 
-  /** Whether a metered link receives more than the feed. */
+  /** Whether a metered link has fallen back from its feed to wider subscriptions. */
   boolean lacksFeed(VirtualCell cell) {
     return modeByCell.getOrDefault(cell, Listening.FEED) != Listening.FEED;
   }
@@ -136,7 +136,7 @@ final class VirtualLinks {
     }
   }
 
-  /** Drops and restores the connections of a process after a long pause, unless it has ended. */
+  /** Reconnects the links of a process after a long suspension, unless the process has ended. */
   void reconnect(VirtualProcess resumed) {
     for (VirtualCell cell : node.cells()) {
       if (!resumed.hasEnded() && cell.connected(node)) {
@@ -190,7 +190,9 @@ final class VirtualLinks {
     applyIfConnected(cell, now -> new Event.LinkRefused(now, cell.name()));
   }
 
-  /** Returns the time in the will of the latest connection to a cell. */
+  /**
+   * Returns the wall-clock time of the latest connection to a cell, as recorded in the MQTT will.
+   */
   long connectedWallMillis(VirtualCell cell) {
     return connectedWallMillis.getOrDefault(cell, 0L);
   }

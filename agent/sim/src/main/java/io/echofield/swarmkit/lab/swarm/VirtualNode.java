@@ -196,7 +196,10 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     return isRunning() && process.isReadOnly();
   }
 
-  /** Starts a process on the store as it is; imports the roster of all nodes if there is none. */
+  /**
+   * Starts a process on the existing store. If the store has no roster, imports one that lists all
+   * nodes.
+   */
   public void start() {
     startsAndStops++;
     clock.boot();
@@ -302,7 +305,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     }
   }
 
-  /** Reports to the running node how much it uses of a resource. */
+  /** Reports a resource's usage to the running node. */
   public void reportUsage(Resource resource, int percent) {
     Usage usage = new Usage(resource, percent, percent + " of 100 MB");
     process.apply(now -> new Event.UsageMeasured(now, usage));
@@ -314,8 +317,8 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   }
 
   /**
-   * Restores an older state of the whole disk, so that nothing in the folder reveals it. The node
-   * must be stopped.
+   * Rolls back the whole disk, leaving no trace of the restore in the data folder. The node must be
+   * stopped.
    */
   public void restore(List<List<Write>> backup) {
     folder.restore(backup);
@@ -403,7 +406,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     links.heal(cell);
   }
 
-  /** Whether its link to a cell is metered and no node sends it a feed. */
+  /** Whether this node's link to a cell is metered and receives no feed. */
   public boolean lacksFeed(VirtualCell cell) {
     return cell.connected(this) && links.lacksFeed(cell);
   }
@@ -416,7 +419,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     command(new Command.Shutdown(true));
   }
 
-  /** Sends the shutdown notice of a node that a signal ends. */
+  /** Sends the shutdown notice as if the node were terminated by a signal. */
   public void sendSignalShutdownNotice() {
     command(new Command.Shutdown(false));
   }
@@ -438,9 +441,9 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   /**
    * Creates a task; it is acknowledged on return, unless the node crashed meanwhile.
    *
-   * @param target empty: an any-node task, also if it is exclusive
+   * @param target the target node; empty for an any-node task, even an exclusive one
    * @param after the task that must be done before
-   * @param exclusive whether it has only one attempt
+   * @param exclusive whether the task is limited to one attempt
    */
   public Optional<TaskId> add(
       Optional<VirtualNode> target,
@@ -532,7 +535,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     return LedgerComparison.text(core().ledger());
   }
 
-  /** The current time of its wall clock. */
+  /** Returns this node's wall-clock time. */
   public long wallMillis() {
     return clock.now().wallMillis();
   }

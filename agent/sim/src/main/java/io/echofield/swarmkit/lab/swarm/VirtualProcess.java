@@ -135,7 +135,7 @@ final class VirtualProcess {
     }
   }
 
-  /** Reports that the store accepts writes again, if it did not before. */
+  /** Notifies the core that a read-only store is writable again. */
   void onStoreWritable() {
     if (readOnly) {
       readOnly = false;
@@ -352,7 +352,7 @@ final class VirtualProcess {
     }
   }
 
-  /** Keeps one timer in the queue: if it fires too early, it is set again. */
+  /** Schedules the single wake-up timer, which is rescheduled if it fires early. */
   private void scheduleWake() {
     long at = wakeAtMillis;
     plannedMillis = at;

@@ -115,7 +115,7 @@ public final class VirtualSwarm {
   /**
    * Joins two cells by a bridge that forwards everything; it is up immediately.
    *
-   * @throws IllegalArgumentException if bridges connect the two already: frames would circulate for
+   * @throws IllegalArgumentException if the cells are already bridged, since frames would loop for
    *     ever
    */
   public VirtualBridge bridge(VirtualCell one, VirtualCell other) {
@@ -234,12 +234,12 @@ public final class VirtualSwarm {
     return roster;
   }
 
-  /** Returns a codec that creates frames in any name, as anyone with the swarm key can. */
+  /** Returns a codec that creates frames with any sender, as anyone with the swarm key can. */
   public FrameWire frames(Author sender) {
     return new FrameWire(parts.hash(), () -> frameKeys, sender, parts.codec());
   }
 
-  /** Lets all nodes encrypt their frames from now on, and refuse plain ones. */
+  /** Makes all nodes encrypt their frames from now on, and refuse plain ones. */
   public void encrypt() {
     frameKeys = frameKeys.withEncryption();
   }
@@ -250,7 +250,7 @@ public final class VirtualSwarm {
     return acceptsRelayedNodes ? decoded : DecodingBy.withoutFarNodes(decoded);
   }
 
-  /** Lets all nodes ignore what gateways report of nodes in other cells. */
+  /** Makes all nodes ignore gateway reports about nodes in other cells. */
   public void ignoreFarNodes() {
     acceptsRelayedNodes = false;
   }
