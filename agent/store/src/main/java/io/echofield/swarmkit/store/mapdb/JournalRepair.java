@@ -44,7 +44,7 @@ public final class JournalRepair {
   private final List<Path> damagedSegments = new ArrayList<>();
   private Tables tables;
 
-  /** The first batch in the memtable, and the next one expected. */
+  /** The number of the first batch in the memtable. */
   private long firstBatch;
 
   private long nextBatch;

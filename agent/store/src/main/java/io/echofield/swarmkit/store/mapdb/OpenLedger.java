@@ -51,7 +51,7 @@ final class OpenLedger {
   private final Tables tables;
   private final Journal journal;
 
-  /** The last batch that is in a run. */
+  /** The number of the last batch flushed to a sorted run. */
   private long lastFlushedBatch;
 
   /** The memtable that is being written as a run. */
@@ -60,7 +60,10 @@ final class OpenLedger {
   /** Journal length at which failed maintenance is retried. */
   private long retryAtBytes;
 
-  /** The last arrival delivered on each link; the journal is kept from the lowest one on. */
+  /**
+   * The last delivered arrival number of each link. The journal is retained from the lowest of
+   * these numbers.
+   */
   private final Map<LinkName, Long> cursorByLink = new TreeMap<>();
 
   OpenLedger(
@@ -152,8 +155,8 @@ final class OpenLedger {
 
   /** Writes an empty run for each range of lost batches, so that later opens do not report it. */
   void closeHoles(List<BatchRange> holes) throws IOException {
-    // Later batches were applied despite the loss. They must be in a run before the hole is closed:
-    // without a known hole, a replay would refuse them.
+    // Flush the batches after the hole first: once the hole is closed, a journal replay would
+    // reject them.
     flush();
     for (BatchRange hole : holes) {
       RunBuilder.build(files, hole, new Memtable());
@@ -193,7 +196,7 @@ final class OpenLedger {
     journal.close();
   }
 
-  /** Writes all batches that are in no run yet as one, and waits for it. */
+  /** Writes all unflushed batches as one sorted run and waits for completion. */
   private void flush() throws IOException {
     endFlush();
     beginFlush();
@@ -236,7 +239,7 @@ final class OpenLedger {
     }
   }
 
-  /** Opens a run that was just sealed and reads it from now on, in place of the replaced ones. */
+  /** Opens a newly sealed run and substitutes it for the replaced runs. */
   private void install(BatchRange span, List<Run> replaced) throws IOException {
     List<Run> runs = new ArrayList<>(runs());
     runs.removeAll(replaced);

@@ -57,7 +57,9 @@ public final class EntryValue {
     return new StoredEntry(entry, arrival, value[VERIFIED_OFFSET] == 1);
   }
 
-  /** Passes on every undamaged entry found in the bytes; returns their number. */
+  /**
+   * Passes every intact entry found in the bytes to the consumer; returns the number of entries.
+   */
   public static int salvage(
       byte[] bytes, int length, EntryCodec codec, Consumer<StoredEntry> consumer) {
     int count = 0;

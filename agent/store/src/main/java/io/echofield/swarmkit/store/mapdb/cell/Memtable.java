@@ -18,7 +18,7 @@ public final class Memtable {
   private final NavigableMap<Key, byte[]> cells = new TreeMap<>();
   private long heapBytes;
 
-  /** A key with its first bytes as a number, so that most comparisons need nothing else. */
+  /** A key that caches its first bytes as a number, to speed up comparisons. */
   private static final class Key implements Comparable<Key> {
     private final byte[] bytes;
 
@@ -63,7 +63,7 @@ public final class Memtable {
     return cells.size();
   }
 
-  /** Iterates from a key on, in the order of keys. */
+  /** Iterates in key order, starting at the given key. */
   public Iterator<Cell> iteratorFrom(byte[] key, boolean inclusive) {
     Iterator<Map.Entry<Key, byte[]>> entries =
         cells.tailMap(new Key(key), inclusive).entrySet().iterator();

@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Locks a folder for one process, using a file {@code lock} that also names the holder.
  *
- * <p>The operating system releases the lock when the process ends, however it ends. Within one
- * process it does not separate two stores, and closing the file a second time would even release
- * it: hence {@link #HOLDER_BY_FOLDER}.
+ * <p>The operating system releases the lock when the process ends, however it ends. File locks do
+ * not exclude a second store in the same process, and closing a second handle would release the
+ * lock, so {@link #HOLDER_BY_FOLDER} tracks locks within this process.
  */
 public final class FolderLock implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FolderLock.class);

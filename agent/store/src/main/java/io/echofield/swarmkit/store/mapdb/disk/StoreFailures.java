@@ -15,7 +15,7 @@ import java.nio.file.Path;
 public final class StoreFailures {
   private StoreFailures() {}
 
-  /** If more than this is free, a full disk lacks quota or inodes, not bytes. */
+  /** Free space above which a disk-full error is attributed to exhausted quota or inodes. */
   private static final long AMPLE_BYTES = 16L << 20;
 
   public static boolean noSpace(Throwable failure) {

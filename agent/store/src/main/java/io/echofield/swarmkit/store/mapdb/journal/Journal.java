@@ -322,8 +322,7 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Returns the index of the last segment that may contain a batch after this one, or the number of
-   * segments.
+   * Returns the index of the first segment needed to replay the batches after {@code afterBatch}.
    */
   private static int firstNeededIndex(List<Path> segments, long afterBatch) {
     int first = 0;

@@ -101,8 +101,8 @@ final class SegmentFormat {
     if (segment.length - offset - RECORD_HEADER_BYTES < 1) {
       return -1;
     }
-    // Try length and checksum bit by bit: they are few, and a wrong length says nothing about the
-    // rest.
+    // Try flipping each bit of the length and checksum fields. They are short, and with a wrong
+    // length the checksum cannot locate the error.
     BooleanSupplier intact = () -> payloadBytes(segment, offset, batch) > 0;
     long batchBit = 8L * (offset + BATCH_OFFSET);
     int correctedOffset = FlippedBit.correct(segment, 8L * offset, batchBit, intact);

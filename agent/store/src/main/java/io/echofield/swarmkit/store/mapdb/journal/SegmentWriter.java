@@ -135,7 +135,7 @@ final class SegmentWriter implements AutoCloseable {
     try {
       trimToPosition();
     } catch (NoSpaceException e) {
-      // The zeros can stay: readers stop there.
+      // Trailing zeros are harmless, because readers stop at them.
     } finally {
       file.close();
     }

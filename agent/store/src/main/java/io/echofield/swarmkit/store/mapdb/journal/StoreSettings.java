@@ -22,7 +22,7 @@ public record StoreSettings(
   public static final int SEGMENTS_UNFLUSHED_MAX = 4;
 
   /**
-   * The journal segments of this many newest runs are kept, so that a damaged run can be rebuilt.
+   * Number of recent runs whose journal segments are kept, so that a damaged run can be rebuilt.
    */
   public static final int RUNS_BACKED_BY_JOURNAL = 2;
 

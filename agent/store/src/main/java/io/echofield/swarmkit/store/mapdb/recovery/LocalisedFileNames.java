@@ -45,7 +45,10 @@ public final class LocalisedFileNames {
     return NumberedFile.list(folder).stream().anyMatch(NumberedFile::hasNonAsciiDigits);
   }
 
-  /** Corrects the names, if any is wrong; an interrupted call is completed by the next one. */
+  /**
+   * Renames files whose names contain non-ASCII digits. If interrupted, the next call completes the
+   * work.
+   */
   public static void correct(StoreFolder folder, EntryCodec entryCodec)
       throws IOException, StoreException {
     if (existIn(folder)) {
@@ -56,7 +59,7 @@ public final class LocalisedFileNames {
 
   private void correct() throws IOException, StoreException {
     long nextBatch = keepRuns();
-    // The journal begins a new segment when it begins a run, so one follows the last run exactly.
+    // Each flush starts a new journal segment, so some segment must start right after the last run.
     chains().stream()
         .filter(chain -> chain.files().stream().anyMatch(file -> file.firstBatch() == nextBatch))
         .max(Comparator.comparingLong(Chain::nextBatch))
@@ -78,7 +81,7 @@ public final class LocalisedFileNames {
   }
 
   /**
-   * Keeps the runs that follow each other from the first batch on; returns the batch after them.
+   * Keeps the contiguous runs that start at the first batch; returns the number of the next batch.
    */
   private long keepRuns() {
     long nextBatch = 1;
@@ -124,8 +127,8 @@ public final class LocalisedFileNames {
   /**
    * A sequence of consecutive journal segments.
    *
-   * @param nextBatch the batch after them
-   * @param arrivals the last arrival number in them; -1 if damage hides it
+   * @param nextBatch the number of the batch that follows the segments
+   * @param arrivals the last arrival number in the segments; -1 if unknown because of damage
    */
   private record Chain(List<NumberedFile> files, long nextBatch, long arrivals) {
     boolean continuesWith(NumberedFile segment, SegmentReader.ReadResult end) {

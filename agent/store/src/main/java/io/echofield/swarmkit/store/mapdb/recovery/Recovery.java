@@ -44,7 +44,7 @@ public final class Recovery {
     this.chain = new RunChain(folder, entryCodec, scrubber, warnings);
   }
 
-  /** A ledger and the journal that continues it. */
+  /** A recovered ledger and its open journal. */
   public static final class RecoveredLedger {
     private final int format;
     private final Tables tables;

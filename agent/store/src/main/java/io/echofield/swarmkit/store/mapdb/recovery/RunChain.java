@@ -100,15 +100,15 @@ public final class RunChain {
     return nextBatch;
   }
 
-  /** Marks the batches before this one as missing. */
+  /** Marks the batches between the end of the chain and {@code batch} as missing. */
   public void markMissingBefore(long batch) {
     holes.add(new BatchRange(nextBatch, batch - 1));
     nextBatch = batch;
   }
 
   /**
-   * Deletes unfinished runs. If exactly their batches are missing, quarantines them instead: such a
-   * run may only have lost its seal.
+   * Deletes unsealed runs. A run that exactly matches a range of missing batches is quarantined
+   * instead, because it may only have lost its checksum file.
    */
   void clearUnsealed() throws IOException {
     for (BatchRange span : files.listUnsealed()) {
@@ -159,7 +159,8 @@ public final class RunChain {
   }
 
   /**
-   * Continues after a damaged or missing run: with the journal, or with a hole.
+   * Bridges a damaged or missing run by rebuilding it from the journal, or else by recording a
+   * hole.
    *
    * @return false if there are no later batches
    */

@@ -16,7 +16,7 @@ public record BatchRange(long first, long last) implements Comparable<BatchRange
     }
   }
 
-  /** Returns the batches that a file's name states, if any. */
+  /** Parses the batch range from a file name; empty if the name does not match. */
   static Optional<BatchRange> of(Path file) {
     Matcher name = NAME.matcher(StoreFolder.name(file));
     if (!name.matches()) {

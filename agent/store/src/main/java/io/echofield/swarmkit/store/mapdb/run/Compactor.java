@@ -63,8 +63,8 @@ public final class Compactor {
 
   /**
    * Starts a merge if there are enough runs of one size and none is in progress. Runs that are too
-   * large for the heap stay as they are: that slows lookups a little, whereas the merge would end
-   * the process after each start.
+   * large for the heap stay as they are: that slows lookups a little, whereas the merge would
+   * exhaust the heap after every restart.
    */
   public void mergeIfNeeded(List<Run> runs, long unitBytes) {
     if (activeMerge.isPresent() || runs.size() == runCountAtFailure) {

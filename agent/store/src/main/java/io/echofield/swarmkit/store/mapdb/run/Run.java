@@ -132,7 +132,7 @@ public final class Run implements AutoCloseable {
     return mayContain(key, hash) ? cells.get(key) : null;
   }
 
-  /** Iterates from a key on, in the order of keys. */
+  /** Iterates in key order, starting at the given key. */
   Iterator<Cell> iteratorFrom(byte[] key, boolean inclusive) {
     Iterator<Map.Entry<byte[], byte[]>> entries = cells.entryIterator(key, inclusive, null, false);
     return Iterators.transform(entries, entry -> new Cell(entry.getKey(), entry.getValue()));

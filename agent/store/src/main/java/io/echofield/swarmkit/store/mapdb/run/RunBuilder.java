@@ -40,7 +40,7 @@ public final class RunBuilder {
   /** Number of cell bytes written between two space allocations. */
   private static final int ALLOCATION_STEP_BYTES = 128 << 10;
 
-  /** Upper bound of what a cell needs besides its bytes, in leaves and upper levels. */
+  /** Maximum storage overhead per cell, across the leaves and inner nodes of the tree. */
   private static final int CELL_OVERHEAD_BYTES = 64;
 
   private final RunFiles files;
@@ -85,7 +85,7 @@ public final class RunBuilder {
 
   /** Returns the disk space that is enough to merge these runs, which stay until it is done. */
   public static long bytesToMerge(List<Run> runs) {
-    // A Bloom filter has 10 bits a key, and gets room for twice its size.
+    // A Bloom filter uses 10 bits per key, and twice its size is reserved.
     return runs.stream().mapToLong(run -> run.bytes() + 2 * run.bloomKeys()).sum()
         + INITIAL_FILE_BYTES
         + PAGE_BYTES;
@@ -182,7 +182,7 @@ public final class RunBuilder {
         if (cancelled.getAsBoolean()) {
           return false;
         }
-        // Some cells of the last part may still wait in MapDB's leaves.
+        // Allow extra space, because MapDB may still buffer cells of the previous chunk.
         space.allocateUpTo(store.getTotalSize() + 2 * part + INITIAL_FILE_BYTES);
         volume.ensureAvailable(space.allocatedBytes);
         part = 0;

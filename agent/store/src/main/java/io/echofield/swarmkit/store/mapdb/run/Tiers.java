@@ -3,8 +3,9 @@ package io.echofield.swarmkit.store.mapdb.run;
 import java.util.List;
 
 /**
- * Selects runs to merge: {@value #WIDTH} of about one size become one of the next size. So each
- * entry is rewritten once per size, and the number of runs stays small. Has no side effects.
+ * Selects runs to merge: {@value #WIDTH} runs of similar size become one run of the next tier. Each
+ * entry is therefore rewritten once per tier, and the number of runs stays small. Has no side
+ * effects.
  *
  * <p>Source: size-tiered compaction as in the LSM-tree family (O'Neil et al. 1996; Bigtable 2006).
  */

@@ -241,7 +241,8 @@ public final class Tables {
     byte[] from = CellKeys.history(task, Math.max(0, after));
     byte[] ofTask = Arrays.copyOf(from, 1 + TaskKey.BYTES);
     Iterator<Cell> keys = cells.iteratorFrom(from, false, ofTask);
-    // The roster's entries arrive by the thousand, and each start reads them all.
+    // Use a sequential cursor for the roster, whose entries arrive in thousands and are all read at
+    // startup.
     LongFunction<StoredEntry> entries =
         task.equals(TaskKey.ROSTER) ? new EntryCursor()::seek : this::entry;
     while (found.size() < max && keys.hasNext()) {
@@ -308,7 +309,7 @@ public final class Tables {
     cells.remove(CellKeys.state(stateKey));
   }
 
-  /** Iterates over the content of all state cells, in the order of keys. */
+  /** Iterates over the content of all state cells, in key order. */
   Iterator<byte[]> states() {
     return Iterators.transform(cells.table(CellKeys.STATE), Tables::state);
   }

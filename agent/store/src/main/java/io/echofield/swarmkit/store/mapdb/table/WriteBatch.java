@@ -73,7 +73,7 @@ public final class WriteBatch {
     return batch;
   }
 
-  /** Returns the writes without those replaced within the batch: the same effect in fewer bytes. */
+  /** Returns the batch's writes, omitting those superseded by later writes in the same batch. */
   public List<Write> writes() {
     List<Write> writes = new ArrayList<>(appends);
     writes.addAll(removals);

@@ -17,8 +17,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Checks that each task's live list is what its history selects, and that the digest matches these
- * lists. Single-use.
+ * Checks that each task's live list matches the list recomputed from its history, and that the
+ * digest matches these lists. Single-use.
  */
 final class LiveCheck {
   private final StoreView view;

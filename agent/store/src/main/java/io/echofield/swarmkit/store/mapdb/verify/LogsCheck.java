@@ -51,7 +51,7 @@ final class LogsCheck {
     return logCount;
   }
 
-  /** The number of entries that are missing before the last one of each log. */
+  /** Returns the total number of entries missing from gaps in the logs. */
   long missingCount() {
     return missingCount;
   }

@@ -234,7 +234,10 @@ public final class StoreView implements AutoCloseable {
       }
     }
 
-    /** Checks that a run still exists: one that the agent merged and deleted is not an error. */
+    /**
+     * Checks that a run still exists, so that a run deleted by a concurrent merge is not reported
+     * as damaged.
+     */
     private void requireStillExists(BatchRange span) throws NoSuchFileException {
       if (!folder.disk().exists(files.seal(span))) {
         throw new NoSuchFileException(files.seal(span).toString());
