@@ -97,8 +97,8 @@ final class AccessAuthenticator implements SimpleAuthenticator {
   }
 
   /**
-   * Returns the keep-alive to check. The broker itself corrects that of an MQTT 5 client, but not
-   * that of older ones.
+   * Returns the keep-alive interval to validate. The broker caps it for MQTT 5 clients, but not for
+   * older clients.
    */
   private static int keepAliveSeconds(ConnectPacket connect) {
     return connect.getMqttVersion() == MqttVersion.V_5

@@ -94,6 +94,6 @@ final class AccessExtension implements ExtensionMain {
 
   @Override
   public void extensionStop(ExtensionStopInput input, ExtensionStopOutput output) {
-    // Nothing to release: the broker forgets what was registered.
+    // Nothing to release: the broker discards the extension's registrations.
   }
 }

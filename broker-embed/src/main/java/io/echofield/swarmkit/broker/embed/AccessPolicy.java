@@ -142,7 +142,8 @@ final class AccessPolicy {
   }
 
   /**
-   * Whether an existing account may replace a retained message.
+   * Whether to keep a retained message, which requires that some existing account may still write
+   * its topic.
    *
    * @param guests the names of connected nodes, needed because an invitation may not specify a name
    */

@@ -82,10 +82,7 @@ final class AccessTable {
         .map(one -> new Account(Kind.INVITED, node.text(), digest(one)));
   }
 
-  /**
-   * Returns why a machine with this name and password may no longer log in; empty if it never
-   * could.
-   */
+  /** Returns why formerly valid credentials are now refused; empty if they were never valid. */
   Optional<String> refusalReason(NodeId node, Bytes password, Origin origin) {
     String text = new String(password.toArray(), US_ASCII);
     boolean removed =

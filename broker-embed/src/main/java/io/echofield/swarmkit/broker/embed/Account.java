@@ -14,7 +14,7 @@ record Account(Kind kind, String name, String credential) {
   enum Kind {
     /** A node of the swarm. */
     NODE,
-    /** A machine that is joining, with the rights of the node that it will be. */
+    /** A joining machine, which already has the permissions of its future node account. */
     INVITED,
     /** A program that is not a node. */
     TOOL,

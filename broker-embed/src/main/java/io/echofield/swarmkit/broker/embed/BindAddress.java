@@ -36,8 +36,7 @@ record BindAddress(InetAddress address) {
    * Reads an address for the plain listener.
    *
    * @param insecure allows any address
-   * @throws BrokerException if it is not an address or not allowed; the message says what to do
-   *     instead
+   * @throws BrokerException if the address is invalid or not allowed; the message suggests a fix
    */
   static BindAddress parsePlain(String text, boolean insecure) throws BrokerException {
     BindAddress parsed = parse(text);

@@ -102,10 +102,9 @@ final class BrokerConfiguration {
   }
 
   /**
-   * Writes the file so that only its owner can read it, reads it with a separate parser and
-   * compares.
+   * Writes the file with owner-only permissions, then verifies it with a separate parser.
    *
-   * @throws BrokerException if it cannot be written, or its content differs
+   * @throws BrokerException if the file cannot be written or fails verification
    */
   static void write(Path file, NavigableMap<String, String> values) throws BrokerException {
     try (AtomicFile draft =

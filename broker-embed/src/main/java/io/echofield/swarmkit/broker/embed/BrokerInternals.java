@@ -50,7 +50,10 @@ final class BrokerInternals {
     return channels;
   }
 
-  /** Finds the parts, and makes the queues of clients use {@link QueuedPayloads} if Java allows. */
+  /**
+   * Looks up HiveMQ's internal components, and installs {@link QueuedPayloads} in the client queues
+   * if the JVM permits.
+   */
   static BrokerInternals of(EmbeddedHiveMQ broker) throws BrokerException {
     try {
       Injector parts = injector(broker);

@@ -36,8 +36,8 @@ final class BrokerLimits {
   static final int OVERLOAD_LOGIN_TIMEOUT_MILLIS = 4_000;
 
   /**
-   * Maximum keep-alive interval. An MQTT 5 client with a longer keep-alive must use this one. An
-   * MQTT 3.1.1 client with a longer one, or none, is refused.
+   * Maximum keep-alive interval. Longer intervals are capped for MQTT 5 clients. MQTT 3.1.1 clients
+   * with a longer interval, or none, are refused.
    */
   static final int KEEP_ALIVE_SECONDS_MAX = 600;
 
@@ -54,7 +54,7 @@ final class BrokerLimits {
   static final int QUEUE_MESSAGES_MAX = 10_000;
 
   /**
-   * Unacknowledged publishes that a client may send, as reported in CONNACK. A further one closes
+   * Unacknowledged publishes that a client may send, as reported in CONNACK. Exceeding this closes
    * the connection of a node; for tools see {@link PublishBackpressure}.
    */
   static final int RECEIVE_MAXIMUM = 100;

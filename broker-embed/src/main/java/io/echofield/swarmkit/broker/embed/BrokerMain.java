@@ -65,7 +65,7 @@ final class BrokerMain {
     try {
       agent.write(line);
     } catch (IOException e) {
-      // The agent is gone, which ends this process soon.
+      // The agent has exited, so this process will exit shortly.
       LoggerFactory.getLogger(BrokerMain.class).debug("cannot report to the agent", e);
     }
   }
@@ -77,8 +77,8 @@ final class BrokerMain {
    * that, and a restarted agent finds the port and folder free.
    */
   private static void processCommands(InputStream commands, InProcessBroker broker) {
-    // Evictions wait for a starting broker and for leaving clients, so they need a thread of their
-    // own: new accounts must take effect without delay.
+    // Evictions block on broker startup and client disconnects. Run them on a separate thread, so
+    // that new accounts take effect immediately.
     ScheduledExecutorService evictions = Daemons.timer("evictions");
     // Evict once more when every client of a previously killed broker has reconnected or its
     // session has expired.

@@ -26,7 +26,7 @@ final class BrokerTuning {
    */
   static final int STORE_BUCKETS = 4;
 
-  /** Time for late writes when stopping; the default of 2 s doubles the time to stop. */
+  /** Grace period for pending writes at shutdown. The default of 2 s doubles the shutdown time. */
   static final int STOP_GRACE_MILLIS = 100;
 
   /** Longest wait for one of the broker's executors when stopping; the default is 5 minutes. */

@@ -52,7 +52,7 @@ final class ChildCommand {
     return String.join(File.pathSeparator, own, lib + "*", home + BROKER_JARS);
   }
 
-  /** Whether the broker's jars, which have a package of their own, are missing. */
+  /** Whether the class path lacks the broker's jars, which are packaged separately. */
   static boolean lacksBroker(String classPath) {
     return Arrays.stream(classPath.split(File.pathSeparator))
         .filter(entry -> entry.endsWith(BROKER_JARS))
@@ -93,7 +93,7 @@ final class ChildCommand {
             "-Dio.netty.allocator.maxOrder=6",
             "-Dguice_bytecode_gen_option=DISABLED",
             "-Dguice_include_stack_traces=OFF",
-            // The broker checks no certificates, so it need not load the system's authorities.
+            // The broker checks no certificates, so it need not load the system trust store.
             "-Djavax.net.ssl.trustStore=NONE",
             // The default launch mechanism needs a helper program, which an update of Java makes
             // unusable.

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 /**
  * One run of the broker's child JVM.
  *
- * <p>Two daemon threads read its output, so that it never blocks on a full pipe. It ends with this
- * process, however that ends, because the kernel then closes its standard input.
+ * <p>Two daemon threads drain the child's output, so that it never blocks on a full pipe. The child
+ * exits whenever this process dies, because the kernel then closes its standard input.
  */
 final class ChildProcess {
   private static final long DRAIN_TIMEOUT_MILLIS = 500;
@@ -72,7 +72,7 @@ final class ChildProcess {
   }
 
   /**
-   * Waits until the broker listens. If it fails, kills the child first.
+   * Waits until the broker is listening. On failure, kills the child before throwing.
    *
    * @param logIntervalMillis interval at which the log reports what the start is waiting for
    * @throws BrokerException if the child reports a failure, exits or times out

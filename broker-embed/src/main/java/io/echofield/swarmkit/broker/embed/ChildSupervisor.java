@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Restarts the broker's child process whenever it dies, from one start to one stop. Uses one daemon
- * thread.
+ * Restarts the broker's child process whenever it dies, until the supervisor is stopped. Uses one
+ * daemon thread.
  */
 final class ChildSupervisor {
   private static final long STOP_TIMEOUT_MILLIS = 15_000;
@@ -148,7 +148,9 @@ final class ChildSupervisor {
     return newChild.awaitReady(startTimeout.toMillis(), PROGRESS_LOG_INTERVAL_MILLIS);
   }
 
-  /** Returns the settings for the next child. One that is restarted listens where it did before. */
+  /**
+   * Returns the settings for the next child process. A restarted child reuses the previous ports.
+   */
   private synchronized BrokerSettings nextSettings(BrokerSettings first) {
     Optional<Integer> tlsPort = boundEndpoints.flatMap(BrokerEndpoints::tlsPort);
     return new BrokerSettings(
@@ -196,8 +198,8 @@ final class ChildSupervisor {
   }
 
   /**
-   * Retries until a child listens or the broker is stopped. Returns the number of failures in a
-   * row, including this death.
+   * Retries until a child listens or the broker is stopped. Returns the number of consecutive
+   * failures, including this one.
    */
   private int restartWithBackoff(BrokerSettings settings, int failuresBefore)
       throws InterruptedException {

@@ -5,7 +5,10 @@ import com.hivemq.extension.sdk.api.interceptor.connect.parameter.ConnectInbound
 import com.hivemq.extension.sdk.api.interceptor.connect.parameter.ConnectInboundOutput;
 import com.hivemq.extension.sdk.api.packets.connect.ConnectPacket;
 
-/** Gives each client that is not a node an ID that no node can have, see {@link ClientIds}. */
+/**
+ * Prefixes the IDs of non-node clients, so that they cannot collide with node IDs; see {@link
+ * ClientIds}.
+ */
 final class ClientIdMarker implements ConnectInboundInterceptor {
   private final AccessPolicy policy;
   private final ListenerProbe probe;

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.broker.embed;
 import java.util.regex.Pattern;
 
 /**
- * The client IDs inside the broker, each of which shows its owner.
+ * Defines the broker's internal client IDs, which encode the owning account.
  *
  * <p>In MQTT, a second client with the same ID disconnects the first. A node has the IDs {@code
  * <node>} and {@code <node>~<purpose>}. Other clients choose theirs freely and could choose that of

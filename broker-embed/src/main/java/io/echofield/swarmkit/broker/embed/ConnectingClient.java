@@ -17,7 +17,7 @@ record ConnectingClient(
     Origin origin,
     int keepAliveSeconds) {
 
-  /** The listener and the sender of a connection. */
+  /** Where a connection comes from, and which listener accepted it. */
   enum Origin {
     /** The TLS listener, from any machine. */
     TLS,

@@ -114,9 +114,9 @@ final class Eviction {
   }
 
   /**
-   * Whether the client of a killed broker did not return in time. The broker never lets a session
-   * expire that is marked as connected, and stores messages for it. A session without an expiry has
-   * no subscriptions any more.
+   * Whether a client has failed to reconnect in time after the broker was killed. The broker never
+   * expires a session that is marked as connected, and keeps queueing its messages. A session
+   * without an expiry has already lost its subscriptions.
    */
   private boolean isOverdue(SessionInformation session) {
     long seconds = session.getSessionExpiryInterval();

@@ -58,7 +58,7 @@ public final class InProcessBroker implements LocalBroker {
   /** The access policy, which exists before the broker listens. */
   private record AccessControl(AccessPolicy policy, List<Bytes> ownPins) {}
 
-  /** A broker that listens. */
+  /** A running broker and its resources. */
   private record RunningBroker(
       EmbeddedHiveMQ broker, AccessExtension extension, ExecutorService loginTimer) {}
 
@@ -206,7 +206,8 @@ public final class InProcessBroker implements LocalBroker {
   }
 
   private void startWithTimeout(EmbeddedHiveMQ broker, Listeners requested) throws BrokerException {
-    // The broker replaces the handler of the whole JVM with one that may exit.
+    // HiveMQ replaces the JVM's default uncaught-exception handler with one that may exit the
+    // process.
     Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
     try {
       broker.start().get(START_TIMEOUT_SECONDS, TimeUnit.SECONDS);

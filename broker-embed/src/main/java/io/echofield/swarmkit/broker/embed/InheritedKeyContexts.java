@@ -35,7 +35,10 @@ final class InheritedKeyContexts extends SslContextFactory {
     this.channels = channels;
   }
 
-  /** Replaces the context of a running broker, and those that it makes for renewed certificates. */
+  /**
+   * Replaces the TLS context of a running broker, including future contexts for renewed
+   * certificates.
+   */
   static void install(EmbeddedHiveMQ broker, ChannelGroup channels) throws BrokerException {
     InheritedKeyContexts factory = new InheritedKeyContexts(channels);
     try {

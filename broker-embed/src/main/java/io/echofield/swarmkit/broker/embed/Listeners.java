@@ -10,10 +10,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 
-/**
- * The addresses on which a broker should listen. Checks them before the start and verifies
- * afterwards that it does.
- */
+/** The addresses on which a broker should listen, with checks for before and after its start. */
 record Listeners(BindAddress plain, int port, Optional<Tls> tls) {
 
   /** The listener for other machines, with its address parsed. */
@@ -60,8 +57,8 @@ record Listeners(BindAddress plain, int port, Optional<Tls> tls) {
   }
 
   /**
-   * Compares the addresses with what the broker reports, then connects to each listener, because
-   * the report also contains dead ones.
+   * Verifies that the broker reports the expected listeners, then connects to each, because the
+   * broker also reports failed listeners.
    *
    * @throws BrokerException if the broker listens elsewhere, or another program answers
    */

@@ -28,7 +28,7 @@ final class Logins {
     }
   }
 
-  /** Whether a client may be connected although its ID is missing here. */
+  /** Whether IDs have been evicted, so that a connected client may be missing from this table. */
   synchronized boolean hasOverflowed() {
     return overflowed;
   }

@@ -25,8 +25,8 @@ record OwnKey(Bytes pin, List<Bytes> allPins) {
   private static final int HANDSHAKE_MILLIS_MAX = 10_000;
 
   /**
-   * Reads the key store before the broker does. The broker would fail without a reason and leave
-   * threads behind.
+   * Reads and validates the key store in advance. With a bad key store, the broker would fail
+   * without an explanation and leak threads.
    *
    * @throws BrokerException if the file is missing, damaged or empty, or has another password
    */

@@ -17,7 +17,8 @@ final class Ports {
   private Ports() {}
 
   /**
-   * Binds all ports at the same time for a moment, which also finds two listeners on one port.
+   * Briefly binds all ports at once, which also detects two listeners configured with the same
+   * port.
    *
    * @param addresses the addresses to check; port 0 always succeeds
    * @throws BrokerException with {@code PORT_IN_USE}

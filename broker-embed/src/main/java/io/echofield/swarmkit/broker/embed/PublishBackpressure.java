@@ -13,9 +13,9 @@ import io.netty.channel.ChannelPromise;
 /**
  * Stops reading from a client that has reached the Receive Maximum, until the broker has caught up.
  *
- * <p>HiveMQ would disconnect it (MQTT 5 section 3.3.4). A bridge of mosquitto 2.0.11 exceeds the
- * limit with any large backlog, and sends the same messages after each reconnect. Runs on the
- * connection's thread.
+ * <p>HiveMQ would disconnect such a client (MQTT 5 section 3.3.4). A bridge of mosquitto 2.0.11
+ * exceeds the limit with any large backlog, and sends the same messages after each reconnect. Runs
+ * on the connection's thread.
  */
 final class PublishBackpressure extends ChannelDuplexHandler {
   private int unacknowledgedCount;

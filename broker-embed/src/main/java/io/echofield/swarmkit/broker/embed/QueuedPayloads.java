@@ -10,8 +10,8 @@ import java.util.Map;
  * Keeps queued QoS 0 payloads in RAM; nodes subscribe at that QoS. The broker would write each to
  * disk, although it discards these queues when it stops. Thread-safe.
  *
- * <p>A payload may have references both here and in the store. Those here are released first,
- * whichever client is done, so the store keeps it for as long as a stored queue needs it.
+ * <p>A payload may be referenced both in memory and in the store. In-memory references are always
+ * released first, so the store keeps the payload as long as a persistent queue needs it.
  */
 final class QueuedPayloads implements PublishPayloadPersistence {
   /** Maximum total size of the payloads in RAM. Further ones go to the store. */

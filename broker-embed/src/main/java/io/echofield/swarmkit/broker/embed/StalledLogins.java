@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * Closes connections that do not log in, if there are many. The broker's own timeouts allow for
  * slow links, so stalled clients could otherwise use up {@link BrokerLimits#CONNECTIONS_MAX}.
  *
- * <p>The addresses with the most such connections lose theirs first, so that one broken client
+ * <p>Addresses with the most stalled connections are disconnected first, so that one broken client
  * cannot lock out a machine on a slow link. Not thread-safe.
  */
 final class StalledLogins {
