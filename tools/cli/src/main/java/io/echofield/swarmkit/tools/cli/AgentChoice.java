@@ -133,7 +133,10 @@ public final class AgentChoice {
     return RequiredSettings.read(AgentFlags.none()).fold(Optional::of, faulty -> Optional.empty());
   }
 
-  /** Whether the user means the service, because they chose no node and have none of their own. */
+  /**
+   * Whether the command targets the system service, because the user selected no node and owns
+   * none.
+   */
   public static boolean targetsService(Globals globals) {
     return ServiceNode.isInstalled()
         && nodeOptions(globals).isEmpty()
@@ -344,7 +347,8 @@ public final class AgentChoice {
         globals.config().or(globals::dataDir).isPresent()
             ? Stream.empty()
             : ServiceNode.settings().stream();
-    // Search by folder: in its swarm the node may have another name than in the settings.
+    // Search by data folder, because the node's name in the swarm may differ from its configured
+    // name.
     return Stream.concat(
             own.flatMap(
                 settings -> known.find(Optional.empty(), Optional.of(settings.dataDir())).stream()),
@@ -378,7 +382,7 @@ public final class AgentChoice {
   /**
    * Returns the settings of the chosen node, which is not running but has data.
    *
-   * @throws Failure if it has none, or this user may not read it
+   * @throws Failure if the node has no data, or this user may not read the data
    */
   public static Settings settingsOfStopped(Globals globals) {
     SettingsResult.Loaded loaded = selectedSettings(globals);

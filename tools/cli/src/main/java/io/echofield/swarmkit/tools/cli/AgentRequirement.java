@@ -14,15 +14,18 @@ public record AgentRequirement(Duration timeout, boolean mayCreateNode, boolean 
   public static final AgentRequirement DEFAULT =
       new AgentRequirement(Duration.ofSeconds(10), false);
 
-  /** For commands that poll: an open store would keep a stopped agent from starting. */
+  /**
+   * Requires a running agent. Polling commands use this, because opening the store would keep a
+   * stopped agent from starting.
+   */
   public static final AgentRequirement RUNNING =
       new AgentRequirement(Duration.ofSeconds(10), false, true);
 
-  /** For calls that sign an entry for each of up to thousands of machines. */
+  /** Allows a longer timeout, for calls that sign one entry per machine in a swarm of thousands. */
   public static final AgentRequirement MANY_MACHINES =
       new AgentRequirement(Duration.ofSeconds(60), false);
 
-  /** For calls after which the agent closes its node and broker, and may open them again. */
+  /** Allows a longer timeout, for calls that stop or restart the node and its broker. */
   public static final AgentRequirement RESTART =
       new AgentRequirement(Duration.ofSeconds(45), false);
 

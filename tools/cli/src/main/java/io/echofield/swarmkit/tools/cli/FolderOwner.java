@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * The user who owns a node's data.
  *
  * @param name the user name, or the numeric ID if the user has no name
- * @param hasNode whether the folder contains a node, with files that its user could lose access to
+ * @param hasNode whether the folder already contains a node's files, which must stay accessible to
+ *     their owner
  */
 record FolderOwner(int uid, int gid, String name, boolean hasNode) {
   /**

@@ -78,7 +78,7 @@ public final class MachineOptions {
   }
 
   /**
-   * Returns the names of the machines, and prints which were left out.
+   * Returns the names of the matching machines, and prints any that were skipped.
    *
    * @throws Failure if none matches, or the agent is too old for these options
    */

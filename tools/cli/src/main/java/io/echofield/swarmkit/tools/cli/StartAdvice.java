@@ -48,7 +48,7 @@ public final class StartAdvice {
         diagnosis.what(), diagnosis.verdict(), diagnosis.found(), diagnosis.next(), command);
   }
 
-  /** Returns the answer with {@code start} in place of each general command to start an agent. */
+  /** Returns the answer with each generic start command replaced by {@code start}. */
   public static Map<String, Object> substitute(Map<?, ?> document, String start) {
     Map<String, Object> completed = new LinkedHashMap<>();
     document.forEach(

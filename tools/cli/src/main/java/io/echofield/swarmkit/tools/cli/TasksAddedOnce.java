@@ -35,7 +35,7 @@ final class TasksAddedOnce implements AgentCalls {
   /**
    * Creates an instance.
    *
-   * @param dataDir distinguishes the node from others
+   * @param dataDir the data folder, which identifies the node
    */
   TasksAddedOnce(AgentCalls calls, Path dataDir, UnansweredTasks unanswered) {
     this.calls = calls;

@@ -213,8 +213,8 @@ final class DemoStory {
   }
 
   /**
-   * Returns whether all nodes have the same hash, know that of their peers, and show each task as
-   * done.
+   * Returns whether all nodes have the same ledger hash, see their peers as in sync, and show every
+   * task as done.
    */
   private boolean hasConverged(List<DemoSnapshot> snapshots) {
     return allAnswered(snapshots)

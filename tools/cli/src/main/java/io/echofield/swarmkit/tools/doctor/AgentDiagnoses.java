@@ -75,7 +75,7 @@ public final class AgentDiagnoses {
     if (phase == BrokerPhase.RUNNING) {
       return Diagnosis.ok(BROKER, state);
     }
-    // A missing package is the only failure that status may leave out of its problems.
+    // A missing broker package is the only failure that the status call may not list as a problem.
     String install = "install the package echofield-broker, restart the agent, and check again";
     String otherwise = phase == BrokerPhase.FAILED ? install : "if this persists, check the status";
     return problems.stream()

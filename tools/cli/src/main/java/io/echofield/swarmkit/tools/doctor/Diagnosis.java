@@ -26,7 +26,7 @@ public record Diagnosis(
   public enum Verdict {
     /** The check passed. */
     OK,
-    /** It works, but the user may want to know something. */
+    /** The check passed, but there is something to note. */
     NOTE,
     /** The user must fix something. */
     FIX;

@@ -35,7 +35,10 @@ final class GroupKills {
   /** An OOM kill count. The inode distinguishes a cgroup from a later one with the same name. */
   private record Count(long kills, String inode, Path file) {}
 
-  /** Returns a line with the count of this process's group; an empty string if it has none. */
+  /**
+   * Returns a line with the OOM kill count of this process's cgroup, or an empty string if it is
+   * unavailable.
+   */
   String countLine() {
     String own = KernelFiles.readAll(root.resolve("proc/self/cgroup"));
     return ownCount(CGROUP_V1_MEMORY.matcher(own), "sys/fs/cgroup/memory", "memory.oom_control")
@@ -45,8 +48,8 @@ final class GroupKills {
   }
 
   /**
-   * Returns whether the count has risen since a {@link #countLine} in this text was written; empty
-   * if there is no such line, or its group is gone.
+   * Returns whether the OOM kill count has risen since the {@link #countLine} in this text; empty
+   * if that line or its cgroup is missing.
    */
   Optional<Boolean> hasIncreasedSince(String text) {
     Matcher line = LINE.matcher(text);

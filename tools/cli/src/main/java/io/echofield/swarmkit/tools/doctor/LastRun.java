@@ -150,7 +150,9 @@ public final class LastRun implements AutoCloseable {
     }
   }
 
-  /** Returns the latest exit for lack of memory, unless the agent was started again long ago. */
+  /**
+   * Returns a diagnosis of the latest out-of-memory exit, unless the agent was restarted long ago.
+   */
   public Optional<Diagnosis> diagnosis(long nowMillis) {
     String text = KernelFiles.readText(file).orElse("");
     return detectMemoryExit(text, nowMillis)
@@ -197,7 +199,7 @@ public final class LastRun implements AutoCloseable {
                 + "m");
   }
 
-  /** Returns how the process in the file ended, if that was for lack of memory. */
+  /** Returns how the recorded process exited, if it ran out of memory. */
   private Optional<MemoryExit> detectMemoryExit(String text, long nowMillis) {
     Optional<ProcessMark> gone = process(text).filter(process -> !process.isAlive());
     long heap = number(text, "heap_mb", 0);

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Separates causes from their consequences, so that each thing to fix counts once. */
+/** Separates root causes from their consequences, so that each problem is reported only once. */
 public final class RootCauses {
   private static final Set<String> STORAGE_CHECKS = Set.of("data folder", "disk");
   private static final String BROKER = "broker";

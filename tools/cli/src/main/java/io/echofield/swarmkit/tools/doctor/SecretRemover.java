@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 /**
  * Removes secrets from text that leaves the machine.
  *
- * <p>Answers and logs should not contain any. As a precaution, this class removes every secret that
- * it finds in the node's files, and everything that looks like one. Names, dates and task IDs stay,
- * because a report is useless without them.
+ * <p>Answers and logs should not contain secrets. As a precaution, this class removes every secret
+ * that it finds in the node's files, and everything that looks like one. Names, dates and task IDs
+ * stay, because a report is useless without them.
  */
 public final class SecretRemover {
   static final String REDACTED = "(secret)";
@@ -32,7 +32,7 @@ public final class SecretRemover {
    */
   private static final Pattern KEY = Pattern.compile("[0-9a-f]{32,}");
 
-  /** The token or password in a file that contains no other text of this length. */
+  /** Matches a token or password, in files where nothing else is 12 or more characters long. */
   private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9+/_=-]{12,}");
 
   /**

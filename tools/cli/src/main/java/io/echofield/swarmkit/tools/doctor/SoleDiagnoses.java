@@ -31,7 +31,7 @@ public final class SoleDiagnoses {
 
   private SoleDiagnoses() {}
 
-  /** Returns a note for each duty that the answer of {@code status} lists. */
+  /** Returns a note for each role that only this machine performs, according to {@code status}. */
   public static List<Diagnosis> of(AnswerFields status, AgentCalls agent) {
     return status.as(NodeStatus.Standing.class).onlyHere().orElse(List.of()).stream()
         .filter(

@@ -8,7 +8,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Formats parts of an {@code overview} answer: the conclusion, and everything with a problem. */
+/**
+ * Formats the headline of an {@code overview} answer, and the machines and links that have
+ * problems.
+ */
 final class FleetLines {
   private static final int LINKS_SHOWN_MAX = 20;
 
@@ -23,7 +26,7 @@ final class FleetLines {
         + Table.printable(headline.text());
   }
 
-  /** Colours a text by the worst problem that needs a person. */
+  /** Colours a text according to the most severe problem that needs attention. */
   static String colourBySeverity(Overview overview, String text, Colours colours) {
     boolean red =
         overview.problems().stream()
@@ -76,7 +79,10 @@ final class FleetLines {
         .fit(colours);
   }
 
-  /** Returns name, state, since when, pending entries, peers and reason of a link. */
+  /**
+   * Returns a link's table cells: name, state, time in that state, pending entries, peers and
+   * reason.
+   */
   static Object[] cells(LinkRow link, Instant now) {
     return new Object[] {
       link.name(),
@@ -88,7 +94,7 @@ final class FleetLines {
     };
   }
 
-  /** Lists all problems in their order, under titles, each with what to do or type. */
+  /** Lists all problems under headings, each with its suggested fix. */
   static List<String> problems(List<ProblemRow> problems, Colours colours, Instant now) {
     List<String> lines = new ArrayList<>();
     String indent = " ".repeat("X 01:47  ".length());

@@ -95,7 +95,8 @@ public final class FrameTable {
   }
 
   /**
-   * Returns the widths that decide whether to omit a column: a long sentence is shortened instead.
+   * Returns the minimum column widths, used to decide which columns to drop. Sentence columns are
+   * truncated rather than dropped.
    */
   private int[] minimumWidths(int[] widths) {
     int[] least = widths.clone();

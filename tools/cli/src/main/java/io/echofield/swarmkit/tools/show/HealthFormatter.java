@@ -36,7 +36,7 @@ public final class HealthFormatter {
     return lines.fit(colours);
   }
 
-  /** Returns the checks that failed, unless each has a reading that says so. */
+  /** Returns the failed checks, unless the readings already show all of these failures. */
   static List<String> faults(List<String> faults, List<ReadingRow> readings) {
     long listed = readings.stream().filter(one -> one.name().endsWith("_check_failed")).count();
     return listed < faults.size() ? faults : List.of();

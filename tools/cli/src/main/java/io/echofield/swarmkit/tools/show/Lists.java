@@ -17,7 +17,7 @@ public final class Lists {
 
   private Lists() {}
 
-  /** Lists the nodes, and below them their common version and any names that several share. */
+  /** Lists the nodes, followed by their common version and any duplicate names. */
   public static List<String> nodes(AnswerFields answer, Colours colours, Instant now) {
     NodeList list = answer.as(NodeList.class);
     List<String> versions = versions(list.nodes());

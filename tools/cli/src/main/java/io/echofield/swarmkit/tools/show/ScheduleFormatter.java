@@ -8,7 +8,7 @@ import java.util.List;
 public final class ScheduleFormatter {
   private ScheduleFormatter() {}
 
-  /** Lists the schedules, and below them the machines whose report may lack some. */
+  /** Lists the schedules, followed by the machines whose schedule list may be incomplete. */
   public static List<String> list(AnswerFields answer, Colours colours, Instant now) {
     Table table = new Table(colours, "~NODE", "SCHEDULE", "STATE", "LAST RUN", "NEXT RUN", "NOTE");
     List<AnswerFields> rows = answer.docs("schedules");

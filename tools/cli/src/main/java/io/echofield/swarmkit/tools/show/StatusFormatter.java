@@ -40,7 +40,7 @@ public final class StatusFormatter {
         .toList();
   }
 
-  /** Returns the characters for all machines and the headline, on one line if they fit. */
+  /** Returns the machines' state symbols and the headline, on one line if they fit. */
   private static List<String> summaryLines(Overview overview, Colours colours) {
     int columns = Math.min(colours.columns(), ScreenSize.DEFAULT.columns());
     String sentence = FleetLines.headline(overview, colours);
@@ -138,7 +138,7 @@ public final class StatusFormatter {
     return status.dataDir() + (state.isEmpty() || state.equals("whole") ? "" : ", " + state);
   }
 
-  /** Lists optional steps, which no problem requires. */
+  /** Lists optional next steps that are unrelated to any problem. */
   private static List<String> nextSteps(AnswerFields answer, Colours colours) {
     List<NodeStatus.Suggestion> steps = answer.as(NodeStatus.Standing.class).nextSteps();
     Lines lines = new Lines().addFormatted(colours.bold("Next steps"));

@@ -102,7 +102,7 @@ public final class SwarmFormatter {
     return lines.addAll(earlierTaskLines(answer.moved())).add("").addAll(nextSteps(next)).toList();
   }
 
-  /** Says how other machines reach the broker, if they may. */
+  /** Describes how other machines can reach the broker, if it accepts them. */
   private static Optional<String> endpoint(BrokerStart.Endpoint broker) {
     String address = broker.address().replaceFirst("(.*:.*)", "[$1]");
     return broker
@@ -116,7 +116,7 @@ public final class SwarmFormatter {
                     : "Other machines reach it on " + address + ":" + port + ", encrypted.");
   }
 
-  /** Explains how long and how often the printed line is valid. */
+  /** Describes when the invitation expires and how many machines can use it. */
   public static List<String> formatInvitation(Invited answer, Instant now) {
     return invitation(answer, now, "Paste the line on " + answer.node().orElse(NEW_MACHINE) + ".");
   }
@@ -361,7 +361,7 @@ public final class SwarmFormatter {
         .toList();
   }
 
-  /** Reports that a member was removed, and which invitations that ended. */
+  /** Reports that a member was removed, and which invitations were withdrawn as a result. */
   public static List<String> formatRemoved(MemberRemoved answer) {
     return new Lines()
         .add(answer.node() + " is no longer a member, and the swarm has a new key.")
@@ -448,7 +448,7 @@ public final class SwarmFormatter {
     return lines.toList();
   }
 
-  /** Says what the members of the swarm that the node left have to do. */
+  /** Returns advice for the remaining members of the node's former swarm. */
   private static List<String> formerSwarmAdvice(FormerSwarm left) {
     String at =
         left.at().filter(names -> !names.isEmpty()).orElse("the machine that manages its members");

@@ -73,7 +73,7 @@ public final class Table {
     return this;
   }
 
-  /** Removes these columns one after the other, until the last one has room on the terminal. */
+  /** Drops these columns in order until the table's last column fits on the terminal. */
   Table dropToFit(String... columns) {
     for (String heading : columns) {
       keepIf(lastColumnStart(widths()) + WRAP_WIDTH_MIN <= colours.columns(), heading);
@@ -84,8 +84,8 @@ public final class Table {
   /**
    * Returns the heading and the rows, without line separators and trailing spaces.
    *
-   * <p>On a narrow terminal, continues the last column below itself. If the other columns alone are
-   * too wide, shortens those that allow it.
+   * <p>On a narrow terminal, the last column is wrapped. If the other columns are still too wide,
+   * those marked {@code ~} are truncated.
    */
   public List<String> lines() {
     int[] widths = widths();

@@ -50,7 +50,8 @@ public final class TaskFormatter {
   /**
    * Explains that an earlier, unanswered command may already have added the task.
    *
-   * @param unansweredAt when that command ended; empty if there was none
+   * @param unansweredAt when an earlier, unanswered run of the command ended; empty if there was
+   *     none
    */
   public static List<String> explainRetry(TaskAdded task, String unansweredAt, Instant now) {
     if (unansweredAt.isEmpty()) {
@@ -141,7 +142,7 @@ public final class TaskFormatter {
     return task.summary().isPresent() ? Map.of() : task.parameters();
   }
 
-  /** Returns the node that holds or ran the task; before that, the node that it is for. */
+  /** Returns the node that holds or ran the task, or else the task's target node. */
   static String displayNode(TaskRow task) {
     return task.holder().orElse(targetNode(task));
   }
@@ -154,7 +155,7 @@ public final class TaskFormatter {
     if (attempts(task) > 1) {
       remarks.add(attempts(task) + " attempts");
     }
-    // Agents of earlier versions send no code, and their sentence does not say what a task awaits.
+    // Older agents send no reason code, and their reason text omits what the task is waiting for.
     if (task.code().equals(TaskCode.TASK_RETRIES.word())
         || (!task.code().isEmpty() && task.status() == ReportedStatus.OPEN)) {
       remarks.add(TimeText.reformatTimestamps(task.why()));
@@ -337,7 +338,7 @@ public final class TaskFormatter {
     return lines.addIf(hasNext, "Next: " + task.next() + ".").fit(colours);
   }
 
-  /** Returns the status and since when. */
+  /** Returns the task's status and how long it has had that status. */
   private static String statusSince(TaskWhy task, Colours colours, Instant now) {
     ReportedStatus status =
         status(
@@ -374,7 +375,7 @@ public final class TaskFormatter {
     return lines.toList();
   }
 
-  /** Reports a page of the archive without a task; older pages may follow. */
+  /** Formats an empty page of archived tasks; older pages may follow. */
   public static List<String> formatEmptyArchive(TaskList list) {
     String where = list.next().isPresent() ? "this part of the archive" : "the archive";
     return Stream.concat(

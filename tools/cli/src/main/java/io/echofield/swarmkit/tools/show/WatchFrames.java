@@ -66,7 +66,7 @@ public final class WatchFrames {
   /**
    * Returns the lines of a frame.
    *
-   * @param tasks the answer of {@code task.list}; used by its own view only
+   * @param tasks the answer of {@code task.list}; used only by the tasks view
    * @param connectionWarning why the agent does not answer; empty if it does
    */
   public List<String> lines(

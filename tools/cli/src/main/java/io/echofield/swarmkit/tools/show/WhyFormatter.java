@@ -78,7 +78,7 @@ public final class WhyFormatter {
       }
     }
     String presence = AlertFormatter.presence(answer.as(Presence.Absence.class), now);
-    // A machine that is late has a problem of its own below.
+    // An overdue machine is reported separately, in the problem list below.
     if (!presence.isEmpty() && why.lateSince().isEmpty()) {
       lines.add(name + (presence.startsWith("away") ? " is " : " ") + presence + ".");
     }

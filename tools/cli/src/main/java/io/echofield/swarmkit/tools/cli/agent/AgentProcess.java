@@ -196,8 +196,8 @@ final class AgentProcess {
   }
 
   /**
-   * Reports that the node is running, or ends it if its broker cannot start: a port in use or a
-   * read-only folder does not go away by waiting.
+   * Reports that the node is running, or stops it if its broker cannot start. Waiting would not fix
+   * a port conflict or a read-only folder.
    */
   private void reportRunningOrEnd(
       Agent running, CompletableFuture<?> brokerStart, CompletableFuture<Optional<Throwable>> end) {

@@ -92,7 +92,7 @@ final class RulesReport {
     return lines;
   }
 
-  /** Returns what is wrong with the rules, the worst last. */
+  /** Returns the warnings about the rules, with the most severe last. */
   List<String> warnings() {
     List<String> all = new ArrayList<>(warnings);
     all.addAll(dangers);

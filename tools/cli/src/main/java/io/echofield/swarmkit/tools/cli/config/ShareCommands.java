@@ -109,8 +109,8 @@ public final class ShareCommands {
     }
 
     /**
-     * Reads a file and its scripts with the rights of this command: the agent opens no file that a
-     * caller names.
+     * Reads a file and its scripts with the caller's permissions. The agent itself never opens a
+     * path supplied by a caller.
      */
     static SharedContent readContent(Path file) {
       String yaml = readText(file, SharedText.BYTES_MAX, "32 kB", "remove comments");

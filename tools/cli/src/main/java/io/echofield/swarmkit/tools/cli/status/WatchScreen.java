@@ -151,14 +151,16 @@ final class WatchScreen {
     }
   }
 
-  /** Connects to a running agent only: an open store would keep a stopped one from starting. */
+  /**
+   * Connects only if the agent is running, because opening its store would keep it from starting.
+   */
   private Optional<AgentCalls> connect() {
     try {
       Optional<RunningAgent> running = AgentChoice.findRunning(globals);
       return running.map(found -> AgentChoice.calls(found, CALL_MILLIS_MAX));
     } catch (Failure e) {
       if (!overview.fields().isEmpty()) {
-        // The agent answered before, so it may return.
+        // The agent has responded before, so it may just be restarting.
         return Optional.empty();
       }
       throw e;

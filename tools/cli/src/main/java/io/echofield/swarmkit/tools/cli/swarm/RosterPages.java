@@ -17,8 +17,8 @@ import java.util.Map;
  * Copies a long roster between an agent and a membership file, where it follows the membership: one
  * line for each page. Earlier releases treat these lines as comments.
  *
- * <p>The membership is valid without them. So a failure only leaves {@code roster_complete} false
- * in the answer, with the reason in {@code roster_problem}.
+ * <p>The membership is valid without the roster pages, so a failure only sets {@code
+ * roster_complete} to false in the answer, with the reason in {@code roster_problem}.
  */
 final class RosterPages {
   private static final String PAGE_PREFIX = SecretText.ROSTER_PREFIX;
@@ -27,7 +27,7 @@ final class RosterPages {
 
   private RosterPages() {}
 
-  /** Appends the roster to a file whose membership lacks it; returns the amended invitation. */
+  /** Appends the roster to a membership file that lacks it, and returns the updated invitation. */
   static ApiAnswer write(AgentCalls agent, ApiAnswer invited, NewFile file) {
     if (!lacksRoster(invited)) {
       return invited;

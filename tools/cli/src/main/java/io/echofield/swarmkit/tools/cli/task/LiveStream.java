@@ -27,7 +27,10 @@ final class LiveStream {
     target.print(receivedBytes.slice(printed, RemoteStream.completeUtf8Length(receivedBytes)));
   }
 
-  /** Prints what the final output adds; returns false if it does not begin with the live output. */
+  /**
+   * Prints the part of the final output that is not printed yet. Returns false if the final output
+   * does not start with the live output.
+   */
   boolean finish(Bytes finalOutput) {
     Bytes printed = receivedBytes.slice(0, RemoteStream.completeUtf8Length(receivedBytes));
     try (target) {

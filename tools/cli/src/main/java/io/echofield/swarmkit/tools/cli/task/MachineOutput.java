@@ -39,7 +39,7 @@ public final class MachineOutput {
     this.errors = new LiveStream(RemoteStream.toErr(globals.terminal(), prefix));
   }
 
-  /** Prints what a running script has printed, as far as that arrives within two seconds. */
+  /** Prints a running script's output so far, waiting up to two seconds for it. */
   public static void printSoFar(Globals globals, AgentCalls agent, String task) {
     MachineOutput output = new MachineOutput(globals, new TaskWait(globals, agent, task), "");
     output.printNew(task);
@@ -49,7 +49,7 @@ public final class MachineOutput {
     }
   }
 
-  /** Prints what has arrived since the last call. */
+  /** Prints the output that has arrived since the last call. */
   void printNew(String task) {
     if (!isLimited) {
       taskWait

@@ -137,7 +137,8 @@ public final class RunCommand extends AddingCommand {
   }
 
   /**
-   * Returns the chosen machines behind a metered link. Errors are left to the check of the task.
+   * Returns the selected machines that use a metered link. Errors are reported later, when the task
+   * is validated.
    */
   private List<String> meteredMachines(AgentCalls agent) {
     AgentRequest check = request("file.check").with("action", RemoteCommands.ACTION.text());

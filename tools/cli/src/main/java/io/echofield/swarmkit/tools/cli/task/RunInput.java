@@ -45,8 +45,8 @@ final class RunInput {
   }
 
   /**
-   * Warns if a pipe or file on standard input has data or a writer, without reading any; returns
-   * whether it did.
+   * Warns if piped or redirected standard input would be ignored, without reading it. Returns
+   * whether a warning was printed.
    */
   static boolean warnIfIgnored(Globals globals) {
     try {

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param id the task ID; empty if the rollout has not reached the machine
  * @param exitCode the exit code; empty unless the command ran and exited on its own
- * @param error why it has no exit code, or why its output is incomplete
+ * @param error why the command has no exit code, or why its output is incomplete
  */
 record RunOutcome(
     String node,

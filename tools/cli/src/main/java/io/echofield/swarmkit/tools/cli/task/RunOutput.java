@@ -103,7 +103,7 @@ final class RunOutput {
         : ScriptEnd.exitCode(task.reason()).map(Integer::valueOf);
   }
 
-  /** Whether {@link #result} would not have to wait. */
+  /** Whether {@link #result} would return without blocking. */
   boolean isReady() {
     return transferId.map(this::queryOutput).filter(this::checkProgress).isEmpty();
   }

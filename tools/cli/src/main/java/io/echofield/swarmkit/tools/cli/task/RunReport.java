@@ -171,7 +171,7 @@ public final class RunReport {
   }
 
   private void printEnded(TaskShow group) {
-    // All transfers begin before the first is awaited.
+    // Start all transfers before waiting for any of them.
     for (Machine one : group.allMachines()) {
       if (!resultByNode.containsKey(one.node())
           && !pendingOutputByNode.containsKey(one.node())

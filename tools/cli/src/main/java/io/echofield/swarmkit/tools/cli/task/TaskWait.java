@@ -92,7 +92,7 @@ public final class TaskWait {
   }
 
   /**
-   * Waits as long as {@link #awaitEnd}, but leaves it to the caller to print each state.
+   * Waits like {@link #awaitEnd}, but passes each state to the listener instead of printing it.
    *
    * @param listener receives each state, and returns false to end the wait early
    */
@@ -106,7 +106,7 @@ public final class TaskWait {
     return task.machines().isPresent() ? !isUnderWay(task) : isFinished(task.row());
   }
 
-  /** Returns what keeps a task, or the machines of a group, from starting. */
+  /** Returns the reasons why a task, or the tasks of a group, cannot start yet. */
   private static List<String> waitReasons(TaskShow task) {
     return task.machines().isEmpty() && task.row().status() != ReportedStatus.RUNNING
         ? Paragraph.lines(task.row().why())
@@ -164,7 +164,10 @@ public final class TaskWait {
         || group.allMachines().stream().anyMatch(one -> one.isCancelling() && one.reachable());
   }
 
-  /** Returns the first answer that ends the wait, and meanwhile prints each new reason. */
+  /**
+   * Polls until {@code isDone} holds and returns that answer, printing each new reason for the
+   * wait.
+   */
   private ApiAnswer pollUntil(
       Predicate<TaskShow> isDone,
       ApiAnswer first,
@@ -219,7 +222,10 @@ public final class TaskWait {
         .orElse(silence.isSilent(node));
   }
 
-  /** Returns what a running task has printed from an offset on; empty if the agent cannot tell. */
+  /**
+   * Returns a running task's output starting at {@code offset}; empty if the agent cannot provide
+   * it.
+   */
   Optional<TaskLive> liveOutput(String task, String watcher, long offset) {
     return Optional.of(
             agent.call("task.live", Map.of("id", task, "watcher", watcher, "offset", offset)))
@@ -244,7 +250,7 @@ public final class TaskWait {
     return AnswerFields.of(shown).as(TaskShow.class);
   }
 
-  /** Makes a call about the task, and waits for an agent that restarts. */
+  /** Sends a request about the task. If the agent is restarting, waits for it. */
   public ApiAnswer query(String call) {
     return call(call, Map.of("id", id));
   }

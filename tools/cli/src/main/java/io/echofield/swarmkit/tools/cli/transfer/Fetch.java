@@ -116,7 +116,10 @@ final class Fetch implements AutoCloseable {
         .as(FileCheck.class);
   }
 
-  /** Returns the ID of a new task, or of the equal open one that {@link #check} has found. */
+  /**
+   * Adds a transfer task and returns its ID. May reuse an identical open task found by {@link
+   * #check}.
+   */
   String add(TransferKind kind, String node, Map<String, String> given, FileCheck checked) {
     return checked.same().isPresent() && options.allowsReuse()
         ? checked.same().get()

@@ -207,7 +207,10 @@ public final class FilePutCommand extends Subcommand {
     return Fetch.normalisePath(isFile ? folder : folder + "/" + remoteName);
   }
 
-  /** Whether only the receiver can tell if --to is a folder or the file. */
+  /**
+   * Whether {@code --to} could name either a folder or a file, which only the receiver can
+   * determine.
+   */
   private boolean mayNameFile() {
     return name == null
         && files.size() == 1
@@ -286,7 +289,10 @@ public final class FilePutCommand extends Subcommand {
     }
   }
 
-  /** Returns whether the transfer may use metered links; throws if it needs them and may not. */
+  /**
+   * Returns whether the transfer may use metered links. Throws if the cost needs confirmation and
+   * the user does not give it.
+   */
   public static boolean confirmCost(Globals globals, List<String> metered, long bytes) {
     if (metered.isEmpty()) {
       return globals.isYes();

@@ -35,8 +35,9 @@ import java.util.Optional;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Fetches a folder, a pattern, or from several machines. It uses only listings and single files, so
- * release 0.2.0 can answer. One failure does not stop the other files.
+ * Fetches multiple files: a folder, the matches of a pattern, or a path on several machines.
+ * Requests only listings and single files, which release 0.2.0 supports. A failed file does not
+ * stop the others.
  */
 final class TreeFetch {
   /** Maximum number of transfer tasks in progress at once. */
@@ -163,7 +164,8 @@ final class TreeFetch {
       return Item.folder(
           node, path.substring(0, slash), base, List.of(path.substring(slash + 1).split("/", -1)));
     }
-    // As with cp -r, a folder that does not exist yet becomes the copy.
+    // As with cp -r, if the destination does not exist, it is created as a copy of the source
+    // folder.
     Path local =
         hasSeveralNodes || Files.isDirectory(base)
             ? base.resolve(AcceptedFolders.nameOf(path))

@@ -189,7 +189,7 @@ final class CheckCommand extends Subcommand {
     overview.counts().forEach(result::addCount);
     Overview.Headline headline = overview.headline();
     int exit = report(finalState, headline.needs() + " " + headline.text());
-    // Monitors show further lines as details; a bar in them would start performance data.
+    // Monitoring systems show extra lines as details. A "|" in them would start performance data.
     for (ProblemRow problem :
         overview.problems().stream().limit(globals.isVerbose() ? DETAILS_MAX : 0).toList()) {
       String line = "[%s, %s] %s".formatted(problem.code(), problem.who(), problem.what());

@@ -107,7 +107,7 @@ public final class CommandLineRun {
     }
   }
 
-  /** Returns a parser for the commands that these words may mean. */
+  /** Returns a parser for the commands that could match these arguments. */
   static CommandLine parser(List<String> words, Globals globals) {
     // Turn off picocli's warning about an unbalanced quote, which it parses correctly anyway.
     CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);

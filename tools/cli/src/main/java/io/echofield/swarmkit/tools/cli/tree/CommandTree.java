@@ -241,7 +241,7 @@ final class CommandTree {
 
   private CommandTree() {}
 
-  /** Registers the commands that these arguments may mean. */
+  /** Registers the commands that could match these arguments. */
   static void register(CommandLine root, Globals globals, List<String> arguments) {
     List<String> words = positionalArguments(arguments);
     boolean own = !words.isEmpty() && isBuiltIn(words.get(0));

@@ -134,7 +134,7 @@ public final class UpgradeCommand extends Subcommand {
     }
   }
 
-  /** Returns the machines that need the upgrade and can get it, in the order of the roll. */
+  /** Returns the machines that need the upgrade and can receive it, in rollout order. */
   private List<String> selectMachines(AgentCalls agent) {
     FileCheck found =
         FilePutCommand.check(
@@ -223,7 +223,10 @@ public final class UpgradeCommand extends Subcommand {
         : AnswerFields.of(answer).as(InstallationList.class);
   }
 
-  /** Returns the packages of a machine without a record; none if its order names none. */
+  /**
+   * Returns the packages listed in the help of a machine's upgrade action, if any. Used for
+   * machines without an installation record.
+   */
   private static List<String> packagesInHelp(AgentCalls agent, String name) {
     ApiAnswer answer = agent.call("task.actions", Map.of("node", name));
     for (ActionList.ActionRow action : AnswerFields.of(answer).as(ActionList.class).actions()) {
@@ -267,7 +270,8 @@ public final class UpgradeCommand extends Subcommand {
   }
 
   /**
-   * Returns a put for some of the machines. It is a group even for one, so that it has a leader.
+   * Returns a file transfer task for these machines. It is a group task even for a single machine,
+   * so that it has a leader.
    */
   private Row putTask(List<String> names, Map<String, String> parameters) {
     String typed = machines.names() + (machines.isSeveral() ? "" : "," + machines.names());
