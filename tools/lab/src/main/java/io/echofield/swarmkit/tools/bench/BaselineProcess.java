@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs a baseline's program through all rounds: it prepares what is not measured, then does its
- * task once per input line. It never outlives this process. Not thread-safe.
+ * Runs a baseline's program through all rounds: the program does its unmeasured setup, then runs
+ * its task once per input line. It never outlives this process. Not thread-safe.
  */
 final class BaselineProcess implements AutoCloseable {
   /**

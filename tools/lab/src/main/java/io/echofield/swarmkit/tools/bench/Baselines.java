@@ -51,7 +51,7 @@ final class Baselines {
     return Files.write(folder.resolve(name + ".jsonl"), TaskLoad.json(steps));
   }
 
-  /** The available baselines by side. */
+  /** Returns the available baselines by name. */
   Map<String, BaselineProcess> available() {
     return processBySide;
   }

@@ -162,7 +162,7 @@ final class Cluster implements Benchmark {
               measurements.add(new Measurement(time, agents.orderAll(duringOrder)));
               Thread.sleep(afterMillis);
             });
-    // Comparing the ledgers costs CPU time, which is included only if they still differed.
+    // Include the CPU time spent comparing ledgers only if they had not converged yet.
     return agents.awaitConvergence()
         ? use
         : new Usage(System.nanoTime() - nanos, agents.cpuNanos() - cpuNanos, use.bytes());

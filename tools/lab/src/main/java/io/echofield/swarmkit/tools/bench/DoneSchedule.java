@@ -47,7 +47,7 @@ final class DoneSchedule {
 
   private DoneSchedule() {}
 
-  /** Whether the task was done and some node does not show it in the end. */
+  /** Whether a finished task ends up not showing as done on some node. */
   static boolean losesDone(Strategy strategy, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     List<InFlightUpdate> inFlight = new ArrayList<>();

@@ -32,7 +32,7 @@ final class EchoFleet implements Fleet {
   /**
    * Starts a broker, but no agents yet.
    *
-   * @param names of all agents that will ever run
+   * @param names the names of all agents that will ever run
    */
   static EchoFleet create(Path folder, List<String> names)
       throws IOException, InterruptedException {

@@ -475,7 +475,10 @@ final class FileTransfer implements Benchmark {
       }
     }
 
-    /** Returns the times from adding a task for the van until the base shows it as done, sorted. */
+    /**
+     * Returns the sorted task latencies, from adding a task for the remote node until the base
+     * shows it as done.
+     */
     double[] taskSeconds(long pauseMillis) throws IOException, InterruptedException {
       double[] seconds = new double[TASKS];
       for (int i = 0; i < TASKS; i++) {

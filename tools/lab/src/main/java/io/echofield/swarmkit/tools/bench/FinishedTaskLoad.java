@@ -40,8 +40,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Appends finished tasks to a stopped node's store, without the work of a node: signatures are
- * random bytes, stored as verified, unless another node is to check them.
+ * Appends finished tasks directly to a stopped node's store. Signatures are random bytes marked as
+ * verified, unless another node will check them.
  *
  * <p>A task has four entries: create, running, its end and a result. One in a hundred has failed,
  * and one in a thousand is the record of an incident that is over. Not thread-safe.

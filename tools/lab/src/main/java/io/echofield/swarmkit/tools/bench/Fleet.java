@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 
-/** Agents on this machine that inform each other about their members. Not thread-safe. */
+/** A group of local agents that exchange membership information. Not thread-safe. */
 interface Fleet extends AutoCloseable {
   /** Timeout for an agent to discover all members. */
   long DISCOVERY_MILLIS_MAX = 120_000;
@@ -25,7 +25,7 @@ interface Fleet extends AutoCloseable {
   /** Whether an agent shows all these members as alive. */
   boolean showsAlive(String name, Collection<String> members) throws IOException;
 
-  /** Starts agents one after the other; returns when each shows all of them. */
+  /** Starts the agents in order, and waits until every agent sees all the others. */
   default void startAll(List<String> names) throws IOException, InterruptedException {
     for (String name : names) {
       start(name);

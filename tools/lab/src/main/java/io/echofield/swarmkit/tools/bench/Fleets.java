@@ -32,7 +32,7 @@ final class Fleets {
   /**
    * Starts the agents.
    *
-   * @param names of the agents that run now
+   * @param names the names of the agents to start now
    * @param all names that may ever be used
    */
   static Fleets start(Path folder, List<String> names, List<String> all, boolean serf)

@@ -161,7 +161,10 @@ final class Footprint implements Benchmark {
       sides.add(new Side(workload, build.side(), all));
     }
 
-    /** Moves a folder to a device of its own and returns its meters; none if that is impossible. */
+    /**
+     * Moves a folder to a dedicated block device and returns the device's write meters; empty if
+     * the move is not possible.
+     */
     private List<Meter> diskMeters(Path measuredFolder) throws InterruptedException {
       try {
         CountedDisk disk = CountedDisk.of(measuredFolder, folder);
@@ -253,7 +256,7 @@ final class Footprint implements Benchmark {
       return new Start(counter, counter.read(), System.nanoTime());
     }
 
-    /** Returns how much the counter has grown since then, scaled to one unit of time. */
+    /** Returns the counter's increase per unit of time since this sample. */
     double growthPer(TimeUnit unit) throws IOException {
       return (double) (counter.read() - value) * unit.toNanos(1) / (System.nanoTime() - nanos);
     }

@@ -34,7 +34,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * than one round; finding lost frames by beacons needs several.
  */
 final class HealRounds implements Benchmark {
-  /** A tree of cells, joined by nodes that are in two of them; one node joins the halves. */
+  /**
+   * Topology in which gateways join the cells into a tree, and a single node connects the two
+   * halves.
+   */
   static final String ONE_BRIDGE = "one bridge";
 
   /** Two bridged brokers: every node can reach every other. */

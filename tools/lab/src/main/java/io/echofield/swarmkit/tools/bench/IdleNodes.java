@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures nodes with different numbers of tasks side by side, each alone on its broker: idle, then
- * searching, and the smallest after some use.
+ * Measures nodes with different numbers of tasks, each on its own broker, while idle and while
+ * searching. The smallest node is also measured after some use.
  */
 final class IdleNodes {
   static final String WORKLOAD = "idle";
@@ -47,7 +47,7 @@ final class IdleNodes {
   /**
    * Creates an instance.
    *
-   * @param swarms by their number of tasks
+   * @param swarms the swarms, keyed by their number of tasks
    */
   IdleNodes(String member, SortedMap<Integer, FieldSwarm> swarms, int seconds) {
     this.member = member;

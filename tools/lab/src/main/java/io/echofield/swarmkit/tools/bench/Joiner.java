@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Measures how an empty node joins one with many live tasks, over a broker new to both. The
- * baseline is the usual method: a map of retained messages.
+ * Measures how an empty node syncs with a node that has many live tasks, over an empty broker. The
+ * baseline stores each task as a retained message.
  */
 final class Joiner implements Benchmark {
   static final String WORKLOAD = "join";

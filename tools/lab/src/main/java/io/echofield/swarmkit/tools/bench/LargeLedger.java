@@ -121,7 +121,7 @@ final class LargeLedger implements Benchmark {
     return tasks + " tasks";
   }
 
-  /** Grows one store from size to size, and copies it to the node of each size. */
+  /** Fills one store incrementally, and copies it to a separate node at each of the given sizes. */
   private static void fill(FieldSwarm swarm, List<String> flags, List<Integer> sizes)
       throws Exception {
     LinkName link;

@@ -93,7 +93,7 @@ final class LedgerChild {
 
   private static void awaitEndOfInput() throws IOException {
     while (System.in.read() >= 0) {
-      // Only the end of the input matters.
+      // Discard the input and wait for EOF.
     }
   }
 }

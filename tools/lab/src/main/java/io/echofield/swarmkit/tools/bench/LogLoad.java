@@ -17,8 +17,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Generates new tasks that other nodes create for themselves, in their own logs, one a second; each
- * is one entry and one LIVE entry. Later entries have later time stamps.
+ * Generates one task per second, each created by another node for itself. Each task is a single
+ * live entry in that node's log, and timestamps increase.
  */
 final class LogLoad {
   private static final int EPOCH = 7;
@@ -42,7 +42,7 @@ final class LogLoad {
     }
   }
 
-  /** Returns this many entries in each of the first logs. */
+  /** Generates {@code entriesPerLog} entries in each of the first {@code logs} logs. */
   List<Entry> inEachLog(int logs, int entriesPerLog) {
     List<Entry> entries = new ArrayList<>();
     for (int i = 0; i < entriesPerLog; i++) {

@@ -26,7 +26,7 @@ final class ManyTasks {
   /**
    * Creates the tasks.
    *
-   * @param folder exists and is empty
+   * @param folder an existing, empty folder
    */
   static ManyTasks create(Path folder, int tasks) throws IOException, InterruptedException {
     ManyTasks made = new ManyTasks(FieldSwarm.create(folder, List.of(HOLDER)));

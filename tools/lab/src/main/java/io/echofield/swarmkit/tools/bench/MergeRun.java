@@ -49,7 +49,7 @@ final class MergeRun {
   /**
    * Creates an empty ledger.
    *
-   * @param members their keys are known, as in an open swarm
+   * @param members the members whose keys are known, as in an open swarm
    */
   MergeRun(SwarmHash hash, EntryCodec codec, Verifier verifier, List<? extends Signer> members) {
     this.codec = codec;
@@ -86,7 +86,7 @@ final class MergeRun {
   }
 
   /**
-   * Checks that all entries of a load with finished tasks are there, and all its tasks are done.
+   * Checks that the store has all entries of the workload, and that no task is open.
    *
    * @throws IllegalStateException if an entry is missing or a task is still open
    */

@@ -25,9 +25,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * Measures how many frames, besides the payload, two nodes need to converge over a bad radio after
  * one of them lost its newest status writes.
  *
- * <p>The payload is what the lost entries take in frames without losses; a repeated entry counts as
- * overhead. STATUS messages do not count: they come on their own timer, whether or not nodes
- * reconcile.
+ * <p>The payload is the number of frames that the missing entries need on a lossless link; a
+ * repeated entry counts as overhead. STATUS messages do not count: they come on their own timer,
+ * whether or not nodes reconcile.
  */
 final class RadioFrames implements Benchmark {
   static final Metric OVERHEAD = new Metric("beside payload", "frames", LOWER);
@@ -56,7 +56,7 @@ final class RadioFrames implements Benchmark {
   private static final BenchParameter TASKS =
       new BenchParameter("tasks", "number of tasks on both nodes", 10_000, 100, 1_000_000);
 
-  /** The result is the mean over this many restores, each with other losses. */
+  /** Number of restores to average over, each with different frame losses. */
   private static final BenchParameter REPEATS =
       new BenchParameter("repeats", "number of restores to average over", 10, 1, 1_000);
 

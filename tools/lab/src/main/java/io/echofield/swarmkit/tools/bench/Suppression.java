@@ -38,8 +38,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * Measures how many nodes of a large cell answer one member that lacks entries which all others
  * have.
  *
- * <p>Members are restored to an earlier store, one after the other. The model for comparison has
- * the same longest back-off, and in it, too, all nodes receive a frame after the same time.
+ * <p>Members are restored to an earlier store, one at a time. The baseline model uses the same
+ * maximum backoff and also delivers each frame to all nodes simultaneously.
  */
 final class Suppression implements Benchmark {
   static final String WORKLOAD = "one asks";
@@ -188,7 +188,7 @@ final class Suppression implements Benchmark {
     return (double) answers / repeats;
   }
 
-  /** Records what the first nodes made durable. */
+  /** Records the commits of the first nodes. */
   private static final class CommitRecorder implements SwarmWatcher {
     private final List<List<List<Write>>> commits = new ArrayList<>();
 

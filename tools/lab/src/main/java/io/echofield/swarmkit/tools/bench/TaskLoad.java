@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Generates tasks that several nodes create for each other, and their progress, from a seed. Every
- * side gets the same information in one order, in which nothing precedes what it depends on.
+ * Generates tasks and their status changes on several nodes from a seed. Every measured system
+ * receives the same writes in the same causal order.
  *
  * <p>Our side writes entries, a baseline writes fields of one map per task. Where the two differ,
  * the baseline has less to store: a node is a small number, an open task has no status, nothing is
@@ -59,7 +59,7 @@ final class TaskLoad {
   }
 
   /**
-   * One write: the create, or a later phase.
+   * A single write: a task's creation or a later status change.
    *
    * @param seconds time since 2020-01-01T00:00:00Z
    */
@@ -152,7 +152,7 @@ final class TaskLoad {
   }
 
   /**
-   * Returns what one writer does during a partition: it starts this many of its open tasks.
+   * Returns the steps in which a writer starts {@code count} of its open tasks during a partition.
    *
    * @throws IllegalArgumentException if the writer has fewer open tasks
    */

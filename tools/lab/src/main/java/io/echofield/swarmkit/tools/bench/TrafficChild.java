@@ -130,7 +130,7 @@ final class TrafficChild {
             () -> {
               try {
                 while (System.in.read() >= 0) {
-                  // Only the end of the input matters.
+                  // Discard the input and wait for EOF.
                 }
               } catch (IOException e) {
                 System.err.println("lost contact with the benchmark process: " + e.getMessage());

@@ -90,7 +90,10 @@ public enum Damage {
     return new AppliedDamage(folder.relativize(file), apply(file, random));
   }
 
-  /** Returns a random position; half of them have content, because runs consist mostly of zeros. */
+  /**
+   * Returns a random offset. Half of the offsets are chosen to hit data, because sorted runs
+   * consist mostly of zeros.
+   */
   private static int randomOffset(byte[] content, SplittableRandom random) {
     int at = random.nextInt(content.length);
     if (random.nextBoolean()) {

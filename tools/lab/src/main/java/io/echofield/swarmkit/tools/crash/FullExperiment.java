@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Takes from a running store what it needs: disk space, a writable disk, file descriptors, a thread
- * without interrupts. The count is the number of rounds of all four.
+ * Subjects a running store to a full disk, a read-only disk, a lack of file descriptors, and thread
+ * interrupts. The count is the number of rounds of all four.
  */
 final class FullExperiment implements Experiment {
   @Override

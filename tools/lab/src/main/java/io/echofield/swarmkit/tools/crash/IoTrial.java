@@ -62,7 +62,7 @@ final class IoTrial {
     findings.recordOpen(inspection.requireNoLoss(storeFolder));
     acknowledgedBatches = inspection.batches();
     startedBatches = acknowledgedBatches;
-    // The store must work again: accept more, and still have it after the next open.
+    // The store must recover: it must accept new batches and keep them after reopening.
     write(TestStore.createDeterministic(Disk.real(), storeFolder), acknowledgedBatches + 2);
     write(TestStore.createDeterministic(Disk.real(), storeFolder), acknowledgedBatches);
     if (acknowledgedBatches != startedBatches) {
@@ -70,7 +70,9 @@ final class IoTrial {
     }
   }
 
-  /** Opens the store and writes up to a batch or to the first failure; closes it. */
+  /**
+   * Opens the store, writes until batch {@code last} or the first failure, and closes the store.
+   */
   private void write(MapDbStore store, long last) throws InvariantViolation {
     try (store) {
       Restored restored = store.open();

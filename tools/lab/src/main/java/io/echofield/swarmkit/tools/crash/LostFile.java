@@ -21,18 +21,18 @@ final class LostFile {
   /** Size of a sector, which a disk writes atomically. */
   static final int SECTOR_BYTES = 512;
 
-  /** Represents any content that is all zeros. */
+  /** Placeholder for content that consists only of zeros. */
   private static final byte[] ZEROS = new byte[0];
 
   /** Current path of the file; changes when it is renamed. */
   private Path path;
 
-  /** The durable content; empty while it equals the file's. */
+  /** The durable content; empty if the file has no unsynced changes. */
   private Optional<byte[]> durable = Optional.empty();
 
   private final List<Change> pending = new ArrayList<>();
 
-  /** Bytes written at a position; null: the file was truncated or extended to this length. */
+  /** A write at an offset or, if {@code bytes} is null, a change of the file's length. */
   private static final class Change {
     final long offset;
     final long end;

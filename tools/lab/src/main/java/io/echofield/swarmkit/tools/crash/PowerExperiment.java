@@ -4,8 +4,8 @@ import io.echofield.swarmkit.store.mapdb.disk.Disk;
 import java.util.function.UnaryOperator;
 
 /**
- * Cuts the power before any operation that changes the disk, also during recovery and merges, and
- * opens several folders that this may leave. Continues with one of them until the next power loss.
+ * Simulates power losses before disk writes, including during recovery and merges. Opens several
+ * possible resulting disk states, and continues with one of them until the next loss.
  */
 final class PowerExperiment implements Experiment {
   /** Power losses per folder. */

@@ -21,7 +21,7 @@ final class PowerTrial implements PowerDisk.OperationListener {
   /** Number of different folders tested per power loss. */
   private static final int STATES_PER_LOSS = 3;
 
-  /** The power fails before one operation in this many. */
+  /** Inverse probability of a power loss before an operation. */
   private static final int LOSS_ONE_IN = 30;
 
   /**
@@ -151,7 +151,8 @@ final class PowerTrial implements PowerDisk.OperationListener {
       trials.findings().recordOpen(inspection.requireNoLoss(crashImage));
       trials.findings().count("folders opened");
     } catch (InvariantViolation e) {
-      // Keep the folder as the power loss left it, not as the open changed it.
+      // Recreate the state right after the power loss as evidence, because opening the store
+      // modified it.
       Path evidence = folder.resolve("evidence-" + states);
       disk.materialize(evidence, new UnsyncedDataLoss(lossSeed));
       throw new InvariantViolation(e.getMessage(), evidence);

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * A command line for a JVM that starts as fast as possible: hundreds of them are started only to be
  * killed.
  *
- * @param flags of the JVM, including the class path
+ * @param flags the JVM flags, including the class path
  */
 record QuickJvm(List<String> flags) {
   /** From this version on a JVM warns on stderr about calls in MapDB and protobuf. */

@@ -18,7 +18,10 @@ final class RotTrial {
   /** The folder has at least this many runs; the journal no longer has the older ones. */
   private static final int RUNS_MIN = 4;
 
-  /** Upper bound of batches needed for that many runs: a segment has a few. */
+  /**
+   * Upper bound on the batches needed to create {@code RUNS_MIN} sorted runs; a journal segment
+   * holds a few batches.
+   */
   private static final int BATCHES_MAX = 400;
 
   private final Path folder;

@@ -19,8 +19,8 @@ final class SyscallExperiment implements Experiment {
   /**
    * A system call.
    *
-   * @param callsMax the kill comes at one of this many calls, counted per thread: a run is written
-   *     by its own thread, which renames twice
+   * @param callsMax upper bound on the index of the call that triggers the kill. Calls are counted
+   *     per thread; each sorted run is written by its own thread, which renames twice.
    */
   private record Call(String name, int callsMax) {}
 

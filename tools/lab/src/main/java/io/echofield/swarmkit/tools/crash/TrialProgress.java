@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.crash;
 import java.io.PrintStream;
 import java.util.Locale;
 
-/** Shows how far an experiment is: as a bar on a terminal, otherwise as occasional lines. */
+/** Shows an experiment's progress: as a bar on a terminal, otherwise as occasional lines. */
 public final class TrialProgress {
   private static final int BAR_COLUMNS = 30;
   private static final long LINE_EVERY_NANOS = 10_000_000_000L;

@@ -21,7 +21,7 @@ final class TrialResults {
   /**
    * A violated invariant.
    *
-   * @param seed of the trial
+   * @param seed the seed of the trial
    * @param replay the command line that repeats it
    * @param keptFolder the saved copy of the trial's folder, if any
    */

@@ -52,7 +52,7 @@ final class Trials {
   /** One trial. */
   interface Trial {
     /**
-     * Runs this much of the experiment in an empty folder.
+     * Runs {@code count} units of the experiment in an empty folder.
      *
      * @throws InvariantViolation at the first failure
      */

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 final class UnsyncedDataLoss {
   private static final double[] SURVIVAL_PROBABILITIES = {0, 0.05, 0.5, 0.5, 0.95, 1};
 
-  /** One state in this many has noise where nothing was ever written. */
+  /** Inverse probability that unwritten sectors contain random bytes after a power loss. */
   private static final int NOISE_ONE_IN = 8;
 
   private final SplittableRandom random;

@@ -49,7 +49,7 @@ public record Build(String side, Path launcher) {
    * Waits until this build's agents start with their class archive, as those of an installed
    * package do. The first start makes the archive in the background.
    *
-   * @param home of the agents; gets the archive if the distribution is read-only
+   * @param home the agents' home folder, which holds the archive if the distribution is read-only
    */
   public void awaitClassArchive(Path home) throws IOException, InterruptedException {
     List<String> command = List.of(launcher.toString(), "agent", "run");

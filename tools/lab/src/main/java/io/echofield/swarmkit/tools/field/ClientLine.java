@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * The connection of one client to a {@link WiredBroker}.
  *
- * @param name of the client, and of its network interface
+ * @param name the name of the client and of its network interface
  * @param broker the broker's address on this connection; no other client uses it
  */
 public record ClientLine(String name, String broker) {
@@ -25,7 +25,7 @@ public record ClientLine(String name, String broker) {
   /**
    * Everything sent and received so far.
    *
-   * @param bytes with the headers of IP and TCP
+   * @param bytes the number of bytes, including IP and TCP headers
    */
   public record Traffic(long bytes, long packets) {}
 

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A folder on a block device of its own, of which the kernel counts the writes. They include those
- * of the file system: an ext4 with {@code noatime}, as on Raspberry Pi OS. Needs root.
+ * A folder on a dedicated block device whose writes the kernel counts, including file system
+ * overhead. Uses ext4 with {@code noatime}, like Raspberry Pi OS. Needs root.
  */
 public final class CountedDisk implements AutoCloseable {
   /** Size of the disk image. It is sparse, so only written blocks use space. */
@@ -38,7 +38,7 @@ public final class CountedDisk implements AutoCloseable {
   /**
    * Moves a folder to a new device; creates it if it does not exist.
    *
-   * @param scratch for the device's image; on another file system than the folder will be
+   * @param scratch the folder for the disk image; must not be on the new file system
    * @throws IOException if this user or machine cannot mount a loop device
    */
   public static CountedDisk of(Path folder, Path scratch) throws IOException, InterruptedException {

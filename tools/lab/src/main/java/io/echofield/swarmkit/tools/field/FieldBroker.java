@@ -54,7 +54,7 @@ public final class FieldBroker implements MeasuredProgram {
   /**
    * Starts mosquitto and waits until it listens.
    *
-   * @param folder for its configuration and log
+   * @param folder the folder for the broker's configuration and log
    * @throws IOException if it is not installed; the message says what to install
    */
   public static FieldBroker mosquitto(Path folder) throws IOException, InterruptedException {
@@ -64,7 +64,7 @@ public final class FieldBroker implements MeasuredProgram {
   /**
    * Starts mosquitto with a bridge to another broker, for all topics in both directions at QoS 1.
    *
-   * @param otherPort of the other broker, or of a proxy in front of it
+   * @param otherPort the port of the other broker, or of a proxy in front of it
    */
   public static FieldBroker startBridged(Path folder, int otherPort)
       throws IOException, InterruptedException {

@@ -127,7 +127,7 @@ public final class FieldNode implements MeasuredProgram {
   /**
    * The stored entries of an agent.
    *
-   * @param heads equal on nodes with the same entries and head signatures
+   * @param heads a hash that is equal on nodes with the same entries and head signatures
    */
   public record History(String heads, long entries) {}
 

@@ -71,7 +71,7 @@ public final class FieldSwarm {
    * Creates the swarm's keys, and a roster in which every member may request harmless actions on
    * all others, and the first is an operator; the authority's key is not kept.
    *
-   * @param folder exists and is empty
+   * @param folder an existing, empty folder
    */
   public static FieldSwarm create(Path folder, List<String> names) throws IOException {
     return create(folder, names, false);

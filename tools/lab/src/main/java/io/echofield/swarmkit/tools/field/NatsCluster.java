@@ -36,7 +36,7 @@ public final class NatsCluster implements AutoCloseable {
 
   private static final long READY_MILLIS_MAX = 120_000;
 
-  /** What IP and TCP add to each segment, with the option for timestamps. */
+  /** Size of the IP and TCP headers of a segment, including the timestamp option. */
   private static final int HEADER_BYTES = 52;
 
   private static final Pattern COUNTER =
@@ -164,7 +164,10 @@ public final class NatsCluster implements AutoCloseable {
     return nanos;
   }
 
-  /** Returns what the clients have sent and received on their open connections, with headers. */
+  /**
+   * Returns the bytes that the clients have sent and received on their open connections, with
+   * headers.
+   */
   public long clientBytes() throws IOException, InterruptedException {
     List<String> command = List.of("ss", "-Htin", "dst", network + "0/24:" + PORT);
     long bytes = 0;

@@ -39,7 +39,7 @@ public final class SerfAgent implements MeasuredProgram {
   /**
    * Starts an agent.
    *
-   * @param folder for its log
+   * @param folder the folder for the agent's log
    * @param port the port that the agent binds
    * @param joinPort the port of the agent to join; equal to {@code port} to start a new cluster
    * @param profile Serf's name for a set of intervals and timeouts; its default is {@code lan}

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A base and vans that a build has set up with its own commands, as in the tutorial: a
+ * A base and its field nodes ("vans"), set up from the command line, as in the tutorial: a
  * configuration file each, a closed and encrypted swarm, and the base's embedded broker with TLS.
  *
  * <p>The vans accept orders, scripts and files. The tutorial's {@code manage} would also create a

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Waits for another process. */
 public final class Wait {
-  /** Polling interval; measured times are inexact by as much. */
+  /** Polling interval, which limits the precision of measured times. */
   public static final long POLL_MILLIS = 50;
 
   private Wait() {}

@@ -49,7 +49,7 @@ public final class WiredBroker {
   /**
    * Starts the broker and waits until it listens.
    *
-   * @param folder for its configuration, keys and log
+   * @param folder the folder for the broker's configuration, keys and log
    * @param secure clients that may use TLS, by name
    * @param others all other clients; at most 250 together
    * @throws IOException if something is missing; the message says what to install

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Shows a campaign's progress on stderr: continuously on a terminal, otherwise now and then.
- * Reports each failure immediately, because the others may take hours, and the state if the user
- * ends the process. Shows nothing for a single schedule. Thread-safe.
+ * Shows a campaign's progress on stderr: continuously on a terminal, otherwise periodically.
+ * Reports failures immediately, because a campaign may take hours, and prints a summary if
+ * interrupted. Shows nothing for a single schedule. Thread-safe.
  */
 final class CampaignProgress implements SeedRunner.Listener, AutoCloseable {
   /** Interval of lines if stderr is not a terminal. */

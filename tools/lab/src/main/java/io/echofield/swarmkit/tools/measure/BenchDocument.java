@@ -16,7 +16,7 @@ public final class BenchDocument {
    * Returns the JSON document.
    *
    * @param machine from {@link MeasuredMachine#document}
-   * @param version of this program
+   * @param version the version of this program
    */
   public static Map<String, Object> of(
       Instant date, String version, Map<String, Object> machine, List<Measured> measured) {

@@ -9,8 +9,8 @@ import java.util.Map;
  * was reached; a missed target is not a failure.
  *
  * @param ours the series to compare
- * @param baselines the baselines, all of one workload; the one with the best median counts. None:
- *     the goal is a number
+ * @param baselines the baselines of one workload, of which the best median is used; empty if the
+ *     goal is an absolute value
  * @param goal a minimum or a maximum, depending on the metric of {@code ours}
  */
 public record BenchTarget(Series ours, List<Series> baselines, double goal) {
@@ -28,7 +28,7 @@ public record BenchTarget(Series ours, List<Series> baselines, double goal) {
     return new BenchTarget(ours, List.of(), goal);
   }
 
-  /** Returns the result: the median over all rounds of the ratio, or of the number. */
+  /** Evaluates the target, using the median ratio or absolute value over all rounds. */
   Result evaluate(Map<Series, Samples> measured) {
     Samples mine = measured.get(ours);
     double value =

@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * The result of one benchmark run.
  *
- * @param samples in the order in which they were first read
+ * @param samples the samples of each series, in order of first measurement
  */
 public record Measured(
     Benchmark benchmark,

@@ -19,7 +19,7 @@ public final class MeasuredMachine {
   /**
    * Returns the JSON document.
    *
-   * @param folder on the measured file system
+   * @param folder a folder on the measured file system
    */
   public static Map<String, Object> document(Path folder) throws IOException {
     Map<String, Object> document = new LinkedHashMap<>();

@@ -7,7 +7,7 @@ import java.util.Map;
  * The trials of each round, in this order, and the targets.
  *
  * @param warmUps unrecorded rounds, in which compilers and caches reach the state of a long run
- * @param versions of baselines and helpers by name, for readers of the results
+ * @param versions the versions of baselines and helper programs by name, shown in the results
  * @param missing baselines that cannot run here, by name, with the reason and the next step; trials
  *     and targets must not name them
  * @param helpers closed after the last round

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.measure;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Numbers of one kind, one for each round in order; at least one. Immutable. */
+/** The values of one metric, one per round and never empty. Immutable. */
 public record Samples(List<Double> values) {
   public Samples {
     values = List.copyOf(values);

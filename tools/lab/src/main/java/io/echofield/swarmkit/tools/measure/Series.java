@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.measure;
 
-/** Identifies the numbers of one metric that one side reached in one workload. */
+/** Identifies a series of measurements by workload, system and metric. */
 public record Series(String workload, String side, Metric metric) {
   @Override
   public String toString() {

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The work that one side (EchoField or a baseline) does in each round of a benchmark.
  *
- * @param workload sides are compared within a workload
+ * @param workload the name of the workload; only trials of the same workload are compared
  * @param side {@link #OURS} or the name of a baseline
  */
 public record Trial(String workload, String side, Work work) {

@@ -11,7 +11,7 @@ public final class Values {
   /**
    * Uses the chosen values, and defaults for the rest.
    *
-   * @param chosen by name
+   * @param chosen the values set by the user, by parameter name
    * @throws IllegalArgumentException if a value is out of range or a name is unknown
    */
   public Values(List<BenchParameter> parameters, Map<String, Long> chosen) {

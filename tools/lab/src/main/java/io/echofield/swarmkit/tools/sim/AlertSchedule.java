@@ -336,7 +336,8 @@ public final class AlertSchedule {
     } else if (now - began < SILENT_AFTER_MILLIS / 4 * 3 - SLICE_MILLIS) {
       reportViolation(sender, "reported " + name + " too early");
     }
-    // The rare reports of a metered node may all fall into the pauses of a flapping reading.
+    // A metered node reports rarely, so it may report a flapping reading only while the reading is
+    // ok.
     boolean mayLookRecovered =
         meteredDelayMillis(sender, subject) > 0
             && fault.filter(FaultyChecks.Fault::flaps).isPresent();
@@ -382,7 +383,8 @@ public final class AlertSchedule {
     if (lasts && since && early) {
       reportViolation(sender, "reported " + subject.node.id() + " too early");
     }
-    // Just when the node that sends the feed changes, a shutdown notice may be lost to its readers.
+    // Readers of the feed may miss a shutdown notice while another node takes over sending the
+    // feed.
     if (lasts
         && subject.stoppedAsPlanned
         && sender.peersWithShutdownNotice.contains(subject)
@@ -584,7 +586,10 @@ public final class AlertSchedule {
     }
   }
 
-  /** How much later than usual a sender may notice something about a machine. */
+  /**
+   * Returns the extra delay with which a sender may detect a machine's state if either node is
+   * metered.
+   */
   private static long meteredDelayMillis(Station sender, Station subject) {
     return sender.node.metered || subject.node.metered ? METERED_DELAY_MILLIS : 0;
   }

@@ -50,7 +50,7 @@ public final class CellsRun {
    *
    * @param nodes 2 or more
    * @param cellNodes nodes in one cell, 2 or more
-   * @param tasks created at random nodes at the same time
+   * @param tasks the number of tasks, created simultaneously on random nodes
    */
   public record Options(int nodes, int cellNodes, Shape shape, int tasks, long seed) {
     public Options {
@@ -64,10 +64,10 @@ public final class CellsRun {
   /**
    * The result.
    *
-   * @param convergedMillis virtual time from the tasks to equal ledgers; -1: not within 2 h
+   * @param convergedMillis virtual time from task creation to convergence, or -1 if it exceeds 2 h
    * @param hops the largest number of gateways between two cells
    * @param framesPerNode frames sent from the creation of the tasks until convergence
-   * @param heapPerNode bytes of heap in the end, measured
+   * @param heapPerNode measured heap bytes per node at the end of the run
    */
   public record Result(
       int cells,
@@ -190,7 +190,7 @@ public final class CellsRun {
     return count;
   }
 
-  /** Returns the cell with which the first node of this one is shared. */
+  /** Returns the neighbouring cell to which this cell's first node also belongs. */
   private int neighbour(int cell, int count) {
     return switch (options.shape()) {
       case CHAIN -> Math.max(0, cell - 1);
@@ -204,7 +204,7 @@ public final class CellsRun {
     return switch (options.shape()) {
       case CHAIN -> cells - 1;
       case RING -> cells / 2;
-      // The right half may lack the lowest level.
+      // The right subtree may be one level shallower.
       case TREE -> {
         if (cells == 1) {
           yield 0;

@@ -25,7 +25,7 @@ final class ClaimFleet {
   private static final LinkLimits FOLDER =
       new LinkLimits(LinkLimits.LAN_FRAME_BYTES, true, 524_288, LinkLimits.Medium.FOLDER, 0);
 
-  /** The nodes that no other one needs to reach the rest. */
+  /** The leaf nodes, which no other node needs as a gateway. */
   final List<VirtualNode> leaves = new ArrayList<>();
 
   private final VirtualSwarm swarm;

@@ -222,8 +222,8 @@ public final class ClaimSchedule implements SwarmWatcher {
   }
 
   /**
-   * Whether entries of this time have not reached a running node within twice the delay of C-16.
-   * Only a Meshtastic channel loses frames here.
+   * Whether entries written at {@code writtenMillis} have not reached a running node within twice
+   * the delay of C-16. Only a Meshtastic channel loses frames here.
    */
   private boolean wasLost(VirtualNode node, long writtenMillis) {
     return swarm.cells().stream().anyMatch(cell -> cell.air.isPresent())

@@ -16,7 +16,8 @@ final class ConvergesAfterFairHeal extends Checker {
   }
 
   /**
-   * Lets time pass until the nodes converge; if everything is healed, all checkers then check them.
+   * Runs until the nodes converge. If all faults are healed, then runs every checker on the
+   * converged nodes.
    */
   void awaitConvergence(long withinMillis) {
     if (!simulation().runUntil(simulation().swarm()::converged, withinMillis)) {

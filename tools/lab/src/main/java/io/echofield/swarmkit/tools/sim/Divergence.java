@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Measures how far apart nodes are, by their entries.
+ * Measures how much the nodes' sets of entries differ.
  *
  * <p>Never asks a ledger for its hash. Computing it early changes when the node sends it, so
  * observing a run would change the run. Reads entries only from logs in which nodes differ, once
@@ -45,7 +45,7 @@ final class Divergence {
     }
   }
 
-  /** The number of entries in all states of a log together. */
+  /** The size of the union of all nodes' copies of a log. */
   private record Union(Set<State> states, long count) {}
 
   /** Measures the divergence of the given nodes, which must all be running. */

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks what a scenario expects. A failed expectation violates the invariant that it is about. */
+/**
+ * Checks the {@code expect} statements of a scenario. A failed expectation is reported as a
+ * violation of the related invariant.
+ */
 final class Expectations {
   static final String EXPECTED = "Expected";
 

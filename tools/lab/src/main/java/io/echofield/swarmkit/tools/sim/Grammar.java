@@ -89,7 +89,7 @@ final class Grammar {
           Map.entry("SHARE", "0(?:\\.\\d+)?|1(?:\\.0+)?"),
           Map.entry("STATUS", statuses()));
 
-  /** Explains placeholders that do not explain themselves. */
+  /** Help texts for the placeholders whose meaning is not obvious. */
   private static final Map<String, String> HELP_BY_PLACEHOLDER = new LinkedHashMap<>();
 
   private static final Map<String, Pattern> PATTERNS = new LinkedHashMap<>();
@@ -136,7 +136,7 @@ final class Grammar {
     return explained.isEmpty() ? "" : " (" + explained + ")";
   }
 
-  /** Suggests the verb that was probably meant, among those in first or second place. */
+  /** Suggests a correction for a misspelt verb in the statement's first or second word. */
   private static String suggestVerb(Statement statement) {
     return suggestVerb(statement.word(0), 0)
         .or(() -> suggestVerb(statement.word(1), 1))

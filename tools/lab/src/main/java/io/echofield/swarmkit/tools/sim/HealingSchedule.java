@@ -83,7 +83,7 @@ public final class HealingSchedule {
     return new HealingSchedule(seed).run();
   }
 
-  /** A machine with a server that depends on a shared one. */
+  /** A simulated machine whose service depends on a shared server. */
   private final class Station implements VirtualMachine {
     final VirtualNode node;
     final Set<String> startedAttempts = new TreeSet<>();
@@ -144,7 +144,7 @@ public final class HealingSchedule {
       return previousMillis < 0 ? now : previousMillis;
     }
 
-    /** Counts an action; returns the limit that it exceeds. */
+    /** Records an action, and returns the rate limit that it exceeds, if any. */
     Optional<Allowance> recordAction(String action, long now) {
       List<Long> times = startTimesByAction.computeIfAbsent(action, any -> new ArrayList<>());
       times.add(now);
@@ -244,9 +244,7 @@ public final class HealingSchedule {
               >= CONTACT_MILLIS_MIN;
     }
 
-    /**
-     * Whether no node joined or left recently, about which another may still have old information.
-     */
+    /** Whether no node has joined or left so recently that its peers may have stale information. */
     private boolean allSettled(long now) {
       return stations.stream()
           .allMatch(

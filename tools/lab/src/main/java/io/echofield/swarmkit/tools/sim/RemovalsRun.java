@@ -31,7 +31,7 @@ public final class RemovalsRun {
    * The size of the simulation.
    *
    * @param nodes the members that run
-   * @param removals of members that do not run, one after the other
+   * @param removals the number of offline members to remove, one at a time
    */
   public record Options(int members, int nodes, int removals, long seed) {
     public Options {
@@ -48,7 +48,7 @@ public final class RemovalsRun {
    * The cost of one step: a removal, a restart or a member catching up.
    *
    * @param millis virtual time until all ledgers were equal; -1: not within an hour
-   * @param bytes that the link carried until then
+   * @param bytes the bytes that the link carried until convergence
    * @param cpuMillis CPU time for each node that took part
    */
   public record Cost(long millis, long bytes, long cpuMillis) {}

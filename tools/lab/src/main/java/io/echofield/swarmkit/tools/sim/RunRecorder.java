@@ -18,7 +18,7 @@ public final class RunRecorder implements SimRun.RunListener {
   /**
    * Runs a scenario once more and returns its page.
    *
-   * @param seedDescription describes the seed among all seeds
+   * @param seedDescription explains why this seed was chosen for the report
    */
   public static String createReport(Scenario scenario, SimRun runner, String seedDescription) {
     RunRecorder recorder = new RunRecorder();

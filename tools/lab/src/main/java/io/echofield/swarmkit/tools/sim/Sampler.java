@@ -29,7 +29,7 @@ public final class Sampler {
    *
    * @param ledgers number of different sets of entries among the running nodes
    * @param missing entries that a running node lacks and another one stores, summed over all nodes
-   * @param bytes carried by all cells since the first sample
+   * @param bytes the bytes carried by all cells since the first sample
    */
   public record Sample(long atMillis, int running, int ledgers, long missing, long bytes) {}
 
@@ -37,7 +37,7 @@ public final class Sampler {
    * All samples, and the traffic between the first and the last.
    *
    * @param samples oldest first
-   * @param bytes by cell; the last sample has their sum
+   * @param bytes the bytes carried by each cell; the last sample has their sum
    */
   public record Recording(List<Sample> samples, SortedMap<LinkName, Long> bytes) {
     public Recording {

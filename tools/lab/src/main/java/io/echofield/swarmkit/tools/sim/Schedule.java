@@ -30,15 +30,18 @@ public final class Schedule {
 
   static final int CELLS_MAX = 4;
 
-  /** One cell in this many is a radio. */
+  /** Inverse probability that a cell is a radio. */
   private static final int RADIO_ONE_IN = 6;
 
-  /** One LAN in this many is slow, and one has small frames; every second slow one is very slow. */
+  /**
+   * Inverse probabilities that a LAN is slow, and that it has small frames. Half of the slow LANs
+   * are very slow.
+   */
   private static final int SLOW_LAN_ONE_IN = 6;
 
   private static final int SMALL_FRAMES_ONE_IN = 8;
 
-  /** One schedule in this many has a long quiet period. */
+  /** Inverse probability that a schedule has a long quiet period. */
   private static final int QUIET_PERIOD_ONE_IN = 8;
 
   /** One schedule in this many removes a member; each further removal has the same odds. */
@@ -46,10 +49,10 @@ public final class Schedule {
 
   private static final int REMOVALS_MAX = 3;
 
-  /** Statements about earlier tasks select one of this many newest. */
+  /** Number of recent tasks from which a statement picks its task. */
   private static final int RECENT_TASKS = 8;
 
-  /** If there is a duplicate node, one statement in this many selects it. */
+  /** Inverse probability that a statement targets the duplicate node, if there is one. */
   private static final int DUPLICATE_ONE_IN = 20;
 
   /** The default number of events. */

@@ -127,7 +127,7 @@ public final class SeedRunner {
     Optional<Scenario> shortest = Optional.empty();
     if (!result.passed()) {
       String invariant = result.violations().get(0).invariant();
-      // A scenario with its own expectations depends on all of its lines.
+      // Do not shrink a failed expect statement, because it depends on every line of its scenario.
       if (!invariant.equals(Expectations.EXPECTED) && shrinkCount.getAndIncrement() < shrunkMax) {
         shortest = Optional.of(new Shrinker(runner, SHRINK_RUNS_MAX).shrink(scenario, invariant));
       }

@@ -46,8 +46,8 @@ public final class SimRun {
    * The result of a run; except for the violations, its state before {@link Checker#afterSuccess}.
    *
    * @param violations oldest first; empty if every invariant held
-   * @param frames handed to links
-   * @param bytes of these frames
+   * @param frames the number of frames passed to links
+   * @param bytes the total size of those frames
    * @param virtualMillis virtual duration
    * @param trace hash over all deliveries
    * @param air the worst figures of the Meshtastic channels

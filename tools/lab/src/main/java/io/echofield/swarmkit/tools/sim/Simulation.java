@@ -208,7 +208,7 @@ public final class Simulation {
     }
   }
 
-  /** Lets time pass without events: what falls due meanwhile happens late. */
+  /** Advances the clock without processing events, so timers that expire in between fire late. */
   void leap(long millis) {
     swarm.skipTime(millis);
     checkers.forEach(Checker::onTimeJump);
@@ -223,7 +223,7 @@ public final class Simulation {
     return Optional.ofNullable(tasks.get(name));
   }
 
-  /** Notes a task that one statement added with many others. */
+  /** Records that a task was added by a bulk statement. */
   void addBulkTask(TaskId task) {
     bulkTasks.add(task.key());
   }

@@ -47,7 +47,10 @@ public record Statement(List<String> words) {
     return at >= 0 && at + 1 < words.size() ? Optional.of(words.get(at + 1)) : Optional.empty();
   }
 
-  /** Returns the statement without a task's text, in which no word is a keyword. */
+  /**
+   * Returns the statement without the task's free text, so that the text is not mistaken for
+   * keywords.
+   */
   Statement withoutText() {
     for (int at = words.indexOf("for") + 2; at < size() - 1; at++) {
       if (word(at).equals("text") && !List.of("as", "after").contains(word(at - 1))) {

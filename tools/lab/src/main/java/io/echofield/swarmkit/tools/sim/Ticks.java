@@ -23,7 +23,8 @@ final class Ticks {
   record Tick(long value, String text) {}
 
   /**
-   * A unit of time, and how many of it make a round step; an empty list allows any decimal step.
+   * A time unit and its multiples that are allowed as axis steps; an empty list allows any decimal
+   * step.
    */
   private record Unit(String symbol, long millis, List<Integer> steps) {}
 

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.sim;
 /**
  * A violated invariant.
  *
- * @param number of the invariant in PROTOCOL.md, section 9; 0: it has none
+ * @param number the invariant's number in PROTOCOL.md, section 9, or 0 if it has none
  * @param invariant its name
  * @param atMillis virtual time
  * @param node where it was seen; empty if it concerns all nodes

@@ -8,8 +8,8 @@ import java.util.List;
  * How much of a channel the radios used, with their relays and telemetry.
  *
  * @param meanPercent the share of the total time in which any radio was sending
- * @param minutePercent the same in the busiest 60 s
- * @param hourPercent the most that one radio sent in any hour
+ * @param minutePercent the channel utilisation in the busiest 60 s
+ * @param hourPercent the highest airtime share of any radio in any hour
  * @param overDutyCycle packets that radios refused because of the region's duty cycle
  */
 public record AirUse(

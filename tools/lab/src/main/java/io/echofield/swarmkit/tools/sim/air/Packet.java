@@ -6,13 +6,13 @@ import io.echofield.swarmkit.core.sync.Channel;
 import java.util.Optional;
 
 /**
- * A broadcast; its relays have the same number.
+ * A broadcast packet. Relayed copies keep its number.
  *
  * @param hops how often it may still be relayed
  * @param frame empty in a radio's own telemetry
  */
 record Packet(long number, int hops, int bytes, Optional<Frame> frame) {
-  /** What a node handed to its link. */
+  /** A frame that a node passed to its link. */
   record Frame(NodeId writer, Channel channel, Bytes bytes) {}
 
   /** The default hop limit of the Meshtastic firmware. */

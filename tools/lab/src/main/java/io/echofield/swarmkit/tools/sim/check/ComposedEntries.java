@@ -21,8 +21,8 @@ final class ComposedEntries {
   }
 
   /**
-   * Called when a process ended or an outcome was committed: entries composed before and not
-   * written never will be, for example because the disk was full.
+   * Discards a node's unwritten entries when its process ends or an outcome is committed. They will
+   * never be written, for example because the disk was full.
    */
   void discard(VirtualNode node) {
     byNode.remove(node.number());

@@ -113,7 +113,7 @@ final class EverythingBounded extends Checker {
     }
     for (VirtualCell cell : node.cells()) {
       long bytes = sentBytes(outcome, cell.name());
-      // By radio, the node's share is the limit.
+      // On a radio link, the node's share of the channel is the limit instead.
       if (bytes > SENT_BYTES_MAX && !cell.limits().radio() && bytes > sentBytesMax(node, cell)) {
         reportViolation(node, "sent " + bytes + " bytes at once on " + cell.name());
       }

@@ -59,7 +59,8 @@ final class GroundTruth implements Trust {
     boolean before =
         headsByRemovedAuthor.get(entry.author()).stream()
             .anyMatch(head -> head.epoch() == entry.log().epoch() && entry.seq() <= head.seq());
-    // Which branch of a fork the removal names is left to the node, and to RevokedLogs' own tests.
+    // The node decides which branch of a fork a removal refers to. The tests of RevokedLogs cover
+    // that choice.
     boolean forked = node.store().reader().log(entry.log(), entry.seq(), entry.seq(), 2).size() > 1;
     return before && (!forked || node.core().ledger().isAccepted(entry));
   }

@@ -106,8 +106,8 @@ final class HealthTopicsAreTrue extends Checker {
   }
 
   /**
-   * Runs for a time, and then until each topic that was wrong at its end has been right. It does
-   * not wait for radios.
+   * Runs for {@code millis}, and then until every topic that is still wrong has been corrected.
+   * Does not wait for radio links.
    */
   private void settle(long millis) {
     VirtualSwarm swarm = simulation().swarm();

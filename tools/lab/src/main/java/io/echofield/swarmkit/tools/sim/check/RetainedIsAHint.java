@@ -80,8 +80,8 @@ final class RetainedIsAHint extends Checker {
     TopicKey topic = new TopicKey(node.number(), cell.name().text(), channel);
     Bytes mine = lastFrameByTopic.get(topic);
     Optional<VirtualCell.RetainedFrame> kept = cell.retained(channel, node.id(), 0);
-    // A node notices an overwritten head when it connects again. It does not notice a lost one; it
-    // sends the next one when there is news, over a metered link only if a member needs it.
+    // A node detects an overwritten head when it reconnects, but does not detect a lost head. It
+    // sends a new head after the next change; on a metered link, only if a member needs it.
     boolean hidden =
         channel == Channel.HEAD
             && (node.metered

@@ -114,7 +114,8 @@ final class StepsNeverLower extends Checker {
     if (!(held.body() instanceof Body.Life seen) || seen.gen() != life.gen()) {
       return;
     }
-    // Forged entries in the node's name, or entries of another incarnation, do not bind it.
+    // Forged entries in the node's name, and entries of another incarnation, do not restrict its
+    // next step.
     boolean own = entriesByNode.get(node.number()).contains(held.id());
     boolean starts = life.phase() == Phase.CLAIMED || life.phase() == Phase.RUNNING;
     if (own && seen.term() == life.term() && seen.phase().compareTo(life.phase()) >= 0) {

@@ -122,7 +122,8 @@ final class WorkIsDone extends Checker {
 
   private boolean canRun(TaskView task) {
     return EXECUTED_ACTIONS.contains(task.body().action().text())
-        // An exclusive task is not taken over, and another may wait for one that is never done.
+        // Exclusive tasks are never taken over, and a dependent task may wait for a task that never
+        // finishes.
         && !task.body().exclusive()
         && task.body().after().isEmpty()
         && task.target().map(target -> targetWillRun(target, task)).orElse(!isOutOfAttempts(task))

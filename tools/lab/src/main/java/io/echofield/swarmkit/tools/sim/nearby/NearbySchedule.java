@@ -48,7 +48,8 @@ import java.util.stream.IntStream;
  * the base comes and goes, or a van visits a station that has no uplink and an old roster.
  *
  * <p>Checks that neighbours converge within 90 s (V-3), that each task runs once (V-11, V-19), that
- * no node calls a machine which it knows to be removed, and that all found links end.
+ * no node connects to a machine it knows was removed, and that all discovered links eventually
+ * close.
  */
 public final class NearbySchedule implements Tamper, SwarmWatcher {
   private static final long SYNC_MILLIS_MAX = 90_000;
@@ -165,7 +166,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
       vans.forEach(van -> broker.mute(van, false));
       broker.startBroker();
     }
-    // A metered van may regain its contact only when the other hubs have closed.
+    // A metered node may regain contact only after the other hubs have closed.
     swarm.run(2 * Contact.RECOVERED_AFTER_MILLIS + SYNC_MILLIS_MAX);
     expect(site.links() == 0, site.links() + " nearby links remain after the base returned");
     checkOrderCompletes(base, swarm.nodes(), "the base returned");

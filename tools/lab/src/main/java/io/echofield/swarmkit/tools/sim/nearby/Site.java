@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The local networks of a simulation, and what an agent with the consent {@code nearby} adds to the
- * core on them. The decisions are the agent's own {@link Neighbours}.
+ * Simulates local networks and the agent's {@code nearby} feature on them, using the real {@link
+ * Neighbours} logic.
  */
 final class Site {
   static final String NO_NETWORK = "";

@@ -42,7 +42,7 @@ final class FloorInvariants implements SwarmWatcher {
 
   final List<String> violations = new ArrayList<>();
 
-  /** The nodes that run a release without floors. */
+  /** The nodes that run a release without support for retention floors. */
   final Set<VirtualNode> earlierReleaseNodes = new TreeSet<>();
 
   private final VirtualSwarm swarm;

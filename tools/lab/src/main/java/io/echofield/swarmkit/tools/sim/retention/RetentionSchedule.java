@@ -211,7 +211,7 @@ public final class RetentionSchedule implements Tamper {
       case 0 -> node.clock.skewMillis = random.nextBoolean() ? 73 * YEAR : -56 * YEAR;
       case 1 -> {
         node.restartMillis = random.nextLong(3 * SECOND);
-        // The next writes after a floor are mostly the removal of old entries.
+        // Most writes directly after a new retention floor delete old entries.
         runWorkload(1);
         node.crashes.add(random.nextBoolean() ? CrashPoint.BEFORE_COMMIT : CrashPoint.AFTER_COMMIT);
         swarm.run(5 * SECOND);
