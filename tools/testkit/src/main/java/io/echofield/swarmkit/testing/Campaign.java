@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a test that takes its size and seeds from {@link Sizes}. It runs small in its own part of
- * the check, and again in {@code tools/check --long}, at full size and with new seeds.
+ * Marks a test that takes its size and seeds from {@link Sizes}. It runs at a small size in the
+ * regular checks, and again in {@code tools/check --long}, at full size and with new seeds.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

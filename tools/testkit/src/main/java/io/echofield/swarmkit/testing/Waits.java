@@ -73,7 +73,7 @@ public final class Waits {
   }
 
   /**
-   * Returns a timeout that no machine reaches, for code that demands one in a test that is not
+   * Returns a timeout long enough never to expire, for APIs that require one in tests that are not
    * about timeouts.
    */
   public static Duration ampleTimeout() {
