@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.agents;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HostPort;
@@ -19,6 +20,8 @@ public final class AgentRegistration implements AutoCloseable {
   private final RunningAgents registry;
   private final Path dataDir;
   private final HostPort apiAddress;
+
+  @GuardedBy("this")
   private Optional<RunningAgent> registeredAgent = Optional.empty();
 
   public AgentRegistration(RunningAgents registry, Path dataDir, HostPort apiAddress) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.calls;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
@@ -56,6 +57,7 @@ final class AgentReload {
   private final NodeHost agent;
 
   /** Settings to apply once the running action has finished. Guarded by this object's monitor. */
+  @GuardedBy("this")
   private Optional<SettingsResult.Loaded> pendingSettings = Optional.empty();
 
   AgentReload(NodeHost agent) {

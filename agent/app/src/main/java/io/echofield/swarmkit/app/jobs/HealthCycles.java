@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.jobs;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.check.CheckFault;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Findings;
@@ -45,7 +46,9 @@ final class HealthCycles {
   private final TimedCalls calls = new TimedCalls("check");
 
   // Guarded by this.
+  @GuardedBy("this")
   private final SortedMap<String, CheckResult> latestResultByCheck = new TreeMap<>();
+
   private final Set<String> runningChecks = new TreeSet<>();
 
   /** The result of one health check. {@code durationNanos} is 0 if the check failed. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.links;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.node.BrokerPhase;
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
@@ -41,6 +42,7 @@ final class BrokerRunner implements AutoCloseable {
   private volatile String address = "";
 
   /** The broker's settings, including the latest accounts. Guarded by {@code this}. */
+  @GuardedBy("this")
   private BrokerSettings settings;
 
   BrokerRunner(LocalBroker broker, BrokerSettings settings) {
@@ -76,6 +78,7 @@ final class BrokerRunner implements AutoCloseable {
     }
   }
 
+  @GuardedBy("this")
   private BrokerSettings settingsWith(BrokerAccess access) {
     return new BrokerSettings(
         settings.bind(),

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.links;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.app.BrokerFactory;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import java.util.Optional;
@@ -8,6 +9,7 @@ import java.util.Optional;
  * Holds an agent's broker while its node restarts, so that members keep their links. Thread-safe.
  */
 public final class BrokerSlot {
+  @GuardedBy("this")
   private Optional<BrokerRunner> runner = Optional.empty();
 
   /** Returns the held broker if it works and has these settings; otherwise replaces it. */

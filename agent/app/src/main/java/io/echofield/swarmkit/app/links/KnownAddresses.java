@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.links;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.record.StoredRecord;
 import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.core.id.Author;
@@ -40,11 +41,17 @@ public final class KnownAddresses {
 
   // Persistent state, guarded by this.
   private long listNumber;
+
+  @GuardedBy("this")
   private final Set<String> keptUrls = new TreeSet<>();
+
+  @GuardedBy("this")
   private final Map<String, List<String>> pinsByMember = new TreeMap<>();
 
-  // Guarded by this.
+  @GuardedBy("this")
   private String savedText;
+
+  @GuardedBy("this")
   private boolean lastWriteFailed;
 
   KnownAddresses(Path keys) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.links;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.api.Documents;
@@ -64,7 +65,7 @@ public final class SharedLinksFeature implements Feature {
   private Optional<StoredRecord<SharedAddresses>> currentList = Optional.empty();
   private Optional<MemberAnswer> lastAnswer = Optional.empty();
 
-  // Guarded by this.
+  @GuardedBy("this")
   private List<String> ownPins = List.of();
 
   /**

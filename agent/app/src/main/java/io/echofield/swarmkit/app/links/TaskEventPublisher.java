@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.links;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.api.task.TaskChanges;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -31,6 +32,7 @@ public final class TaskEventPublisher implements AutoCloseable {
   private final ScheduledExecutorService thread = Daemons.timer("task-events");
 
   /** Tracks task changes; empty until the node has answered once. Guarded by {@code this}. */
+  @GuardedBy("this")
   private Optional<TaskChanges> changes = Optional.empty();
 
   private TaskEventPublisher(NodeDriver driver, Consumer<Bytes> out) {

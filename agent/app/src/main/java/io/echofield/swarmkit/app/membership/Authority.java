@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.membership;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.app.AgentException;
@@ -54,6 +55,7 @@ public final class Authority {
   private volatile boolean removalReported;
 
   // Guarded by this object's monitor.
+  @GuardedBy("this")
   private Optional<RosterWriter> writer = Optional.empty();
 
   public Authority(Path keysFolder, Identity identity, NodeDriver driver) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.membership;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
 import io.echofield.swarmkit.broker.ToolRules;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -36,6 +37,8 @@ public final class ToolAccounts {
   private final Path file;
   private final String root;
   private final SecureRandom random = new SecureRandom();
+
+  @GuardedBy("this")
   private List<ToolAccount> accounts;
 
   /** Reads the accounts; none if there is no file. */
@@ -92,6 +95,7 @@ public final class ToolAccounts {
     return true;
   }
 
+  @GuardedBy("this")
   private void save(List<ToolAccount> next) throws IOException {
     next.sort(Comparator.comparing(ToolAccount::name));
     StringBuilder text = new StringBuilder(HEADER).append('\n');

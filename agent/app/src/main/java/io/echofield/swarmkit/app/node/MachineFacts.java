@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.node;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.Utf8;
@@ -24,7 +25,10 @@ final class MachineFacts {
   private final long uptimeAtStartSeconds;
 
   // Guarded by this object's monitor.
+  @GuardedBy("this")
   private NodeProfile.Machine facts;
+
+  @GuardedBy("this")
   private long lastReadNanos;
 
   /**

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.node;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.links.OwnAddresses;
@@ -25,8 +26,13 @@ final class ProfileBuilder implements Supplier<NodeProfile> {
   private final MachineFacts facts;
 
   // Guarded by this object's monitor.
+  @GuardedBy("this")
   private List<Action> orders;
+
+  @GuardedBy("this")
   private NodeProfile.Machine machine;
+
+  @GuardedBy("this")
   private NodeProfile profile;
 
   /**
@@ -55,6 +61,7 @@ final class ProfileBuilder implements Supplier<NodeProfile> {
     return profile;
   }
 
+  @GuardedBy("this")
   private NodeProfile build() {
     SortedMap<String, String> labels = new TreeMap<>(settings.labels());
     labels.remove(Settings.NODE_LABEL, settings.nodeId().text());

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.orders;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.app.OrderSetting;
 import io.echofield.swarmkit.app.Settings;
@@ -37,6 +38,8 @@ public final class OrderRegistry implements Supplier<Orders> {
 
   // Guarded by this object's monitor.
   private Orders cachedOrders = Orders.NONE;
+
+  @GuardedBy("this")
   private long lastReadNanos = System.nanoTime() - CACHE_TTL_NANOS;
 
   /** Creates a registry. No script may have the name of an action in {@code otherActions}. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.membership.keys;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -52,6 +53,7 @@ public final class Invitations {
   private final SecureRandom random = new SecureRandom();
 
   /** All invitations, oldest first. */
+  @GuardedBy("this")
   private List<Invitation> invitations;
 
   /**
@@ -128,6 +130,7 @@ public final class Invitations {
     return withdrawn;
   }
 
+  @GuardedBy("this")
   private void store(List<Invitation> next, long nowMillis) throws KeyException {
     long surplus = next.stream().filter(each -> !isOpen(each, nowMillis)).count() - ENDED_MAX;
     List<Invitation> kept = new ArrayList<>();
