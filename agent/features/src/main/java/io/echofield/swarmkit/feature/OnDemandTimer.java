@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.machine.Daemons;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public final class OnDemandTimer implements AutoCloseable {
   private final FeatureContext.Work work;
   private final ScheduledThreadPoolExecutor executor;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private Optional<ScheduledFuture<?>> nextRun = Optional.empty();
 
   // Confined to the timer thread.

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.machine.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,8 +16,10 @@ public final class Timers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Timers.class);
 
   /** One executor per timer, so that a timer blocked on a slow disk does not delay the others. */
+  @GuardedBy("this")
   private final List<ScheduledExecutorService> executors = new ArrayList<>();
 
+  @GuardedBy("this")
   private boolean closed;
 
   /** Starts a timer, unless this is closed. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.alerts;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.feature.alerts.AlertQueue.Entry;
 import io.echofield.swarmkit.feature.alerts.AlertQueue.Offer;
@@ -71,11 +72,16 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
   private final AlertTimes times = new AlertTimes();
 
   // guarded by this object's monitor, which is never held during a call
+  @GuardedBy("this")
   private final Map<Route, DestinationWorker> workerByRoute = new LinkedHashMap<>();
+
   private final AlertQueue queue;
+
+  @GuardedBy("this")
   private final Set<Route> busyRoutes = new HashSet<>();
 
   /** Messages that may have arrived. They are resent unchanged, so that services recognise them. */
+  @GuardedBy("this")
   private final Map<Route, Message> unconfirmedByRoute = new HashMap<>();
 
   private volatile Predicate<String> isResolved = action -> false;
@@ -233,6 +239,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
     calls.forEach((route, entries) -> start(() -> call(route, entries)));
   }
 
+  @GuardedBy("this")
   private List<Entry> nextEntries(Route route, AlertClass alertClass, DestinationWorker worker) {
     Message previous = unconfirmedByRoute.get(route);
     return previous != null && queue.entriesFor(route, alertClass).containsAll(previous.entries())

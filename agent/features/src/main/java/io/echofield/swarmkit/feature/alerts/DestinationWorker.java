@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.alerts;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.notice.Alert;
 import io.echofield.swarmkit.notice.AlertSender;
@@ -60,25 +61,48 @@ final class DestinationWorker {
   private final Lock sendLock = new ReentrantLock();
 
   // guarded by this object's monitor
+  @GuardedBy("this")
   private final Map<AlertClass, Deque<Long>> sendTimesByClass = new EnumMap<>(AlertClass.class);
+
+  @GuardedBy("this")
   private Optional<String> lastError = Optional.empty();
+
+  @GuardedBy("this")
   private boolean permanentError;
 
   /** Whether the last error was only a connection failure. */
+  @GuardedBy("this")
   private boolean unreachable;
 
+  @GuardedBy("this")
   private long firstFailureNanos;
+
+  @GuardedBy("this")
   private long lastFailureNanos;
+
+  @GuardedBy("this")
   private int failures;
+
+  @GuardedBy("this")
   private long nextAttemptNanos;
 
   /** End of the delay that the service requested. */
+  @GuardedBy("this")
   private long retryAfterNanos;
 
+  @GuardedBy("this")
   private boolean sending;
+
+  @GuardedBy("this")
   private boolean probing;
+
+  @GuardedBy("this")
   private Optional<String> refusedReceiver = Optional.empty();
+
+  @GuardedBy("this")
   private long lastProbeNanos;
+
+  @GuardedBy("this")
   private OptionalLong reachableSinceNanos = OptionalLong.empty();
 
   DestinationWorker(AlertSender sender, LongSupplier nanoClock) {

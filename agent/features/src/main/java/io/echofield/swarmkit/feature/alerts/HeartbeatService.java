@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.alerts;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.machine.Daemons;
@@ -42,9 +43,16 @@ public final class HeartbeatService implements AutoCloseable {
   private final ScheduledExecutorService executor = Daemons.timer("notices-alive");
 
   // guarded by this object's monitor
+  @GuardedBy("this")
   private Optional<DeliveryException> lastError = Optional.empty();
+
+  @GuardedBy("this")
   private long firstFailureNanos;
+
+  @GuardedBy("this")
   private int failures;
+
+  @GuardedBy("this")
   private boolean suppressed;
 
   /** Creates the service. {@code canSendAlerts} reports whether this node could send an alert. */

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.alerts;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
@@ -23,7 +24,11 @@ final class JsonListFile {
   private static final long BYTES_MAX = 4 << 20;
 
   private final Path file;
+
+  @GuardedBy("this")
   private String lastWritten = "[]";
+
+  @GuardedBy("this")
   private boolean writeFailing;
 
   JsonListFile(Path file) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.carry;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.LinkName;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import java.util.Optional;
  * link or a parent folder, would write files with the same names. Thread-safe.
  */
 public final class MediaInUse {
+  @GuardedBy("this")
   private final Map<Object, LinkName> linkByMedium = new LinkedHashMap<>();
 
   /** Reserves a medium for a link. If another link already uses the medium, returns that link. */

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.dashboard;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
@@ -32,6 +33,7 @@ final class AuditLog {
   private final Path file;
 
   /** Rows by request ID, oldest first. Loaded on first use. Guarded by this object's monitor. */
+  @GuardedBy("this")
   private Map<String, Map<String, Object>> rows;
 
   AuditLog(Path dataDir) {
@@ -91,6 +93,7 @@ final class AuditLog {
     return new String(points, 0, points.length);
   }
 
+  @GuardedBy("this")
   private Map<String, Map<String, Object>> rows() {
     if (rows == null) {
       rows = BoundedMap.fifo(ROWS_MAX);
@@ -113,6 +116,7 @@ final class AuditLog {
    * Saves the log, ignoring failures: a full disk must not block the order that frees space, and
    * the agent's log also has the request.
    */
+  @GuardedBy("this")
   private void save() {
     try {
       StringBuilder text = new StringBuilder();

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.dashboard;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.id.BoundedMap;
@@ -75,7 +76,9 @@ final class BrowserLogins {
   private final LongSupplier epoch;
 
   // Keyed by hash, oldest first. Guarded by this object's monitor.
+  @GuardedBy("this")
   private final Map<String, Code> codes = BoundedMap.fifo(CODES_MAX);
+
   private final Map<String, Login> logins = new LinkedHashMap<>();
 
   private long epochOfLogins;

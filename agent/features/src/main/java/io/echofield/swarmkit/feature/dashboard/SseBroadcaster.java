@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.dashboard;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import java.io.IOException;
@@ -58,7 +59,10 @@ final class SseBroadcaster implements AutoCloseable {
   private final Deque<Reader> readers = new ArrayDeque<>();
 
   // Guarded by this object's monitor.
+  @GuardedBy("this")
   private long lastPollMillis;
+
+  @GuardedBy("this")
   private int overviewHash;
 
   SseBroadcaster(AgentCalls calls) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.group;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Author;
@@ -72,6 +73,8 @@ final class GroupRunner implements AutoCloseable {
   private final Map<TaskKey, ActiveGroup> unfinished = new ConcurrentSkipListMap<>();
   private volatile boolean recovered;
   private volatile List<Reason> problems = List.of();
+
+  @GuardedBy("this")
   private long pollMillis = POLL_MILLIS_MIN;
 
   /** Creates a runner. A machine that is missing for {@code silentAfterMillis} stops a roll. */
@@ -184,6 +187,7 @@ final class GroupRunner implements AutoCloseable {
                     .with("cause", cause));
   }
 
+  @GuardedBy("this")
   private void step(ActiveGroup active) {
     GroupReader group = active.group;
     GroupNotes notes = group.notes();

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.traffic;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.node.event.Now;
@@ -70,7 +71,11 @@ final class TrafficMeter {
 
   // Guarded by this.
   private final SortedMap<LinkName, LinkState> stateByLink = new TreeMap<>();
+
+  @GuardedBy("this")
   private Now lastCountedAt;
+
+  @GuardedBy("this")
   private long steadySinceMono;
 
   /**
@@ -126,6 +131,7 @@ final class TrafficMeter {
         : Optional.empty();
   }
 
+  @GuardedBy("this")
   private void handleClockChange(Now now) {
     long step =
         now.wallMillis()

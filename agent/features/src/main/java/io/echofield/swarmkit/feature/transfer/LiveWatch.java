@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.transfer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.feature.transfer.RunningOutputs.Attempt;
@@ -40,22 +41,40 @@ final class LiveWatch {
   private final TransferRouter router;
 
   // Output that the watcher has not confirmed yet.
+  @GuardedBy("this")
   private long bufferOffset;
+
+  @GuardedBy("this")
   private Bytes buffer = Bytes.EMPTY;
 
   // State from the watcher's last poll.
+  @GuardedBy("this")
   private long lastPollMillis;
+
+  @GuardedBy("this")
   private Optional<NextHop> nextHop = Optional.empty();
+
+  @GuardedBy("this")
   private boolean costly;
+
+  @GuardedBy("this")
   private int bufferBytesMax;
 
   // Request state.
+  @GuardedBy("this")
   private int lengthBytes = LENGTH_BYTES_MIN;
+
+  @GuardedBy("this")
   private long requestedMillis;
+
+  @GuardedBy("this")
   private long requests;
+
+  @GuardedBy("this")
   private Optional<Refusal> refusal = Optional.empty();
 
   /** The current retry delay; 0 while no request is outstanding. */
+  @GuardedBy("this")
   private int retrySeconds;
 
   LiveWatch(Author self, Author runner, Attempt attempt, TransferRouter router, long nowMillis) {
@@ -113,6 +132,7 @@ final class LiveWatch {
     }
   }
 
+  @GuardedBy("this")
   private void request(long nowMillis) {
     if (nextHop.isEmpty() || buffer.size() >= bufferBytesMax) {
       return;
@@ -145,6 +165,7 @@ final class LiveWatch {
     }
   }
 
+  @GuardedBy("this")
   private long bufferEnd() {
     return bufferOffset + buffer.size();
   }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.transfer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
@@ -52,6 +53,7 @@ final class Spool {
    * Uploads in progress, by the name that the command chose. The oldest is evicted. Guarded by
    * this.
    */
+  @GuardedBy("this")
   private final Map<String, Manifest.Builder> uploads = BoundedMap.fifo(UPLOADS_MAX);
 
   Spool(Path dataDir) {
@@ -155,6 +157,7 @@ final class Spool {
     }
   }
 
+  @GuardedBy("this")
   private void beginUpload(String name, long size, Set<Bytes> needed) throws IOException {
     PrivateText.ensureFolder(folder);
     try {
@@ -218,6 +221,7 @@ final class Spool {
     boolean unused = copyPath(file).toFile().setLastModified(System.currentTimeMillis());
   }
 
+  @GuardedBy("this")
   private void dropUnneeded(Set<Bytes> needed, long millis) throws IOException {
     for (Path file : FolderListing.orEmpty(folder)) {
       String name = file.getFileName().toString();

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import static io.echofield.swarmkit.api.call.ApiServer.RAW_ARGUMENT;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
@@ -43,10 +44,16 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   private volatile Supplier<List<SourceRow>> sourceRows = List::of;
   private volatile Optional<BiConsumer<Author, Bytes>> noteListener = Optional.empty();
 
-  // Guarded by this.
+  @GuardedBy("this")
   private Optional<TransferParts> parts = Optional.empty();
+
+  @GuardedBy("this")
   private boolean stopped;
+
+  @GuardedBy("this")
   private List<Link> knownLinks = List.of();
+
+  @GuardedBy("this")
   private boolean expectsFiles;
 
   // Confined to the driver thread.

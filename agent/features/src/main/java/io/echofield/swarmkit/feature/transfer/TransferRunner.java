@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.transfer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Author;
@@ -96,11 +97,23 @@ final class TransferRunner implements AutoCloseable {
   private final PendingEnds pendingEnds = new PendingEnds(this::write);
   private final IdentityHashMap<TaskView, ExecutionGate.Verdict> verdicts = new IdentityHashMap<>();
   private final Map<TaskKey, Integer> receiptCountByTask = new HashMap<>();
+
+  @GuardedBy("this")
   private Set<Bytes> lastNeededFiles = Set.of();
+
+  @GuardedBy("this")
   private long nextEvaluationMillis;
+
+  @GuardedBy("this")
   private long nextGateCheckMillis = Long.MIN_VALUE;
+
+  @GuardedBy("this")
   private long nextChangePassMillis = Long.MIN_VALUE;
+
+  @GuardedBy("this")
   private long nextCleanupMillis = LinkThread.monoMillis() + CLEANUP_INTERVAL_MILLIS;
+
+  @GuardedBy("this")
   private boolean closed;
 
   TransferRunner(
@@ -216,6 +229,7 @@ final class TransferRunner implements AutoCloseable {
   /**
    * Starts the transfers that may run and stops all others. Returns whether a download was stopped.
    */
+  @GuardedBy("this")
   private boolean evaluate() {
     long wallMillis = System.currentTimeMillis();
     List<Transfer> all = openTransfers;
@@ -289,6 +303,7 @@ final class TransferRunner implements AutoCloseable {
    * Refreshes the execution gate's verdicts. The target checks for itself, because any member can
    * write RUNNING in another's name.
    */
+  @GuardedBy("this")
   private void refreshVerdicts(List<Transfer> all) {
     if (LinkThread.monoMillis() >= nextGateCheckMillis || all.size() <= NodeClient.SLICE_TASKS) {
       nextGateCheckMillis = LinkThread.monoMillis() + EVALUATE_INTERVAL_MILLIS;
@@ -497,6 +512,7 @@ final class TransferRunner implements AutoCloseable {
   }
 
   /** Deletes the files of tasks that have ended. */
+  @GuardedBy("this")
   private void cleanUp() throws IOException {
     long wallMillis = System.currentTimeMillis();
     for (TaskId id : spool.tasks()) {
