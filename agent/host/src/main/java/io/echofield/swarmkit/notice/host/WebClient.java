@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.notice.host;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.link.proxy.ClientProxies;
 import io.echofield.swarmkit.link.proxy.ProxyException;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
@@ -50,8 +51,13 @@ final class WebClient {
   private final ClientProxies proxies;
 
   // The clients are created lazily, because each starts its own threads.
+  @GuardedBy("this")
   private HttpClient directClient;
+
+  @GuardedBy("this")
   private HttpClient proxiedClient;
+
+  @GuardedBy("this")
   private ProxyServer proxy;
 
   WebClient(Tls tls, ClientProxies proxies) {
