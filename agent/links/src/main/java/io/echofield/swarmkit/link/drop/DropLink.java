@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.drop;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -83,11 +84,20 @@ public final class DropLink extends RecordingLink {
   // Guarded by this, so that only one thread at a time accesses the folder.
   private final Volume volume;
   private FolderChoice folderChoice;
+
+  @GuardedBy("this")
   private Optional<NodeId> folderName = Optional.empty();
+
   private OwnFolder ownFolder;
+
+  @GuardedBy("this")
   private PeerFolders peers;
+
   private List<TailFilter> appliedTailFilters = List.of();
+
+  @GuardedBy("this")
   private boolean initialScan; // Whether the first scan since the link came up is still incomplete.
+
   private final RefusedFiles refusals = new RefusedFiles();
   private String lastRefusal = "";
   private String firstRefusal = ""; // The first file rejected since rejections were last logged.
@@ -294,6 +304,7 @@ public final class DropLink extends RecordingLink {
     return room;
   }
 
+  @GuardedBy("this")
   private void rereadRequestedTails() {
     List<TailFilter> wanted = tailFilters;
     wanted.stream()
@@ -303,6 +314,7 @@ public final class DropLink extends RecordingLink {
   }
 
   /** Opens the folder; returns false if the link is stopping. */
+  @GuardedBy("this")
   private boolean bringUp() throws IOException {
     if (thread.isStopping()) {
       return false;
@@ -324,6 +336,7 @@ public final class DropLink extends RecordingLink {
   }
 
   /** Selects the folder that this node writes to. */
+  @GuardedBy("this")
   private void useFolder(NodeId name) {
     if (folderName.filter(name::equals).isEmpty()) {
       folderName = Optional.of(name);
@@ -336,6 +349,7 @@ public final class DropLink extends RecordingLink {
    * Moves to another folder if a node with the same name and a lower key started to use this one at
    * the same time.
    */
+  @GuardedBy("this")
   private void resolveNameConflict() throws IOException {
     if (folderName.filter(hello.node()::equals).isPresent()
         && folderChoice.mustYield(System.currentTimeMillis())) {
@@ -379,6 +393,7 @@ public final class DropLink extends RecordingLink {
   }
 
   /** Sets the link's status to up, and mentions any refused files. */
+  @GuardedBy("this")
   private void reportUp() {
     long refused = peers.refusedEntries();
     String entries = refused == 1 ? " entry" : " entries";
@@ -395,6 +410,7 @@ public final class DropLink extends RecordingLink {
   }
 
   /** Logs one summary line for all rejected files, because the folder may contain thousands. */
+  @GuardedBy("this")
   private void logRefusals() {
     long refused = peers.refusedEntries();
     if (refusals.shouldLog(refused)) {

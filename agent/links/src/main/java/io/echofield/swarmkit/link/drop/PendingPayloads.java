@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.drop;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.drop.FileNames.RetainedSlot;
 import io.echofield.swarmkit.wire.FrameCipher;
@@ -17,8 +18,12 @@ final class PendingPayloads {
   static final int FRAMES_MAX = 4_096;
   static final int BYTES_MAX = 2 * 1024 * 1024;
 
+  @GuardedBy("this")
   private final List<FrameFile.Frame> frames = new ArrayList<>();
+
+  @GuardedBy("this")
   private final Map<RetainedSlot, Bytes> retainedBySlot = new LinkedHashMap<>();
+
   private long bytes;
 
   synchronized boolean offer(FrameFile.Frame frame) {
@@ -86,6 +91,7 @@ final class PendingPayloads {
     frames.removeAll(plain);
   }
 
+  @GuardedBy("this")
   private boolean fits(Bytes payload, int freedBytes) {
     return frames.size() + retainedBySlot.size() < FRAMES_MAX
         && bytes - freedBytes + payload.size() <= BYTES_MAX;

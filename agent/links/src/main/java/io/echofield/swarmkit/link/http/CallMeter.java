@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.link.Traffic;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
@@ -31,7 +32,10 @@ final class CallMeter {
   private final boolean tls;
 
   // Guarded by this. Used to estimate the number of connections without TLS.
+  @GuardedBy("this")
   private int connections;
+
+  @GuardedBy("this")
   private int activeCalls;
 
   CallMeter(Traffic traffic, boolean tls) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
@@ -39,12 +40,24 @@ final class Caller {
   private volatile long lastAccepted;
 
   // Guarded by this.
+  @GuardedBy("this")
   private int activeCalls;
+
+  @GuardedBy("this")
   private long silentSinceMillis;
+
+  @GuardedBy("this")
   private Optional<LongPoll> longPoll = Optional.empty();
+
+  @GuardedBy("this")
   private boolean responseScheduled;
+
+  @GuardedBy("this")
   private boolean timedOut;
+
   private long lastKeepAliveMillis;
+
+  @GuardedBy("this")
   private long slowTimeoutMillis;
 
   /** What a metered caller wants to receive; empty if the caller is not metered. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Traffic;
@@ -67,7 +68,11 @@ final class HttpClientCalls {
   // Each client starts threads, so clients are replaced only when one of these fields changes.
   private Optional<SSLContext> sslContext = Optional.empty();
   private volatile Optional<ProxyServer> proxy = Optional.empty();
+
+  @GuardedBy("this")
   private final Map<Duration, HttpClient> clientsByDialTimeout = new HashMap<>();
+
+  @GuardedBy("this")
   private Duration dialTimeout = DEFAULT_DIAL_TIMEOUT;
 
   private volatile Socket probeSocket;

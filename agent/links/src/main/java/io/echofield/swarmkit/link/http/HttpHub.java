@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -76,7 +77,7 @@ public final class HttpHub extends RecordingLink {
   private volatile int port;
   private volatile long refusedSinceMillis;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private boolean hasCaller;
 
   /** Creates a hub; {@code self} is this node's key. */

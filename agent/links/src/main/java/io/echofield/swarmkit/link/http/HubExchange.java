@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.sun.net.httpserver.HttpExchange;
 import io.echofield.swarmkit.link.http.HttpWire.Content;
 import java.io.BufferedInputStream;
@@ -19,8 +20,10 @@ final class HubExchange {
   private final HttpExchange exchange;
   private final Optional<String> header;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private boolean headersSent;
+
+  @GuardedBy("this")
   private boolean closed;
 
   HubExchange(HttpExchange exchange) {

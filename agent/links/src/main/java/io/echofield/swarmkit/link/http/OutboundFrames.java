@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import java.util.ArrayDeque;
@@ -24,17 +25,23 @@ final class OutboundFrames {
   static final int FRAMES_MAX = 8_192;
   static final int BYTES_MAX = 4 * 1024 * 1024;
 
+  @GuardedBy("this")
   private final Deque<HttpFrame> inFlight = new ArrayDeque<>();
 
   /** Numbered frames to resend before any unsent frames. */
+  @GuardedBy("this")
   private final Deque<HttpFrame> resendQueue = new ArrayDeque<>();
 
   /**
    * Unsent frames in order. A retained frame is keyed by its slot, any other by a unique object.
    */
+  @GuardedBy("this")
   private final Map<Object, HttpFrame> unsent = new LinkedHashMap<>();
 
+  @GuardedBy("this")
   private long lastAcknowledged;
+
+  @GuardedBy("this")
   private long bytes;
 
   /** The slot of a retained payload, in which a newer one replaces an older one. */

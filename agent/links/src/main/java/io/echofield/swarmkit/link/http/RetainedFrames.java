@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -26,12 +27,20 @@ final class RetainedFrames {
    */
   private static final int READERS_MAX = 4 * Callers.MEMBERS_MAX;
 
+  @GuardedBy("this")
   private final Map<SlotKey, NumberedFrame> frames = new LinkedHashMap<>();
+
+  @GuardedBy("this")
   private long bytes;
+
+  @GuardedBy("this")
   private long lastNumber;
+
+  @GuardedBy("this")
   private boolean onlyEncrypted;
 
   /** The number up to which each caller has received all frames; the latest caller is last. */
+  @GuardedBy("this")
   private final Map<Author, Long> lastReceivedByReader = BoundedMap.fifo(READERS_MAX);
 
   private record NumberedFrame(long number, HttpFrame frame) {}
@@ -50,6 +59,7 @@ final class RetainedFrames {
     evict(false);
   }
 
+  @GuardedBy("this")
   private void evict(boolean onlyTails) {
     Iterator<Map.Entry<SlotKey, NumberedFrame>> oldest = frames.entrySet().iterator();
     while (bytes > BYTES_MAX && oldest.hasNext()) {
@@ -90,6 +100,7 @@ final class RetainedFrames {
     remove(frame -> !FrameCipher.isEncrypted(frame.payload()));
   }
 
+  @GuardedBy("this")
   private void remove(Predicate<HttpFrame> unwanted) {
     frames.values().removeIf(each -> unwanted.test(each.frame()));
     bytes = frames.values().stream().mapToLong(each -> each.frame().size()).sum();

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.meshtastic;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.sync.AirShare;
 import io.echofield.swarmkit.link.RadioState;
@@ -28,11 +29,19 @@ final class RadioWatch {
   final RadioSetup setup;
   private final MeshtasticSettings link;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private AirtimeThrottle throttle;
+
+  @GuardedBy("this")
   private Load load;
+
+  @GuardedBy("this")
   private boolean dutyCycleExceeded;
+
+  @GuardedBy("this")
   private long lastMemberPacketMono;
+
+  @GuardedBy("this")
   private final Set<Integer> foreignRadios = new HashSet<>();
 
   RadioWatch(RadioSetup setup, MeshtasticSettings link, Load load, long nowMono) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.LinkThread;
 
@@ -16,11 +17,19 @@ final class AnswerTimer {
   private final LineSpeed speed;
   private final ConnectionActivity activity;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private long timedRequest = NONE;
+
+  @GuardedBy("this")
   private int requestBytes;
+
+  @GuardedBy("this")
   private long startMillis;
+
+  @GuardedBy("this")
   private long startBytes;
+
+  @GuardedBy("this")
   private long lastMillis;
 
   AnswerTimer(LineSpeed speed, ConnectionActivity activity) {

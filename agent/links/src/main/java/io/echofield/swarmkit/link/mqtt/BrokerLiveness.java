@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+
 /**
  * Detects an unresponsive broker. A hung or unreachable broker sends nothing at all, whereas a slow
  * broker still sends some data. Thread-safe; times are monotonic milliseconds.
@@ -23,9 +25,16 @@ final class BrokerLiveness {
    */
   private static final long CHECK_GAP_MILLIS_MAX = 2_000;
 
+  @GuardedBy("this")
   private boolean awaitingResponse;
+
+  @GuardedBy("this")
   private long lastCheckMillis;
+
+  @GuardedBy("this")
   private long waitedMillis;
+
+  @GuardedBy("this")
   private long slowestMillis;
 
   BrokerLiveness(long monoMillis) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Traffic;
 import java.io.FilterInputStream;
@@ -17,11 +18,19 @@ final class ConnectionActivity {
   private final Traffic traffic;
   private final AtomicLong bytes = new AtomicLong();
 
-  // Guarded by this.
+  @GuardedBy("this")
   private long lastActivityMillis;
+
+  @GuardedBy("this")
   private long lastSentMillis;
+
+  @GuardedBy("this")
   private boolean awaitingResponse;
+
+  @GuardedBy("this")
   private long unconfirmedIdleMillis;
+
+  @GuardedBy("this")
   private long survivedIdleMillis;
 
   ConnectionActivity(Traffic traffic, long monoMillis) {

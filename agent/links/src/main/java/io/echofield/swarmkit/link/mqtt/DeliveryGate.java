@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -20,8 +21,13 @@ final class DeliveryGate {
     CLOSED
   }
 
+  @GuardedBy("this")
   private final Deque<Runnable> buffered = new ArrayDeque<>();
+
+  @GuardedBy("this")
   private State state = State.BUFFERING;
+
+  @GuardedBy("this")
   private long bufferedBytes;
 
   /**

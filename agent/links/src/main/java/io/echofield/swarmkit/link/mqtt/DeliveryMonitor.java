@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.link.LinkStatus.State;
 
 /**
@@ -30,10 +31,19 @@ final class DeliveryMonitor {
   /** A backlog has ended when no message has arrived for this long. */
   private static final long BACKLOG_GAP_MILLIS = 10_000;
 
+  @GuardedBy("this")
   private long slowTimeoutMillis;
+
+  @GuardedBy("this")
   private boolean anyAccepted;
+
+  @GuardedBy("this")
   private boolean anyReceived;
+
+  @GuardedBy("this")
   private long lastReceivedMillis;
+
+  @GuardedBy("this")
   private long firstBeaconMillis = Long.MAX_VALUE;
 
   /** Extends the timeouts for a slow link. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.link.SetAside;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +34,10 @@ final class DeniedTopics {
 
   // Bounded by the topics that this node writes: 6 kinds, the tail slots, and the configured alert
   // topics.
+  @GuardedBy("this")
   private final Map<String, Tally> tallyByTopic = new HashMap<>();
+
+  @GuardedBy("this")
   private String lastDeniedTopic; // Null if no topic is currently denied.
 
   /** Records that the broker denied a publish. Returns whether the topic is blocked from now on. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import java.util.Set;
@@ -16,6 +17,7 @@ final class EchoFilter {
   static final int PAYLOADS_MAX = 1_024;
 
   // Guarded by this. Holds only hash codes: a rare collision drops one frame, which peers resend.
+  @GuardedBy("this")
   private final Set<Integer> sentHashes = BoundedMap.recentSet(PAYLOADS_MAX);
 
   synchronized void add(Bytes payload) {

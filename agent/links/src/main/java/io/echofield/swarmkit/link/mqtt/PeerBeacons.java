@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
@@ -31,6 +32,8 @@ final class PeerBeacons {
 
   // The beacon topics, least recently seen first.
   private final Set<String> topics = Collections.newSetFromMap(BoundedMap.lru(TOPICS_MAX));
+
+  @GuardedBy("this")
   private boolean wildcardsSuffice;
 
   PeerBeacons(Topics topics) {

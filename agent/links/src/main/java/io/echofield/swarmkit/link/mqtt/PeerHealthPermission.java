@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+
 /**
  * Decides whether to publish the health of other nodes on this broker. These documents are only
  * informational, so the link gives up early, until the agent restarts: some brokers close the
@@ -12,7 +14,10 @@ final class PeerHealthPermission {
    */
   static final int SUSPICIONS_MAX = 3;
 
+  @GuardedBy("this")
   private int suspicions;
+
+  @GuardedBy("this")
   private boolean disabled;
 
   synchronized void recordSuccess() {

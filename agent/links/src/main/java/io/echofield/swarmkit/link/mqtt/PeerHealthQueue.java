@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Bytes;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,9 +32,16 @@ final class PeerHealthQueue {
   private final Map<String, Retry> retryByTopic = new HashMap<>();
 
   // State of the current connection, with at most one document per peer.
+  @GuardedBy("this")
   private final Map<String, Bytes> documentByTopic = new LinkedHashMap<>();
+
+  @GuardedBy("this")
   private Optional<String> inFlight = Optional.empty();
+
+  @GuardedBy("this")
   private long sentMillis;
+
+  @GuardedBy("this")
   private long nextMillis = Long.MIN_VALUE;
 
   PeerHealthQueue(SendQueue queue) {
@@ -72,6 +80,7 @@ final class PeerHealthQueue {
         : Long.MAX_VALUE;
   }
 
+  @GuardedBy("this")
   private Optional<String> nextTopic(long nowMillis) {
     return inFlight.isPresent()
         ? Optional.empty()
@@ -103,6 +112,7 @@ final class PeerHealthQueue {
     }
   }
 
+  @GuardedBy("this")
   private boolean completeInFlight(String topic) {
     boolean ours = inFlight.filter(topic::equals).isPresent();
     if (ours) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.time.Backoff;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,12 +34,25 @@ final class RateLimit {
   private final long backoffMillisMax;
 
   // Kept while the limit is active. Bounded by the topics that this node writes.
+  @GuardedBy("this")
   private final Map<String, Retry> retryByTopic = new HashMap<>();
+
+  @GuardedBy("this")
   private long endMillis = Long.MIN_VALUE;
+
+  @GuardedBy("this")
   private long nextMillis = Long.MIN_VALUE;
+
+  @GuardedBy("this")
   private long exhaustedMillis = Long.MAX_VALUE;
+
+  @GuardedBy("this")
   private double gapMillis;
+
+  @GuardedBy("this")
   private long closedGapMillis;
+
+  @GuardedBy("this")
   private boolean sentSinceRefusal;
 
   RateLimit(long backoffMillisMax) {

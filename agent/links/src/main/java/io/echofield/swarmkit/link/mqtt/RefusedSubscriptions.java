@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
 import java.util.LinkedHashMap;
@@ -16,8 +17,13 @@ import java.util.function.Predicate;
 final class RefusedSubscriptions {
   private static final long BACKOFF_MILLIS_MIN = 1_000;
 
+  @GuardedBy("this")
   private final Map<Filter, MqttFault> faultByFilter = new LinkedHashMap<>();
+
+  @GuardedBy("this")
   private int attempts;
+
+  @GuardedBy("this")
   private long attemptMillis;
 
   /** Records a refused subscription. Returns whether it is new. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Bytes;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -45,8 +46,13 @@ final class SendQueue {
   // The unsent payloads, in order. The key is the topic of a retained payload, or built from the
   // ID.
   private final Map<String, Item> waiting = new LinkedHashMap<>();
+
+  @GuardedBy("this")
   private final Map<Long, Item> inFlight = new LinkedHashMap<>();
+
+  @GuardedBy("this")
   private long lastId;
+
   private long bytes;
 
   /** Accepts a payload; returns false if it does not fit. */
