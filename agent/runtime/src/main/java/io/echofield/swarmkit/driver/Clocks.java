@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.driver;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.node.event.Now;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,8 +28,10 @@ public final class Clocks implements Supplier<Now> {
   private final long startAwake;
   private final long startUptime;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private long lastDifference;
+
+  @GuardedBy("this")
   private long asleepMillis;
 
   public Clocks() {

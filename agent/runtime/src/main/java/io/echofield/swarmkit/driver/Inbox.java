@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.driver;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -43,9 +44,17 @@ final class Inbox {
   // guarded by this object's monitor
   private final Deque<QueuedItem> linkItems = new ArrayDeque<>();
   private final Deque<QueuedItem> otherItems = new ArrayDeque<>();
+
+  @GuardedBy("this")
   private long sequence;
+
+  @GuardedBy("this")
   private int frameCount;
+
+  @GuardedBy("this")
   private long frameBytes;
+
+  @GuardedBy("this")
   private boolean gathering;
 
   void put(Item item) {
@@ -97,10 +106,12 @@ final class Inbox {
     waitForItem(millis - first);
   }
 
+  @GuardedBy("this")
   private boolean shouldWake() {
     return gathering ? !otherItems.isEmpty() || frameBytes > BACKLOG_THRESHOLD_BYTES : !isEmpty();
   }
 
+  @GuardedBy("this")
   private void waitForItem(long millis) {
     long left = TimeUnit.MILLISECONDS.toNanos(millis);
     long end = System.nanoTime() + left;

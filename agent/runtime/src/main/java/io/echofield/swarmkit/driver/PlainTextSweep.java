@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.driver;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.link.Incoming;
@@ -22,8 +23,10 @@ final class PlainTextSweep {
   private final Link link;
   private final NodeId self;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private final Set<ChannelSlot> encryptedSlots = new HashSet<>();
+
+  @GuardedBy("this")
   private boolean plainTextRemains;
 
   PlainTextSweep(Link link, NodeId self) {
@@ -54,6 +57,7 @@ final class PlainTextSweep {
     }
   }
 
+  @GuardedBy("this")
   private void sweep() {
     if (!plainTextRemains || encryptedSlots.isEmpty()) {
       return;

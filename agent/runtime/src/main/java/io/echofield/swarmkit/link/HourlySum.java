@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.stream.LongStream;
 
 /**
@@ -11,6 +12,8 @@ final class HourlySum {
   private static final long MINUTE_MILLIS = 60_000;
 
   private final long[] sums = new long[MINUTES];
+
+  @GuardedBy("this")
   private long minute = Long.MIN_VALUE / 2;
 
   synchronized void add(long amount, long monoMillis) {
@@ -23,6 +26,7 @@ final class HourlySum {
     return LongStream.of(sums).sum();
   }
 
+  @GuardedBy("this")
   private void advanceTo(long monoMillis) {
     long now = Math.floorDiv(monoMillis, MINUTE_MILLIS);
     for (long passed = Math.max(minute + 1, now - MINUTES + 1); passed <= now; passed++) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -79,16 +80,32 @@ public final class LineSpeed {
 
   private static final int PROBES = 2;
 
+  @GuardedBy("this")
   private final Deque<Long> recentRoundTripMillis = new ArrayDeque<>();
+
+  @GuardedBy("this")
   private boolean assumedFast;
+
+  @GuardedBy("this")
   private boolean slow;
+
+  @GuardedBy("this")
   private int lateAnswers;
+
+  @GuardedBy("this")
   private long firstLateMono;
+
+  @GuardedBy("this")
   private long lastLateMono;
 
   // state of the connection attempts
+  @GuardedBy("this")
   private long attempts;
+
+  @GuardedBy("this")
   private int timeoutFactorIndex;
+
+  @GuardedBy("this")
   private long dialMillis;
 
   /** Sends a small request and waits for the answer. */

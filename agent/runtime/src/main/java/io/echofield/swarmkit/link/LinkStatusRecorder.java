@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.time.ClockStep;
 import io.echofield.swarmkit.link.LinkStatus.State;
@@ -22,19 +23,35 @@ public final class LinkStatusRecorder {
   private final Traffic traffic = new Traffic();
   private final LineSpeed speed = new LineSpeed();
 
-  // Guarded by this.
+  @GuardedBy("this")
   private String address;
+
+  @GuardedBy("this")
   private State state = State.CONNECTING;
+
+  @GuardedBy("this")
   private String reason = "not connected yet";
+
+  @GuardedBy("this")
   private String advice = "";
+
+  @GuardedBy("this")
   private long attemptsAtStateChange;
+
+  @GuardedBy("this")
   private boolean reachedOverSlowLine;
+
+  @GuardedBy("this")
   private boolean discovered;
+
+  @GuardedBy("this")
   private Optional<String> denial = Optional.empty();
 
   /** Wall-clock time at which the current state was entered. */
+  @GuardedBy("this")
   private long sinceWallMillis = System.currentTimeMillis();
 
+  @GuardedBy("this")
   private long sinceNanos = System.nanoTime();
 
   /**
@@ -181,6 +198,7 @@ public final class LinkStatusRecorder {
    * Returns when the current state was entered. If the wall clock was set since then, counts back
    * from the current time.
    */
+  @GuardedBy("this")
   private long stateSinceMillis() {
     long ageMillis = (System.nanoTime() - sinceNanos) / 1_000_000L;
     long counted = System.currentTimeMillis() - ageMillis;

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.function.LongSupplier;
 
 /**
@@ -98,20 +99,33 @@ public final class Traffic {
 
   private final LongSupplier monoMillis;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private long bytes;
+
+  @GuardedBy("this")
   private boolean secure;
+
+  @GuardedBy("this")
   private Direction outbound = new Direction();
+
+  @GuardedBy("this")
   private Direction inbound = new Direction();
+
+  @GuardedBy("this")
   private long lastReadMillis = NEVER;
 
   /** Shortest round-trip time seen on this connection. */
+  @GuardedBy("this")
   private long roundTripMillis;
 
   /** Bytes read in the current burst. The next field counts its TLS records. */
+  @GuardedBy("this")
   private long burstBytes;
 
+  @GuardedBy("this")
   private long burstRecords;
+
+  @GuardedBy("this")
   private int lastReadBytes;
 
   public Traffic() {
@@ -184,6 +198,7 @@ public final class Traffic {
    *
    * @param recordBytes total overhead of the TLS records
    */
+  @GuardedBy("this")
   private long wireBytes(long count, long recordBytes) {
     long sealed = secure ? count + recordBytes : count;
     long packets = ceilDiv(sealed, PACKET_BYTES);

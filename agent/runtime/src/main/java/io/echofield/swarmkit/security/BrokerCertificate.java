@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.security;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.tls.KeyPin;
 import io.echofield.swarmkit.link.tls.ServerKey;
@@ -60,7 +61,7 @@ public final class BrokerCertificate {
   private final KeyPair key;
   private final String authorityPem;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private SortedSet<String> names;
 
   private BrokerCertificate(

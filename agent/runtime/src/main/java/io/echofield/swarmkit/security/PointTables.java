@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.security;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.machine.Daemons;
@@ -96,8 +97,13 @@ final class PointTables {
     private volatile PointTable currentTable;
 
     // Guarded by this. While the wide table is in use, only review() starts a new counting period.
+    @GuardedBy("this")
     private long periodStartNanos = clockNanos.getAsLong();
+
+    @GuardedBy("this")
     private int uses;
+
+    @GuardedBy("this")
     private boolean wide;
 
     CachedTables(CurvePoint.Multiples point) {
@@ -138,6 +144,7 @@ final class PointTables {
       }
     }
 
+    @GuardedBy("this")
     private void beginPeriod() {
       periodStartNanos = clockNanos.getAsLong();
       uses = 0;

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.web;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -45,11 +46,19 @@ public final class CallThreads implements Executor {
   private final int callsMax;
   private final long slowClientTimeoutNanos;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private final Deque<Runnable> queue = new ArrayDeque<>();
+
+  @GuardedBy("this")
   private final Set<CallThread> threads = new LinkedHashSet<>();
+
+  @GuardedBy("this")
   private int idleThreads;
+
+  @GuardedBy("this")
   private boolean checkScheduled;
+
+  @GuardedBy("this")
   private boolean closed;
 
   /** Creates a pool whose threads have the given name. */
@@ -110,6 +119,7 @@ public final class CallThreads implements Executor {
     }
   }
 
+  @GuardedBy("this")
   private void startThread() {
     CallThread thread = new CallThread();
     threads.add(thread);
@@ -148,6 +158,7 @@ public final class CallThreads implements Executor {
     }
   }
 
+  @GuardedBy("this")
   private void scheduleCheck(long nanos) {
     if (!checkScheduled) {
       checkScheduled = true;

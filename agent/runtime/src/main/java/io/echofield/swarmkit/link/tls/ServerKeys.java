@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.tls;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import java.io.IOException;
 import java.net.Socket;
@@ -85,7 +86,7 @@ public final class ServerKeys extends X509ExtendedKeyManager {
   private final List<ServerKey> keys;
   private final Function<SSLEngine, Handshake> handshakes;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private final Map<Caller, Offer> lastOfferByCaller = BoundedMap.lru(OFFERS_MAX);
 
   public ServerKeys(List<ServerKey> keys, Function<SSLEngine, Handshake> handshakes) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine.network;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,6 +63,8 @@ public final class TcpProxy implements AutoCloseable {
   // while connected; guarded by this object's monitor
   private ServerSocket listener;
   private Thread acceptor;
+
+  @GuardedBy("this")
   private final List<Socket> connections = new ArrayList<>();
 
   private volatile boolean blackholing;

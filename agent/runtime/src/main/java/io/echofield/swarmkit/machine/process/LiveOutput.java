@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine.process;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
@@ -19,8 +20,10 @@ public final class LiveOutput {
   private static final int HEADER_BYTES = 2;
   private static final int CHUNK_BYTES_MAX = 255;
 
-  // Guarded by this.
+  @GuardedBy("this")
   private byte[] log = new byte[0];
+
+  @GuardedBy("this")
   private int size;
 
   /** Consecutive bytes of {@link #STDOUT} or {@link #STDERR}. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine.process;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.machine.Daemons;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,9 +24,15 @@ final class OutputReader implements Runnable {
   private final byte[] truncationMarker;
 
   // Guarded by this.
+  @GuardedBy("this")
   private final ByteArrayOutputStream head = new ByteArrayOutputStream();
+
   private final byte[] tail;
+
+  @GuardedBy("this")
   private int tailBytes;
+
+  @GuardedBy("this")
   private boolean truncated;
 
   private volatile boolean stopped;

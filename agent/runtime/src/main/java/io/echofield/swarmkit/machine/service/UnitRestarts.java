@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine.service;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import java.util.ArrayDeque;
@@ -32,9 +33,11 @@ final class UnitRestarts {
   private final Deque<Sample> samples = new ArrayDeque<>();
 
   /** Why the last run failed; empty if no check happened between two runs. */
+  @GuardedBy("this")
   private String failureReason = "";
 
   /** Whether the last observed run succeeded, in which case the restarts may be intended. */
+  @GuardedBy("this")
   private boolean lastRunSucceeded;
 
   /**
@@ -71,6 +74,7 @@ final class UnitRestarts {
     return loopWithin(SUSPECT_WINDOW_NANOS, nowNanos);
   }
 
+  @GuardedBy("this")
   private Optional<String> loopWithin(long spanNanos, long nowNanos) {
     Optional<Sample> first =
         samples.stream().filter(count -> nowNanos - count.nanos() <= spanNanos).findFirst();
