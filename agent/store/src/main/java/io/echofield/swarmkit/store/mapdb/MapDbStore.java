@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.store.mapdb;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.node.event.Restored;
@@ -71,7 +72,9 @@ public final class MapDbStore implements NodeStore {
   private final ToIntFunction<Write> requiredFormat;
 
   // State of the open store.
+  @GuardedBy("this")
   private Optional<FolderLock> lock = Optional.empty();
+
   private volatile Optional<OpenLedger> openLedger = Optional.empty();
   private int format;
 
@@ -394,6 +397,7 @@ public final class MapDbStore implements NodeStore {
     }
   }
 
+  @GuardedBy("this")
   private void unlock() {
     try {
       if (lock.isPresent()) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.store.mapdb;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -14,6 +15,7 @@ final class StoreWarnings implements Consumer<String> {
 
   private static final Logger LOG = LoggerFactory.getLogger(MapDbStore.class);
 
+  @GuardedBy("this")
   private final Deque<String> warnings = new ArrayDeque<>();
 
   @Override
