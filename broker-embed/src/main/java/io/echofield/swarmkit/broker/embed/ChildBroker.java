@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.broker.embed;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerException;
@@ -30,9 +31,11 @@ public final class ChildBroker implements LocalBroker {
   private final RandomGenerator random;
 
   // Guarded by this object's monitor.
+  @GuardedBy("this")
   private BrokerAccess access;
 
   // Null unless running. Guarded by this object's monitor.
+  @GuardedBy("this")
   private ChildSupervisor supervisor;
 
   /** Uses the class path of this JVM, and the broker's jars of the distribution if there is one. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.broker.embed;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerException;
@@ -48,9 +49,16 @@ final class ChildSupervisor {
   private final CountDownLatch stopSignal = new CountDownLatch(1);
 
   // Guarded by this object's monitor.
+  @GuardedBy("this")
   private ChildProcess child;
+
+  @GuardedBy("this")
   private Thread thread;
+
+  @GuardedBy("this")
   private BrokerAccess access;
+
+  @GuardedBy("this")
   private Optional<BrokerEndpoints> boundEndpoints = Optional.empty();
 
   /**

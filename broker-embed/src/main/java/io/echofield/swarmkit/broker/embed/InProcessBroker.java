@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.broker.embed;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.hivemq.embedded.EmbeddedExtension;
 import com.hivemq.embedded.EmbeddedHiveMQ;
 import com.hivemq.extension.sdk.api.services.admin.AdminService;
@@ -52,7 +53,10 @@ public final class InProcessBroker implements LocalBroker {
   private Optional<AccessControl> accessControl = Optional.empty();
 
   // Set while the broker is running. Guarded by this object's monitor.
+  @GuardedBy("this")
   private RunningBroker runningBroker;
+
+  @GuardedBy("this")
   private Consumer<BrokerState> listener;
 
   /** The access policy, which exists before the broker listens. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.broker.embed;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 
 /**
@@ -10,6 +11,7 @@ final class LastLines {
   static final int LINES_MAX = 20;
   static final int LINE_CHARACTERS_MAX = 400;
 
+  @GuardedBy("this")
   private final ArrayDeque<String> lines = new ArrayDeque<>();
 
   synchronized void add(String line) {

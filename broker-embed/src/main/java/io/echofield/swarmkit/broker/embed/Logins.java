@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.broker.embed;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,8 @@ final class Logins {
   static final int IDS_MAX = 2 * BrokerLimits.CONNECTIONS_MAX;
 
   private final Map<String, Account> accountByClientId = new LinkedHashMap<>();
+
+  @GuardedBy("this")
   private boolean overflowed;
 
   synchronized void put(String clientId, Account account) {

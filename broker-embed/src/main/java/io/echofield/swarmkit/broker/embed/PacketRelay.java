@@ -2,6 +2,7 @@ package io.echofield.swarmkit.broker.embed;
 
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.common.util.concurrent.SettableFuture;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.hivemq.bootstrap.ClientConnection;
 import com.hivemq.bootstrap.ClientState;
 import com.hivemq.extension.sdk.api.interceptor.publish.PublishInboundInterceptor;
@@ -40,7 +41,10 @@ final class PacketRelay implements PublishInboundInterceptor {
   private volatile BrokerInternals broker;
 
   // Guarded by this object's monitor.
+  @GuardedBy("this")
   private final Map<String, Integer> queuedBytesByClient = new HashMap<>();
+
+  @GuardedBy("this")
   private int totalQueuedBytes;
 
   PacketRelay(AccessPolicy policy) {

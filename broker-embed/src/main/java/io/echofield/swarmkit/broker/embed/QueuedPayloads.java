@@ -2,6 +2,7 @@ package io.echofield.swarmkit.broker.embed;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.hivemq.persistence.payload.PublishPayloadPersistence;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,8 +21,12 @@ final class QueuedPayloads implements PublishPayloadPersistence {
   private final PublishPayloadPersistence store;
 
   // Guarded by this object's monitor.
+  @GuardedBy("this")
   private final Map<Long, byte[]> payloadById = new HashMap<>();
+
   private final Multiset<Long> references = HashMultiset.create();
+
+  @GuardedBy("this")
   private int totalBytes;
 
   QueuedPayloads(PublishPayloadPersistence store) {
