@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli.status;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
@@ -50,6 +51,8 @@ final class WatchScreen {
   private AnswerFields tasks = new AnswerFields(Map.of());
   private long lastAnswerNanos = System.nanoTime();
   private Optional<AgentCalls> agent = Optional.empty();
+
+  @GuardedBy("this")
   private boolean closed;
 
   WatchScreen(Globals globals) {
