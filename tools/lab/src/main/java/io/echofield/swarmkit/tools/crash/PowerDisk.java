@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.crash;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
 import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
 import io.echofield.swarmkit.store.mapdb.disk.ForwardingDisk;
@@ -20,6 +21,8 @@ final class PowerDisk extends ForwardingDisk {
   private final Path trashFolder;
   private final OperationListener listener;
   private final LostNames names;
+
+  @GuardedBy("this")
   private int trashedCount;
 
   /** Called before each operation that changes something; other operations wait meanwhile. */
@@ -129,6 +132,7 @@ final class PowerDisk extends ForwardingDisk {
   }
 
   /** Keeps a deleted file: a power loss may restore its name. */
+  @GuardedBy("this")
   private void moveToTrash(LostNames.Target target) throws IOException {
     if (target != null) {
       trashedCount++;

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.crash;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.PrintStream;
 import java.util.Locale;
 
@@ -13,9 +14,17 @@ public final class TrialProgress {
   private final PrintStream out;
   private final boolean terminal;
   private final boolean silent;
+
+  @GuardedBy("this")
   private String experiment = "";
+
+  @GuardedBy("this")
   private int count;
+
+  @GuardedBy("this")
   private int done;
+
+  @GuardedBy("this")
   private long lastShownNanos;
 
   /** Creates a progress display, which shows nothing if {@code silent} is true. */
@@ -59,6 +68,7 @@ public final class TrialProgress {
     }
   }
 
+  @GuardedBy("this")
   private void show() {
     if (silent) {
       return;

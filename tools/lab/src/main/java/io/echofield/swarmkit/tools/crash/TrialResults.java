@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.crash;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,10 +13,19 @@ final class TrialResults {
   /** Number of failures after which an experiment stops; more would add no information. */
   static final int FAILURES_MAX = 3;
 
+  @GuardedBy("this")
   private final Map<String, Long> counts = new LinkedHashMap<>();
+
+  @GuardedBy("this")
   private final List<Failure> failures = new ArrayList<>();
+
+  @GuardedBy("this")
   private long opens;
+
+  @GuardedBy("this")
   private long openMicrosSum;
+
+  @GuardedBy("this")
   private long openMicrosMax;
 
   /**

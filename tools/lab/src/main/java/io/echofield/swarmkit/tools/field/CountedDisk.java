@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.field;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -26,6 +27,8 @@ public final class CountedDisk implements AutoCloseable {
   private static final int SECTOR_BYTES = 512;
 
   private final Path folder;
+
+  @GuardedBy("this")
   private boolean mounted = true;
 
   /** The bytes written to a device and its flushes so far. */

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.sim;
 
 import com.google.common.base.Throwables;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.tools.sim.air.AirUse;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -139,12 +140,26 @@ public final class SeedRunner {
   /** Accumulates the results of all seeds. Thread-safe. */
   private static final class Totals {
     private final long startNanos = System.nanoTime();
+
+    @GuardedBy("this")
     private final List<Failure> failures = new ArrayList<>();
+
+    @GuardedBy("this")
     private long schedules;
+
+    @GuardedBy("this")
     private long statements;
+
+    @GuardedBy("this")
     private long frames;
+
+    @GuardedBy("this")
     private long bytes;
+
+    @GuardedBy("this")
     private long virtualMillis;
+
+    @GuardedBy("this")
     private Optional<AirUse> air = Optional.empty();
 
     synchronized void add(SeedResult seedResult) {
