@@ -64,6 +64,9 @@ class ArchitectureTest {
   private static final String WIRE = ROOT + ".wire";
   private static final String SCHEMA = ROOT + ".wire.v1..";
 
+  /** Only the compiler reads these. */
+  private static final String ANNOTATIONS = "com.google.errorprone.annotations..";
+
   private static final String[] PORTS =
       in(
           "link",
@@ -189,10 +192,7 @@ class ArchitectureTest {
             .resideInAPackage(CORE)
             .should()
             .onlyDependOnClassesThat(
-                resideInAPackage(CORE)
-                    .or(JDK_OF_CORE)
-                    // Only the compiler reads these.
-                    .or(resideInAPackage("com.google.errorprone.annotations"))));
+                resideInAPackage(CORE).or(JDK_OF_CORE).or(resideInAPackage(ANNOTATIONS))));
   }
 
   @Test
@@ -410,7 +410,7 @@ class ArchitectureTest {
             .resideInAPackage(ROOT + "." + port)
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage(ROOT + "." + port, CORE, "java..", "javax.crypto.."));
+            .resideInAnyPackage(ROOT + "." + port, CORE, "java..", "javax.crypto..", ANNOTATIONS));
   }
 
   @Test
