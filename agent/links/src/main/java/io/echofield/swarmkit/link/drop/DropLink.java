@@ -307,9 +307,11 @@ public final class DropLink extends RecordingLink {
   @GuardedBy("this")
   private void rereadRequestedTails() {
     List<TailFilter> wanted = tailFilters;
-    wanted.stream()
-        .filter(filter -> !appliedTailFilters.contains(filter))
-        .forEach(peers::forgetTails);
+    for (TailFilter filter : wanted) {
+      if (!appliedTailFilters.contains(filter)) {
+        peers.forgetTails(filter);
+      }
+    }
     appliedTailFilters = wanted;
   }
 

@@ -100,8 +100,8 @@ public final class Tunnel {
     try {
       requireSocks();
     } catch (SocketTimeoutException e) {
-      throw notSocksException(); // An HTTP proxy would still be waiting for the end of the request
-                                 // line.
+      // An HTTP proxy would still be waiting for the end of the request line.
+      throw notSocksException();
     }
     int method = read();
     if (method == 2 && hasLogin) {
