@@ -8,7 +8,7 @@ public final class Plural {
   public static String of(long count, String noun) {
     if (count == 1) {
       return "1 " + noun;
-    } else if (noun.endsWith("y")) {
+    } else if (noun.matches(".*[^aeiou]y")) {
       return count + " " + noun.substring(0, noun.length() - 1) + "ies";
     }
     return count + " " + noun + (noun.endsWith("ch") ? "es" : "s");
