@@ -159,7 +159,7 @@ public final class CleanableFolder {
         ? Optional.empty()
         : Optional.of(
             folder
-                + " is not a folder where data comes and goes; to let this action delete there, "
+                + " is not a temporary or log folder; to let this action delete there, "
                 + "write "
                 + SURE_PARAMETER
                 + ": true");

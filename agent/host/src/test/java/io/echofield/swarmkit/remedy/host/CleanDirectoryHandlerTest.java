@@ -191,7 +191,7 @@ class CleanDirectoryHandlerTest {
     assertThatThrownBy(() -> handler.run(parameters, false, Long.MAX_VALUE))
         .isInstanceOf(RemedyException.class)
         .hasMessage(
-            "refused: /var/local is not a folder where data comes and goes; to let this action"
+            "refused: /var/local is not a temporary or log folder; to let this action"
                 + " delete there, write sure: true");
     parameters.put("sure", "true");
     assertThatThrownBy(() -> handler.run(parameters, false, Long.MAX_VALUE))

@@ -45,7 +45,7 @@ class CleanableFolderTest {
     assertThat(rehearsal(path, "false"))
         .contains(
             path
-                + " is not a folder where data comes and goes; to let this action delete there,"
+                + " is not a temporary or log folder; to let this action delete there,"
                 + " write sure: true");
     assertThat(rehearsal(path, "true")).isEmpty();
   }

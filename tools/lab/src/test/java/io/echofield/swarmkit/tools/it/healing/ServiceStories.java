@@ -101,7 +101,8 @@ final class ServiceStories {
         "it cannot be started", () -> node.says("restart-ef-jammed", "failed with exit code 1"));
     HealedMachine.until(
         "no cure is told", () -> node.says("restart-ef-broken", "wait-after-failure, attempts=1"));
-    HealedMachine.until("nothing to restart", () -> node.says("restart-ef-ghost", "cannot find"));
+    HealedMachine.until(
+        "nothing to restart", () -> node.says("restart-ef-ghost", "cannot find ef-ghost"));
     HealedMachine.until(
         "its limit is told", () -> node.says("restart-ef-flickers", "of=restart-ef-flick"));
     node.node().kill9();
