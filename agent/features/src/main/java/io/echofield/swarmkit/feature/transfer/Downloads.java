@@ -185,15 +185,19 @@ final class Downloads {
 
   private boolean makeRoom(Download download, long nowMillis) {
     int max = download.missingBytes() <= SHORT_BYTES_MAX ? OPEN_MAX : OPEN_MAX / 2;
-    if (open.size() >= max) {
+    // Pieces have their own places, so that a backlog keeps no operator waiting.
+    List<Download> rivals =
+        open.stream().filter(one -> one.isBackground() == download.isBackground()).toList();
+    if (rivals.size() >= max) {
       Download idle =
-          open.stream().min(Comparator.comparingLong(Download::progressMillis)).orElseThrow();
+          rivals.stream().min(Comparator.comparingLong(Download::progressMillis)).orElseThrow();
       if (nowMillis - idle.progressMillis() >= IDLE_MILLIS) {
         idle.close();
         open.remove(idle);
+        return rivals.size() == max;
       }
     }
-    return open.size() < max;
+    return rivals.size() < max;
   }
 
   private void touch(Download download) {

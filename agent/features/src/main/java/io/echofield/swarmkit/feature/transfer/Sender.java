@@ -53,6 +53,7 @@ final class Sender implements AutoCloseable {
   private final ExecutorService pieceThread = Daemons.onDemand("piece-sender");
 
   private final Semaphore queueCapacity = new Semaphore(QUEUED_BYTES_MAX);
+  private final Semaphore pieceQueueCapacity = new Semaphore(QUEUED_BYTES_MAX);
 
   /**
    * The time until which messages to each node are dropped, so that one dead link does not delay
@@ -72,21 +73,22 @@ final class Sender implements AutoCloseable {
 
   /** Queues a request addressed to this node, or a message to be forwarded. Never blocks. */
   void enqueue(TransferMessage message) {
-    submit(executor, message, () -> handle(message));
+    submit(executor, queueCapacity, message, () -> handle(message));
   }
 
   /** Queues a request for a piece. Never blocks. */
   void servePiece(TransferMessage message, Manifest manifest, Manifest.Content content) {
-    submit(pieceThread, message, () -> answerPiece(message, manifest, content));
+    submit(pieceThread, pieceQueueCapacity, message, () -> answerPiece(message, manifest, content));
   }
 
-  private void submit(Executor executor, TransferMessage message, Work work) {
+  private static void submit(
+      Executor executor, Semaphore capacity, TransferMessage message, Work work) {
     int bytes =
         MESSAGE_OVERHEAD_BYTES + (message.content() instanceof Part part ? part.bytes().size() : 0);
-    if (queueCapacity.tryAcquire(bytes)) {
+    if (capacity.tryAcquire(bytes)) {
       executor.execute(
           () -> {
-            queueCapacity.release(bytes);
+            capacity.release(bytes);
             run(work);
           });
     }
