@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
+import io.echofield.swarmkit.machine.mount.MountTable;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -61,6 +63,9 @@ final class SourceRunner {
   private Optional<Session> session = Optional.empty();
   private Optional<FolderWatcher> watcher = Optional.empty();
   private Optional<Object> folderKey = Optional.empty();
+
+  private List<MountTable.Mount> mounts = List.of();
+  private long mountCheckMillis = Long.MIN_VALUE;
 
   private record Session(FolderStream stream, StreamSender sender) {}
 
@@ -158,7 +163,7 @@ final class SourceRunner {
     if (watcher.isPresent()) {
       FolderWatcher.Changes changes = watcher.get().drain();
       changes.paths().forEach(scanner::visit);
-      if (changes.incomplete()) {
+      if (haveMountsChanged() || changes.incomplete()) {
         scanner.requestScan();
       }
     }
@@ -223,6 +228,19 @@ final class SourceRunner {
   private static boolean confirmsFile(PieceReceipt receipt, PlannedPiece piece) {
     return receipt.getPosition().equals(PieceFormat.positionOf(piece))
         && PieceFormat.completesFile(piece.getHeader().getSegments(0));
+  }
+
+  /**
+   * Whether a disk below the folder was mounted or unmounted, which the watcher does not report.
+   */
+  private boolean haveMountsChanged() {
+    if (LinkThread.monoMillis() < mountCheckMillis) {
+      return false;
+    }
+    mountCheckMillis = LinkThread.monoMillis() + WorkerThread.RETRY_MILLIS;
+    List<MountTable.Mount> previous = mounts;
+    mounts = MountTable.current(Path.of("/proc")).mountsBelow(Path.of(source.folder()));
+    return !mounts.equals(previous);
   }
 
   private void stopWatching() throws IOException {

@@ -136,6 +136,11 @@ public final class MountTable {
         .toList();
   }
 
+  /** Returns the mounts at any depth below a folder. */
+  public List<Mount> mountsBelow(Path folder) {
+    return mounts.stream().filter(mount -> mount.point().startsWith(folder)).toList();
+  }
+
   boolean isEmpty() {
     return mounts.isEmpty();
   }
