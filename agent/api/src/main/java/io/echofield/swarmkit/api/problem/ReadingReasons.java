@@ -39,6 +39,7 @@ public final class ReadingReasons {
       case RECEIVER_FAILED -> ProblemCode.COLLECT_RECEIVER_FAILED;
       case QUOTA -> ProblemCode.COLLECT_QUOTA;
       case UNREADABLE -> ProblemCode.COLLECT_UNREADABLE;
+      case UNSENDABLE -> ProblemCode.COLLECT_UNSENDABLE;
       case UNDELETABLE -> ProblemCode.COLLECT_UNDELETABLE;
       case LATE -> ProblemCode.COLLECT_LATE;
       case SILENT -> ProblemCode.COLLECT_SILENT;

@@ -18,6 +18,7 @@ public enum CollectReading {
   RECEIVER_FAILED("_dir_failed", "cannot be written"),
   QUOTA("_over_quota", "has reached the quota"),
   UNREADABLE("_unreadable", "has unreadable files"),
+  UNSENDABLE("_unsendable", "has files that cannot be sent"),
   UNDELETABLE("_undeletable", "cannot delete files"),
   LATE("_files_late", "has overdue files"),
   SILENT("_no_files", "has no new files");

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.feature.TransferServices;
+import io.echofield.swarmkit.wire.collect.CollectHold;
 
 /**
  * The reachable base, as a source sees it. A source reports again whenever this changes.
@@ -21,8 +22,9 @@ record BaseContact(Author author, long session, TransferServices.PacketRoute rou
   }
 
   /** Returns the delay before a report is resent, given the time spent without progress. */
-  long retryPauseMillis(long waitedMillis) {
-    return isCostly()
+  long retryPauseMillis(long waitedMillis, CollectHold hold) {
+    // Only a refusal shows a metered link behind a gateway.
+    return isCostly() || hold == CollectHold.METERED || hold == CollectHold.BUDGET
         ? Math.max(COSTLY_PAUSE_MILLIS_MIN, Math.min(COSTLY_PAUSE_MILLIS_MAX, waitedMillis))
         : Math.max(PAUSE_MILLIS_MIN, Math.min(PAUSE_MILLIS_MAX, waitedMillis / 4));
   }

@@ -38,6 +38,11 @@ final class FileTracker implements Closeable {
   /** Backoff added per failed file, so that retries slow down when many files fail. */
   private static final long RETRY_MILLIS_PER_FILE = 50;
 
+  /** Longest backoff of a file that could not be sent. Each attempt costs its traffic again. */
+  private static final long RESEND_MILLIS_MAX = 6 * 3_600_000;
+
+  private static final int CHANGES_TOLERATED = 2;
+
   private final CollectSource source;
   private final NameFilter filter;
   private final FileTree folder;
@@ -48,6 +53,9 @@ final class FileTracker implements Closeable {
   private long producedMillis;
   private String readError = "";
   private String deleteError = "";
+  private String sendError = "";
+  private long undeletableSinceMillis;
+  private long deleteRetryMillis;
 
   // Replaced by reset().
   private int generation;
@@ -59,8 +67,13 @@ final class FileTracker implements Closeable {
   private boolean indexFull;
   private boolean marking;
 
-  /** A file that is ready to be sent; {@code settled} is false if it is still changing. */
-  record Candidate(String path, Stat stat, Delivered delivered, boolean settled) {}
+  /**
+   * A file that is ready to be sent.
+   *
+   * @param settled false if it is still changing
+   * @param mayFail whether it is still changing, or sending it has failed before
+   */
+  record Candidate(String path, Stat stat, Delivered delivered, boolean settled, boolean mayFail) {}
 
   FileTracker(
       CollectSource source,
@@ -131,7 +144,7 @@ final class FileTracker implements Closeable {
     } else if (stage != Stage.IDLE) {
       return true;
     }
-    if (stage == Stage.SETTLING || stage == Stage.READY) {
+    if (stage.hasUndeliveredData()) {
       store(path, known, file, stage);
     } else {
       enqueue(path, known, file);
@@ -168,7 +181,7 @@ final class FileTracker implements Closeable {
 
   private void settle(String path) {
     TrackedFile known = index.get(path);
-    if (stageOf(known) == Stage.SETTLING || stageOf(known) == Stage.UNREADABLE) {
+    if (stageOf(known).hasUndeliveredData() && stageOf(known) != Stage.READY) {
       checkReady(path, known).ifPresent(file -> ready.add(new PathQueue.Item(file.path(), 0)));
     }
   }
@@ -183,7 +196,8 @@ final class FileTracker implements Closeable {
       }
       long now = clock.getAsLong();
       TrackedFile file = known.observed(stat.get(), now);
-      if (now < sendMillis(file)) {
+      boolean isRetry = known.stage() == Stage.UNSENDABLE;
+      if (now < sendMillis(file) && !isRetry) {
         enqueue(path, known, file);
         return Optional.empty();
       }
@@ -191,11 +205,13 @@ final class FileTracker implements Closeable {
         // Open the file to detect missing permissions even while the receiver is unreachable.
         folder.openToRead(path).close();
       }
-      store(path, known, file, Stage.READY);
+      store(path, known, file, isRetry ? Stage.UNSENDABLE : Stage.READY);
       boolean settled = now >= file.changedMillis() + source.settleMillis();
-      return Optional.of(new Candidate(path, stat.get(), file.delivered(), settled));
+      return Optional.of(
+          new Candidate(
+              path, stat.get(), file.delivered(), settled, !settled || file.failures() > 0));
     } catch (IOException e) {
-      markUnreadable(path, e);
+      markUnreadable(path, e, 0);
       return Optional.empty();
     }
   }
@@ -206,7 +222,9 @@ final class FileTracker implements Closeable {
       String path = ready.peek().orElseThrow().path();
       TrackedFile known = index.get(path);
       Optional<Candidate> candidate =
-          stageOf(known) == Stage.READY ? checkReady(path, known) : Optional.empty();
+          stageOf(known) == Stage.READY || stageOf(known) == Stage.UNSENDABLE
+              ? checkReady(path, known)
+              : Optional.empty();
       if (candidate.isPresent()) {
         return candidate;
       }
@@ -226,16 +244,16 @@ final class FileTracker implements Closeable {
     return ready.size() > 0;
   }
 
-  void markUnreadable(String path, IOException error) {
+  /** Retries a file later. The more bytes an attempt may read before it fails, the later. */
+  void markUnreadable(String path, IOException error, long attemptBytes) {
     TrackedFile known = index.get(path);
     store(path, known, known, Stage.UNREADABLE);
     readError = SourceFaults.detail(path, error);
-    settling.add(path, retryMillis(Stage.UNREADABLE));
-  }
-
-  private long retryMillis(Stage stage) {
-    return clock.getAsLong()
-        + Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS_MIN + RETRY_MILLIS_PER_FILE * tally.count(stage));
+    long pause =
+        RETRY_MILLIS_MIN
+            + RETRY_MILLIS_PER_FILE * tally.count(Stage.UNREADABLE)
+            + attemptBytes / REHASHED_BYTES_PER_MILLI;
+    settling.add(path, clock.getAsLong() + Math.min(RETRY_MILLIS_MAX, pause));
   }
 
   /**
@@ -255,6 +273,7 @@ final class FileTracker implements Closeable {
             known.size(),
             Math.min(now, known.changedMillis()),
             now,
+            0,
             version));
   }
 
@@ -267,10 +286,38 @@ final class FileTracker implements Closeable {
     TrackedFile known = index.get(path);
     if (!known.equals(TrackedFile.UNKNOWN)) {
       TrackedFile file = whole ? known.withDelivered(Delivered.NOTHING) : known;
-      store(path, known, file, Stage.SETTLING);
+      store(
+          path, known, file, known.stage() == Stage.UNSENDABLE ? Stage.UNSENDABLE : Stage.SETTLING);
       // A file that keeps changing must not be retried in a tight loop.
       settling.add(path, clock.getAsLong() + source.settleMillis() / 2);
     }
+  }
+
+  /** Retries a file that changed while it was sent. That becomes a fault if it keeps happening. */
+  void markChanged(String path) {
+    markFailed(path, CHANGES_TOLERATED, "it keeps changing while it is sent");
+  }
+
+  /** Retries a file that the receiver's disk has refused. */
+  void markRefused(String path, String reason) {
+    markFailed(path, 0, "the base cannot store it: " + reason);
+  }
+
+  private void markFailed(String path, int failuresTolerated, String reason) {
+    TrackedFile known = index.get(path);
+    if (known.equals(TrackedFile.UNKNOWN)) {
+      return;
+    }
+    TrackedFile file = known.withFailure();
+    boolean isFault = file.failures() > failuresTolerated;
+    store(path, known, file, isFault ? Stage.UNSENDABLE : Stage.SETTLING);
+    if (isFault) {
+      sendError = SourceFaults.detail(path, reason);
+    }
+    long pause =
+        (long)
+            Math.min(RESEND_MILLIS_MAX, Math.scalb(source.settleMillis() / 2.0, known.failures()));
+    settling.add(path, clock.getAsLong() + pause);
   }
 
   void sync() {
@@ -305,11 +352,26 @@ final class FileTracker implements Closeable {
         forget(path, file);
       }
     } catch (IOException e) {
+      undeletable.add(path, nextDeleteRetryMillis());
       store(path, file, file, Stage.UNDELETABLE);
       deleteError = SourceFaults.detail(path, e);
-      undeletable.add(
-          path, retryMillis(Stage.UNDELETABLE) + file.size() / REHASHED_BYTES_PER_MILLI);
     }
+  }
+
+  /**
+   * Returns one time for all undeletable files, with a backoff, because each retry needs a receipt.
+   */
+  private long nextDeleteRetryMillis() {
+    long now = clock.getAsLong();
+    if (tally.count(Stage.UNDELETABLE) == 0) {
+      undeletableSinceMillis = now;
+      deleteRetryMillis = now;
+    }
+    if (deleteRetryMillis <= now) {
+      deleteRetryMillis =
+          now + Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS_MIN + (now - undeletableSinceMillis) / 4);
+    }
+    return deleteRetryMillis;
   }
 
   /** Whether a file still has the known attributes. If not, the new ones are recorded. */
@@ -398,6 +460,7 @@ final class FileTracker implements Closeable {
   List<SourceFault> faults() {
     return Stream.of(
             SourceFaults.of(SourceFault.Kind.UNREADABLE, tally.count(Stage.UNREADABLE), readError),
+            SourceFaults.of(SourceFault.Kind.UNSENDABLE, tally.count(Stage.UNSENDABLE), sendError),
             SourceFaults.of(
                 SourceFault.Kind.UNDELETABLE, tally.count(Stage.UNDELETABLE), deleteError),
             SourceFaults.of(

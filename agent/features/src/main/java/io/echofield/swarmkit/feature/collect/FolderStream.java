@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect;
 
 import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
@@ -12,7 +13,6 @@ import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -135,8 +135,8 @@ final class FolderStream implements Closeable {
       complete(receiver, position);
     } else if (!position.equals(checkpoint.get().getPosition())) {
       continueFrom(receiver, position);
-    } else if (receipt.getDiscard() && outstanding.isPresent()) {
-      discard(BitSet.valueOf(receipt.getRejected().toByteArray()));
+    } else if (outstanding.isPresent() && (receipt.getDiscard() || isHeldInVain(receipt))) {
+      discard(receipt);
     }
     tracker.deleteDue();
   }
@@ -180,12 +180,38 @@ final class FolderStream implements Closeable {
     tracker.sync();
   }
 
-  private void discard(BitSet rejected) throws IOException {
-    List<FileSegment> segments = outstanding.orElseThrow().getHeader().getSegmentsList();
+  /**
+   * Whether the receiver waits for room for a piece whose files are gone. It cannot notice that.
+   */
+  private boolean isHeldInVain(PieceReceipt receipt) {
+    return receipt.getHold() != CollectHold.NOT_HELD
+        && !outstanding.orElseThrow().getHeader().getSegmentsList().stream()
+            .allMatch(planner::mayContinue);
+  }
+
+  /** Queues the files of the outstanding piece again, with a backoff for those that spoiled it. */
+  private void discard(PieceReceipt receipt) throws IOException {
+    PlannedPiece piece = outstanding.orElseThrow();
+    BitSet rejected = BitSet.valueOf(receipt.getRejected().toByteArray());
+    BitSet refused = BitSet.valueOf(receipt.getRefused().toByteArray());
     outstanding = Optional.empty();
-    checkpoint.save(rejected.isEmpty() ? changed() : changed().clearUnfinished());
-    for (int i = 0; i < segments.size(); i++) {
-      tracker.requeue(segments.get(i).getPath(), rejected.get(i));
+    checkpoint.save(
+        rejected.isEmpty() && refused.isEmpty() ? changed() : changed().clearUnfinished());
+    if (checkpoint.get().hasUnfinished()) {
+      return;
+    }
+    for (int i = 0; i < piece.getFingerprintsCount(); i++) {
+      FileSegment segment = piece.getHeader().getSegments(i);
+      String path = segment.getPath();
+      if (refused.get(i)) {
+        tracker.markRefused(path, receipt.getRefusal());
+      } else if (rejected.get(i) && segment.getBase() > 0) {
+        tracker.requeue(path, true);
+      } else if (rejected.get(i) || (receipt.getChanged() && piece.getFingerprintsCount() == 1)) {
+        tracker.markChanged(path);
+      } else {
+        tracker.requeue(path, false);
+      }
     }
   }
 

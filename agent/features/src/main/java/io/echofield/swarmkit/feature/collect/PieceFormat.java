@@ -78,6 +78,14 @@ final class PieceFormat {
     return segment.getOffset() > segment.getBase() || !completesFile(segment);
   }
 
+  /**
+   * Returns the room that a split file needs from this segment on. Appended bytes are stored twice.
+   */
+  static long neededBytes(FileSegment segment) {
+    long appended = segment.getBase() > 0 ? segment.getSize() - segment.getBase() : 0;
+    return isSplit(segment) ? segment.getSize() - segment.getOffset() + appended : 0;
+  }
+
   static Manifest manifest(PlannedPiece piece) {
     return new Manifest(piece.getSize(), bytes(piece.getHashes()));
   }

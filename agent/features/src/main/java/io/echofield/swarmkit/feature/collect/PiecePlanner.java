@@ -62,7 +62,7 @@ final class PiecePlanner {
       header.addSegments(range(unfinished.toBuilder(), PieceFormat.end(unfinished), bytesMax));
       piece.addFingerprints(checkpoint.getUnfinishedFingerprint());
     } else {
-      tracker.requeue(unfinished.getPath(), false);
+      tracker.markChanged(unfinished.getPath());
     }
     return header.getSegmentsCount() == 0 ? Optional.empty() : hash(piece.setHeader(header));
   }
@@ -71,7 +71,7 @@ final class PiecePlanner {
    * Whether a partly sent version can probably be continued, because the file is unchanged or has
    * grown. The receiver verifies the hash at the end.
    */
-  private boolean mayContinue(FileSegment version) {
+  boolean mayContinue(FileSegment version) {
     try {
       return folder
           .stat(version.getPath())
@@ -99,8 +99,8 @@ final class PiecePlanner {
         return;
       }
       Candidate file = next.get();
-      // A piece is discarded as a whole, so a file that is still changing gets its own piece.
-      if (!paths.isEmpty() && (!file.settled() || file.stat().size() > room)) {
+      // A piece is discarded as a whole, so a file that may fail gets its own piece.
+      if (!paths.isEmpty() && (file.mayFail() || file.stat().size() > room)) {
         return;
       }
       tracker.takeReady();
@@ -110,10 +110,8 @@ final class PiecePlanner {
         paths.add(file.path());
         header.addSegments(segment.get());
         piece.addFingerprints(fingerprint(file));
-        room =
-            file.settled()
-                ? room - Math.max(StationQuota.BLOCK_BYTES, segment.get().getLength())
-                : 0;
+        int charged = Math.max(StationQuota.BLOCK_BYTES, segment.get().getLength());
+        room = file.mayFail() ? 0 : room - charged;
         headerBytes += SEGMENT_OVERHEAD_BYTES + segment.get().getPathBytes().size();
       }
     }
@@ -142,7 +140,7 @@ final class PiecePlanner {
       tracker.requeue(file.path(), false);
       return Optional.empty();
     } catch (IOException e) {
-      tracker.markUnreadable(file.path(), e);
+      tracker.markUnreadable(file.path(), e, stat.size());
       return Optional.empty();
     }
     if (extendsDelivered

@@ -1,13 +1,17 @@
 package io.echofield.swarmkit.feature.collect;
 
+import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.feature.Manifest;
 import io.echofield.swarmkit.feature.collect.FileTree.Handle;
 import io.echofield.swarmkit.feature.collect.FileTree.Stat;
+import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceHeader;
+import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -45,21 +49,28 @@ final class PieceUnpacker {
 
   private final String draftPath;
   private final Set<String> foldersToSync = new LinkedHashSet<>();
+  private final BitSet rejected = new BitSet();
+  private final BitSet refused = new BitSet();
+  private String refusal = "";
+
+  private interface SegmentStep {
+    void run(int index) throws IOException;
+  }
 
   PieceUnpacker(FileTree tree, SourceInbox inbox, StationQuota quota) {
     this.tree = tree;
     this.inbox = inbox;
     this.quota = quota;
-    this.partialPath = inbox.path("file.part");
+    this.partialPath = inbox.partialPath();
     this.draftPath = inbox.path("draft.part");
   }
 
   /**
    * Stores a piece with a valid header, and returns when that is durable.
    *
-   * @return the segments whose files failed the hash check; if there are any, nothing was stored
+   * @return a receipt that says whether the piece must be discarded, and because of which files
    */
-  BitSet unpack(PieceHeader header, Handle piece) throws IOException {
+  PieceReceipt.Builder unpack(PieceHeader header, Handle piece) throws IOException {
     List<FileSegment> segments = header.getSegmentsList();
     List<Manifest.Content> contents = new ArrayList<>();
     long start = piece.size() - PieceFormat.contentBytes(header);
@@ -67,22 +78,43 @@ final class PieceUnpacker {
       contents.add(ByteRanges.shifted(piece, start, segment.getOffset()));
       start += segment.getLength();
     }
-    BitSet rejected = new BitSet();
+
     if (segments.size() == 1 && PieceFormat.isSplit(segments.get(0))) {
-      rejected.set(0, !join(segments.get(0), contents.get(0)));
+      forEach(1, i -> rejected.set(i, !join(segments.get(i), contents.get(i))));
     } else {
       tree.delete(partialPath);
-      for (int i = 0; i < segments.size(); i++) {
-        rejected.set(i, !hasHash(segments.get(i), contents.get(i)));
+      forEach(segments.size(), i -> rejected.set(i, !hasHash(segments.get(i), contents.get(i))));
+      if (rejected.isEmpty() && refused.isEmpty()) {
+        forEach(segments.size(), i -> store(segments.get(i), contents.get(i)));
       }
-      for (int i = 0; i < segments.size() && rejected.isEmpty(); i++) {
-        store(segments.get(i), contents.get(i));
-      }
+    }
+    if (!rejected.isEmpty() || !refused.isEmpty()) {
+      return PieceReceipt.newBuilder()
+          .setDiscard(true)
+          .setRejected(ByteString.copyFrom(rejected.toByteArray()))
+          .setRefused(ByteString.copyFrom(refused.toByteArray()))
+          .setRefusal(refusal);
     }
     for (String folder : foldersToSync) {
       tree.syncFolder(folder);
     }
-    return rejected;
+    return PieceReceipt.newBuilder();
+  }
+
+  /**
+   * Runs a step for each segment. A file that the disk refuses, as for its name, stops no other.
+   */
+  private void forEach(int count, SegmentStep step) throws IOException {
+    for (int i = 0; i < count; i++) {
+      try {
+        step.run(i);
+      } catch (NoRoomException | ClosedChannelException e) {
+        throw e;
+      } catch (IOException e) {
+        refused.set(i);
+        refusal = SourceFaults.printable(FileErrors.of(e));
+      }
+    }
   }
 
   /**

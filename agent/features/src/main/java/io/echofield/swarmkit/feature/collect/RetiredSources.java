@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.FolderListing;
+import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import java.io.IOException;
@@ -49,7 +50,7 @@ final class RetiredSources {
   OptionalLong report(BaseContact base) {
     long now = LinkThread.monoMillis();
     if (now >= dueMillis) {
-      dueMillis = now + base.retryPauseMillis(now - startMillis);
+      dueMillis = now + base.retryPauseMillis(now - startMillis, CollectHold.NOT_HELD);
       for (String name : pending) {
         environment.send(
             base.author(),

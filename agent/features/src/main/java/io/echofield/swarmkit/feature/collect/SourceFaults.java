@@ -23,7 +23,11 @@ final class SourceFaults {
   /** Returns a path with the system's error message, unless that names the path already. */
   static String detail(String path, IOException error) {
     String message = FileErrors.of(error);
-    return message.contains(path) ? message : Utf8.clip(path, PATH_BYTES_MAX) + ": " + message;
+    return path.startsWith("/") && message.contains(path) ? message : detail(path, message);
+  }
+
+  static String detail(String path, String message) {
+    return Utf8.clip(path, PATH_BYTES_MAX) + ": " + message;
   }
 
   /** Shortens a text to one line without control characters, which file names may contain. */

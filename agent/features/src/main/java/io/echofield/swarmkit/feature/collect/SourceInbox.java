@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -100,6 +101,24 @@ final class SourceInbox {
         tree.delete(path);
       }
     }
+  }
+
+  /** Returns where the segments of a file that needs several pieces are joined. */
+  String partialPath() {
+    return path("file.part");
+  }
+
+  /** Throws if no file at all can be stored for this source. */
+  void requireWritable() throws IOException {
+    String nearest = "";
+    for (String path : List.of(station, station + "/" + source)) {
+      Optional<FileTree.Stat> stat = tree.stat(path);
+      if (stat.isPresent() && !stat.get().isFolder()) {
+        throw new IOException(tree.locate(path) + " must be a folder, not a file or a link");
+      }
+      nearest = stat.isPresent() ? path : nearest;
+    }
+    tree.requireWritable(nearest);
   }
 
   private List<StreamPosition> markers() throws IOException {

@@ -25,7 +25,9 @@ final class SourceProblems {
     // A delay is no further problem if its cause is one already.
     boolean explained =
         hold == CollectHold.QUOTA_REACHED
-            || (hold == CollectHold.NOT_HELD && found.containsKey(CollectReading.UNREADABLE));
+            || (hold == CollectHold.NOT_HELD
+                && (found.containsKey(CollectReading.UNREADABLE)
+                    || found.containsKey(CollectReading.UNSENDABLE)));
     if (explained) {
       found.remove(CollectReading.LATE);
     } else {
@@ -46,6 +48,7 @@ final class SourceProblems {
       case NOT_MOUNTED -> Optional.of(CollectReading.NOT_MOUNTED);
       case NO_FOLDER -> Optional.of(CollectReading.NO_FOLDER);
       case UNREADABLE -> Optional.of(CollectReading.UNREADABLE);
+      case UNSENDABLE -> Optional.of(CollectReading.UNSENDABLE);
       case UNDELETABLE -> Optional.of(CollectReading.UNDELETABLE);
       case NOT_RECORDED -> Optional.of(CollectReading.NOT_RECORDED);
       case HUNG -> Optional.of(CollectReading.HUNG);

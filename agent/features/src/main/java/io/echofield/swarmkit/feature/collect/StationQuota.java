@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.PieceOffer;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -50,9 +51,10 @@ final class StationQuota {
     return Math.max(0, Math.min(leftBytes(space, PieceFormat.BYTES_MAX), space.spareBytes() / 2));
   }
 
-  /** Throws {@link NoRoomException} unless a piece of this size fits. */
-  void requirePieceRoom(long bytes) throws IOException {
-    require(bytes, 2 * bytes);
+  /** Throws {@link NoRoomException} unless a piece fits, with the rest of its file. */
+  void requirePieceRoom(PieceOffer offer) throws IOException {
+    long bytes = Math.max(offer.getSize(), offer.getNeededBytes());
+    require(bytes, bytes + offer.getSize());
   }
 
   /** Counts a new file or folder, or throws {@link NoRoomException}. */
@@ -71,16 +73,18 @@ final class StationQuota {
     FileTree.Space space = tree.space();
     if (diskBytes > space.spareBytes()) {
       throw new NoRoomException(
-          CollectHold.RECEIVER_FULL, "the disk of " + tree.locate("") + " is nearly full");
+          CollectHold.RECEIVER_FULL,
+          "the disk of " + tree.locate("") + " has no room for " + Texts.size(quotaBytes));
     } else if (quotaBytes > leftBytes(space, quotaBytes)) {
       throw new NoRoomException(
           CollectHold.QUOTA_REACHED,
           Texts.format(
-              "%s holds %s in %d files; its quota is %s",
+              "%s holds %s in %d files; its quota is %s, and %s more do not fit",
               tree.locate(station),
               Texts.size(usedBytes),
               usedFiles,
-              Texts.size(limitBytes(space))));
+              Texts.size(limitBytes(space)),
+              Texts.size(quotaBytes)));
     }
   }
 

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature.collect;
 
-import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.feature.PieceTransport;
@@ -15,7 +14,6 @@ import io.echofield.swarmkit.wire.collect.SourceReport;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,6 +105,12 @@ final class StreamReceiver implements AutoCloseable {
   /** Starts fetching the offered piece, or returns a receipt with the reason for declining it. */
   private Optional<PieceReceipt.Builder> consider(Request request) throws IOException {
     PieceOffer offer = request.report().getOffer();
+    if (!request.report().hasOffer()
+        && request.report().getSummary().getWaitingFiles() == 0
+        && request.report().getSummary().getFaultsCount() == 0) {
+      // A file that had begun to arrive may have been deleted on the station.
+      tree.delete(inbox(request.key()).partialPath());
+    }
     if (!request.report().hasOffer() || !offer.getAfter().equals(inbox(request.key()).position())) {
       // This also answers a repeated offer of the last stored piece.
       return Optional.of(PieceReceipt.newBuilder());
@@ -117,12 +121,16 @@ final class StreamReceiver implements AutoCloseable {
       current.fetching.retry();
       return Optional.empty();
     }
+    if (!offer.getContinues()) {
+      tree.delete(inbox(request.key()).partialPath());
+    }
     StationQuota quota = quota(request.key());
     long room = quota.pieceRoomBytes();
     if (offer.getSize() > room && room >= USEFUL_ROOM_BYTES) {
       return Optional.of(PieceReceipt.newBuilder().setDiscard(true));
     }
-    quota.requirePieceRoom(offer.getSize());
+    quota.requirePieceRoom(offer);
+    inbox(request.key()).requireWritable();
     Path folder = inbox(request.key()).create(quota);
     Arrival arrival = new Arrival();
     arrival.request = request;
@@ -151,11 +159,11 @@ final class StreamReceiver implements AutoCloseable {
       throws IOException {
     return switch (result.kind()) {
       case COMPLETE -> store(request);
-      case CHANGED -> PieceReceipt.newBuilder().setDiscard(true);
+      case CHANGED -> PieceReceipt.newBuilder().setDiscard(true).setChanged(true);
       case METERED -> PieceReceipt.newBuilder().setHold(CollectHold.METERED);
       case BUDGET -> PieceReceipt.newBuilder().setHold(CollectHold.BUDGET);
       case FAILED -> {
-        quota(request.key()).requirePieceRoom(request.report().getOffer().getSize());
+        quota(request.key()).requirePieceRoom(request.report().getOffer());
         throw new IOException(result.detail());
       }
     };
@@ -171,10 +179,7 @@ final class StreamReceiver implements AutoCloseable {
       if (header.isEmpty() || !header.get().getAfter().equals(inbox.position())) {
         receipt.setDiscard(true);
       } else {
-        BitSet rejected = new PieceUnpacker(tree, inbox, quota(key)).unpack(header.get(), piece);
-        receipt
-            .setDiscard(!rejected.isEmpty())
-            .setRejected(ByteString.copyFrom(rejected.toByteArray()));
+        receipt = new PieceUnpacker(tree, inbox, quota(key)).unpack(header.get(), piece);
       }
       if (!receipt.getDiscard()) {
         inbox.advanceTo(

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.feature.Manifest;
 import io.echofield.swarmkit.feature.PieceTransport;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
@@ -35,11 +36,6 @@ final class StreamSender implements AutoCloseable {
   /** Interval at which an idle source checks the receiver's position. */
   private static final long IDLE_REPORT_MILLIS = 6 * 3_600_000;
 
-  /**
-   * Minimum delay on a metered or slow route before a report is sent only to allow file deletion.
-   */
-  private static final long COSTLY_DELETE_PAUSE_MILLIS = 3_600_000;
-
   private static final long NO_ANSWER_MILLIS = 120_000;
 
   private final CollectSource source;
@@ -66,6 +62,7 @@ final class StreamSender implements AutoCloseable {
 
     // Also written by the thread that serves the piece.
     private volatile long progressMillis;
+    private volatile long readBytes;
     private volatile CollectHold hold = CollectHold.NOT_HELD;
 
     Exchange(long serial, Optional<PlannedPiece> piece, long startMillis) {
@@ -123,6 +120,12 @@ final class StreamSender implements AutoCloseable {
     }
     Exchange answered = exchange.get();
     PieceReceipt receipt = note.getReceipt();
+    if (receipt.getHold() == CollectHold.BUDGET
+        && answered.piece.filter(piece -> piece.getSize() > 2 * PIECE_BYTES_FIRST).isPresent()) {
+      // A smaller piece may still fit into the budget.
+      receipt = receipt.toBuilder().setDiscard(true).build();
+      pieceBytes = Math.min(pieceBytes, PIECE_BYTES_FIRST);
+    }
     answered.hold =
         receipt.getHold() == CollectHold.UNRECOGNIZED
             ? CollectHold.RECEIVER_FAILED
@@ -196,7 +199,8 @@ final class StreamSender implements AutoCloseable {
     if (exchange.isPresent()) {
       long progress = exchange.get().progressMillis;
       long retry =
-          Math.max(reportedMillis, progress) + contact.retryPauseMillis(reportedMillis - progress);
+          Math.max(reportedMillis, progress)
+              + contact.retryPauseMillis(reportedMillis - progress, exchange.get().hold);
       return progress > reportedMillis ? Math.min(retry, reportedMillis + REFRESH_MILLIS) : retry;
     }
     SourceSummary summary = summary();
@@ -213,9 +217,7 @@ final class StreamSender implements AutoCloseable {
         reportedMillis + (stale && !contact.isCostly() ? REFRESH_MILLIS : IDLE_REPORT_MILLIS);
     // Files are deleted only on a new receipt, because the base may have been restored meanwhile.
     long delete = folderFault.isPresent() ? Long.MAX_VALUE : stream.nextDeleteMillis();
-    if (contact.isCostly() && faultKinds(summary).contains(SourceFault.Kind.UNDELETABLE)) {
-      delete = Math.max(delete, reportedMillis + COSTLY_DELETE_PAUSE_MILLIS);
-    }
+
     return Math.min(refresh, delete);
   }
 
@@ -238,8 +240,12 @@ final class StreamSender implements AutoCloseable {
     FileTree folder = folderForServing.get();
     PieceContent content = new PieceContent(folder, served.piece.orElseThrow().getHeader());
     return (offset, length) -> {
-      served.progressMillis = stream.now();
-      served.hold = CollectHold.NOT_HELD;
+      // Bytes that are read again, as for a piece that is refused each time, are no progress.
+      if (offset + length > served.readBytes) {
+        served.readBytes = offset + length;
+        served.progressMillis = stream.now();
+        served.hold = CollectHold.NOT_HELD;
+      }
       try (folder) {
         return content.read(offset, length);
       }
@@ -262,7 +268,10 @@ final class StreamSender implements AutoCloseable {
   }
 
   private PieceOffer offer(PlannedPiece piece) {
+    FileSegment first = piece.getHeader().getSegments(0);
     return PieceOffer.newBuilder()
+        .setNeededBytes(PieceFormat.neededBytes(first))
+        .setContinues(first.getOffset() > first.getBase())
         .setId(PieceFormat.positionOf(piece).getPiece())
         .setSize(piece.getSize())
         .setAfter(piece.getHeader().getAfter())

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
  * @param fingerprint the fingerprint of the file's attributes when it was last seen
  * @param changedMillis when the source first saw that fingerprint
  * @param waitingSinceMillis when the source first saw data that has not been delivered
+ * @param failures how often sending has failed since the last delivery
  */
 record TrackedFile(
     Stage stage,
@@ -18,8 +19,10 @@ record TrackedFile(
     long size,
     long changedMillis,
     long waitingSinceMillis,
+    int failures,
     Delivered delivered) {
-  static final TrackedFile UNKNOWN = new TrackedFile(Stage.IDLE, 0, 0, 0, 0, 0, Delivered.NOTHING);
+  static final TrackedFile UNKNOWN =
+      new TrackedFile(Stage.IDLE, 0, 0, 0, 0, 0, 0, Delivered.NOTHING);
 
   /** The next step for a file. */
   enum Stage {
@@ -32,7 +35,9 @@ record TrackedFile(
     UNREADABLE(3),
     /** The file was delivered, and is deleted once it is old enough. */
     AGING(4),
-    UNDELETABLE(5);
+    UNDELETABLE(5),
+    /** Sending has failed. The file keeps this stage while it is retried. */
+    UNSENDABLE(6);
 
     private final byte code;
 
@@ -41,7 +46,7 @@ record TrackedFile(
     }
 
     boolean hasUndeliveredData() {
-      return this == SETTLING || this == READY || this == UNREADABLE;
+      return this == SETTLING || this == READY || this == UNREADABLE || this == UNSENDABLE;
     }
 
     private static Stage of(byte code) {
@@ -75,12 +80,25 @@ record TrackedFile(
 
   TrackedFile withStage(Stage other, int otherGeneration) {
     return new TrackedFile(
-        other, otherGeneration, fingerprint, size, changedMillis, waitingSinceMillis, delivered);
+        other,
+        otherGeneration,
+        fingerprint,
+        size,
+        changedMillis,
+        waitingSinceMillis,
+        failures,
+        delivered);
   }
 
   TrackedFile withDelivered(Delivered version) {
     return new TrackedFile(
-        stage, generation, fingerprint, size, changedMillis, waitingSinceMillis, version);
+        stage, generation, fingerprint, size, changedMillis, waitingSinceMillis, failures, version);
+  }
+
+  TrackedFile withFailure() {
+    int count = Math.min(Byte.MAX_VALUE, failures + 1);
+    return new TrackedFile(
+        stage, generation, fingerprint, size, changedMillis, waitingSinceMillis, count, delivered);
   }
 
   /** Returns a copy with the file's present attributes. */
@@ -90,7 +108,7 @@ record TrackedFile(
         stat.fingerprint() == fingerprint ? Math.min(changedMillis, nowMillis) : nowMillis;
     long waiting = stage.hasUndeliveredData() ? Math.min(waitingSinceMillis, nowMillis) : nowMillis;
     return new TrackedFile(
-        stage, generation, stat.fingerprint(), stat.size(), changed, waiting, delivered);
+        stage, generation, stat.fingerprint(), stat.size(), changed, waiting, failures, delivered);
   }
 
   boolean isDelivered() {
@@ -104,7 +122,8 @@ record TrackedFile(
 
   void writeTo(ByteBuffer slot) {
     slot.put(stage.code).putInt(generation).putLong(fingerprint).putLong(size);
-    slot.putLong(changedMillis).putLong(waitingSinceMillis).put(delivered.hash().toArray());
+    slot.putLong(changedMillis).putLong(waitingSinceMillis).put((byte) failures);
+    slot.put(delivered.hash().toArray());
     slot.putLong(delivered.piece()).putLong(delivered.size());
     slot.putLong(delivered.modifiedNanos()).putLong(delivered.fingerprint());
   }
@@ -117,6 +136,7 @@ record TrackedFile(
         slot.getLong(),
         slot.getLong(),
         slot.getLong(),
+        slot.get(),
         readDelivered(slot));
   }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
@@ -20,6 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random schedules of changing files, crashes, power cuts, full disks and restores on both ends.
  */
 @Campaign
+@Needs.Time
+@Gate
 class CollectCrashTest {
   private static final List<String> PATHS =
       List.of("a", "b", "c", "day/a", "day/b", "day/deep/c", "night/a");
@@ -44,7 +48,7 @@ class CollectCrashTest {
   }
 
   static LongStream seeds() {
-    return Sizes.seeds("collect.seeds", 6, 1_000);
+    return Sizes.seeds("collect.seeds", 24, 1_000);
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -44,6 +44,7 @@ final class CollectSimulation implements PieceTransport {
   boolean linkUp = true;
   boolean metered;
   boolean lossy;
+  Runnable beforeDownload = () -> {};
   long sentBytes;
   long sentNotes;
 
@@ -295,6 +296,7 @@ final class CollectSimulation implements PieceTransport {
   }
 
   private FetchResult.Kind download(Wanted piece) throws IOException {
+    beforeDownload.run();
     Bytes bytes;
     try {
       bytes = servedById.get(piece.id()).read(0, (int) piece.size());

@@ -184,6 +184,62 @@ class FolderStreamTest {
   }
 
   @Test
+  void aFileLargerThanTheQuotaTakesNoRoomAndBlocksNothingOnceItIsGone() {
+    sim.quotaBytes = Optional.of(1_000_000L);
+    write("huge", 1_100_000);
+    write("small", 1);
+    sim.run(60);
+    assertThat(sim.summary().getHold()).isEqualTo(CollectHold.QUOTA_REACHED);
+    assertThat(sim.sentBytes).isZero();
+    sim.remove("huge");
+    sim.run(60);
+    assertThat(sim.collected.files()).containsOnlyKeys(HOME + "small");
+  }
+
+  @Test
+  void aFileThatTheBaseCannotStoreIsAFaultAndHoldsUpNoOther() {
+    deleteAfter(1);
+    sim.collected.denied.add(HOME + "12:00");
+    write("12:00", 10_000);
+    write("fine", 1);
+    sim.run(HOUR);
+    assertThat(sim.folder.files()).containsOnlyKeys("12:00");
+    assertThat(sim.summary().getFaults(0).getDetail())
+        .isEqualTo("12:00: the base cannot store it: permission denied");
+    assertThat(sim.sentBytes).isLessThan(100_000);
+    sim.collected.denied.clear();
+    sim.run(HOUR);
+    assertThat(sim.folder.files()).isEmpty();
+    assertThat(faults()).isEmpty();
+  }
+
+  @Test
+  void aFileThatAlwaysChangesOnTheWayIsRetriedEverMoreRarely() {
+    write("live.db", 10_000);
+    sim.beforeDownload = () -> write("live.db", 10_000);
+    sim.run(HOUR);
+    assertThat(faults()).containsExactly(SourceFault.Kind.UNSENDABLE);
+    assertThat(sim.sentBytes).isLessThan(100_000);
+    sim.beforeDownload = () -> {};
+    sim.run(HOUR);
+    assertThat(sim.collected.files())
+        .containsEntry(HOME + "live.db", sim.folder.files().get("live.db"));
+  }
+
+  @Test
+  void lastingFaultsCauseLittleTraffic() {
+    deleteAfter(1);
+    write("locked/a", 1);
+    sim.folder.denied.addAll(List.of("secret.log", "locked"));
+    for (int size = 1; size < 700; size++) {
+      write("secret.log", size);
+      sim.run(5);
+    }
+    assertThat(faults()).containsExactly(SourceFault.Kind.UNREADABLE, SourceFault.Kind.UNDELETABLE);
+    assertThat(sim.sentNotes).isLessThan(30);
+  }
+
+  @Test
   void aNearlyFullReceiverTakesNothing() {
     sim.collected.spareBytes = 0;
     write("a", 1);

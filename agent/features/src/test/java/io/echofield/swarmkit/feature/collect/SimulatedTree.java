@@ -257,6 +257,7 @@ final class SimulatedTree implements FileTree {
   @Override
   public void rename(String from, String to) throws IOException {
     beforeChange.run();
+    requirePermission(to);
     Inode moved = require(from);
     Consumer<Map<String, Inode>> unlink = names -> names.remove(TreePaths.name(from));
     Consumer<Map<String, Inode>> link = names -> names.put(TreePaths.name(to), moved);

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.feature.collect;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -53,9 +52,9 @@ class UntrustedPieceTest {
       StationQuota quota = new StationQuota(tree, "van", Optional::empty, () -> 0);
       assertThat(inbox.create(quota)).isDirectory();
       file.write(0, piece(segment));
-      return new PieceUnpacker(tree, inbox, quota)
+      return !new PieceUnpacker(tree, inbox, quota)
           .unpack(header(piece(segment)).orElseThrow(), file)
-          .isEmpty();
+          .getDiscard();
     }
   }
 
@@ -88,7 +87,7 @@ class UntrustedPieceTest {
     Path outside = Files.createDirectory(top.resolve("outside"));
     Files.createSymbolicLink(
         Files.createDirectories(top.resolve("collected/van/camera")).resolve("day"), outside);
-    assertThatThrownBy(() -> unpack(segment("day/a"))).hasMessageContaining("is a link");
+    assertThat(unpack(segment("day/a"))).isFalse();
     assertThat(outside).isEmptyDirectory();
   }
 
