@@ -2,15 +2,12 @@ package io.echofield.swarmkit.tools.bench;
 
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
-import io.echofield.swarmkit.api.task.ReportedStatus;
-import io.echofield.swarmkit.api.task.TaskRow;
-import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.transfer.Transfer;
-import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.tools.field.Build;
-import io.echofield.swarmkit.tools.field.FieldNode;
+import io.echofield.swarmkit.tools.field.Rsync;
 import io.echofield.swarmkit.tools.field.TutorialSwarm;
 import io.echofield.swarmkit.tools.field.Wait;
 import io.echofield.swarmkit.tools.measure.BenchParameter;
@@ -24,19 +21,13 @@ import io.echofield.swarmkit.tools.measure.Trial;
 import io.echofield.swarmkit.tools.measure.Values;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -48,7 +39,6 @@ import java.util.stream.Stream;
  */
 final class FileTransfer implements Benchmark {
   private static final Metric DESCRIPTORS = new Metric("further descriptors", "open", LOWER);
-  private static final Metric SPEED = new Metric("speed", "MB/s", Metric.Better.HIGHER);
   private static final Metric SENDER_CPU = new Metric("CPU time of the sender", "ms/MB", LOWER);
   private static final Metric RECEIVER_CPU = new Metric("CPU time of the receiver", "ms/MB", LOWER);
   private static final Metric BROKER_CPU = new Metric("CPU time of the broker", "ms/MB", LOWER);
@@ -56,9 +46,6 @@ final class FileTransfer implements Benchmark {
   private static final Metric BYTES = new Metric("bytes on the line", "x the file", LOWER);
   private static final Metric INTERRUPTIONS =
       new Metric("cuts and kills", "times", Metric.Better.HIGHER);
-  private static final Metric IDLE = new Metric("a task on the idle line", "s", LOWER);
-  private static final Metric DELAY = new Metric("a task on the full line", "s", LOWER);
-  private static final Metric WORST_DELAY = new Metric("the slowest such task", "s", LOWER);
 
   private static final BenchParameter MEGABYTES =
       new BenchParameter("megabytes", "size of the file", 200, 1, 4_000);
@@ -74,16 +61,11 @@ final class FileTransfer implements Benchmark {
 
   private static final int MANY_FILES_TOTAL_BYTES = 2_000_000;
   private static final long MANY_FILES_BYTES_PER_SECOND = 50_000;
-  private static final String VAN = "van";
   private static final double CPU_GOAL = 0.5;
   private static final String FAST_LINK = "good line";
-  private static final Path RSYNC = Path.of("/usr/bin/rsync");
-  private static final long CUT_LINK_BYTES_PER_SECOND = 3_000_000;
-  private static final long SLOW_LINK_BYTES_PER_SECOND = 100_000;
-  private static final long CUT_EVERY_MILLIS = 20_000;
-  private static final long WAIT_MILLIS_MAX = 1_800_000;
+  static final long CUT_LINK_BYTES_PER_SECOND = 3_000_000;
+  static final long CUT_EVERY_MILLIS = 20_000;
   private static final int CALL_BYTES = 512 * 1_024;
-  private static final int TASKS = 10;
   private static final int POLLS_PER_CALL = 100;
 
   @Override
@@ -95,8 +77,7 @@ final class FileTransfer implements Benchmark {
   public String description() {
     return "CPU time and speed of a file transfer, compared with rsync; traffic when the"
         + " link drops every 20 s and both ends are killed; task latency on a saturated 100"
-        + " kB/s link. Also 2 MB in 1, 100 and 1,000 files at 50 kB/s."
-        + " Also 2 MB in 1, 100 and 1,000 files at 50 kB/s.";
+        + " kB/s link. Also 2 MB in 1, 100 and 1,000 files at 50 kB/s.";
   }
 
   @Override
@@ -106,14 +87,14 @@ final class FileTransfer implements Benchmark {
 
   @Override
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
-    boolean rsync = Files.isExecutable(RSYNC);
+    boolean rsync = Rsync.isInstalled();
     List<Trial> trials = new ArrayList<>();
     List<BenchTarget> targets = new ArrayList<>();
     int only = values.getInt(FILES);
     boolean all = values.getInt(LINES) > 1;
     if (only == 0) {
       Path file =
-          writeRandomFile(folder.resolve("maps.tar"), 1_000_000L * values.getInt(MEGABYTES));
+          RandomFile.write(folder.resolve("maps.tar"), 1_000_000L * values.getInt(MEGABYTES));
       long rate = values.get(MEGABITS) * 1_000_000 / 8;
       for (Build build : Build.all()) {
         TutorialSwarm swarm = swarm(folder.resolve("swarm-" + trials.size()), build);
@@ -125,12 +106,13 @@ final class FileTransfer implements Benchmark {
       }
       if (rsync) {
         trials.add(
-            new Trial(FAST_LINK, "rsync", where -> measureRsync(where, List.of(file), rate)));
+            new Trial(FAST_LINK, Rsync.PROGRAM, where -> measureRsync(where, List.of(file), rate)));
       }
       if (all) {
-        Path endless = writeRandomFile(folder.resolve("slow.tar"), 10_000_000);
+        Path endless = RandomFile.write(folder.resolve("slow.tar"), 10_000_000);
         trials.add(new Trial("cut line", Trial.OURS, where -> measureInterruptedLink(where, file)));
-        trials.add(new Trial("100 kB/s", Trial.OURS, where -> measureSlowLink(where, endless)));
+        trials.add(
+            new Trial(TaskDelay.WORKLOAD, Trial.OURS, where -> measureSlowLink(where, endless)));
       }
     }
     List<Integer> defaultCounts = all ? List.of(1, 100, 1_000) : List.of();
@@ -138,7 +120,7 @@ final class FileTransfer implements Benchmark {
       Path tiles = Files.createDirectory(folder.resolve("tiles-" + count));
       List<Path> files = new ArrayList<>();
       for (int i = 0; i < count; i++) {
-        files.add(writeRandomFile(tiles.resolve(i + ".png"), MANY_FILES_TOTAL_BYTES / count));
+        files.add(RandomFile.write(tiles.resolve(i + ".png"), MANY_FILES_TOTAL_BYTES / count));
       }
       String workload = "2 MB, files: " + count;
       trials.add(new Trial(workload, Trial.OURS, where -> measureManyFiles(where, files)));
@@ -146,12 +128,11 @@ final class FileTransfer implements Benchmark {
         trials.add(
             new Trial(
                 workload,
-                "rsync",
+                Rsync.PROGRAM,
                 where -> measureRsync(where, files, MANY_FILES_BYTES_PER_SECOND)));
       }
     }
-    Map<String, String> missing =
-        rsync ? Map.of() : Map.of("rsync", "it is not installed; apt-get install rsync");
+    Map<String, String> missing = rsync ? Map.of() : Rsync.MISSING;
     return new Plan(0, trials, targets, Map.of("broker", "embedded"), missing, List.of());
   }
 
@@ -164,19 +145,7 @@ final class FileTransfer implements Benchmark {
 
   private static TutorialSwarm swarm(Path folder, Build build)
       throws IOException, InterruptedException {
-    return TutorialSwarm.create(folder, build, List.of(VAN));
-  }
-
-  private static Path writeRandomFile(Path file, long size) throws IOException {
-    SplittableRandom random = new SplittableRandom(file.getFileName().toString().hashCode());
-    byte[] bytes = new byte[(int) Math.min(size, 1_000_000)];
-    try (OutputStream out = Files.newOutputStream(file)) {
-      for (long at = 0; at < size; at += bytes.length) {
-        random.nextBytes(bytes);
-        out.write(bytes);
-      }
-    }
-    return file;
+    return TutorialSwarm.create(folder, build, List.of(AgentPair.VAN));
   }
 
   /**
@@ -185,18 +154,25 @@ final class FileTransfer implements Benchmark {
    */
   private static List<Measurement> measureFastLink(TutorialSwarm swarm, Path file, long rate)
       throws IOException, InterruptedException {
-    Files.deleteIfExists(swarm.filesFolder(VAN).resolve(file.getFileName()));
-    try (Pair pair = new Pair(swarm, rate)) {
+    Files.deleteIfExists(swarm.filesFolder(AgentPair.VAN).resolve(file.getFileName()));
+    try (AgentPair pair = new AgentPair(swarm, rate)) {
       // Once a task is done, both agents have finished starting.
       double unused = pair.taskSeconds();
-      Map<Metric, Long> before = pair.cpuNanos();
+      Map<Metric, Long> before = cpuNanos(pair);
       long start = System.nanoTime();
       swarm.runCommand(
-          pair.base, "file", "put", "" + file, "--on", VAN, "--to", "" + pair.targetFolder);
-      pair.awaitPut(file);
-      Map<Metric, Long> after = pair.cpuNanos();
+          pair.base(),
+          "file",
+          "put",
+          "" + file,
+          "--on",
+          AgentPair.VAN,
+          "--to",
+          "" + pair.filesFolder());
+      awaitPut(pair, file);
+      Map<Metric, Long> after = cpuNanos(pair);
       List<Measurement> all =
-          new ArrayList<>(speed(List.of(file), pair.targetFolder, start, pair.proxy));
+          new ArrayList<>(speed(List.of(file), pair.filesFolder(), start, pair.proxy()));
       for (Metric cpu : List.of(SENDER_CPU, RECEIVER_CPU, BROKER_CPU)) {
         // Nanoseconds per byte equal milliseconds per megabyte.
         all.add(
@@ -210,7 +186,7 @@ final class FileTransfer implements Benchmark {
       throws IOException {
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     return List.of(
-        new Measurement(SPEED, size(files) / 1e6 / seconds),
+        new Measurement(TaskDelay.SPEED, size(files) / 1e6 / seconds),
         new Measurement(SECONDS, seconds),
         trafficRatio(files, to, proxy));
   }
@@ -235,46 +211,16 @@ final class FileTransfer implements Benchmark {
       throws IOException, InterruptedException {
     Path file = files.get(0);
     Path to = Files.createDirectory(folder.resolve("maps"));
-    Path config = folder.resolve("rsyncd.conf");
-    Files.writeString(
-        config,
-        "use chroot = no\n%s[maps]\npath = %s\n"
-            .formatted(ThisUser.isRoot() ? "uid = 0\ngid = 0\n" : "", file.getParent()));
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
-    Process daemon =
-        startRsync(
-            "--daemon",
-            "--no-detach",
-            "--address=127.0.0.1",
-            "--port=" + port,
-            "--config=" + config);
-    try (TcpProxy proxy = TcpProxy.to(port)) {
+    int port = FreePort.find();
+    Rsync daemon = Rsync.serve(folder, file.getParent(), port);
+    try (daemon;
+        TcpProxy proxy = TcpProxy.to(port)) {
       proxy.limitRate(rate);
-      String module = "rsync://127.0.0.1:" + proxy.port() + "/maps/";
       String names = files.size() == 1 ? file.getFileName().toString() : "*";
       long start = System.nanoTime();
-      for (int tries = 0; startRsync("--fsync", module + names, to + "/").waitFor() != 0; tries++) {
-        if (tries > TASKS) {
-          throw new IOException("rsync failed to copy the file");
-        }
-        TimeUnit.SECONDS.sleep(1); // The daemon may still be starting.
-        start = System.nanoTime();
-      }
+      Rsync.fetch(proxy.port(), names, to);
       return speed(files, to, start, proxy);
-    } finally {
-      daemon.destroyForcibly();
     }
-  }
-
-  private static Process startRsync(String... arguments) throws IOException {
-    return new ProcessBuilder(
-            Stream.concat(Stream.of(RSYNC.toString()), Stream.of(arguments)).toList())
-        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-        .redirectError(ProcessBuilder.Redirect.DISCARD)
-        .start();
   }
 
   /**
@@ -283,20 +229,21 @@ final class FileTransfer implements Benchmark {
    */
   private static List<Measurement> measureInterruptedLink(Path folder, Path file)
       throws IOException, InterruptedException {
-    try (Pair pair = new Pair(swarm(folder, Build.current()), CUT_LINK_BYTES_PER_SECOND)) {
-      String task = pair.put(file);
+    try (AgentPair pair =
+        new AgentPair(swarm(folder, Build.current()), CUT_LINK_BYTES_PER_SECOND)) {
+      String task = put(pair, file);
       long start = System.nanoTime();
       int breaks = 0;
       while (!pair.isDone(task)) {
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-        if (millis > WAIT_MILLIS_MAX) {
+        if (millis > AgentPair.WAIT_MILLIS_MAX) {
           throw new IOException("timed out waiting for the file");
         } else if (millis < (breaks + 1) * CUT_EVERY_MILLIS / 2) {
           TimeUnit.MILLISECONDS.sleep(200);
         } else if (++breaks % 2 == 0) {
-          pair.proxy.cut();
+          pair.proxy().cut();
           TimeUnit.SECONDS.sleep(1);
-          pair.proxy.heal();
+          pair.proxy().heal();
         } else {
           pair.kill(breaks % 4 == 1);
         }
@@ -304,25 +251,20 @@ final class FileTransfer implements Benchmark {
       return List.of(
           new Measurement(SECONDS, (System.nanoTime() - start) / 1e9),
           new Measurement(INTERRUPTIONS, breaks),
-          trafficRatio(List.of(file), pair.targetFolder, pair.proxy));
+          trafficRatio(List.of(file), pair.filesFolder(), pair.proxy()));
     }
   }
 
   private static List<Measurement> measureSlowLink(Path folder, Path file)
       throws IOException, InterruptedException {
-    try (Pair pair = new Pair(swarm(folder, Build.current()), SLOW_LINK_BYTES_PER_SECOND)) {
-      double[] idle = pair.taskSeconds(0);
-      String unused = pair.put(file);
-      TimeUnit.SECONDS.sleep(3);
-      long before = pair.proxy.bytesFromTarget();
-      long start = System.nanoTime();
-      double[] full = pair.taskSeconds(1_000);
-      double seconds = (System.nanoTime() - start) / 1e9;
-      return List.of(
-          new Measurement(IDLE, idle[TASKS / 2]),
-          new Measurement(DELAY, full[TASKS / 2]),
-          new Measurement(WORST_DELAY, full[TASKS - 1]),
-          new Measurement(SPEED, (pair.proxy.bytesFromTarget() - before) / 1e6 / seconds));
+    try (AgentPair pair =
+        new AgentPair(swarm(folder, Build.current()), TaskDelay.BYTES_PER_SECOND)) {
+      return TaskDelay.measure(
+          pair,
+          () -> {
+            String unused = put(pair, file);
+          },
+          pair.proxy()::bytesFromTarget);
     }
   }
 
@@ -332,20 +274,21 @@ final class FileTransfer implements Benchmark {
    */
   private static List<Measurement> measureManyFiles(Path folder, List<Path> files)
       throws IOException, InterruptedException {
-    try (Pair pair = new Pair(swarm(folder, Build.current()), MANY_FILES_BYTES_PER_SECOND)) {
-      int idle = pair.van.descriptors();
-      pair.van.close();
+    try (AgentPair pair =
+        new AgentPair(swarm(folder, Build.current()), MANY_FILES_BYTES_PER_SECOND)) {
+      int idle = pair.van().descriptors();
+      pair.van().close();
       List<String> tasks = new ArrayList<>();
       for (Path file : files) {
-        tasks.add(pair.put(file));
+        tasks.add(put(pair, file));
       }
-      pair.van = pair.swarm.startVan(VAN, pair.proxy.port());
+      pair.startVan();
       long start = System.nanoTime();
       int descriptorsMax = idle;
       List<Double> delays = new ArrayList<>();
       while (!tasks.isEmpty()) {
-        descriptorsMax = Math.max(descriptorsMax, pair.van.descriptors());
-        if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX)) {
+        descriptorsMax = Math.max(descriptorsMax, pair.van().descriptors());
+        if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(AgentPair.WAIT_MILLIS_MAX)) {
           throw new IOException("timed out waiting for the files");
         } else if (pair.isDone(tasks.get(0))) {
           tasks.remove(0);
@@ -355,149 +298,81 @@ final class FileTransfer implements Benchmark {
           TimeUnit.MILLISECONDS.sleep(100);
         }
       }
-      List<Measurement> all = new ArrayList<>(speed(files, pair.targetFolder, start, pair.proxy));
+      List<Measurement> all =
+          new ArrayList<>(speed(files, pair.filesFolder(), start, pair.proxy()));
       Collections.sort(delays);
-      all.add(new Measurement(DELAY, delays.get(delays.size() / 2)));
-      all.add(new Measurement(WORST_DELAY, delays.get(delays.size() - 1)));
+      all.add(new Measurement(TaskDelay.DELAY, delays.get(delays.size() / 2)));
+      all.add(new Measurement(TaskDelay.WORST_DELAY, delays.get(delays.size() - 1)));
       all.add(new Measurement(DESCRIPTORS, descriptorsMax - idle));
       return all;
     }
   }
 
-  /** The base with its broker, and a second node that connects through a rate-limited proxy. */
-  private static final class Pair implements AutoCloseable {
-    private final TutorialSwarm swarm;
-    private final Path targetFolder;
-    private final TcpProxy proxy;
-    private FieldNode base;
-    private FieldNode van;
-
-    Pair(TutorialSwarm swarm, long bytesPerSecond) throws IOException, InterruptedException {
-      this.swarm = swarm;
-      targetFolder = swarm.filesFolder(VAN);
-      proxy = TcpProxy.to(swarm.port());
-      proxy.limitRate(bytesPerSecond);
-      boolean ready = false;
-      try {
-        base = swarm.startBase();
-        Wait.until("the broker listens", WAIT_MILLIS_MAX, base::linksUp);
-        van = swarm.startVan(VAN, proxy.port());
-        TutorialSwarm.awaitContact(base, van);
-        ready = true;
-      } finally {
-        if (!ready) {
-          close();
-        }
+  /**
+   * Makes calls like those of {@code file put}, without a process for each file; returns the task's
+   * ID.
+   */
+  private static String put(AgentPair pair, Path file) throws IOException {
+    long size = Files.size(file);
+    String upload = UUID.randomUUID().toString();
+    String id = "";
+    try (InputStream in = Files.newInputStream(file)) {
+      for (long offset = 0; offset < size; offset += CALL_BYTES) {
+        String bytes = Base64.getEncoder().encodeToString(in.readNBytes(CALL_BYTES));
+        id =
+            pair.base()
+                .call(
+                    "file.upload",
+                    Map.of("id", upload, "size", size, "offset", offset, "bytes", bytes))
+                .text("file");
       }
     }
+    Map<String, String> parameters =
+        Map.of(
+            Transfer.FILE,
+            id,
+            Transfer.SIZE,
+            "" + size,
+            Transfer.PATH,
+            pair.filesFolder() + "/" + file.getFileName());
+    return pair.base()
+        .call(
+            "task.add",
+            Map.of(
+                "action",
+                TransferKind.PUT.action().text(),
+                "on",
+                AgentPair.VAN,
+                "params",
+                parameters,
+                "unchecked",
+                true))
+        .text("id");
+  }
 
-    /**
-     * Makes calls like those of {@code file put}, without a process for each file; returns the
-     * task's ID.
-     */
-    String put(Path file) throws IOException {
-      long size = Files.size(file);
-      String upload = UUID.randomUUID().toString();
-      String id = "";
-      try (InputStream in = Files.newInputStream(file)) {
-        for (long offset = 0; offset < size; offset += CALL_BYTES) {
-          String bytes = Base64.getEncoder().encodeToString(in.readNBytes(CALL_BYTES));
-          id =
-              base.call(
-                      "file.upload",
-                      Map.of("id", upload, "size", size, "offset", offset, "bytes", bytes))
-                  .text("file");
-        }
-      }
-      Map<String, String> parameters =
-          Map.of(
-              Transfer.FILE,
-              id,
-              Transfer.SIZE,
-              "" + size,
-              Transfer.PATH,
-              targetFolder + "/" + file.getFileName());
-      return base.call(
-              "task.add",
-              Map.of(
-                  "action",
-                  TransferKind.PUT.action().text(),
-                  "on",
-                  VAN,
-                  "params",
-                  parameters,
-                  "unchecked",
-                  true))
-          .text("id");
-    }
+  /**
+   * Waits for the newest transfer to finish. Polls the base rarely, because each answer adds to its
+   * CPU time.
+   */
+  private static void awaitPut(AgentPair pair, Path file) throws IOException, InterruptedException {
+    String task = pair.base().call("file.list", Map.of()).docs("transfers").get(0).text("id");
+    Path copy = pair.filesFolder().resolve(file.getFileName());
+    AtomicInteger polls = new AtomicInteger();
+    Wait.until(
+        "the file has arrived",
+        AgentPair.WAIT_MILLIS_MAX,
+        () ->
+            (Files.exists(copy) || polls.incrementAndGet() % POLLS_PER_CALL == 0)
+                && pair.isDone(task));
+  }
 
-    /**
-     * Waits for the newest transfer to finish. Polls the base rarely, because each answer adds to
-     * its CPU time.
-     */
-    void awaitPut(Path file) throws IOException, InterruptedException {
-      String task = base.call("file.list", Map.of()).docs("transfers").get(0).text("id");
-      Path copy = targetFolder.resolve(file.getFileName());
-      AtomicInteger polls = new AtomicInteger();
-      Wait.until(
-          "the file has arrived",
-          WAIT_MILLIS_MAX,
-          () ->
-              (Files.exists(copy) || polls.incrementAndGet() % POLLS_PER_CALL == 0)
-                  && isDone(task));
-    }
-
-    Map<Metric, Long> cpuNanos() throws IOException {
-      return Map.of(
-          SENDER_CPU,
-          base.cpuNanos(),
-          RECEIVER_CPU,
-          van.cpuNanos(),
-          BROKER_CPU,
-          base.brokerCpuNanos());
-    }
-
-    boolean isDone(String id) throws IOException {
-      TaskRow task = base.call("task.show", Map.of("id", id)).as(TaskShow.class).row();
-      if (task.status() == ReportedStatus.FAILED) {
-        throw new IOException(task.why());
-      }
-      return task.status() == ReportedStatus.DONE;
-    }
-
-    void kill(boolean receiver) throws IOException, InterruptedException {
-      if (receiver) {
-        van.kill();
-        van = swarm.startVan(VAN, proxy.port());
-      } else {
-        base.kill();
-        base = swarm.startBase();
-      }
-    }
-
-    /**
-     * Returns the sorted task latencies, from adding a task for the remote node until the base
-     * shows it as done.
-     */
-    double[] taskSeconds(long pauseMillis) throws IOException, InterruptedException {
-      double[] seconds = new double[TASKS];
-      for (int i = 0; i < TASKS; i++) {
-        TimeUnit.MILLISECONDS.sleep(pauseMillis);
-        seconds[i] = taskSeconds();
-      }
-      Arrays.sort(seconds);
-      return seconds;
-    }
-
-    double taskSeconds() throws IOException, InterruptedException {
-      String id = base.addNotifyTasks(VAN, List.of("check the pump")).get(0);
-      return Wait.until("the task is done", WAIT_MILLIS_MAX, () -> isDone(id));
-    }
-
-    @Override
-    public void close() {
-      Stream.of(van, base).filter(Objects::nonNull).forEach(FieldNode::close);
-      proxy.close();
-    }
+  private static Map<Metric, Long> cpuNanos(AgentPair pair) throws IOException {
+    return Map.of(
+        SENDER_CPU,
+        pair.base().cpuNanos(),
+        RECEIVER_CPU,
+        pair.van().cpuNanos(),
+        BROKER_CPU,
+        pair.base().brokerCpuNanos());
   }
 }

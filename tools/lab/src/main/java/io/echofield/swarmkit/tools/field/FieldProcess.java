@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +38,7 @@ final class FieldProcess implements AutoCloseable {
   private final Process shell;
   private final Path log;
   private final long pid;
+  private final Map<ProcessHandle, Duration> cpuByProcess = new HashMap<>();
 
   private FieldProcess(String name, Process shell, Path log, long pid) {
     this.name = name;
@@ -131,6 +133,18 @@ final class FieldProcess implements AutoCloseable {
         .flatMap(child -> child.info().totalCpuDuration().stream())
         .mapToLong(Duration::toNanos)
         .sum();
+  }
+
+  /**
+   * Returns the CPU time of the program and its descendants. A process that has ended counts as of
+   * the last call that saw it.
+   */
+  long sampleTreeCpuNanos() {
+    shell
+        .descendants()
+        .forEach(
+            one -> one.info().totalCpuDuration().ifPresent(time -> cpuByProcess.put(one, time)));
+    return cpuByProcess.values().stream().mapToLong(Duration::toNanos).sum();
   }
 
   /** Current resident memory in bytes. */
