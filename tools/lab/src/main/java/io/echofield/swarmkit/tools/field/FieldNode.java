@@ -184,6 +184,11 @@ public final class FieldNode implements MeasuredProgram {
     return process.threadNanos("node-");
   }
 
+  /** CPU time so far of the threads that watch and send collected folders. */
+  public long collectThreadsCpuNanos() throws IOException {
+    return process.threadNanos("collect-");
+  }
+
   @Override
   public long cpuNanos() throws IOException {
     return process.cpuNanos();
