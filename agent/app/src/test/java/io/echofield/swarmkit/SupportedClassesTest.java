@@ -15,7 +15,6 @@ import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.SwarmPlugin;
 import io.echofield.swarmkit.app.agents.InaccessibleService;
 import io.echofield.swarmkit.app.node.AgentNode;
-import io.echofield.swarmkit.app.node.HttpServers;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.node.SettingsSource;
 import io.echofield.swarmkit.check.HealthCheck;
@@ -85,7 +84,6 @@ class SupportedClassesTest {
           AgentNode.class,
           NodeHost.class,
           NodeHost.Change.class,
-          HttpServers.class,
           InaccessibleService.class,
           SettingValues.class,
           SettingsSource.class,
