@@ -47,6 +47,9 @@ public final class HealthBoard {
   private SortedSet<Author> removedAuthors = new TreeSet<>();
   private final ExpectedNodes expectedNodes = new ExpectedNodes();
 
+  // Peers known only from the store, which does not record whether they were reached directly.
+  private final SortedSet<Author> restoredPeers = new TreeSet<>();
+
   // Beacon intervals of the peers that have been reachable since the process started.
   private final SortedMap<Author, BeaconInterval> intervalByLivePeer = new TreeMap<>();
 
@@ -89,6 +92,7 @@ public final class HealthBoard {
         tombstones.put(peer.author(), peer);
       } else {
         put(KnownPeer.of(peer));
+        restoredPeers.add(peer.author());
       }
     }
   }
@@ -99,6 +103,7 @@ public final class HealthBoard {
   public void resume(HealthBoard earlier) {
     tombstones.putAll(earlier.tombstones);
     earlier.peerByAuthor.values().forEach(this::put);
+    restoredPeers.addAll(earlier.restoredPeers);
     intervalByLivePeer.putAll(earlier.intervalByLivePeer);
     freshMillisByPeer.putAll(earlier.freshMillisByPeer);
     supersededUntilByPeer.putAll(earlier.supersededUntilByPeer);
@@ -221,7 +226,11 @@ public final class HealthBoard {
   public Optional<Peer> offerRelayed(
       Peer update, Author via, boolean suspect, boolean fromFeed, long nowWallMillis) {
     KnownPeer before = peerByAuthor.get(update.author());
-    boolean direct = before != null && !fromFeed && !isRelayedReportNewer(before, update);
+    boolean direct =
+        before != null
+            && !fromFeed
+            && !restoredPeers.contains(update.author())
+            && !isRelayedReportNewer(before, update);
     if (direct && !hasMissedReport(update, before.peer())) {
       return Optional.empty();
     }
@@ -311,6 +320,7 @@ public final class HealthBoard {
               Math.max(update.lastSeenWallMillis(), before.peer().lastSeenWallMillis()));
     }
     tombstones.remove(update.author());
+    restoredPeers.remove(update.author());
     put(after.withRoute(via, viaFeed));
     return Optional.of(after.peer());
   }
@@ -322,6 +332,7 @@ public final class HealthBoard {
    * @param announcedMillis the announced maximum time until the next message; 0 if unknown
    */
   public void onLiveMessage(Author author, boolean radio, long announcedMillis) {
+    restoredPeers.remove(author);
     KnownPeer peer = peerByAuthor.get(author);
     if (peer != null) {
       long lastSeen = peer.peer().lastSeenWallMillis();
@@ -335,14 +346,19 @@ public final class HealthBoard {
   }
 
   /**
-   * Records a live message from a member that can reach this peer.
+   * Records a live message from a member that can reach this peer. After a restart, that member
+   * becomes the route to the peer, even if its report is no newer than the stored one.
    *
+   * @param via that member
    * @param viaFeed whether that member sends a feed of all changes. If the feed stops, this node
    *     listens to the peer directly
    */
-  public void onRelayedMessage(Author author, boolean viaFeed) {
+  public void onRelayedMessage(Author author, Author via, boolean viaFeed) {
     KnownPeer peer = peerByAuthor.get(author);
     if (peer != null) {
+      if (restoredPeers.remove(author) && !peer.viaFeed()) {
+        put(peer.withRoute(Optional.of(via), false));
+      }
       long announcedMillis = viaFeed ? reportIntervalMillis() : maxAgeMillis;
       intervalByLivePeer.putIfAbsent(
           author, new BeaconInterval(peer.peer().lastSeenWallMillis(), false, announcedMillis));
@@ -487,6 +503,7 @@ public final class HealthBoard {
     Optional<Peer> gone = Optional.ofNullable(peerByAuthor.remove(author)).map(KnownPeer::peer);
     intervalByLivePeer.remove(author);
     freshMillisByPeer.remove(author);
+    restoredPeers.remove(author);
     supersededUntilByPeer.remove(author);
     gone.ifPresent(this::dropName);
     return gone;

@@ -202,7 +202,7 @@ public final class PeerTracker {
         .filter(peer -> shouldPersist(before, peer))
         .ifPresent(this::persist);
     if (!retained && !relayed.suspect()) {
-      node.board.onRelayedMessage(relayed.author(), viaFeed);
+      node.board.onRelayedMessage(relayed.author(), member, viaFeed);
     }
   }
 

@@ -176,7 +176,13 @@ public final class RelayedNodeMonitor {
     if (audience != null) {
       Long session = audience.members().put(sender, beacon.stamp().session());
       if (session == null || session != beacon.stamp().session()) {
-        audience.reports().values().removeIf(last -> last.reporter() == Reporter.THIS_NODE);
+        boolean hasRelayed =
+            audience.reports().values().removeIf(last -> last.reporter() == Reporter.THIS_NODE);
+
+        if (hasRelayed && session != null) {
+          // The member has restarted, and has no routes until it gets these reports.
+          engine.announcements().scheduleBeacon(link, now.monoMillis());
+        }
       }
       board
           .peer(sender)

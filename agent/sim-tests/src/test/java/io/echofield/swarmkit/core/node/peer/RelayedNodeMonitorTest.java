@@ -76,6 +76,22 @@ class RelayedNodeMonitorTest {
   }
 
   @Test
+  void aRestartedNodeLearnsItsRoutesWithinSeconds() {
+    swarm.nodes().forEach(node -> node.maxAgeMillis = 15 * MINUTE);
+    swarm.startAll();
+    // The repeated report is the stored one, a slightly newer one, or a much newer one.
+    for (long uptime : List.of(5 * SECOND, 0L, 15 * SECOND, MINUTE)) {
+      swarm.run(uptime);
+      office.restart();
+      swarm.run(3 * SECOND);
+      assertThat(view(office, truck).via()).contains(van.author());
+      assertThat(view(office, barn).via()).contains(van.author());
+      assertThat(view(office, barn).state()).isEqualTo(PeerState.OK);
+      assertThat(view(office, van).via()).isEmpty();
+    }
+  }
+
+  @Test
   void changesOfFarNodesAreReportedWithinSeconds() {
     swarm.startAll();
     swarm.run(5 * MINUTE);
