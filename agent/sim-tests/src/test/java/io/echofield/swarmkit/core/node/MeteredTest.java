@@ -141,6 +141,18 @@ class MeteredTest {
   }
 
   @Test
+  void aCriticalStateDoesNotWaitForTheBeaconThatGreetsANewPeer() {
+    VirtualNode base = node(false);
+    van = node(false);
+    van.metered = true;
+    swarm.startAll();
+    swarm.run(5 * SECOND);
+    van.machine = () -> Findings.of(List.of(new Reading("tank_pct", 2_000, HealthState.CRITICAL)));
+    swarm.run(30 * SECOND);
+    assertThat(seen(base, van)).isEqualTo(PeerState.CRITICAL);
+  }
+
+  @Test
   @Shows("X-49")
   void aDegradedNodeAndItsRecoveryShowSoonWhoeverItIs() {
     VirtualNode released = node(true);

@@ -161,12 +161,12 @@ final class BeaconSender implements MessageSender {
    * keeps changing.
    */
   void scheduleUrgent(long nowMono) {
-    if (lastFullBeacon.isEmpty() && extraBeaconMono != NEVER) {
-      return; // A full beacon is already scheduled.
-    }
     long first =
         urgentBeaconsMono.size() < URGENT_BEACONS_MAX ? -NEVER / 2 : urgentBeaconsMono.getFirst();
     long at = Math.max(nowMono, first + times.urgentWindowMillis());
+    if (lastFullBeacon.isEmpty() && extraBeaconMono <= at && !suppressible) {
+      return; // A full beacon is already scheduled, and soon enough.
+    }
     urgentBeaconsMono.addLast(at);
     if (urgentBeaconsMono.size() > URGENT_BEACONS_MAX) {
       urgentBeaconsMono.removeFirst();
