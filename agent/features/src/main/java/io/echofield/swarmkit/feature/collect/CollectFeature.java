@@ -27,7 +27,7 @@ final class CollectFeature implements Feature {
   private volatile Optional<CollectService> service = Optional.empty();
 
   // Confined to the driver thread.
-  private long rosterVersion = -1;
+  private int rosterItems = -1;
   private List<Author> bases = List.of();
   private boolean listening;
 
@@ -71,8 +71,9 @@ final class CollectFeature implements Feature {
     if (!running) {
       return;
     }
-    if (rosterVersion != core.roster().version()) {
-      rosterVersion = core.roster().version();
+    // A takeover from an old recovery file adds a base without raising the roster's version.
+    if (rosterItems != core.roster().itemCount()) {
+      rosterItems = core.roster().itemCount();
       bases =
           core.roster().members().stream()
               .filter(Member::hasAuthority)
@@ -93,7 +94,7 @@ final class CollectFeature implements Feature {
     if (service.isPresent()) {
       service
           .get()
-          .update(new CollectService.Situation(values, rosterVersion, isBase, contact(core)));
+          .update(new CollectService.Situation(values, rosterItems, isBase, contact(core)));
     }
   }
 
