@@ -32,6 +32,7 @@ final class Machine {
       """
       node_id: %s
       data_dir: %s
+      collected: {folder: '%s'}
       sync: {interval: 1s, lease: 15s}
       health: {interval: %ss, checks: {%s}}
       notices: {silent_after: 10s}
@@ -86,6 +87,11 @@ final class Machine {
     return disk().resolve("files");
   }
 
+  /** Returns the folder in which it stores collected files, if it is the base. */
+  Path collected() {
+    return disk().resolve("collected");
+  }
+
   Path config() {
     return place.resolve("config.yaml");
   }
@@ -133,7 +139,8 @@ final class Machine {
   /** Changes a harmless setting, so that a reload has something to do. */
   void editConfig() throws IOException {
     healthSeconds = healthSeconds == 3 ? 4 : 3;
-    String text = CONFIG.formatted(name, data(), healthSeconds, checks, links, remediation);
+    String text =
+        CONFIG.formatted(name, data(), collected(), healthSeconds, checks, links, remediation);
     Files.move(
         TrialFiles.write(place.resolve("draft"), text, "rw-r--r--"),
         config(),

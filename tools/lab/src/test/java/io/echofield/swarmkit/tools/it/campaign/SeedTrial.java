@@ -20,12 +20,14 @@ final class SeedTrial {
   final CommandRuns commands = new CommandRuns();
   final Repairs repairs = new Repairs();
   final WrongClocks clocks = new WrongClocks();
+  final CollectedFiles collected = new CollectedFiles();
 
   private final List<Check> checks =
       List.of(
           commands,
           repairs,
           clocks,
+          collected,
           new RunCheck(),
           new RollCheck(),
           new ConsentCheck(),
@@ -58,10 +60,12 @@ final class SeedTrial {
       Dice last = new Dice(random.nextLong());
       if (last.oneIn(3)) {
         MachineSteps.restore(this, last);
+        collected.recordAgain(this, last);
         look();
       }
       if (last.oneIn(2)) {
         SwarmSteps.recover(this, last);
+        collected.recordAgain(this, last);
       }
     } catch (Exception | AssertionError e) {
       findings.add(

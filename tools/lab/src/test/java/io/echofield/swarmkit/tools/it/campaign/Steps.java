@@ -28,6 +28,7 @@ final class Steps {
               weighted(5, FileSteps::put),
               weighted(2, FileSteps::get),
               weighted(1, FileSteps::putThenOrder),
+              weighted(8, (trial, dice) -> trial.collected.recordFiles(trial, dice)),
               weighted(4, MachineSteps::changeConsent),
               weighted(2, MachineSteps::reload),
               weighted(2, MachineSteps::switchOff),

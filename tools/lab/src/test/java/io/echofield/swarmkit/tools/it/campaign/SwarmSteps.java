@@ -125,6 +125,9 @@ final class SwarmSteps {
     trial.story.tell("the base dies, and a new machine takes over");
     Machine heir = trial.fleet.takeOver();
     trial.fleet.awaitConnected();
+    if (dice.oneIn(2)) {
+      trial.collected.recordAgain(trial, dice);
+    }
     trial.operator.type("swarm remove base").require();
     MachineSteps.bringBack(trial, absent);
     trial.fleet.awaitConnected();
