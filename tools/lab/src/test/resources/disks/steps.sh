@@ -91,7 +91,7 @@ echofield agent run --data-dir "$folder/disk/node" >refused.log 2>&1 &
 await grep -q 'state=waiting' refused.log
 mount "$folder/disk"
 wait $! || exit=$?
-[[ $exit == 69 && $(<refused.log) == *'start the node again'* ]] || fail "it ended with $exit"
+[[ $exit == 69 && $(<refused.log) == *'restart the node'* ]] || fail "it ended with $exit"
 umount "$folder/disk"
 
 step 'it begins when its disk is mounted'

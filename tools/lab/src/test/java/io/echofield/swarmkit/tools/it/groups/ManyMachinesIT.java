@@ -421,7 +421,8 @@ class ManyMachinesIT {
                     .out()
                     .endsWith("\n  van-1\n  van-2\n"));
     assertThat(fleet.type("node away van-2,van-3").out()).startsWith("van-2 and van-3 are away");
-    assertThat(fleet.type("node back --all").out()).startsWith("van-2 and van-3 are not away");
+    assertThat(fleet.type("node back --all").out())
+        .startsWith("van-2 and van-3 are no longer away");
     assertThat(fleet.type("ack --on van-* no-such-reading").err())
         .contains("van-1, van-2 and van-3 have no problem \"no-such-reading\"");
     assertThat(fleet.type("van-1", "agent pause --all", Optional.empty()).exit())

@@ -136,8 +136,10 @@ class StandbyIT {
     assertThat(answer.doc("locked_out").texts("nodes")).contains("away").doesNotContain("standby");
     assertThat(
             String.join(
-                " ",
-                SwarmFormatter.formatRecovered(answer.as(SwarmRecovered.class), Optional.empty())))
+                    " ",
+                    SwarmFormatter.formatRecovered(
+                        answer.as(SwarmRecovered.class), Optional.empty()))
+                .replaceAll(" +", " "))
         .contains("they use port 1,", "away")
         .doesNotContain("reconnect automatically");
   }
