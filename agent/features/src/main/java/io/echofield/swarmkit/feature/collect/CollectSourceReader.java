@@ -107,7 +107,13 @@ final class CollectSourceReader {
     return ValueReader.duration(text, SECOND_MILLIS, YEAR_MILLIS);
   }
 
-  private static Decoded<Optional<Long>> deleteDelay(String text) {
+  static Decoded<Optional<Long>> deleteDelay(String text) {
+    if (text.matches("[0-9.]+")) {
+      // Elsewhere a bare number means seconds. Here, whoever meant days could lose data.
+      return ValueReader.refused(
+          "true, false or a duration with a unit, not " + Wording.quote(text),
+          "write it like 7d or 10m");
+    }
     if (ValueReader.flag(text) instanceof Decoded.Accepted<Boolean> flag) {
       return new Decoded.Accepted<>(flag.value() ? Optional.of(DAY_MILLIS) : Optional.empty());
     } else if (duration(text) instanceof Decoded.Accepted<Long> delay) {
