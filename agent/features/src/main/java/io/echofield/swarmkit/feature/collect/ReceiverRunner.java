@@ -48,7 +48,7 @@ final class ReceiverRunner {
   ReceiverRunner(CollectEnvironment environment) {
     this.environment = environment;
     this.folder = environment.collectedFolder();
-    this.disk = new FolderDisk(folder);
+    this.disk = FolderDisk.strict(folder);
     this.tree = new RealFileTree(folder, this::openFolder);
     this.registry = new SourceRegistry(load(environment.registryFile()), System::currentTimeMillis);
     this.saved = registry.all();

@@ -76,7 +76,7 @@ final class SourceRunner {
     this.base = base;
     this.folder = folderTree();
     this.state = RealFileTree.creating(environment.stateFolder().resolve(source.name()));
-    this.disk = new FolderDisk(Path.of(source.folder()));
+    this.disk = FolderDisk.strict(Path.of(source.folder()));
     this.thread = new WorkerThread("collect-" + source.name(), this::step, this::cleanUp);
   }
 

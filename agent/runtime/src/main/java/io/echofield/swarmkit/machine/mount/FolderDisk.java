@@ -44,6 +44,14 @@ public final class FolderDisk {
     this(folder, Path.of("/proc"), Path.of("/etc/fstab"), IN_CONTAINER);
   }
 
+  /**
+   * Returns an instance that believes {@code /etc/fstab} in a container too, for data that has no
+   * other copy.
+   */
+  public static FolderDisk strict(Path folder) {
+    return new FolderDisk(folder, Path.of("/proc"), Path.of("/etc/fstab"), false);
+  }
+
   FolderDisk(Path folder, Path proc, Path fstab, boolean inContainer) {
     this.folder = folder.toAbsolutePath().normalize();
     this.proc = proc;
