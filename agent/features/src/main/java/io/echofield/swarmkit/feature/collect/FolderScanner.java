@@ -38,6 +38,7 @@ final class FolderScanner {
   private long files;
   private long failures;
   private String failure = "";
+  private SourceFault.Kind failureKind = SourceFault.Kind.UNREADABLE;
   private boolean unwatched;
 
   /** {@code watcher} starts to watch a folder for changes, and returns false if it cannot. */
@@ -117,10 +118,13 @@ final class FolderScanner {
     if (NameFilter.isIgnored(TreePaths.name(path))) {
       return;
     }
+    if (!TreePaths.isLegal(path)) {
+      fail(
+          SourceFault.Kind.UNSENDABLE,
+          SourceFaults.detail(path, "the path is not UTF-8, too long or too deep; rename it"));
+      return;
+    }
     try {
-      if (!TreePaths.isLegal(path)) {
-        throw new IOException("the path is not UTF-8, too long or too deep; rename it");
-      }
       Optional<FileTree.Stat> stat = folder.stat(path);
       if (tracker.observe(path, stat)) {
         files++;
@@ -133,7 +137,11 @@ final class FolderScanner {
   }
 
   private void fail(String path, IOException error) {
-    String detail = SourceFaults.detail(path, error);
+    fail(SourceFault.Kind.UNREADABLE, SourceFaults.detail(path, error));
+  }
+
+  private void fail(SourceFault.Kind kind, String detail) {
+    failureKind = kind;
     // Do not count a repeated error again, because a changing file is visited many times.
     if (failures == 0 || !detail.equals(failure)) {
       failures++;
@@ -144,6 +152,6 @@ final class FolderScanner {
   Optional<SourceFault> fault() {
     return failures == 0
         ? Optional.empty()
-        : Optional.of(SourceFaults.of(SourceFault.Kind.UNREADABLE, failures, failure));
+        : Optional.of(SourceFaults.of(failureKind, failures, failure));
   }
 }

@@ -276,9 +276,7 @@ final class FolderStream implements Closeable {
             .setWaitingBytes(Math.max(0, tally.waitingBytes() - sentBytes))
             .setOldestAgeSeconds(waitedMillis / 1_000)
             .addAllFaults(tracker.faults());
-    if (tally.count(TrackedFile.Stage.UNREADABLE) == 0) {
-      scanner.fault().ifPresent(summary::addFaults);
-    }
+    scanner.fault().ifPresent(summary::addFaults);
     if (waitedMillis > source.maxWaitMillis()) {
       summary.addFaults(SourceFaults.of(SourceFault.Kind.LATE, waitedMillis / 1_000, ""));
     }

@@ -240,6 +240,23 @@ class FolderStreamTest {
   }
 
   @Test
+  void aNameThatCannotTravelIsAFault() {
+    write("x/".repeat(TreePaths.DEPTH_MAX) + "deep", 1);
+    sim.run(1);
+    assertThat(faults()).containsExactly(SourceFault.Kind.UNSENDABLE);
+  }
+
+  @Test
+  void silenceAddsUpOverRestarts() {
+    write("a", 1);
+    for (int i = 0; i < 5; i++) {
+      sim.station.stop(true);
+      sim.run(5 * HOUR);
+    }
+    assertThat(faults()).containsExactly(SourceFault.Kind.SILENT);
+  }
+
+  @Test
   void aNearlyFullReceiverTakesNothing() {
     sim.collected.spareBytes = 0;
     write("a", 1);
