@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** In a closed swarm each node says which actions it takes from the other members. */
 @Needs.Time
 class ActionsOfOthersIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
   @TempDir Path folder;
 
@@ -34,7 +34,7 @@ class ActionsOfOthersIT {
       for (Agent member : new Agent[] {van, rover}) {
         ok(member, "join", Map.of("code", ok(base, "swarm.invite", Map.of()).text("code")));
       }
-      await(PATIENCE).until(() -> ok(rover, "swarm.members").rows("members").size() == 3);
+      await(TIMEOUT).until(() -> ok(rover, "swarm.members").rows("members").size() == 3);
 
       onlyOperatorsSayWhoIsAway(rover, base);
       assertThat(outcome(rover, "collect-diagnostics", "van")).isEqualTo("done");
@@ -75,7 +75,7 @@ class ActionsOfOthersIT {
       for (Agent member : new Agent[] {van, rover}) {
         ok(member, "join", Map.of("code", ok(base, "swarm.invite", Map.of()).text("code")));
       }
-      await(PATIENCE).until(() -> ok(rover, "swarm.members").rows("members").size() == 3);
+      await(TIMEOUT).until(() -> ok(rover, "swarm.members").rows("members").size() == 3);
 
       knowsBeforeWhatTheOtherCanDo(rover);
       ApiAnswer disruptive = refusal(rover, "reset", Map.of("port", "a"));
@@ -105,7 +105,7 @@ class ActionsOfOthersIT {
 
   private static void knowsBeforeWhatTheOtherCanDo(Agent rover) {
     Map<String, Object> van = Map.of("node", "van");
-    await(PATIENCE).until(() -> !rover.api().call("task.actions", van).isError());
+    await(TIMEOUT).until(() -> !rover.api().call("task.actions", van).isError());
     ApiAnswer actions = ok(rover, "task.actions", van);
     assertThat(actions.rows("actions"))
         .extracting(row -> row.get("action") + " " + row.get("operators") + " " + row.get("help"))
@@ -130,7 +130,7 @@ class ActionsOfOthersIT {
     Map<String, Object> task =
         Map.of("action", action, "on", on, "params", parameters, "unchecked", true);
     String id = ok(creator, "task.add", task).text("id");
-    await(PATIENCE).until(() -> why(creator, id).text("status").equals("failed"));
+    await(TIMEOUT).until(() -> why(creator, id).text("status").equals("failed"));
     return why(creator, id);
   }
 
@@ -143,12 +143,12 @@ class ActionsOfOthersIT {
       for (Agent member : new Agent[] {van, rover}) {
         ok(member, "join", Map.of("code", ok(base, "swarm.invite", Map.of()).text("code")));
       }
-      await(PATIENCE).until(() -> ok(base, "swarm.members").rows("members").size() == 3);
+      await(TIMEOUT).until(() -> ok(base, "swarm.members").rows("members").size() == 3);
       String id = ok(van, "task.add", Map.of("action", "clean-own-temp")).text("id");
-      await(PATIENCE).until(() -> asks(van, id));
+      await(TIMEOUT).until(() -> asks(van, id));
       assertThat(why(van, id).text("command"))
           .isEqualTo("echofield task approve " + id.substring(0, 8));
-      await(PATIENCE).until(() -> knows(rover, id) && knows(base, id));
+      await(TIMEOUT).until(() -> knows(rover, id) && knows(base, id));
 
       ApiAnswer stranger = rover.api().call("task.approve", Map.of("id", id));
       assertThat(stranger.exit()).isEqualTo(Exit.DENIED);
@@ -156,15 +156,15 @@ class ActionsOfOthersIT {
       assertThat(why(van, id).text("status")).isEqualTo("open");
 
       ok(base, "task.approve", Map.of("id", id));
-      await(PATIENCE).until(() -> why(van, id).text("status").equals("done"));
+      await(TIMEOUT).until(() -> why(van, id).text("status").equals("done"));
 
       Map<String, Object> forVan = Map.of("action", "clean-own-temp", "on", "van");
       String ofBase = ok(base, "task.add", forVan).text("id");
-      await(PATIENCE).until(() -> knows(van, ofBase) && asks(van, ofBase));
+      await(TIMEOUT).until(() -> knows(van, ofBase) && asks(van, ofBase));
       assertThat(why(van, ofBase).text("command"))
           .isEqualTo("echofield task approve " + ofBase.substring(0, 8));
       ok(van, "task.approve", Map.of("id", ofBase));
-      await(PATIENCE).until(() -> why(van, ofBase).text("status").equals("done"));
+      await(TIMEOUT).until(() -> why(van, ofBase).text("status").equals("done"));
     }
   }
 
@@ -179,7 +179,7 @@ class ActionsOfOthersIT {
 
       assertThat(ok(base, "swarm.pause").text("changed")).isEqualTo("true");
       assertThat(ok(base, "swarm.pause").text("changed")).isEqualTo("false");
-      await(PATIENCE).until(() -> problems(van).contains("code=swarm-paused"));
+      await(TIMEOUT).until(() -> problems(van).contains("code=swarm-paused"));
       assertThat(problems(van))
           .contains("who=operator", "type_on=base", "command=echofield swarm resume");
       String id = ok(van, "task.add", Map.of("action", "clean-own-temp")).text("id");
@@ -189,12 +189,12 @@ class ActionsOfOthersIT {
 
       ok(van, "agent.pause");
       ok(base, "swarm.resume");
-      await(PATIENCE)
+      await(TIMEOUT)
           .until(() -> why(van, id).text("fields", "here", "code").equals("wait-node-paused"));
-      await(PATIENCE).until(() -> !problems(van).contains("code=swarm-paused"));
+      await(TIMEOUT).until(() -> !problems(van).contains("code=swarm-paused"));
       assertThat(problems(van)).contains("code=paused,");
       ok(van, "agent.resume");
-      await(PATIENCE).until(() -> why(van, id).text("status").equals("done"));
+      await(TIMEOUT).until(() -> why(van, id).text("status").equals("done"));
       aPauseForATimeEndsByItself(base, van);
     }
   }
@@ -203,14 +203,13 @@ class ActionsOfOthersIT {
     Instant now = Instant.now();
     ok(van, "agent.pause", Map.of("until", now.plusSeconds(7_200).toString(), "reason", "a pump"));
     ok(base, "swarm.pause", Map.of("until", now.plusSeconds(12).toString(), "reason", "a router"));
-    await(PATIENCE)
-        .until(() -> problems(van).matches(".*code=swarm-paused-until.*note=a router.*"));
-    await(PATIENCE)
+    await(TIMEOUT).until(() -> problems(van).matches(".*code=swarm-paused-until.*note=a router.*"));
+    await(TIMEOUT)
         .until(
             () ->
                 String.valueOf(ok(base, "overview").rows("problems"))
                     .matches(".*code=paused-until[^}]*node=van, note=a pump.*"));
-    await(PATIENCE).until(() -> !problems(van).contains("code=swarm-paused"));
+    await(TIMEOUT).until(() -> !problems(van).contains("code=swarm-paused"));
     assertThat(problems(van)).contains("code=paused-until");
   }
 
@@ -229,7 +228,7 @@ class ActionsOfOthersIT {
   /** How a task for another node ends: {@code done}, or why it failed. */
   private static String outcome(Agent creator, String action, String on) {
     String id = ok(creator, "task.add", Map.of("action", action, "on", on)).text("id");
-    await(PATIENCE).until(() -> why(creator, id).text("status").matches("done|failed"));
+    await(TIMEOUT).until(() -> why(creator, id).text("status").matches("done|failed"));
     ApiAnswer why = why(creator, id);
     return why.text("status").equals("done") ? "done" : why.text("why");
   }

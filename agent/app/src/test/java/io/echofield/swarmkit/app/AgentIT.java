@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole agents in this process, over a real broker of another make and real folders. */
 @Needs.Nothing
 class AgentIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir Path folder;
 
@@ -39,10 +39,10 @@ class AgentIT {
         Agent b = start("node-b", "mqtt://127.0.0.1:" + broker.port())) {
       add(a.api(), "node-a", "from a");
       add(b.api(), "node-b", "from b");
-      await(PATIENCE).until(() -> statuses(a.api()).equals(List.of("done", "done")));
-      await(PATIENCE).until(() -> statuses(b.api()).equals(List.of("done", "done")));
-      await(PATIENCE).until(() -> hash(a.api()).equals(hash(b.api())));
-      await(PATIENCE).until(() -> owed(a.api()) == 0 && owed(b.api()) == 0);
+      await(TIMEOUT).until(() -> statuses(a.api()).equals(List.of("done", "done")));
+      await(TIMEOUT).until(() -> statuses(b.api()).equals(List.of("done", "done")));
+      await(TIMEOUT).until(() -> hash(a.api()).equals(hash(b.api())));
+      await(TIMEOUT).until(() -> owed(a.api()) == 0 && owed(b.api()) == 0);
       assertThat(nodes(a.api())).isEqualTo(Set.of("node-a", "node-b"));
     }
   }
@@ -57,10 +57,10 @@ class AgentIT {
         Agent a = start("node-a", link);
         Agent b = start("node-b", link)) {
       String id = add(a.api(), "node-a", "while alone");
-      await(PATIENCE).until(() -> statuses(a.api()).equals(List.of("done")));
+      await(TIMEOUT).until(() -> statuses(a.api()).equals(List.of("done")));
       broker.restart();
-      await(PATIENCE).until(() -> statuses(b.api()).equals(List.of("done")));
-      await(PATIENCE).until(() -> hash(a.api()).equals(hash(b.api())));
+      await(TIMEOUT).until(() -> statuses(b.api()).equals(List.of("done")));
+      await(TIMEOUT).until(() -> hash(a.api()).equals(hash(b.api())));
       assertThat(kinds(b.api(), id)).isEqualTo(List.of("create", "running", "result", "done"));
     }
   }
@@ -82,7 +82,7 @@ class AgentIT {
   @Test
   void aPluginsCheckIsRunAndShown() throws Exception {
     try (Agent a = start("node-a", "file:" + folder.resolve("drop"))) {
-      await(PATIENCE).until(() -> readings(a.api()).contains(ProbePlugin.READING));
+      await(TIMEOUT).until(() -> readings(a.api()).contains(ProbePlugin.READING));
       assertThat(readings(a.api())).contains("links", "links_up", "disk_free_pct");
     }
   }
@@ -101,7 +101,7 @@ class AgentIT {
     try (Agent a = start(flags)) {
       Path old = Files.writeString(folder.resolve("node-a/tmp/old.txt"), "old");
       Files.setLastModifiedTime(old, FileTime.fromMillis(0));
-      await(PATIENCE).until(() -> statuses(a.api()).equals(List.of("done")));
+      await(TIMEOUT).until(() -> statuses(a.api()).equals(List.of("done")));
       String id = (String) rows(a.api().call("task.list", Map.of()), "tasks").get(0).get("id");
       assertThat(kinds(a.api(), id))
           .isEqualTo(List.of("create", "note", "running", "result", "done"));

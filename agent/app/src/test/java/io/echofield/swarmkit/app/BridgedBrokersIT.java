@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Brokers in a ring: two sides of it are bridges of mosquitto, and on each side is an agent. */
 @Needs.Mosquitto
 class BridgedBrokersIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int TASKS = 20;
 
   /** Messages to all brokers together, beacons too: 75 were measured. A loop makes thousands. */
@@ -38,13 +38,13 @@ class BridgedBrokersIT {
         Agent b = agent("b", two, three);
         Agent c = agent("c", three, one)) {
       List<Agent> agents = List.of(a, b, c);
-      await("all hear all", PATIENCE).until(() -> agents.stream().allMatch(this::hearsAll));
+      await("all hear all", TIMEOUT).until(() -> agents.stream().allMatch(this::hearsAll));
       long before = messages(one, two, three);
       for (int i = 0; i < TASKS; i++) {
         Agent owner = agents.get(i % agents.size());
         ok(owner, "task.add", Map.of("action", "notify", "params", Map.of("text", "task " + i)));
       }
-      await("all know that all are done", PATIENCE)
+      await("all know that all are done", TIMEOUT)
           .until(() -> agents.stream().allMatch(agent -> done(agent) == TASKS) && equal(agents));
       assertThat(messages(one, two, three) - before).isLessThan(TASKS * MESSAGES_A_TASK_MAX);
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Machines that no link connects work together by files that somebody carries. */
 @Needs.Time
 class CarriedByHandIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
   @TempDir Path folder;
 
@@ -60,10 +60,10 @@ class CarriedByHandIT {
       ok(base, "sync.inbox", Map.of("folder", stick.toString()));
       ok(van, "sync.inbox", Map.of("folder", stick.toString()));
 
-      await(PATIENCE)
+      await(TIMEOUT)
           .until(() -> heads(base).equals(heads(van)) && done(base) == 1 && done(van) == 1);
-      await("both know that the other has it", PATIENCE).until(() -> owed(base) == 0);
-      await(PATIENCE).until(() -> owed(van) == 0);
+      await("both know that the other has it", TIMEOUT).until(() -> owed(base) == 0);
+      await(TIMEOUT).until(() -> owed(van) == 0);
       assertThat(ok(base, "sync.lacking", Map.of("node", "van-2")).document().get("arrivals"))
           .as("what a file for van-2 would need")
           .isEqualTo(List.of());
@@ -88,11 +88,11 @@ class CarriedByHandIT {
     try (Agent van = TestAgents.start(folder, "van", "file:" + folder.resolve("drop"))) {
       ok(van, "sync.inbox", Map.of("folder", stick.toString()));
       ok(van, "task.add", Map.of("action", "notify", "params", Map.of("text", "x")));
-      await(PATIENCE).until(() -> rows(van, "link.list", "links").size() == 2);
+      await(TIMEOUT).until(() -> rows(van, "link.list", "links").size() == 2);
     }
     Files.move(stick, folder.resolve("elsewhere"));
     try (Agent van = TestAgents.start(folder, "van")) {
-      await(PATIENCE).until(() -> outbox(van) > 0);
+      await(TIMEOUT).until(() -> outbox(van) > 0);
       ok(van, "link.remove", Map.of("name", "stick"));
       ok(van, "task.add", Map.of("action", "notify", "params", Map.of("text", "y")));
       assertThat(outbox(van)).isZero();
@@ -138,7 +138,7 @@ class CarriedByHandIT {
     Files.move(file, stick.resolve(name.replace(".1.bundle", ".\u0661.bundle")));
     try (Agent van = start("van-2")) {
       ok(van, "sync.inbox", Map.of("folder", stick.getParent().toString()));
-      await(PATIENCE).until(() -> ok(van, "task.list", Map.of()).rows("tasks").size() == 1);
+      await(TIMEOUT).until(() -> ok(van, "task.list", Map.of()).rows("tasks").size() == 1);
     }
   }
 

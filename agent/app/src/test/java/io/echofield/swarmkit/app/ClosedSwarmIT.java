@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Machines become a closed swarm over a shared folder, and work for each other. */
 @Needs.Time
 class ClosedSwarmIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
   @TempDir Path folder;
 
@@ -31,7 +31,7 @@ class ClosedSwarmIT {
     try (Agent base = start("base");
         Agent van = start("raspberrypi")) {
       ok(van, "task.add", Map.of("action", "clean-own-temp", "labels", Map.of("site", "north")));
-      await(PATIENCE).until(() -> nodes(base).contains("raspberrypi"));
+      await(TIMEOUT).until(() -> nodes(base).contains("raspberrypi"));
       ApiAnswer plan = ok(base, "swarm.create", Map.of("title", "North Sea", "dry_run", true));
       assertThat(plan.rows("cut_off")).extracting(row -> row.get("node")).contains("raspberrypi");
 
@@ -47,12 +47,12 @@ class ClosedSwarmIT {
       assertThat(van.name().text()).isEqualTo("van-2");
       assertThat(joined.text("invited_by")).isEqualTo("base");
       assertThat(joined.document().get("tasks_kept")).isEqualTo(1);
-      await(PATIENCE).until(() -> done(base, "collect-diagnostics") == 1);
+      await(TIMEOUT).until(() -> done(base, "collect-diagnostics") == 1);
       ok(
           base,
           "task.add",
           Map.of("action", "notify", "on", "van-2", "params", Map.of("text", "x")));
-      await(PATIENCE).until(() -> done(base, "notify") == 1);
+      await(TIMEOUT).until(() -> done(base, "notify") == 1);
       assertThat(Files.readString(folder.resolve("raspberrypi/notifications.log"))).contains("x");
       assertThat(ok(base, "swarm.members", Map.of()).rows("members"))
           .extracting(row -> row.get("node"))
@@ -111,7 +111,7 @@ class ClosedSwarmIT {
       assertThat(refused.text("error")).isEqualTo("this code was withdrawn");
       String again = ok(base, "swarm.invite", Map.of()).text("code");
       ok(van, "join", Map.of("code", again, "leave", true));
-      await(PATIENCE).until(() -> members(van) == 2);
+      await(TIMEOUT).until(() -> members(van) == 2);
     }
   }
 
@@ -123,18 +123,18 @@ class ClosedSwarmIT {
         ok(base, "swarm.create", Map.of("title", "North Sea"));
         ok(van, "join", Map.of("code", ok(base, "swarm.invite", Map.of()).text("code")));
         recovery = ok(base, "swarm.backup", Map.of()).text("text");
-        await(PATIENCE).until(() -> members(van) == 2);
+        await(TIMEOUT).until(() -> members(van) == 2);
       }
       assertThat(van.api().call("swarm.invite", Map.of()).exit()).isEqualTo(Exit.DENIED);
       ok(van, "swarm.recover", Map.of("text", recovery));
       String code = ok(van, "swarm.invite", Map.of("node", "base-2")).text("code");
       try (Agent next = start("new")) {
         ok(next, "join", Map.of("code", code));
-        await(PATIENCE).until(() -> members(next) == 3);
+        await(TIMEOUT).until(() -> members(next) == 3);
       }
       ok(van, "swarm.remove", Map.of("node", "base"));
       try (Agent base = start("base")) {
-        await(PATIENCE).until(() -> members(base) == 2);
+        await(TIMEOUT).until(() -> members(base) == 2);
         for (String call : List.of("swarm.invite", "swarm.rotate", "swarm.backup")) {
           assertThat(base.api().call(call, Map.of()).text("error"))
               .as("the first machine comes back: %s", call)
@@ -180,16 +180,16 @@ class ClosedSwarmIT {
         Agent van = start("van-1")) {
       ok(base, "swarm.create", Map.of("title", "North Sea"));
       ok(van, "join", Map.of("code", ok(base, "swarm.invite", Map.of()).text("code")));
-      await(PATIENCE).until(() -> members(van) == 2);
+      await(TIMEOUT).until(() -> members(van) == 2);
       ok(van, "task.add", Map.of("action", "collect-diagnostics", "on", "BASE"));
-      await(PATIENCE).until(() -> done(van, "collect-diagnostics") == 1);
+      await(TIMEOUT).until(() -> done(van, "collect-diagnostics") == 1);
       ApiAnswer left = ok(van, "swarm.leave", Map.of());
       assertThat(left.document().get("left").toString())
           .contains("North Sea", "at=base", "echofield swarm remove van-1");
       assertThat(van.api().call("status", Map.of()).document()).containsEntry("closed", false);
       assertThat(van.name().text()).isEqualTo("van-1");
       ok(van, "join", Map.of("code", ok(base, "swarm.invite", Map.of()).text("code")));
-      await(PATIENCE).until(() -> done(van, "collect-diagnostics") == 1);
+      await(TIMEOUT).until(() -> done(van, "collect-diagnostics") == 1);
       assertThat(van.api().call("status", Map.of()).document().get("continuity").toString())
           .contains("state=whole");
     }

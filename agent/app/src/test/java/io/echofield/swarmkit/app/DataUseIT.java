@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Needs.Mosquitto
 class DataUseIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir Path folder;
 
@@ -37,7 +37,7 @@ class DataUseIT {
               .formatted(LocalDate.now(ZoneId.systemDefault())));
       try (Agent again = TestAgents.start(folder, "a", place + "?name=lte&metered=50MB a month");
           Agent other = TestAgents.start(folder, "b", place)) {
-        await(PATIENCE)
+        await(TIMEOUT)
             .untilAsserted(
                 () ->
                     assertThat(traffic(again))
@@ -47,7 +47,7 @@ class DataUseIT {
             again,
             "task.add",
             Map.of("action", "notify", "on", "a", "params", Map.of("text", "x")));
-        await(PATIENCE)
+        await(TIMEOUT)
             .untilAsserted(
                 () ->
                     assertThat(TestAgents.ok(other, "task.list", Map.of()).rows("tasks"))

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Data folders are copied before and after a join, and restored from a backup. */
 @Needs.Time
 class DiskImageIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
   @TempDir Path folder;
   private Agent base;
@@ -78,7 +78,7 @@ class DiskImageIT {
       assertThat(ok(van, "join", Map.of("code", invite("van-1"))).document())
           .containsEntry("tasks_kept", 1);
       Files.delete(folder.resolve("van-1/STOP"));
-      await(PATIENCE).until(() -> Files.exists(folder.resolve("van-1/notifications.log")));
+      await(TIMEOUT).until(() -> Files.exists(folder.resolve("van-1/notifications.log")));
     }
 
     assertThat(keys.resolve("node.key")).hasContent(pending);
@@ -95,7 +95,7 @@ class DiskImageIT {
       ApiAnswer refused = copy.api().call("join", Map.of("code", code));
       assertThat(refused.exit()).isEqualTo(Exit.DENIED);
       assertThat(refused.document().toString()).contains("key of van-1", "--leave");
-      await(PATIENCE).until(() -> hasDuplicate(base) && hasDuplicate(original));
+      await(TIMEOUT).until(() -> hasDuplicate(base) && hasDuplicate(original));
       ok(copy, "task.add", Map.of("action", "clean-own-temp", "labels", Map.of("site", "none")));
 
       assertThat(ok(copy, "join", Map.of("code", code, "leave", true)).document())
@@ -104,7 +104,7 @@ class DiskImageIT {
 
       assertThat(members("node")).containsExactly("base", "van-1", "van-2");
       assertThat(members("key")).doesNotHaveDuplicates();
-      await(PATIENCE).until(this::allAreThere);
+      await(TIMEOUT).until(this::allAreThere);
     }
   }
 
@@ -141,17 +141,17 @@ class DiskImageIT {
 
   private void runUntilSeen() throws AgentException {
     try (Agent van = start("van-1")) {
-      await(van.name() + " is seen", PATIENCE).until(this::allAreThere);
+      await(van.name() + " is seen", TIMEOUT).until(this::allAreThere);
     }
-    await(PATIENCE).until(() -> !allAreThere());
+    await(TIMEOUT).until(() -> !allAreThere());
   }
 
   private void joinAndCopyTo(String copy) throws AgentException, IOException {
     try (Agent van = start("van-1")) {
       ok(van, "join", Map.of("code", invite("van-1")));
-      await(PATIENCE).until(this::allAreThere);
+      await(TIMEOUT).until(this::allAreThere);
     }
-    await(PATIENCE).until(() -> !allAreThere());
+    await(TIMEOUT).until(() -> !allAreThere());
     copy("van-1", copy);
   }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs.Time
 @Gate
 class EventsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Map<String, Object> NOTIFY =
       Map.of("action", "notify", "params", Map.of("text", "x"));
 
@@ -69,7 +69,7 @@ class EventsIT {
       List<Map<String, Object>> later = new CopyOnWriteArrayList<>();
       base.listen(later::add);
       String last = ok(base, "task.add", NOTIFY).text("id");
-      await(PATIENCE).until(() -> later.stream().anyMatch(one -> last.equals(one.get("id"))));
+      await(TIMEOUT).until(() -> later.stream().anyMatch(one -> last.equals(one.get("id"))));
       assertThat(seen("id")).doesNotContain("task " + last);
     }
   }
@@ -135,7 +135,7 @@ class EventsIT {
   }
 
   private void expect(String event, String... fields) {
-    await(PATIENCE).untilAsserted(() -> assertThat(seen(fields)).contains(event));
+    await(TIMEOUT).untilAsserted(() -> assertThat(seen(fields)).contains(event));
   }
 
   /** Returns each event as its kind and these fields. */

@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole agents of a closed swarm whose key changes while one of them is off. */
 @Needs.Time
 class KeyChangeIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final HybridTime NOW = HybridTime.ofWall(System.currentTimeMillis());
 
   @TempDir Path folder;
@@ -109,7 +109,7 @@ class KeyChangeIT {
     try (Agent base = start("base", link);
         Agent van = start("van", link)) {
       add(base, "van", "after the change");
-      await(PATIENCE).until(() -> done(base) == 1 && hash(base).equals(hash(van)));
+      await(TIMEOUT).until(() -> done(base) == 1 && hash(base).equals(hash(van)));
     }
   }
 
@@ -143,7 +143,7 @@ class KeyChangeIT {
     try (Agent base = start("base", later);
         Agent van = start("van", later)) {
       add(base, "van", "after the change");
-      await(PATIENCE).until(() -> done(van) == 1);
+      await(TIMEOUT).until(() -> done(van) == 1);
     }
   }
 
@@ -166,11 +166,11 @@ class KeyChangeIT {
         Agent old = start("old", link)) {
       try (Agent van = start("van", link)) {
         add(van, "van", "from van");
-        await(PATIENCE).until(() -> done(base) == 1 && done(old) == 1);
+        await(TIMEOUT).until(() -> done(base) == 1 && done(old) == 1);
       }
       long taken = base.take(removeOld(), List.of());
       assertThat(taken).isEqualTo(3);
-      await(PATIENCE)
+      await(TIMEOUT)
           .until(() -> problems(base).matches(".*code=frames-of-removed[^}]*nodes=\\[old].*"));
       add(base, "base", "after the change");
       // Calls refuse it there, so it goes straight to the core.
@@ -181,12 +181,12 @@ class KeyChangeIT {
               Spec.of(Map.of("text", "from outside")),
               false);
       assertThat(old.node().driver().command(outside).join()).isInstanceOf(Reply.Accepted.class);
-      await(PATIENCE).until(() -> done(base) == 2);
+      await(TIMEOUT).until(() -> done(base) == 2);
       try (Agent van = start("van", link)) {
-        await(PATIENCE).until(() -> done(van) == 2);
+        await(TIMEOUT).until(() -> done(van) == 2);
         add(van, "van", "back again");
-        await(PATIENCE).until(() -> done(base) == 3 && done(van) == 3);
-        await(PATIENCE).until(() -> hash(base).equals(hash(van)));
+        await(TIMEOUT).until(() -> done(base) == 3 && done(van) == 3);
+        await(TIMEOUT).until(() -> hash(base).equals(hash(van)));
         assertThat(rows(base, "task.list", "tasks")).hasSize(3);
         // The removed node knows the task of before; its own new one counts nowhere, not even
         // there.

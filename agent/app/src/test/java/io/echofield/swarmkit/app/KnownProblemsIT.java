@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What is said to be known on one node is known on the other, until the problem is over. */
 @Needs.Time
 class KnownProblemsIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @TempDir Path folder;
 
@@ -28,19 +28,19 @@ class KnownProblemsIT {
         Agent van = TestAgents.start(folder, "van", link)) {
       String until = Instant.now().plus(Duration.ofDays(2)).toString();
       TestAgents.ok(van, "agent.pause", Map.of());
-      await(PATIENCE).until(() -> who(base).equals(List.of("on-site")));
+      await(TIMEOUT).until(() -> who(base).equals(List.of("on-site")));
       ApiAnswer other = base.api().call("ack", Map.of("node", "van", "about", "x", "until", until));
       assertThat(other.exit()).isEqualTo(Exit.FAILED);
 
       TestAgents.ok(base, "ack", Map.of("node", "van", "about", "paused", "until", until));
       assertThat(who(base)).containsExactly("nobody");
-      await(PATIENCE).until(() -> who(van).equals(List.of("nobody")));
+      await(TIMEOUT).until(() -> who(van).equals(List.of("nobody")));
 
       TestAgents.ok(van, "agent.resume", Map.of());
-      await("van takes the record back", PATIENCE).until(() -> records(base) == 2);
+      await("van takes the record back", TIMEOUT).until(() -> records(base) == 2);
       TestAgents.ok(van, "agent.pause", Map.of());
       assertThat(who(van)).containsExactly("you");
-      await(PATIENCE).until(() -> who(base).equals(List.of("on-site")));
+      await(TIMEOUT).until(() -> who(base).equals(List.of("on-site")));
     }
   }
 

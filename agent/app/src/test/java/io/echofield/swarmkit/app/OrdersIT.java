@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Operators order scripts and restarts. {@code DebianPackagesIT} has those that need root. */
 @Needs.Time
 class OrdersIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
   @TempDir Path folder;
 
@@ -191,7 +191,7 @@ class OrdersIT {
   }
 
   private static void until(Callable<Boolean> condition) {
-    await(PATIENCE).until(condition);
+    await(TIMEOUT).until(condition);
   }
 
   private static void join(Agent member, Agent base) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A swarm on a shared folder loses its base. */
 @Needs.Time
 class RecoveryIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path folder;
 
@@ -144,7 +144,7 @@ class RecoveryIT {
     until(() -> roles(laptop).equals(roles(base)));
     for (Agent next : List.of(laptop, base)) {
       ok(next, "swarm.recover", recovery);
-      await(PATIENCE)
+      await(TIMEOUT)
           .untilAsserted(
               () -> assertThat(List.of(baseOf(base), baseOf(laptop))).containsOnly(next.name()));
     }
@@ -175,7 +175,7 @@ class RecoveryIT {
   }
 
   private static void until(Callable<Boolean> condition) {
-    await(PATIENCE).until(condition);
+    await(TIMEOUT).until(condition);
   }
 
   private static String roles(Agent agent) {

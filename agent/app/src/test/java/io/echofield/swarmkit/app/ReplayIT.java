@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Somebody on a foreign broker records everything that a closed swarm says, and says it again. */
 @Needs.Mosquitto
 class ReplayIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final int TIMES = 10;
   private static final long SEED = 15;
 
@@ -50,8 +50,8 @@ class ReplayIT {
         for (String text : List.of("first", "second", "third")) {
           ok(base, "task.add", notifyVan(text));
         }
-        await(PATIENCE).until(() -> done(base) == 3 && done(van) == 3);
-        await(PATIENCE).until(() -> ledger(van).equals(ledger(base)));
+        await(TIMEOUT).until(() -> done(base) == 3 && done(van) == 3);
+        await(TIMEOUT).until(() -> ledger(van).equals(ledger(base)));
       }
       List<String> notes = Files.readAllLines(folder.resolve("van/notifications.log"), UTF_8);
       assertThat(notes).hasSize(3);
@@ -59,7 +59,7 @@ class ReplayIT {
 
       try (Agent base = TestAgents.start(folder, "base", link);
           Agent van = TestAgents.start(folder, "van", link)) {
-        await(PATIENCE).until(() -> ledger(van).equals(ledger(base)));
+        await(TIMEOUT).until(() -> ledger(van).equals(ledger(base)));
         List<Map<String, Object>> tasks = ok(base, "task.list", Map.of()).rows("tasks");
         List<Heard> again = new ArrayList<>(traffic);
         Random random = new Random(SEED);
@@ -71,7 +71,7 @@ class ReplayIT {
         }
         // Each has taken all of it once it has taken what came last.
         ok(van, "task.add", notifyVan("after"));
-        await(PATIENCE).until(() -> done(base) == 4 && done(van) == 4);
+        await(TIMEOUT).until(() -> done(base) == 4 && done(van) == 4);
 
         assertThat(Files.readAllLines(folder.resolve("van/notifications.log"), UTF_8))
             .hasSize(4)

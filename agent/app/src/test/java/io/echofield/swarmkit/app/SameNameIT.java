@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two machines from one image have one host name, and keys of their own. */
 @Needs.Mosquitto
 class SameNameIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String NAME = "raspberrypi";
 
   /** In 5 s with a beacon a second, and health, head and tail after a change. */
@@ -64,14 +64,14 @@ class SameNameIT {
     a.call("task.add", Map.of("action", "notify", "on", NAME, "params", Map.of("text", "a")));
     b.call("task.add", Map.of("action", "notify", "on", NAME, "params", Map.of("text", "b")));
     for (AgentCalls agent : List.of(a, b)) {
-      await(PATIENCE)
+      await(TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(rows(agent, "task.list", "tasks"))
                       .extracting(task -> task.get("status"))
                       .containsExactly("done", "done"));
       for (String call : List.of("status", "node.list")) {
-        await(PATIENCE)
+        await(TIMEOUT)
             .untilAsserted(
                 () ->
                     assertThat(rows(agent, call, "problems"))
@@ -87,7 +87,7 @@ class SameNameIT {
           .hasSize(2)
           .anyMatch(node -> node.startsWith(NAME + " (key "));
     }
-    await(PATIENCE)
+    await(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(a.call("ledger.hash", Map.of()).document().get("ledger"))

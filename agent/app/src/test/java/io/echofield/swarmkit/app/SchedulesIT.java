@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real agents keep schedules. {@code ScheduleYearTest} has clocks and power cuts. */
 @Needs.Time
 class SchedulesIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String EVERY_SECOND = "schedules: [{do: update-maps, every: 1s}]\n";
 
   @TempDir Path folder;
@@ -230,7 +230,7 @@ class SchedulesIT {
   }
 
   private static void until(Callable<Boolean> condition) {
-    await(PATIENCE).until(condition);
+    await(TIMEOUT).until(condition);
   }
 
   private Path log() {

@@ -66,7 +66,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole agents of a closed swarm that share settings. Names with "base" are operators. */
 @Needs.Time
 class SharedSettingsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String ACTS = "accept: {shared_programs: true}\nremediation: {mode: auto}\n";
 
   @TempDir Path folder;
@@ -105,11 +105,11 @@ class SharedSettingsIT {
     String filler =
         new Random(1).longs(100).mapToObj(n -> "#" + n + "\n").collect(Collectors.joining());
     String id = share(base, filler + says("hello")).text("id");
-    await(PATIENCE).until(() -> count(base, "applied") == 9);
+    await(TIMEOUT).until(() -> count(base, "applied") == 9);
     assertThat(answers(base, 0)).containsEntry("van-9", "away");
     start("van-9", "");
-    await(PATIENCE).until(() -> count(base, "applied") == 10);
-    await(PATIENCE).until(() -> names.stream().allMatch(name -> told(name).contains("hello")));
+    await(TIMEOUT).until(() -> count(base, "applied") == 10);
+    await(TIMEOUT).until(() -> names.stream().allMatch(name -> told(name).contains("hello")));
 
     assertThat(names).noneMatch(name -> told(name).contains("mutiny"));
     assertThat(ok(base, "config.shared", Map.of()).rows("ignored"))
@@ -128,17 +128,17 @@ class SharedSettingsIT {
     assertThat(base.api().call("task.cancel", Map.of("id", id)).exit()).isEqualTo(Exit.FAILED);
 
     ok(base, "config.share", Map.of("text", says("north"), "label", "site=north"));
-    await(PATIENCE).until(() -> answers(base, 1).equals(Map.of("van-1", "applied")));
+    await(TIMEOUT).until(() -> answers(base, 1).equals(Map.of("van-1", "applied")));
     assertThat(rules("van-1")).contains("notify-north").doesNotContain("notify-hello");
     assertThat(rules("van-2")).contains("notify-hello");
     ok(base, "config.share", Map.of("stop", true, "label", "site=north"));
-    await(PATIENCE).until(() -> rules("van-1").contains("notify-hello"));
+    await(TIMEOUT).until(() -> rules("van-1").contains("notify-hello"));
 
     // The first text can be undone too, and so can that.
     ok(base, "config.share", Map.of("previous", true));
-    await(PATIENCE).until(() -> !rules("van-2").contains("notify-hello"));
+    await(TIMEOUT).until(() -> !rules("van-2").contains("notify-hello"));
     ok(base, "config.share", Map.of("previous", true));
-    await(PATIENCE).until(() -> rules("van-2").contains("notify-hello"));
+    await(TIMEOUT).until(() -> rules("van-2").contains("notify-hello"));
   }
 
   @Test
@@ -146,7 +146,7 @@ class SharedSettingsIT {
   void settingsSharedByTwoOperatorsDuringAPartitionConverge() throws Exception {
     makeSwarm(List.of("base", "base-2"));
     share(start("base", ""), says("one"));
-    await(PATIENCE).until(() -> rules("base").contains("notify-one"));
+    await(TIMEOUT).until(() -> rules("base").contains("notify-one"));
     agents.remove("base").close();
     FolderRemoval.remove(folder.resolve("drop"));
     // The later one wins, and entries have whole seconds.
@@ -155,8 +155,7 @@ class SharedSettingsIT {
     assertThat(share(start("base-2", ""), says("two")).text("number")).isEqualTo("1");
     Agent base = start("base", "");
 
-    await(PATIENCE)
-        .until(() -> rules("base").contains("notify-two") && count(base, "applied") == 2);
+    await(TIMEOUT).until(() -> rules("base").contains("notify-two") && count(base, "applied") == 2);
     assertThat(rules("base-2")).isEqualTo(rules("base"));
     assertThat(ok(base, "config.shared", Map.of()).rows("ignored"))
         .extracting(row -> row.get("why"))
@@ -181,7 +180,7 @@ class SharedSettingsIT {
         .containsEntry("by_removed", true)
         .containsEntry("number", 1L);
     assertThat(ok(base, "config.share", Map.of("previous", true)).text("number")).isEqualTo("2");
-    await(PATIENCE).until(() -> rules("base").contains("notify-one"));
+    await(TIMEOUT).until(() -> rules("base").contains("notify-one"));
   }
 
   @Test
@@ -200,14 +199,14 @@ class SharedSettingsIT {
             + script
             + ", disruptive: false}}]}";
     share(base, text.replace("LIMIT", "0"));
-    await(PATIENCE).until(() -> Files.exists(folder.resolve("runs")));
+    await(TIMEOUT).until(() -> Files.exists(folder.resolve("runs")));
 
     share(base, text.replace("LIMIT", "0.1"));
-    await(PATIENCE).until(() -> count(base, "waiting") == 1);
+    await(TIMEOUT).until(() -> count(base, "waiting") == 1);
     Files.createFile(folder.resolve("go"));
-    await(PATIENCE).until(() -> count(base, "applied") == 1);
+    await(TIMEOUT).until(() -> count(base, "applied") == 1);
 
-    await(PATIENCE).until(() -> isAtLimit(base));
+    await(TIMEOUT).until(() -> isAtLimit(base));
     assertThat(Files.readAllLines(folder.resolve("runs"))).containsExactly("run", "end");
   }
 
@@ -217,10 +216,10 @@ class SharedSettingsIT {
     makeSwarm(List.of("base"));
     Agent base = start("base", "");
     share(base, says("old"));
-    await(PATIENCE).until(() -> count(base, "applied") == 1);
+    await(TIMEOUT).until(() -> count(base, "applied") == 1);
     announce(base, 2, part(base, says("half")) + " 0123456789abcdef");
     announce(base, 3, part(base, "links: [{files: /srv}]"));
-    await(PATIENCE).until(() -> count(base, "refused") == 1);
+    await(TIMEOUT).until(() -> count(base, "refused") == 1);
     assertThat(rules("base")).contains("notify-old");
 
     Settings own = base.configured();
@@ -235,7 +234,7 @@ class SharedSettingsIT {
         file, Files.readString(file).replace("\"tries\":{}", "\"tries\":{\"" + deadly + "\":2}"));
     Agent again = start("base", "");
     assertThat(rules("base")).contains("notify-old");
-    await(PATIENCE).until(() -> count(again, "refused") == 1);
+    await(TIMEOUT).until(() -> count(again, "refused") == 1);
     assertThat(rules("base")).contains("notify-old");
     assertThat(ok(again, "overview", Map.of()).rows("problems"))
         .extracting(row -> row.get("code"))
@@ -244,7 +243,7 @@ class SharedSettingsIT {
     agents.remove("base").close();
     Files.writeString(file, "{\"texts\":[{\0");
     start("base", "");
-    await(PATIENCE).until(() -> rules("base").contains("notify-deadly"));
+    await(TIMEOUT).until(() -> rules("base").contains("notify-deadly"));
   }
 
   @Test
@@ -262,7 +261,7 @@ class SharedSettingsIT {
     }
     for (int death = 0; death < 2; death++) {
       start("base", ACTS);
-      await(PATIENCE).until(() -> Files.exists(atDeath) && Files.size(atDeath) > 0);
+      await(TIMEOUT).until(() -> Files.exists(atDeath) && Files.size(atDeath) > 0);
       String left = Files.readString(atDeath);
       agents.remove("base").close();
       Files.writeString(file, left);
@@ -271,8 +270,8 @@ class SharedSettingsIT {
 
     Agent base = start("base", ACTS);
 
-    await(PATIENCE).until(() -> count(base, "refused") == 1);
-    await(PATIENCE).until(() -> answers(base, 1).equals(Map.of("base", "applied")));
+    await(TIMEOUT).until(() -> count(base, "refused") == 1);
+    await(TIMEOUT).until(() -> answers(base, 1).equals(Map.of("base", "applied")));
     assertThat(rules("base")).contains("notify-good");
     assertThat(atDeath).doesNotExist();
   }
@@ -303,10 +302,10 @@ class SharedSettingsIT {
       Agent base = start("base", "");
 
       share(base, "remediation: {rules: [{when: runs > 1 for 1 cycle, do: {notify: counted}}]}");
-      await(PATIENCE).until(() -> told("base").contains("counted"));
+      await(TIMEOUT).until(() -> told("base").contains("counted"));
       share(base, "health: {checks: {disk: {gps: " + folder + "}}}");
 
-      await(PATIENCE).until(() -> count(base, "refused") == 1);
+      await(TIMEOUT).until(() -> count(base, "refused") == 1);
       assertThat(rules("base")).contains("notify-counted");
 
       // The text on top arrives together with one that clashes.
@@ -317,8 +316,8 @@ class SharedSettingsIT {
         ok(stopped, "config.share", Map.of("text", says("good"), "label", "node=base"));
       }
       Agent again = start("base", "");
-      await(PATIENCE).until(() -> answers(again, 1).equals(Map.of("base", "applied")));
-      await(PATIENCE).until(() -> count(again, "refused") == 1);
+      await(TIMEOUT).until(() -> answers(again, 1).equals(Map.of("base", "applied")));
+      await(TIMEOUT).until(() -> count(again, "refused") == 1);
       assertThat(rules("base")).contains("notify-counted", "notify-good");
     } finally {
       Thread.currentThread().setContextClassLoader(usual);
@@ -335,11 +334,11 @@ class SharedSettingsIT {
             + folder.resolve("ran")
             + ", disruptive: false}}]}";
     share(base, text.replace("LIMIT", "0"));
-    await(PATIENCE).until(() -> isAtLimit(base));
+    await(TIMEOUT).until(() -> isAtLimit(base));
 
     share(base, text.replace("LIMIT", "100"));
 
-    await(PATIENCE).until(() -> !tasks(base, Map.of("status", "cancelled")).isEmpty());
+    await(TIMEOUT).until(() -> !tasks(base, Map.of("status", "cancelled")).isEmpty());
     assertThat(folder.resolve("ran")).doesNotExist();
   }
 
@@ -403,7 +402,7 @@ class SharedSettingsIT {
   }
 
   private static ApiAnswer ended(Agent agent, String id) {
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () ->
                 List.of("done", "failed")
@@ -431,17 +430,17 @@ class SharedSettingsIT {
     makeSwarm(List.of("base", "van-1", "van-2"));
     Agent base = start("base", "");
     start("van-1", "");
-    await(PATIENCE).until(() -> checkMaps(base, "van-1").isError());
+    await(TIMEOUT).until(() -> checkMaps(base, "van-1").isError());
     ok(base, "config.share", Map.of("text", "scripts: [maps]", "scripts", Map.of("maps", "true")));
 
     assertThat(checkMaps(base, "base").text("error")).isEqualTo("base has no action \"maps\"");
     assertThat(ok(base, "task.add", Map.of("action", "maps", "all", true)).document().get("nodes"))
         .asInstanceOf(InstanceOfAssertFactories.LIST)
         .containsExactlyInAnyOrder("van-1", "van-2");
-    await(PATIENCE).until(() -> answers(base, 0).get("van-1").equals("applied"));
+    await(TIMEOUT).until(() -> answers(base, 0).get("van-1").equals("applied"));
     assertThat(checkMaps(base, "van-1").text("error")).startsWith("van-1 has no action \"maps\"");
     // The reason comes with a beacon, not with the answer.
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () -> checkMaps(base, "van-1").text("error"),
             "van-1 has no action \"maps\", and does not accept shared scripts"::equals);
@@ -468,7 +467,7 @@ class SharedSettingsIT {
     makeSwarm(List.of("base", "base-2", "van-1", "van-2"));
     Agent base = start("base", "");
     ok(start("base-2", ""), "config.share", Map.of("text", says("theirs"), "on", "van-1"));
-    await(PATIENCE).until(() -> ok(base, "config.shared", Map.of()).toString().contains("theirs"));
+    await(TIMEOUT).until(() -> ok(base, "config.shared", Map.of()).toString().contains("theirs"));
     Map<String, Object> own = Map.of("text", says("own"), "on", "van-*");
 
     assertThat(ok(base, "config.share", own).text("replaces_operator")).isEqualTo("base-2");

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs.Time
 @Gate
 class TaskSourcesIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Map<String, Object> TASK =
       Map.of("action", "notify", "params", Map.of("text", "hello"));
 
@@ -65,7 +65,7 @@ class TaskSourcesIT {
       for (int i = 0; i < 130; i++) {
         ok(base, "task.add", TASK);
       }
-      await(PATIENCE)
+      await(TIMEOUT)
           .until(
               () -> {
                 ok(base, "task.add", TASK);
@@ -81,7 +81,7 @@ class TaskSourcesIT {
     Map<String, Object> arguments = new TreeMap<>(TASK);
     arguments.put("all", isGroup);
     String id = ok(base, "task.add", arguments).text("id");
-    await(PATIENCE).until(() -> show(base.api(), id).row().status() == ReportedStatus.DONE);
+    await(TIMEOUT).until(() -> show(base.api(), id).row().status() == ReportedStatus.DONE);
     return id;
   }
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The past health of other nodes, over each kind of link. */
 @Needs.Time
 class TimeAwayIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final int DAYS = 3;
 
   /** More than a refusal. */
@@ -186,7 +186,7 @@ class TimeAwayIT {
     van.node().component(HistoryExchange.class).close();
     // The base may have asked more than once, and each late refusal ends a wait.
     var waiting =
-        await(PATIENCE)
+        await(TIMEOUT)
             .pollDelay(Duration.ZERO)
             .until(
                 () ->
@@ -238,7 +238,7 @@ class TimeAwayIT {
               Kind.REQUEST, key(van), key(van), true, clock, from, clock, Bytes.EMPTY);
       deliver(rover, wire(rover).sign(request), van);
       IdleTimeout refusal = new IdleTimeout(Duration.ofSeconds(3));
-      await(PATIENCE)
+      await(TIMEOUT)
           .pollInterval(Duration.ofMillis(5))
           .until(() -> sentBytes(van) > before + ANSWER_BYTES_MIN || refusal.hasExpired());
       answered = sentBytes(van) > before + ANSWER_BYTES_MIN;
@@ -281,7 +281,7 @@ class TimeAwayIT {
   }
 
   private static void awaitHearing(Agent agent, Agent other) {
-    await(agent.node().settings().nodeId() + " hears " + other.node().settings().nodeId(), PATIENCE)
+    await(agent.node().settings().nodeId() + " hears " + other.node().settings().nodeId(), TIMEOUT)
         .pollDelay(Duration.ZERO)
         .until(
             () ->
@@ -302,7 +302,7 @@ class TimeAwayIT {
   }
 
   private static void until(Callable<Boolean> condition) {
-    await(PATIENCE).pollDelay(Duration.ZERO).until(condition);
+    await(TIMEOUT).pollDelay(Duration.ZERO).until(condition);
   }
 
   private static Author key(Agent agent) {

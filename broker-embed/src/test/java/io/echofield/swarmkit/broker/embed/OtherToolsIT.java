@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Needs.Mosquitto
 class OtherToolsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   @TempDir static Path folder;
   private static BrokerClients fleet;
@@ -104,11 +104,11 @@ class OtherToolsIT {
                 Optional.empty())) {
       assertThat(home.subscribe("site/#")).isEqualTo(1);
       assertThat(base.publish("swarm/health/base", "ok", true)).isZero();
-      await(PATIENCE).until(() -> Swarm.listens(port));
+      await(TIMEOUT).until(() -> Swarm.listens(port));
       Tool read = Tool.run("mosquitto_sub", port, "-t", "swarm/#", "-C", "1");
       assertThat(read.output()).as(Files.readString(folder.resolve("bridge.log"))).isEqualTo("ok");
       Tool.run("mosquitto_pub", port, "-t", "site/x", "-q", "1", "-m", protocol);
-      await(PATIENCE).until(() -> home.received().toString().contains(protocol));
+      await(TIMEOUT).until(() -> home.received().toString().contains(protocol));
     } finally {
       bridge.destroy();
       bridge.waitFor();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Needs.Mosquitto
 @Shows({"R-4", "R-5", "T-10"})
 class HealthTopicsIT extends InLab {
-  private static final Duration PATIENCE = Duration.ofSeconds(150);
+  private static final Duration TIMEOUT = Duration.ofSeconds(150);
   private static final String OFFLINE = "\"state\":\"offline\"";
   private static final String RUNNING = "\"uptime_s\"";
   private static final String VIA_BASE = "\"via\":\"base\"";
@@ -43,7 +43,7 @@ class HealthTopicsIT extends InLab {
       Lab.Node base = lab.agent("base", "--link", url(hq.port()), "--sync-interval", "1");
       lab.agent(
           "van", "--link", url(wifi.port()), "--link", url(site.port()), "--sync-interval", "1");
-      await("the van uses both brokers", PATIENCE)
+      await("the van uses both brokers", TIMEOUT)
           .until(
               () ->
                   hq.log().contains("as van~")
@@ -51,7 +51,7 @@ class HealthTopicsIT extends InLab {
                       && !base.sees("van").isEmpty());
 
       wifi.cut();
-      await("the will", PATIENCE).until(() -> Files.readString(seen).contains(OFFLINE));
+      await("the will", TIMEOUT).until(() -> Files.readString(seen).contains(OFFLINE));
       awaitLast(seen, RUNNING);
 
       line.cut();
@@ -104,7 +104,7 @@ class HealthTopicsIT extends InLab {
     Path seen = watch(base.brokerPort(), "van");
     Lab.Node van = lab.agent("van", "--sync-path", drop);
     awaitLast(seen, RUNNING, VIA_BASE);
-    await("the denial", PATIENCE).until(() -> strict.log().contains("Denied PUBLISH"));
+    await("the denial", TIMEOUT).until(() -> strict.log().contains("Denied PUBLISH"));
     van.stop();
     awaitLast(seen, OFFLINE, VIA_BASE);
 
@@ -140,7 +140,7 @@ class HealthTopicsIT extends InLab {
   }
 
   private static void awaitLast(Path messages, String... parts) {
-    await("the topic has " + List.of(parts), PATIENCE)
+    await("the topic has " + List.of(parts), TIMEOUT)
         .untilAsserted(
             () -> assertThat(Files.readAllLines(messages)).last().asString().contains(parts));
   }

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.it.collect;
 
 import static io.echofield.swarmkit.testing.Waits.await;
 import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.BASE;
-import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.PATIENCE;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.feature.SourceRow;
@@ -128,7 +128,7 @@ class CollectIT {
   }
 
   private static void awaitArrival(String station, String path) {
-    await(station + "/" + path + " has arrived", PATIENCE)
+    await(station + "/" + path + " has arrived", TIMEOUT)
         .until(
             () ->
                 Files.exists(copy(station, path))
@@ -151,7 +151,7 @@ class CollectIT {
 
   private static void awaitProblems(String station, String code, int count) {
     for (String machine : List.of(station, BASE)) {
-      await(code + " on " + machine, PATIENCE).until(() -> problems(machine, code).size() == count);
+      await(code + " on " + machine, TIMEOUT).until(() -> problems(machine, code).size() == count);
     }
   }
 
@@ -168,7 +168,7 @@ class CollectIT {
     }
     assertThat(Files.getLastModifiedTime(copy(REMOTE, path)))
         .isEqualTo(Files.getLastModifiedTime(original(REMOTE, path)));
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(() -> sources(BROKER).get(0), row -> row.isIdle() && row.lastArrival().isPresent());
     assertThat(fleet.type("file list").out()).containsPattern("remote/camera .* ago");
     assertThat(fleet.type("file list -o jsonl").out()).contains("\"last_arrival\"");
@@ -212,7 +212,7 @@ class CollectIT {
     awaitProblems(METERED, "collect-late", 1);
     assertThat(sources(METERED).get(0).waits()).contains("metered");
     assertThat(copy(METERED, "camera/1.jpg")).doesNotExist();
-    await("the alert", PATIENCE)
+    await("the alert", TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(alerts()).content().containsPattern("metered.*camera|camera.*metered"));
@@ -226,18 +226,17 @@ class CollectIT {
             "collect:\n" + source(GATEWAY, "sounds", ", delete: 1s"));
     Path sound = Files.writeString(original(GATEWAY, "sounds/1.wav"), "an owl");
     assertThat(fleet.type("config share " + settings + " --on gateway --yes").exit()).isZero();
-    await("the file is deleted", PATIENCE).until(() -> Files.notExists(sound));
+    await("the file is deleted", TIMEOUT).until(() -> Files.notExists(sound));
     assertThat(copy(GATEWAY, "sounds/1.wav")).hasContent("an owl");
   }
 
   @Test
   void aRemovedSourceLeavesTheListAfterARestartBehindAGateway() throws Exception {
-    await(PATIENCE).until(() -> sources(BASE).stream().anyMatch(row -> row.source().equals("old")));
+    await(TIMEOUT).until(() -> sources(BASE).stream().anyMatch(row -> row.source().equals("old")));
     fleet.stop(REMOTE);
     Path config = fleet.file(REMOTE, "config.yaml");
     Files.writeString(config, Files.readString(config).replace(source(REMOTE, "old", ""), ""));
     fleet.start(REMOTE);
-    await(PATIENCE)
-        .until(() -> sources(BASE).stream().noneMatch(row -> row.source().equals("old")));
+    await(TIMEOUT).until(() -> sources(BASE).stream().noneMatch(row -> row.source().equals("old")));
   }
 }

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 @Needs.Browser
 @Needs.Mosquitto
 class SameAnswersIT extends InLab {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Pattern SERIES =
       Pattern.compile("echofield_problem\\{code=\"(.*?)\".*machine=\"(.*?)\".*who=\"(.*?)\"} 1");
 
@@ -97,7 +97,7 @@ class SameAnswersIT extends InLab {
       makeTrouble(ridge);
       List<String> expected = new ArrayList<>(REAL);
       UNWELL.forEach(machine -> expected.add(machine.name()));
-      await(PATIENCE)
+      await(TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(problems()).extracting(row -> row.text("code")).containsAll(expected));
@@ -113,8 +113,8 @@ class SameAnswersIT extends InLab {
       base.kill9();
       machines.forgetAgent(folder.resolve("drop"));
       base = lab.agent("base", "--config", config);
-      await(PATIENCE).until(() -> machines.canBegin(folder.resolve("drop")));
-      await(PATIENCE)
+      await(TIMEOUT).until(() -> machines.canBegin(folder.resolve("drop")));
+      await(TIMEOUT)
           .untilAsserted(
               () -> {
                 assertThat(cutOff().text("since")).isEqualTo(known.text("since"));
@@ -157,7 +157,7 @@ class SameAnswersIT extends InLab {
     Path drop = folder.resolve("drop");
     Lab.Node rover =
         lab.agent("rover", "--link", "mqtt://127.0.0.1:" + ridge.port(), "--sync-interval", "1");
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(() -> machines.canBegin(drop) && base.sees("rover").matches("ok|degraded|critical"));
     ridge.cut();
     rover.kill9();
@@ -221,7 +221,7 @@ class SameAnswersIT extends InLab {
 
   /** A problem that needs nobody may begin or end between two answers. */
   private void steadily(Comparison comparison) {
-    await(PATIENCE).untilAsserted(() -> comparison.with(problems()));
+    await(TIMEOUT).untilAsserted(() -> comparison.with(problems()));
   }
 
   private void agrees(String outlet, int problemsMax, Callable<List<String>> shown) {

@@ -157,7 +157,7 @@ class PageActsIT {
     browser.press(Keys.ENTER);
     browser.awaitText("dialog", "Pause van-2?");
     browser.press(Keys.ESCAPE);
-    await(OrderedFleet.PATIENCE).until(() -> browser.count("dialog[open], .busy") == 0);
+    await(OrderedFleet.TIMEOUT).until(() -> browser.count("dialog[open], .busy") == 0);
     assertThat(requests()).isEmpty();
 
     browser.press(Keys.ENTER);

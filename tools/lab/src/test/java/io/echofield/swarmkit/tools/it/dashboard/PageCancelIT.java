@@ -25,7 +25,7 @@ class PageCancelIT {
       Files.createFile(fleet.file("van-1", "hold"));
       fleet.awaitAll();
       String run =
-          await(OrderedFleet.PATIENCE)
+          await(OrderedFleet.TIMEOUT)
               .until(
                   () -> fleet.ask("schedule.list", Map.of()).docs("schedules"),
                   rows -> rows.stream().anyMatch(row -> row.has("task")))

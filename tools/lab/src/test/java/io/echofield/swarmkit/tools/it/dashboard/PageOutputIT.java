@@ -41,7 +41,7 @@ class PageOutputIT {
         browser.resize(390);
         assertThat(browser.layoutFaults()).isEmpty();
       }
-      Waits.await(OrderedFleet.PATIENCE)
+      Waits.await(OrderedFleet.TIMEOUT)
           .until(() -> fleet.type("task output " + task).out(), Files.readString(log)::equals);
     }
   }

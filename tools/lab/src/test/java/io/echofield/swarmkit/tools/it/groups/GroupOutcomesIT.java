@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it.groups;
 
 import static io.echofield.swarmkit.testing.Waits.await;
-import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.PATIENCE;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
@@ -66,7 +66,7 @@ class GroupOutcomesIT {
   }
 
   private AnswerFields awaitOnlyProblem(String words) {
-    return await(PATIENCE)
+    return await(TIMEOUT)
         .until(this::problems, all -> all.size() == 1 && all.get(0).text("what").contains(words))
         .get(0);
   }
@@ -89,10 +89,10 @@ class GroupOutcomesIT {
     assertThat(awaitOnlyProblem("van-2 would run an untried text").text("next"))
         .contains("task retry");
     type("task retry " + id);
-    await(PATIENCE).until(() -> fleet.group(id).docs("machines").get(1).has("id"));
+    await(TIMEOUT).until(() -> fleet.group(id).docs("machines").get(1).has("id"));
 
     share("third", 0);
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () ->
                 fleet.ask("config.shared", Map.of()).docs("settings").get(0).docs("nodes").stream()
@@ -130,7 +130,7 @@ class GroupOutcomesIT {
 
     assertThat(fleet.type("task add update-maps --all --batch 1").err())
         .contains("replaces the roll");
-    await(PATIENCE).until(this::problems, List::isEmpty);
+    await(TIMEOUT).until(this::problems, List::isEmpty);
   }
 
   @Test
@@ -151,7 +151,7 @@ class GroupOutcomesIT {
     String done = fleet.add("task add notify --all --batch 3 --param text=" + "&".repeat(300));
     fleet.awaitStates(failed, "failed", "done");
     fleet.awaitStates(done, "done", "done", "done");
-    await(PATIENCE).until(() -> fleet.ask("swarm.keep", Map.of()).docs("waiting_for").isEmpty());
+    await(TIMEOUT).until(() -> fleet.ask("swarm.keep", Map.of()).docs("waiting_for").isEmpty());
     leave("van-2");
     String expired = fleet.add("task add notify --param text=late --on van-2* --expires 2s");
     fleet.awaitStates(expired, "expired");
@@ -160,7 +160,7 @@ class GroupOutcomesIT {
     List<String> groups = List.of(cancelled, done, expired, failed, open);
     List<String> before = groups.stream().map(this::outcome).toList();
 
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () -> {
               // Only an entry of another member proves that a task has expired.

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.it.groups;
 
 import static io.echofield.swarmkit.testing.Waits.await;
 import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.BASE;
-import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.PATIENCE;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
@@ -115,7 +115,7 @@ class ManyMachinesIT {
     assertThat(fleet.type("task add collect-diagnostics --after " + id).exit())
         .isEqualTo(Exit.USAGE);
     assertThat(fleet.type("task reopen " + id).exit()).isEqualTo(Exit.FAILED);
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () ->
                 fleet
@@ -219,7 +219,7 @@ class ManyMachinesIT {
     assertThat(fleet.type("task show " + id + " --wait").exit()).isEqualTo(Exit.FAILED);
     fleet.awaitStates(id, "done", "done", "waiting", "waiting");
     assertThat(fleet.group(id).doc("task").text("reason")).isEqualTo("van-1 fell silent");
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () ->
                 Files.exists(alerts)
@@ -247,7 +247,7 @@ class ManyMachinesIT {
   }
 
   private void awaitReason(String id, String reason) {
-    await(PATIENCE).until(() -> fleet.group(id).doc("task").text("reason").equals(reason));
+    await(TIMEOUT).until(() -> fleet.group(id).doc("task").text("reason").equals(reason));
   }
 
   @Test
@@ -316,7 +316,7 @@ class ManyMachinesIT {
         .command(new Command.ImportEntries(List.of(done)), "import")
         .orRefuse();
 
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () -> fleet.group(id).doc("task").text("reason"),
             "van-1 sent no verified result"::equals);
@@ -334,9 +334,9 @@ class ManyMachinesIT {
     Files.delete(fleet.file(BASE, "data/continuity"));
     Files.delete(hold);
     fleet.start(BASE);
-    await(PATIENCE).until(() -> fleet.group(id).doc("task").flag("stopped"));
+    await(TIMEOUT).until(() -> fleet.group(id).doc("task").flag("stopped"));
     assertThat(fleet.type("task cancel " + id).exit()).isEqualTo(Exit.OK);
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () ->
                 fleet.ask("status", Map.of()).docs("problems").stream()
@@ -396,7 +396,7 @@ class ManyMachinesIT {
         .contains("2 machines: van-1 and van-3");
     assertThat(fleet.ask("task.list", Map.of("action", "swarm-settings-part")).docs("tasks"))
         .hasSize(1);
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () ->
                 fleet.ask("config.shared", Map.of()).docs("settings").stream()
@@ -413,7 +413,7 @@ class ManyMachinesIT {
 
     leave("van-2");
     leave("van-3");
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () ->
                 fleet
@@ -432,7 +432,7 @@ class ManyMachinesIT {
     assertThat(paused.exit()).isEqualTo(Exit.DEGRADED);
     assertThat(paused.out()).contains("van-2: away");
     fleet.start("van-2");
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () ->
                 Files.exists(fleet.file("van-1", "data/STOP"))
@@ -440,7 +440,7 @@ class ManyMachinesIT {
     assertThat(fleet.file(BASE, "data/STOP")).doesNotExist();
 
     assertThat(fleet.type("van-2", "agent pause", Optional.empty()).exit()).isEqualTo(Exit.OK);
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () -> fleet.type("agent resume --on van-1,van-2").out(),
             out -> out.contains("van-1: resumed") && out.contains("van-2: refused"));

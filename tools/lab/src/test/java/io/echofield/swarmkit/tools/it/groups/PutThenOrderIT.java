@@ -134,7 +134,7 @@ class PutThenOrderIT {
     fleet.join("van-3", accepting());
     Files.createFile(fleet.file("van-3", "full"));
     fleet.awaitAll();
-    Waits.await(OrderedFleet.PATIENCE).until(() -> states("update-maps").contains("failed"));
+    Waits.await(OrderedFleet.TIMEOUT).until(() -> states("update-maps").contains("failed"));
     assertThat(maps.resolve("maps.tar")).hasSameBinaryContentAs(source);
     assertThat(states("file-put"))
         .filteredOn(state -> !state.equals("cancelled"))
@@ -142,7 +142,7 @@ class PutThenOrderIT {
 
     Files.delete(fleet.file("van-3", "full"));
     assertThat(fleet.type("task retry " + order).exit()).isEqualTo(Exit.OK);
-    Waits.await(OrderedFleet.PATIENCE).until(() -> states("update-maps").contains("done"));
+    Waits.await(OrderedFleet.TIMEOUT).until(() -> states("update-maps").contains("done"));
     assertThat(fleet.runs()).containsExactly(0, 2);
   }
 
@@ -161,7 +161,7 @@ class PutThenOrderIT {
     String unlabelled = fleet.add("task add update-maps --label site=moon");
 
     List<String> commands =
-        Waits.await(OrderedFleet.PATIENCE).until(this::untaken, all -> all.size() >= 2);
+        Waits.await(OrderedFleet.TIMEOUT).until(this::untaken, all -> all.size() >= 2);
     assertThat(commands)
         .containsExactlyInAnyOrder(
             "echofield task cancel " + moved.substring(0, 8),
@@ -172,7 +172,7 @@ class PutThenOrderIT {
     shareUnpack();
     fleet.start("van-1");
     for (String id : List.of(absent, moved)) {
-      Waits.await(OrderedFleet.PATIENCE).until(() -> task(id).text("status").equals("done"));
+      Waits.await(OrderedFleet.TIMEOUT).until(() -> task(id).text("status").equals("done"));
     }
     assertThat(untaken()).isEmpty();
   }

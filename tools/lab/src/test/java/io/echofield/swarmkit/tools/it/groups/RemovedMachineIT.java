@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it.groups;
 
 import static io.echofield.swarmkit.testing.Waits.await;
-import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.PATIENCE;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
@@ -29,7 +29,7 @@ class RemovedMachineIT {
       Path hold = Files.createFile(fleet.file("van-2", "hold"));
       String id = fleet.add("task add update-maps --all --batch 1");
       fleet.awaitStates(id, "done", "running", "waiting");
-      await(PATIENCE).until(fleet::runs, List.of(1, 1, 0)::equals);
+      await(TIMEOUT).until(fleet::runs, List.of(1, 1, 0)::equals);
 
       fleet.ask("swarm.remove", Map.of("node", "van-2"));
 

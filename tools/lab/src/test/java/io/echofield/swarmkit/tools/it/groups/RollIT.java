@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.it.groups;
 
 import static io.echofield.swarmkit.testing.Waits.await;
 import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.BASE;
-import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.PATIENCE;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
@@ -64,7 +64,7 @@ class RollIT {
 
       fleet.stop(BASE);
       fleet.start(BASE);
-      await("the stop outlasts a restart", PATIENCE)
+      await("the stop outlasts a restart", TIMEOUT)
           .until(
               () ->
                   fleet.ask("status", Map.of()).docs("problems").stream()

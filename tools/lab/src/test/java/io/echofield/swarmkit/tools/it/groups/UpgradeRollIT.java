@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it.groups;
 
 import static io.echofield.swarmkit.testing.Waits.await;
-import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.PATIENCE;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
@@ -73,7 +73,7 @@ class UpgradeRollIT {
     Path log = folder.resolve("van-2.log");
     lab.startCommand(log, log, "agent", "run", "-c", config);
     fleet.awaitAll();
-    await(PATIENCE).until(() -> fleet.type("task actions van-2").out().contains("upgrade"));
+    await(TIMEOUT).until(() -> fleet.type("task actions van-2").out().contains("upgrade"));
 
     Lab.Result rolled = fleet.type("task add upgrade --all --batch 1 --wait -o json");
 
@@ -83,7 +83,7 @@ class UpgradeRollIT {
     String id = new AnswerFields(JSON.std.mapFrom(rolled.out())).doc("task").text("id");
     fleet.awaitStates(id, "done", "failed", "waiting");
     assertThat(machines(id).get(2).has("id")).isFalse();
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(() -> fleet.type("status").out().contains("The roll of upgrade has stopped"));
     assertThat(fleet.ask("task.list", Map.of("action", RuleNotification.ACTION.text())).toString())
         .contains("the roll of upgrade stopped: van-2 installed");
@@ -115,7 +115,7 @@ class UpgradeRollIT {
     fleet.ask("task.approve", Map.of("id", alone));
     fleet.ask("task.approve", Map.of("id", other));
 
-    await(PATIENCE).until(() -> status(other).equals("done"));
+    await(TIMEOUT).until(() -> status(other).equals("done"));
     assertThat(status(alone)).isEqualTo("open");
     assertThat(machines(roll)).noneMatch(one -> one.has("id"));
     assertThat(machines(roll).get(0).text("text"))
@@ -135,11 +135,11 @@ class UpgradeRollIT {
     assertThat(fleet.type("task actions van-1").out())
         .contains("echofield upgrade FILE.signed --on van-1");
     String roll = fleet.add("task add upgrade --all --batch 1");
-    await(PATIENCE).until(() -> machines(roll).get(0).has("id"));
+    await(TIMEOUT).until(() -> machines(roll).get(0).has("id"));
 
     fleet.stop("van-1");
 
-    await(PATIENCE).until(() -> status(roll).equals("failed"));
+    await(TIMEOUT).until(() -> status(roll).equals("failed"));
     assertThat(fleet.type("task show " + roll).out()).contains("first wait 20 minutes");
   }
 
@@ -174,7 +174,7 @@ class UpgradeRollIT {
     assertThat(fleet.ask("file.list", Map.of()).docs("transfers")).hasSize(3);
 
     String refused = fleet.add("task add upgrade --on van-3 --unchecked");
-    await(PATIENCE).until(() -> status(refused).equals("failed"));
+    await(TIMEOUT).until(() -> status(refused).equals("failed"));
     assertThat(fleet.type("why task " + refused).out()).contains("config accept upgrades=KEY");
   }
 

@@ -42,7 +42,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 public final class OrderedFleet implements AutoCloseable {
   public static final String BASE = "base";
-  public static final Duration PATIENCE = Duration.ofSeconds(60);
+  public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Path folder;
   private final int port;
@@ -114,7 +114,7 @@ public final class OrderedFleet implements AutoCloseable {
     }
     for (String van : vans) {
       awaitReachable(van, true);
-      await(van + " has reported its script", PATIENCE)
+      await(van + " has reported its script", TIMEOUT)
           .until(
               () ->
                   agent(BASE)
@@ -127,7 +127,7 @@ public final class OrderedFleet implements AutoCloseable {
   }
 
   public void awaitReachable(String van, boolean reachable) {
-    await(van + " is reachable: " + reachable, PATIENCE)
+    await(van + " is reachable: " + reachable, TIMEOUT)
         .until(
             () ->
                 ask("node.list", Map.of()).docs("nodes").stream()
@@ -238,7 +238,7 @@ public final class OrderedFleet implements AutoCloseable {
 
   /** Waits until the machines of a group have these states, in the order of their names. */
   public void awaitStates(String id, String... states) {
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () -> group(id).docs("machines"),
             machines ->

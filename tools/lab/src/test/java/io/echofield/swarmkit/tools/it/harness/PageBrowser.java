@@ -24,7 +24,7 @@ import org.openqa.selenium.remote.http.ClientConfig;
 
 /** Debian's Chromium without a window. It reaches this machine alone. */
 public final class PageBrowser implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final int PICTURE_HEIGHT_MAX = 5_000;
 
   private static final String LAYOUT_FAULTS =
@@ -98,7 +98,7 @@ public final class PageBrowser implements AutoCloseable {
   public void open(String link) {
     driver.get("about:blank"); // else a link that differs in its key alone loads nothing
     driver.get(link);
-    await("the node has answered", PATIENCE).until(() -> isShown("#view[data-shown]"));
+    await("the node has answered", TIMEOUT).until(() -> isShown("#view[data-shown]"));
   }
 
   /**
@@ -139,7 +139,7 @@ public final class PageBrowser implements AutoCloseable {
   /** Goes to a view, such as {@code tasks}, and returns when it stands. */
   public void show(String view) {
     run("location.hash = arguments[0]", view);
-    await(view + " is shown", PATIENCE)
+    await(view + " is shown", TIMEOUT)
         .pollInterval(Duration.ofMillis(20))
         .until(() -> isShown("#view[data-shown=\"" + view + "\"]"));
   }
@@ -170,7 +170,7 @@ public final class PageBrowser implements AutoCloseable {
 
   /** Waits until the first element of this kind has the text in it. */
   public void awaitText(String selector, String part) {
-    await(selector + " has \"" + part + "\"", PATIENCE)
+    await(selector + " has \"" + part + "\"", TIMEOUT)
         .until(() -> text(selector), text -> text.contains(part));
   }
 
@@ -218,7 +218,7 @@ public final class PageBrowser implements AutoCloseable {
   /** Taps the first visible button or link with this text, once there is one and it reacts. */
   public void tap(String label) {
     By labelled = By.xpath("//*[self::button or self::a][normalize-space()='" + label + "']");
-    await(label + " can be tapped", PATIENCE)
+    await(label + " can be tapped", TIMEOUT)
         .ignoreExceptionsInstanceOf(WebDriverException.class)
         .untilAsserted(() -> driver.findElement(labelled).click());
   }

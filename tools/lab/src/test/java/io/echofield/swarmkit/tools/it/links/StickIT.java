@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Machines without any link, and a stick with a file system of its own that travels. */
 @Needs.Time
 class StickIT extends InLab {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
   private Stick stick;
 
@@ -75,10 +75,10 @@ class StickIT extends InLab {
     List<String> before = stick.names(place);
     stick.freeze();
     node.addNotify("while " + node.name() + " writes");
-    await("it writes", PATIENCE).until(() -> inbox(node).text("reason").startsWith("writing"));
+    await("it writes", TIMEOUT).until(() -> inbox(node).text("reason").startsWith("writing"));
     assertThat(node.taskIds()).as("the node keeps working").isNotEmpty();
     stick.pull();
-    await("it knows", PATIENCE).until(() -> !inbox(node).text("state").equals("connecting"));
+    await("it knows", TIMEOUT).until(() -> !inbox(node).text("state").equals("connecting"));
     assertThat(place).as("the folder below is not the stick").isEmptyDirectory();
     stick.mountAt(folder.resolve("look"));
     assertThat(stick.names(folder.resolve("look"))).containsExactlyElementsOf(before);
@@ -99,7 +99,7 @@ class StickIT extends InLab {
 
     run("join", key.toString(), "-n", "new", "--yes");
     assertThat(run("sync", "import", there.toString(), "-n", "van-2").out()).contains("by base");
-    await("it is done", PATIENCE).until(() -> done(van) == 1);
+    await("it is done", TIMEOUT).until(() -> done(van) == 1);
     Path back = folder.resolve("back.bundle");
     run("sync", "export", back.toString(), "--for", "base", "-n", "van-2");
     run("sync", "import", back.toString(), "-n", "base");
@@ -124,7 +124,7 @@ class StickIT extends InLab {
   }
 
   private static void untilComplete(Lab.Node node) {
-    await(node.name() + " has taken and left everything", PATIENCE)
+    await(node.name() + " has taken and left everything", TIMEOUT)
         .until(() -> inbox(node).text("state").equals("up"));
   }
 
@@ -165,7 +165,7 @@ class StickIT extends InLab {
 
     void unmount() throws Exception {
       // Somebody may be looking at it just now.
-      await(PATIENCE).until(() -> run(List.of("umount", "" + place)) == 0);
+      await(TIMEOUT).until(() -> run(List.of("umount", "" + place)) == 0);
       place = null;
     }
 

@@ -41,7 +41,7 @@ class MissingConsentIT {
       assertThat(fleet.type("config share " + shared + " --on van").exit()).isZero();
       String order = fleet.add("task add restart --on van --param service=web --unchecked");
 
-      await("both problems have a command", OrderedFleet.PATIENCE)
+      await("both problems have a command", OrderedFleet.TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(fleet.ask("overview", Map.of()).docs("problems"))
@@ -55,7 +55,7 @@ class MissingConsentIT {
                       .contains(
                           "service-down van: " + ACCEPT + "repairs=ef-gps",
                           "task-failed van: " + ACCEPT + "orders repairs=web"));
-      await("the van has answered", OrderedFleet.PATIENCE)
+      await("the van has answered", OrderedFleet.TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(fleet.type("config shared").out().replaceAll("\\s+", " "))
@@ -76,7 +76,7 @@ class MissingConsentIT {
       fleet.stop("van");
       Files.writeString(fleet.file("van", "data/accept.yaml"), "accept: {orders: true}");
       fleet.start("van");
-      await("the base knows the new consent", OrderedFleet.PATIENCE)
+      await("the base knows the new consent", OrderedFleet.TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(fleet.type("why node van").out())
@@ -102,7 +102,7 @@ class MissingConsentIT {
                       fleet.add("task add restart --on van --unchecked --param service=" + unit))
               .toList();
 
-      await("each problem has its command", OrderedFleet.PATIENCE)
+      await("each problem has its command", OrderedFleet.TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(fleet.ask("overview", Map.of()).docs("problems"))
@@ -115,9 +115,9 @@ class MissingConsentIT {
                           ACCEPT + "repairs=ef-c",
                           "echofield why task"));
       assertThat(fleet.type("why task " + orders.get(3)).out()).doesNotContain("config accept");
-      await("the base knows what the script lacks", OrderedFleet.PATIENCE)
+      await("the base knows what the script lacks", OrderedFleet.TIMEOUT)
           .until(() -> fleet.type("why node van").out().contains(ACCEPT + "scripts"));
-      await("the script is refused at once", OrderedFleet.PATIENCE)
+      await("the script is refused at once", OrderedFleet.TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(fleet.type("task add survey --on van").err().replaceAll("\\s+", " "))

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A base and a standby, each with its own key, and vans that know their addresses. */
 @Needs.Time
 class StandbyIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @TempDir Path folder;
   private final Map<String, Agent> agents = new TreeMap<>();
@@ -100,8 +100,7 @@ class StandbyIT {
     start("standby", ""); // for its key; it joins last, so that its file has all members
     join("van-2", dead, url(kind, port, "standby"));
     join("standby", dead);
-    await(PATIENCE)
-        .until(() -> ask("van-1", "swarm.members", Map.of()).docs("members").size() == 4);
+    await(TIMEOUT).until(() -> ask("van-1", "swarm.members", Map.of()).docs("members").size() == 4);
     agents.remove("base").close();
 
     start("standby", server(kind, port));
@@ -112,9 +111,9 @@ class StandbyIT {
 
     ask("standby", "swarm.remove", Map.of("node", "base"));
     for (String machine : List.of("standby", "van-2")) {
-      await(PATIENCE).until(() -> links(machine, "base"), List::isEmpty);
+      await(TIMEOUT).until(() -> links(machine, "base"), List::isEmpty);
     }
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(() -> ask("van-1", "link.shared", Map.of()).texts("of_removed"), List::isEmpty);
     assertThat(links("van-1", "base")).hasSize(1);
     String next = ask("standby", "swarm.backup", Map.of()).text("text");
@@ -125,7 +124,7 @@ class StandbyIT {
     }
 
     agents.remove("standby").close();
-    await("a van without contact tries the old address again", PATIENCE)
+    await("a van without contact tries the old address again", TIMEOUT)
         .until(() -> !links("van-2", "base").isEmpty());
   }
 
@@ -172,7 +171,7 @@ class StandbyIT {
   @CanIgnoreReturnValue
   private AnswerFields share(String operator, String... urls) {
     AnswerFields answer = ask(operator, "link.share", Map.of("urls", List.of(urls)));
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(() -> ask(operator, "link.shared", Map.of()).docs("waiting_for"), List::isEmpty);
     return answer;
   }
@@ -184,7 +183,7 @@ class StandbyIT {
   }
 
   private void awaitSharedLinks(Integer... ports) {
-    await(PATIENCE)
+    await(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(links("van", "shared-.*"))
@@ -194,7 +193,7 @@ class StandbyIT {
   }
 
   private void awaitContact(String machine, String peer) {
-    await(machine + " reaches " + peer, PATIENCE)
+    await(machine + " reaches " + peer, TIMEOUT)
         .until(
             () ->
                 ask(machine, "swarm.members", Map.of()).docs("members").stream()

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A new machine takes the place of a base whose embedded broker was the only link. */
 @Needs.Time
 class TakeoverIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @TempDir Path folder;
 
@@ -64,7 +64,7 @@ class TakeoverIT {
     start("new", "base", "");
     AnswerFields recovered = ask("new", "swarm.recover", Map.of("text", recovery));
     assertThat(recovered.text("node")).isEqualTo("base-2");
-    await("the van is back, without a command there", PATIENCE)
+    await("the van is back, without a command there", TIMEOUT)
         .until(
             () ->
                 ask("new", "node.list", Map.of()).docs("nodes").stream()
@@ -84,7 +84,7 @@ class TakeoverIT {
     Map<String, Object> order = new TreeMap<>(task);
     order.putAll(Map.of("on", "van", "unchecked", true));
     Map<String, Object> id = Map.of("id", ask(operator, "task.add", order).text("id"));
-    await(PATIENCE)
+    await(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(ask(operator, "task.show", id).doc("task").text("status"))

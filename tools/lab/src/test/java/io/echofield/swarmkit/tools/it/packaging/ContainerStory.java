@@ -25,7 +25,7 @@ import org.testcontainers.utility.DockerImageName;
  * The image of {@code tools/package} under Testcontainers: a base and a van, on read-only roots.
  */
 final class ContainerStory {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String HOME = "/var/lib/echofield";
   private static final String AGENT_PID =
       "$(sed -n 's/^process //p' node/last-run | cut -d' ' -f1)";
@@ -107,7 +107,7 @@ final class ContainerStory {
   private void killsAreToldApart() throws Exception {
     try (GenericContainer<?> killed = node("van").withEnv("ECHOFIELD_NODE", "lorry")) {
       killed.start();
-      await("the warning", PATIENCE)
+      await("the warning", TIMEOUT)
           .until(() -> killed.getLogs().contains("lorry is ignored: this node is van"));
       type(killed, "kill -STOP " + AGENT_PID);
       assertThat(killed.execInContainer("echofield-container", "alive").getExitCode()).isOne();
@@ -136,9 +136,9 @@ final class ContainerStory {
                 "ECHOFIELD_SETTINGS",
                 "health:\n  checks:\n    service: {db: \"tcp://127.0.0.1:9\"}")) {
       van.start();
-      await("the van has joined", PATIENCE)
+      await("the van has joined", TIMEOUT)
           .until(() -> van.execInContainer("test", "-f", "joined").getExitCode() == 0);
-      await("the base sees its fault", PATIENCE)
+      await("the base sees its fault", TIMEOUT)
           .until(() -> type(base, "echofield node list; true").matches("(?s).*van +critical.*"));
       assertThat(van.execInContainer("echofield", "status").getExitCode()).isNotZero();
       type(van, "JAVA_HOME=/no-java echofield-container alive");
@@ -178,7 +178,7 @@ final class ContainerStory {
   /** Runs a container to its end, and returns what it printed. */
   private static String output(GenericContainer<?> node, long exit) {
     try (node) {
-      node.withStartupCheckStrategy(new HasEnded().withTimeout(PATIENCE)).start();
+      node.withStartupCheckStrategy(new HasEnded().withTimeout(TIMEOUT)).start();
       assertThat(exitCode(node)).as(node.getLogs()).isEqualTo(exit);
       return node.getLogs();
     }
@@ -195,12 +195,12 @@ final class ContainerStory {
   }
 
   private static void awaitAlive(GenericContainer<?> node) {
-    await("the agent answers", PATIENCE)
+    await("the agent answers", TIMEOUT)
         .until(() -> node.execInContainer("echofield-container", "alive").getExitCode() == 0);
   }
 
   private static long exitCode(GenericContainer<?> node) {
-    await("the container ends", PATIENCE).until(() -> !node.isRunning());
+    await("the container ends", TIMEOUT).until(() -> !node.isRunning());
     return node.getCurrentContainerInfo().getState().getExitCodeLong();
   }
 

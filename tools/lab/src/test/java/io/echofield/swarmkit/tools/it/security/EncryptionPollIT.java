@@ -18,7 +18,7 @@ class EncryptionPollIT {
     try (OrderedFleet fleet = new OrderedFleet(folder, 1, "")) {
       fleet.join("van-1", "");
       fleet.awaitAll();
-      await("the swarm encrypts", OrderedFleet.PATIENCE).until(() -> encrypts(fleet));
+      await("the swarm encrypts", OrderedFleet.TIMEOUT).until(() -> encrypts(fleet));
     }
   }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** An operator puts an old copy of a data folder back, or takes one to a second machine. */
 @Needs.Time
 class ContinuityIT extends InLab {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String NAME = "node-a";
 
   @Test
@@ -55,7 +55,7 @@ class ContinuityIT extends InLab {
     String fresh = restored.addNotify("after the restore");
     awaitTasks(restored, before, one, two, fresh);
     awaitTasks(peer, fresh);
-    await(PATIENCE).until(() -> restored.ledger().equals(peer.ledger()));
+    await(TIMEOUT).until(() -> restored.ledger().equals(peer.ledger()));
     assertThat(lab.run("status", "-n", NAME).out()).contains("restored", "Recovers automatically");
   }
 
@@ -72,17 +72,17 @@ class ContinuityIT extends InLab {
     Lab.Node copied = agent(copy, NAME);
     assertThat(continuity(copied).text("state")).isIn("copied", "elsewhere");
     // What is written a while after both began shows each that the other is alive.
-    await(PATIENCE).until(() -> uptimeSeconds(original) > 4 && uptimeSeconds(copied) > 4);
+    await(TIMEOUT).until(() -> uptimeSeconds(original) > 4 && uptimeSeconds(copied) > 4);
     String left = original.addNotify("of the original");
     String right = copied.addNotify("of the copy");
     for (Lab.Node node : List.of(original, copied, peer)) {
       awaitTasks(node, left, right);
     }
     for (Lab.Node node : List.of(original, copied)) {
-      await(PATIENCE).until(() -> continuity(node).text("state").equals("elsewhere"));
+      await(TIMEOUT).until(() -> continuity(node).text("state").equals("elsewhere"));
     }
-    await(PATIENCE).until(() -> original.ledger().equals(peer.ledger()));
-    await(PATIENCE).until(() -> copied.ledger().equals(peer.ledger()));
+    await(TIMEOUT).until(() -> original.ledger().equals(peer.ledger()));
+    await(TIMEOUT).until(() -> copied.ledger().equals(peer.ledger()));
     Lab.Result status = lab.run("status", "--data-dir", copy.toString(), "-o", "json");
     assertThat(status.exit()).as(status.toString()).isEqualTo(2);
     assertThat(problems(status.json())).contains("duplicate-node");
@@ -106,7 +106,7 @@ class ContinuityIT extends InLab {
   }
 
   private static void awaitTasks(Lab.Node node, String... ids) {
-    await(node.name() + " has the tasks", PATIENCE)
+    await(node.name() + " has the tasks", TIMEOUT)
         .until(() -> node.taskIds().containsAll(List.of(ids)));
   }
 }

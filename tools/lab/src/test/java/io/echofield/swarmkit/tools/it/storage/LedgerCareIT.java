@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** An operator looks after a ledger: checks it, copies it, breaks it and makes it good again. */
 @Needs.Time
 class LedgerCareIT extends InLab {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String NAME = "node-a";
 
   @Test
@@ -57,8 +57,8 @@ class LedgerCareIT extends InLab {
     for (int i = 0; i < 6; i++) {
       tasks.add(node.addNotify("pump number " + i));
     }
-    await(PATIENCE).until(() -> peer.taskIds().containsAll(tasks));
-    await(PATIENCE).until(() -> node.ledger().equals(peer.ledger()));
+    await(TIMEOUT).until(() -> peer.taskIds().containsAll(tasks));
+    await(TIMEOUT).until(() -> node.ledger().equals(peer.ledger()));
     node.kill9();
     damageInJournal("pump number 3");
 
@@ -75,10 +75,10 @@ class LedgerCareIT extends InLab {
     assertThat(repaired.json().texts("done").toString()).contains("was quarantined", "are lost");
 
     Lab.Node again = agent(NAME);
-    await(PATIENCE).until(() -> again.taskIds().containsAll(tasks));
-    await(PATIENCE).until(() -> again.ledger().equals(peer.ledger()));
+    await(TIMEOUT).until(() -> again.taskIds().containsAll(tasks));
+    await(TIMEOUT).until(() -> again.ledger().equals(peer.ledger()));
     String fresh = again.addNotify("after the repair");
-    await(PATIENCE).until(() -> peer.taskIds().contains(fresh));
+    await(TIMEOUT).until(() -> peer.taskIds().contains(fresh));
     again.stop();
     assertThat(lab.run(atRest("ledger", "verify")).exit()).isZero();
   }
@@ -145,7 +145,7 @@ class LedgerCareIT extends InLab {
   }
 
   private static void awaitDone(Lab.Node node, String task) {
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () ->
                 node.ask("task.show", Map.of("id", task))

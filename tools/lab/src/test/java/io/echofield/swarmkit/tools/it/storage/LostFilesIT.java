@@ -48,7 +48,7 @@ class LostFilesIT {
   }
 
   private static void awaitProblem(OrderedFleet fleet, String code, boolean shown) {
-    await(code + " is shown: " + shown, OrderedFleet.PATIENCE)
+    await(code + " is shown: " + shown, OrderedFleet.TIMEOUT)
         .until(
             () ->
                 fleet.ask("status", Map.of()).docs("problems").stream()

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.it.tasks;
 
 import static io.echofield.swarmkit.testing.Waits.await;
 import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.BASE;
-import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.PATIENCE;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -116,7 +116,7 @@ class RunCommandIT {
   }
 
   private static void awaitText(ByteArrayOutputStream stream, String text) {
-    await(PATIENCE).until(() -> stream.toString(UTF_8), all -> all.contains(text));
+    await(TIMEOUT).until(() -> stream.toString(UTF_8), all -> all.contains(text));
   }
 
   private static InputStream input(String text) {
@@ -200,7 +200,7 @@ class RunCommandIT {
     assertThat(run(input("exit 3 # secret"), "--any --stdin -- sh").exit()).isEqualTo(3);
     assertThat(run(input(""), "--on van-1 --stdin -- wc -c").out()).isEqualTo("0\n");
     assertThat(fleet.type("task list --all -o json").out()).doesNotContain("secret");
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(() -> FolderListing.orEmpty(fleet.file("van-1", "data/transfers")), List::isEmpty);
   }
 
@@ -359,10 +359,10 @@ class RunCommandIT {
     }
     assertThat(run("--on van-22 -- echo free").out()).isEqualTo("free\n");
     hung.add(fleet.add("run --on van-22 --no-wait -- sleep 1000"));
-    await(PATIENCE).until(() -> hung.stream().allMatch(id -> status(id).equals("running")));
+    await(TIMEOUT).until(() -> hung.stream().allMatch(id -> status(id).equals("running")));
 
     String further = fleet.add("run --on van-22 --no-wait -- true");
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () ->
                 fleet
@@ -373,7 +373,7 @@ class RunCommandIT {
                     .toString()
                     .contains("16 commands are already running"));
     assertThat(fleet.type("task cancel --wait " + hung.remove(0)).exit()).isZero();
-    await(PATIENCE).until(() -> status(further).equals("done"));
+    await(TIMEOUT).until(() -> status(further).equals("done"));
 
     assertThat(status(job)).isEqualTo("running");
     Files.delete(hold);

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it.tasks;
 
 import static io.echofield.swarmkit.testing.Waits.await;
-import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.PATIENCE;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.testing.Needs;
@@ -57,7 +57,7 @@ class StoppedJobsIT {
     assertThat(blocked().text("command"))
         .startsWith("echofield task cancel " + hung.substring(0, 8));
     assertThat(fleet.type("status").out()).contains("hang is blocking other work on van-1");
-    await(PATIENCE.multipliedBy(2))
+    await(TIMEOUT.multipliedBy(2))
         .until(
             () ->
                 Files.readString(alerts)
@@ -88,7 +88,7 @@ class StoppedJobsIT {
     assertThat(task(group).text("status")).isEqualTo("cancelled");
 
     fleet.start(VAN);
-    await(PATIENCE).until(() -> !task(group).flag("cancelling"));
+    await(TIMEOUT).until(() -> !task(group).flag("cancelling"));
   }
 
   @Test
@@ -96,18 +96,18 @@ class StoppedJobsIT {
     start("", "accept: {scripts: true}\n");
     Files.createFile(fleet.file(VAN, "go"));
     share("[{do: hang, every: 2s}, {do: update-maps, every: 2s}]");
-    await(PATIENCE).until(() -> blocked().text("why").contains("the schedule update-maps"));
+    await(TIMEOUT).until(() -> blocked().text("why").contains("the schedule update-maps"));
     String run = fleet.ask("schedule.list", Map.of()).docs("schedules").get(0).text("task");
     assertThat(fleet.type("schedule list").out()).contains("running", run.substring(0, 8));
 
     share("[{do: sample, every: 1s, parallel: true}]");
-    await(PATIENCE).until(() -> Files.exists(fleet.file(VAN, "samples")));
+    await(TIMEOUT).until(() -> Files.exists(fleet.file(VAN, "samples")));
     assertThat(hungProcess()).isPresent();
 
     assertThat(fleet.type("task cancel " + run + " --wait").out())
         .isEqualTo("cancelled " + run + "\n");
     assertThat(hungProcess()).isEmpty();
-    await(PATIENCE).until(() -> problems("job-.*|schedule-.*|task-.*").isEmpty());
+    await(TIMEOUT).until(() -> problems("job-.*|schedule-.*|task-.*").isEmpty());
   }
 
   @Test
@@ -124,7 +124,7 @@ class StoppedJobsIT {
     assertThat(task(id).docs("remarks")).hasSize(1);
 
     Files.delete(fleet.file(VAN, "data/actions.d/report"));
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () -> fleet.agent(VAN).api().call("task.check", Map.of("action", "report")).isError());
     assertThat(fleet.type("task reopen " + id).exit()).isZero();
@@ -133,7 +133,7 @@ class StoppedJobsIT {
 
   private String hang(String where) {
     String id = fleet.add("task add hang --unchecked " + where);
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () ->
                 Files.exists(fleet.file(VAN, "pid"))
@@ -146,7 +146,7 @@ class StoppedJobsIT {
   }
 
   private void share(String schedules) throws IOException {
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(() -> fleet.ask("task.actions", Map.of("node", VAN)).toString().contains("sample"));
     Path file = Files.writeString(folder.resolve("shared.yaml"), "schedules: " + schedules + "\n");
     assertThat(fleet.type("config share " + file + " --on van-1").exit()).isZero();
@@ -161,7 +161,7 @@ class StoppedJobsIT {
   }
 
   private AnswerFields blocked() {
-    return await(PATIENCE).until(() -> problems("job-blocked"), found -> found.size() == 1).get(0);
+    return await(TIMEOUT).until(() -> problems("job-blocked"), found -> found.size() == 1).get(0);
   }
 
   private List<AnswerFields> problems(String codes) {

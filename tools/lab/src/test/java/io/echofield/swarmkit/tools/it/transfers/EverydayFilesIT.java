@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.it.transfers;
 
 import static io.echofield.swarmkit.testing.Waits.await;
 import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.BASE;
-import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.PATIENCE;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -252,7 +252,7 @@ class EverydayFilesIT {
       Path file = Files.write(there.resolve("latest"), bytes);
       cable.limitRate(100_000);
       String id = fleet.add("task add file-get --on van --param path=" + file + " --unchecked");
-      await(PATIENCE).until(this::newest, row -> row.number("bytes") > 0);
+      await(TIMEOUT).until(this::newest, row -> row.number("bytes") > 0);
       if (size == 2_000_000) {
         Files.writeString(file, "truncated");
       } else {
@@ -262,7 +262,7 @@ class EverydayFilesIT {
       cable.limitRate(0);
       ok("task output " + id + " --wait --yes --to " + here);
       assertThat(Files.mismatch(here.resolve("latest"), Files.write(file, bytes))).isEqualTo(-1);
-      await(PATIENCE).until(() -> filesIn(fleet.file("van", "data/transfers")).isEmpty());
+      await(TIMEOUT).until(() -> filesIn(fleet.file("van", "data/transfers")).isEmpty());
     }
   }
 
@@ -292,7 +292,7 @@ class EverydayFilesIT {
             here.resolve(".echofield-" + new TaskId(Bytes.ofHex(put)).key() + ".part"));
     Files.writeString(spool.resolve(put + ".put"), part.toString());
     fleet.start(BASE);
-    await(PATIENCE).until(() -> filesIn(spool).equals(List.of(spool.resolve(get + "-1"))));
+    await(TIMEOUT).until(() -> filesIn(spool).equals(List.of(spool.resolve(get + "-1"))));
     assertThat(part).doesNotExist();
     assertThat(ok("task output aaaa").out()).isEqualTo("readings");
     assertThat(ok("task output cccc").out()).isEqualTo("a log\n");

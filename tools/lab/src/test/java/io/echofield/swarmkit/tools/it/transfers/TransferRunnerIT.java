@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it.transfers;
 
 import static io.echofield.swarmkit.testing.Waits.await;
-import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.PATIENCE;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -65,7 +65,7 @@ class TransferRunnerIT {
   @CanIgnoreReturnValue
   private String put(int bytes, String options) throws IOException {
     ok("file put " + random("maps.tar", bytes) + " --to " + maps + " " + options);
-    return await(PATIENCE)
+    return await(TIMEOUT)
         .until(
             () -> transfers().stream().filter(one -> one.number("size") == bytes).findAny(),
             found -> found.isPresent())
@@ -78,7 +78,7 @@ class TransferRunnerIT {
   }
 
   private void awaitText(String id, String text) {
-    await(PATIENCE)
+    await(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(transfers())
@@ -106,7 +106,7 @@ class TransferRunnerIT {
     fleet.start("van");
     awaitText(cancelled, "replaced");
     assertThat(maps.resolve("maps.tar")).hasSameBinaryContentAs(folder.resolve("maps.tar"));
-    await(PATIENCE).until(() -> maps.toFile().list().length == 1);
+    await(TIMEOUT).until(() -> maps.toFile().list().length == 1);
   }
 
   @Test
@@ -128,7 +128,7 @@ class TransferRunnerIT {
     ok("file put " + files + " --on van --to " + maps);
     cable.limitRate(200_000);
     fleet.start("van");
-    await(PATIENCE)
+    await(TIMEOUT)
         .until(
             () -> {
               assertThat(maps.toFile().list((parent, name) -> name.endsWith(".part")))

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.it.transfers;
 
 import static io.echofield.swarmkit.testing.Waits.await;
 import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.BASE;
-import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.PATIENCE;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
@@ -70,7 +70,7 @@ class TransfersIT {
   }
 
   private void awaitNewest(String field, String value) {
-    await(PATIENCE).until(this::newest, row -> row.text(field).equals(value));
+    await(TIMEOUT).until(this::newest, row -> row.text(field).equals(value));
   }
 
   private List<String> namesIn(Path place) throws IOException {
@@ -186,7 +186,7 @@ class TransfersIT {
       cable.limitRate(100_000);
       Path file = random(folder.resolve("maps.tar"), 20_000_000);
       ok("file put " + file + " --on van-1 --to " + maps);
-      await(PATIENCE).until(this::newest, row -> row.number("bytes") > 300_000);
+      await(TIMEOUT).until(this::newest, row -> row.number("bytes") > 300_000);
       ok("task add update-maps --on van-1 --wait");
       cable.cut();
       cable.heal();
@@ -209,9 +209,9 @@ class TransfersIT {
 
       cable.limitRate(100_000);
       ok("file put " + random(file, 19_000_000) + " --on van-1 --to " + maps);
-      await(PATIENCE).until(() -> namesIn(maps).size() == 2);
+      await(TIMEOUT).until(() -> namesIn(maps).size() == 2);
       ok("task cancel " + newest().text("id"));
-      await(PATIENCE).until(() -> namesIn(maps).equals(List.of("maps.tar")));
+      await(TIMEOUT).until(() -> namesIn(maps).equals(List.of("maps.tar")));
       assertThat(maps.resolve("maps.tar")).hasSize(20_000_000);
     }
   }
@@ -225,15 +225,15 @@ class TransfersIT {
       cable.limitRate(100_000);
       Path file = random(maps.resolve("rover.csv"), 20_000_000);
       String id = fleet.add("task add file-get --on van-1 --param path=" + file + " --unchecked");
-      await(PATIENCE).until(this::newest, row -> row.number("bytes") > 0);
-      await(PATIENCE)
+      await(TIMEOUT).until(this::newest, row -> row.number("bytes") > 0);
+      await(TIMEOUT)
           .until(() -> fleet.type("task show " + id).out().contains("running: transfer: "));
       assertThat(fleet.type("why task " + id).out()).containsPattern("Now: Transfer: [0-9]+ %");
       Files.write(file, new byte[20_000_000], StandardOpenOption.WRITE);
       cable.limitRate(0);
       assertThat(fleet.type("task output " + id + " --wait").err())
           .contains("changed during the transfer");
-      await(PATIENCE).until(() -> namesIn(fleet.file(BASE, "data/transfers")).isEmpty());
+      await(TIMEOUT).until(() -> namesIn(fleet.file(BASE, "data/transfers")).isEmpty());
     }
   }
 
