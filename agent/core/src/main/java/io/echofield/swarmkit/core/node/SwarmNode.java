@@ -349,7 +349,7 @@ public final class SwarmNode {
     return core.floors.isBusy();
   }
 
-  /** See {@link Proofs#verifiedChain}. */
+  /** Returns the chain value at {@code seq} on the verified branch of a forked log, if known. */
   public Optional<Bytes> verifiedChain(LogId log, long seq) {
     return node.proofs.verifiedChain(log, seq);
   }

@@ -34,7 +34,7 @@ final class PieceContent implements Manifest.Content {
 
   @Override
   public Bytes read(long offset, int length) throws IOException {
-    Objects.checkFromIndexSize(offset, length, size);
+    Objects.checkFromToIndex(offset, offset + length, size);
     byte[] result = new byte[length];
     for (int filled = 0; filled < length; ) {
       Bytes next = readSome(offset + filled, length - filled);

@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -74,7 +75,7 @@ public final class NotifyHandler implements RemediationHandler {
   }
 
   /** Returns the notification text if the action has no destination; otherwise empty. */
-  public static Optional<String> textWithoutAddress(SortedMap<String, String> parameters) {
+  public static Optional<String> textWithoutAddress(Map<String, String> parameters) {
     if (DESTINATION_KEYS.stream().anyMatch(parameters::containsKey)) {
       return Optional.empty();
     }

@@ -267,7 +267,7 @@ final class Dialler {
   static List<InetAddress> sortFailedLast(
       List<InetAddress> all, Collection<InetAddress> failedAddresses) {
     return Stream.concat(
-            all.stream().filter(any -> !failedAddresses.contains(any)),
+            all.stream().filter(each -> !failedAddresses.contains(each)),
             failedAddresses.stream().filter(all::contains))
         .toList();
   }

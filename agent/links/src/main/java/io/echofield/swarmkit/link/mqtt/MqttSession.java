@@ -213,7 +213,7 @@ final class MqttSession implements BrokerConnection.Listener {
     List<Filter> wanted =
         link.feedSubscriptions(listening, !ownBeaconReceived, link.events().awaitsEnrolment());
     List<Filter> ended = subscriptions.stream().filter(old -> !wanted.contains(old)).toList();
-    List<Filter> added = wanted.stream().filter(any -> !subscriptions.contains(any)).toList();
+    List<Filter> added = wanted.stream().filter(each -> !subscriptions.contains(each)).toList();
     subscriptions = wanted;
     try {
       if (link.lineMode.isSlow()) {
@@ -249,7 +249,7 @@ final class MqttSession implements BrokerConnection.Listener {
       return true;
     }
     List<Filter> ended = onDemandFilters.stream().filter(old -> !wanted.contains(old)).toList();
-    List<Filter> added = wanted.stream().filter(any -> !onDemandFilters.contains(any)).toList();
+    List<Filter> added = wanted.stream().filter(each -> !onDemandFilters.contains(each)).toList();
     onDemandFilters = wanted;
     try {
       dropDisposableFiltersIf(wanted.size() > TailFilter.FILTERS_MAX || !retried.isEmpty());

@@ -32,7 +32,7 @@ public final class DryRun {
           JsonText.of(
               Documents.of("dry-run")
                   .with("would", change)
-                  .with("nodes", Optional.of(machines).filter(any -> !any.isEmpty()))));
+                  .with("nodes", Optional.of(machines).filter(names -> !names.isEmpty()))));
     }
     return Exit.OK;
   }

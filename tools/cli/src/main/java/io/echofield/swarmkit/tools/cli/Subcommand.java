@@ -7,12 +7,12 @@ import picocli.CommandLine.Command;
 /**
  * A command below {@code echofield}. Picocli fills its options, then calls it.
  *
- * <p>It gets its name from {@code Verbs}. The footer of its help has the examples.
+ * <p>It gets its name from {@code CommandTree}. The footer of its help has the examples.
  */
 @Command(footerHeading = "%nExamples%n")
 public abstract class Subcommand implements Callable<Integer> {
 
-  /** The global options. Set by {@code Verb}, before picocli parses the arguments. */
+  /** The global options. Set by {@code CommandEntry}, before picocli parses the arguments. */
   public Globals globals;
 
   /** Creates a request for the named agent call, such as {@code task.list}. */
