@@ -57,6 +57,7 @@ benchmark() {
   need monit monit
   need serf serf
   need rsync rsync
+  need syncthing syncthing
   provide Mosquitto NodeJs
   say 'running the benchmarks; the results go to target/benchmarks.md'
   tools/echofield bench --all --rounds 1 --record target/benchmarks.md

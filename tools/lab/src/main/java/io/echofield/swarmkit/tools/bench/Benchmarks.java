@@ -26,6 +26,7 @@ public final class Benchmarks {
           new PartitionHeal(),
           new OutboxReplay(),
           new FileTransfer(),
+          new FileCollection(),
           new DetectKill(),
           new JoinTime(),
           new Cluster(),

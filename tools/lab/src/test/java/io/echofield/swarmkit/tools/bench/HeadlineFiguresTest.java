@@ -62,8 +62,11 @@ class HeadlineFiguresTest {
 
   @Test
   void everyBenchmarkIsRecordedOnOneKindOfMachine() throws IOException {
-    assertThat(Files.readAllLines(RESULTS))
-        .containsAll(Benchmarks.ALL.stream().map(one -> "## " + one.name()).toList());
+    for (Benchmark benchmark : Benchmarks.ALL) {
+      // The figures of collect come from the machine of the headlines.
+      Path record = benchmark instanceof FileCollection ? HEADLINES : RESULTS;
+      assertThat(Files.readAllLines(record)).contains("## " + benchmark.name());
+    }
     for (Path file : List.of(RESULTS, HEADLINES)) {
       List<String> lines = Files.readAllLines(file);
       assertThat(lines.stream().filter(line -> line.startsWith("| processors |")).distinct())

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 @Needs.Time
 class BenchIT extends InLab {
   private static final long TRAFFIC_SECONDS_MAX = 180;
+  private static final long COLLECT_SECONDS_MAX = 600;
 
   @Test
   void durableAppendMeasuresEverySystemInEveryRound() throws Exception {
@@ -140,6 +141,38 @@ class BenchIT extends InLab {
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("metric").equals("connected to equal"))
         .isNotEmpty()
+        .allSatisfy(row -> assertThat(row.doubleValue("median")).isPositive());
+    nothingIsLeft();
+  }
+
+  @Test
+  @LongOnly
+  void filesAreCollectedByEchoFieldAndEveryInstalledBaseline() throws Exception {
+    List<String> command =
+        List.of(
+            lab.home().resolve("bin/echofield").toString(),
+            "bench",
+            "collect",
+            "--megabytes=0",
+            "--files=100",
+            "--cut-seconds=12",
+            "--quiet-files=200",
+            "--seconds=1",
+            "--rounds=1",
+            "--folder=" + folder.resolve("tmp"),
+            "-q",
+            "-o",
+            "json");
+    Lab.Result result = lab.runProgram(command, COLLECT_SECONDS_MAX);
+
+    assertThat(result.exit()).as(result.err()).isZero();
+    AnswerFields benchmark = result.json().docs("benchmarks").get(0);
+    assertThat(workloads(benchmark))
+        .containsExactly(
+            "quiet folder", "100 kB/s", "small files, good line", "small files, cut line");
+    assertThat(benchmark.docs("rows"))
+        .filteredOn(row -> row.text("metric").equals("cuts"))
+        .hasSize(3 - benchmark.doc("not_measured").fields().size())
         .allSatisfy(row -> assertThat(row.doubleValue("median")).isPositive());
     nothingIsLeft();
   }
