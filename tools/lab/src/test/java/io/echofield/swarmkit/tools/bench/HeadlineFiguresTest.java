@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.tools.field.Build;
+import io.echofield.swarmkit.tools.measure.Benchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -68,7 +68,7 @@ final class MapDbStoreFolderTest {
     Files.writeString(folder.resolve("format"), "echofield-store 1\n");
     assertRefused(store(folder, "alpha"), StoreException.Reason.DAMAGED, "development versions");
     Files.writeString(folder.resolve("format"), "what?\n");
-    assertRefused(store(folder, "alpha"), StoreException.Reason.DAMAGED, "layout");
+    assertRefused(store(folder, "alpha"), StoreException.Reason.DAMAGED, "no format version");
   }
 
   @Test
