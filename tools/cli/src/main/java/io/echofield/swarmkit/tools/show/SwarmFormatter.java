@@ -575,7 +575,7 @@ public final class SwarmFormatter {
     List<String> next = new ArrayList<>();
     start.ifPresent(command -> next.add(command + "#start this node"));
     next.add("echofield node list#see which members are back");
-    next.add("echofield swarm invite --uses 20#invite members that cannot reconnect");
+    next.add("echofield swarm invite --uses 20#invite the members that stay away");
     next.add("echofield swarm remove NODE#remove the lost machine");
     answer.moved().map(SwarmFormatter::earlierTaskLines).ifPresent(lines::addAll);
     return lines.addSection(nextSteps(next)).toList();
