@@ -3,14 +3,34 @@ package io.echofield.swarmkit.app.links;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.app.BrokerFactory;
 import io.echofield.swarmkit.broker.BrokerSettings;
+import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.Optional;
 
 /**
  * Holds an agent's broker while its node restarts, so that members keep their links. Thread-safe.
  */
 public final class BrokerSlot {
+  private static final int PASSWORD_BYTES = 16;
+
   @GuardedBy("this")
   private Optional<BrokerRunner> runner = Optional.empty();
+
+  @GuardedBy("this")
+  private String agentPassword = "";
+
+  /**
+   * Returns the password of the agent's own account. It outlives the node, so that the broker keeps
+   * the account's sessions.
+   */
+  synchronized String agentPassword() {
+    if (agentPassword.isEmpty()) {
+      byte[] secret = new byte[PASSWORD_BYTES];
+      new SecureRandom().nextBytes(secret);
+      agentPassword = HexFormat.of().formatHex(secret);
+    }
+    return agentPassword;
+  }
 
   /** Returns the held broker if it works and has these settings; otherwise replaces it. */
   synchronized BrokerRunner run(BrokerSettings wanted, BrokerFactory factory) {

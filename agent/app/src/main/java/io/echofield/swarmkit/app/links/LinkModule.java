@@ -402,7 +402,7 @@ public final class LinkModule extends AbstractModule {
   }
 
   /** Reads the password at each connection, so that a changed file takes effect. */
-  private static char[] password(Optional<Path> file) {
+  static char[] password(Optional<Path> file) {
     try {
       return file.isEmpty() ? new char[0] : PasswordFile.read(file.get()).toCharArray();
     } catch (IOException e) {

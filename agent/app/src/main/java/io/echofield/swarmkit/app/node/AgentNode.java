@@ -24,6 +24,7 @@ import io.echofield.swarmkit.app.links.BrokerSlot;
 import io.echofield.swarmkit.app.links.HubHost;
 import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.links.NearbyBrokers;
+import io.echofield.swarmkit.app.links.NodeBrokers;
 import io.echofield.swarmkit.app.links.TaskEventPublisher;
 import io.echofield.swarmkit.app.membership.Admissions;
 import io.echofield.swarmkit.app.membership.Authority;
@@ -49,6 +50,7 @@ import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.FeatureSet;
+import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.Timers;
 import io.echofield.swarmkit.feature.shared.ArrivingScripts;
 import io.echofield.swarmkit.feature.shared.NodeConfiguration;
@@ -78,6 +80,7 @@ public final class AgentNode implements AutoCloseable {
   private final Identity identity;
   private final Admissions admissions;
   private final BrokerSlot brokerSlot;
+  private final NodeBrokers machineBrokers;
   private final AgentJobs jobs;
   private final Timers timers = new Timers();
 
@@ -129,6 +132,7 @@ public final class AgentNode implements AutoCloseable {
     LostKeys.requireKeys(folder, Optional.of(settings.nodeId()));
     this.identity = Identity.load(folder.keys(), settings.topicRoot());
     this.admissions = Admissions.load(folder.keys(), settings.topicRoot());
+    this.machineBrokers = new NodeBrokers(settings, brokerSlot);
     Module featureModule =
         Modules.combine(Modules.combine(modules), new FeaturePorts(this, timers));
     this.composition = live ? Optional.of(compose(brokers, featureModule)) : Optional.empty();
@@ -251,6 +255,7 @@ public final class AgentNode implements AutoCloseable {
     }
     if (settings.broker().enabled()) {
       requireClosedSwarmForTls(settings, identity);
+      brokerClients.add(machineBrokers.embeddedClient());
       broker =
           Optional.of(
               BrokerHost.start(
@@ -399,6 +404,10 @@ public final class AgentNode implements AutoCloseable {
   /** Returns the link module; empty for an offline node. */
   Optional<LinkModule> links() {
     return composition.map(NodeComposition::links);
+  }
+
+  MachineBrokers machineBrokers() {
+    return machineBrokers;
   }
 
   /** Registers a feature as a client of the broker, which starts after the features. */

@@ -21,6 +21,7 @@ import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.Timers;
 import io.echofield.swarmkit.feature.alerts.AlertOptions;
 import io.echofield.swarmkit.feature.carry.CarryKeys;
@@ -190,6 +191,11 @@ final class FeaturePorts extends AbstractModule {
         long unused = RefusalMapper.runForCall(() -> node.authority().pause(paused));
       }
     };
+  }
+
+  @Provides
+  MachineBrokers machineBrokers() {
+    return node.machineBrokers();
   }
 
   @Provides

@@ -1,0 +1,71 @@
+package io.echofield.swarmkit.app.links;
+
+import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.broker.BrokerAccess;
+import io.echofield.swarmkit.broker.LocalClient;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.feature.MachineBrokers;
+import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
+import io.echofield.swarmkit.setting.BrokerAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Provides the agent's logins to its embedded broker and to other brokers on the machine. */
+public final class NodeBrokers implements MachineBrokers {
+  /** No user-created account can have this name. */
+  private static final String ACCOUNT = "-agent";
+
+  private final Settings settings;
+  private final BrokerSlot slot;
+  private final CompletableFuture<HostPort> embedded = new CompletableFuture<>();
+
+  public NodeBrokers(Settings settings, BrokerSlot slot) {
+    this.settings = settings;
+    this.slot = slot;
+  }
+
+  /**
+   * Returns the agent's account on its embedded broker. The rights are fixed, because the broker
+   * deletes an account's sessions when they change.
+   */
+  public LocalClient embeddedClient() {
+    byte[] hash =
+        SwarmHash.sha256().digest(slot.agentPassword().getBytes(StandardCharsets.US_ASCII));
+    return new LocalClient(
+        new BrokerAccess.ToolAccount(
+            ACCOUNT, Bytes.copyOf(hash), List.of("#"), List.of(COLLECTED_ROOT + "/#")),
+        (host, port) -> embedded.complete(new HostPort(host, port)));
+  }
+
+  @Override
+  public boolean hasEmbedded() {
+    return settings.broker().enabled();
+  }
+
+  @Override
+  public CompletableFuture<MqttLinkSettings> clientSettings(
+      Optional<BrokerAddress> broker, LinkName name) {
+    if (broker.isPresent()) {
+      return CompletableFuture.completedFuture(external(broker.get(), name));
+    }
+    String password = slot.agentPassword();
+    return embedded.thenApply(
+        address ->
+            MqttLinkSettings.of(name, address.host(), address.port(), settings.topicRoot())
+                .withUser(ACCOUNT, password::toCharArray));
+  }
+
+  private MqttLinkSettings external(BrokerAddress broker, LinkName name) {
+    MqttLinkSettings anonymous =
+        MqttLinkSettings.of(name, broker.host(), broker.port(), settings.topicRoot());
+    return broker
+        .userName()
+        .map(user -> anonymous.withUser(user, () -> LinkModule.password(broker.passwordFile())))
+        .orElse(anonymous);
+  }
+}

@@ -1,0 +1,32 @@
+package io.echofield.swarmkit.feature;
+
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
+import io.echofield.swarmkit.setting.BrokerAddress;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Gives checks and features access to the brokers that sensors and other programs use. Thread-safe.
+ */
+public interface MachineBrokers {
+  /**
+   * The only first topic level below which the agent may publish with this access to its embedded
+   * broker.
+   */
+  String COLLECTED_ROOT = "collected";
+
+  /** Whether the node is configured to run an embedded broker. */
+  boolean hasEmbedded();
+
+  /**
+   * Returns the address and login for a separate connection. On the embedded broker, it may read
+   * all topics.
+   *
+   * @param broker empty for the embedded broker
+   * @param name the connection's name in the log
+   * @return a future that completes immediately for another broker. For the embedded one it
+   *     completes when that listens, and so never without {@link #hasEmbedded}
+   */
+  CompletableFuture<MqttLinkSettings> clientSettings(Optional<BrokerAddress> broker, LinkName name);
+}
