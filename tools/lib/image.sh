@@ -7,7 +7,7 @@ IMAGE_MODULES+=,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.unsupported
 
 # What the launcher and the agent call, and what simple scripts expect.
 IMAGE_PROGRAMS=(sh bash basename cat chmod cp cut date df dirname du echo env false find flock grep gzip head id ln ls mkdir mktemp mv
-  nice printf prlimit readlink rm rmdir sed setsid sha256sum sleep sort stat stty tail tar tee test timeout touch tr true uname wc xargs)
+  nice printf prlimit readlink rm rmdir sed setsid sha256sum sleep sort stat stty sync tail tar tee test timeout touch tr true uname wc xargs)
 
 IMAGE_USER=10001
 
