@@ -40,6 +40,8 @@
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSSZ</maven.build.timestamp.format>
     <build.began>${maven.build.timestamp}</build.began>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- The names of local variables would add 1 MB to the package. For a debugger, add ",vars". -->
+    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
 
     <!-- libraries -->
     <protobuf.version>4.36.2</protobuf.version>
@@ -88,6 +90,7 @@
     <tests.excluded>system,long</tests.excluded>
 
     <!-- build -->
+    <asm.version>9.9.1</asm.version>
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
@@ -523,6 +526,7 @@
           <configuration>
             <java>
               <includes>
+                <include>src/main/build/*.java</include>
                 <include>src/main/java/**/*.java</include>
                 <include>src/test/java/**/*.java</include>
               </includes>

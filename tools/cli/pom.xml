@@ -60,6 +60,14 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
+        <dependencies>
+          <!-- For LibraryPacker; not shipped. -->
+          <dependency>
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm-commons</artifactId>
+            <version>${asm.version}</version>
+          </dependency>
+        </dependencies>
         <executions>
           <execution>
             <id>dist</id>
@@ -120,6 +128,11 @@
                 <!-- The broker stores in files of Xodus, and of RocksDB loads classes only: 59 MB less. -->
                 <repack folder="${project.build.directory}/all" jar="rocksdbjni-*.jar"
                     without="*.so,*.jnilib,*.dll" to="${dist}/lib/broker"/>
+                <java sourcefile="${project.basedir}/src/main/build/LibraryPacker.java"
+                    classpathref="maven.plugin.classpath" fork="true" failonerror="true">
+                  <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
+                  <arg file="${dist}/lib"/>
+                </java>
                 <exec executable="sh" output="${dist}/lib/BUILD" logError="true" failonerror="true">
                   <arg file="${project.basedir}/../lib/build-name.sh"/>
                   <arg value="${project.version}"/>

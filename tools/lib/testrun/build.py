@@ -86,7 +86,7 @@ class Build:
 
     def _is_newer(self, made: Path) -> bool:
         """Whether it is newer than all that only Maven can build."""
-        recipes = [self.project.root / "pom.xml"]
+        recipes = [self.project.root / "pom.xml", *self.project.root.glob("tools/cli/src/main/build/*")]
         for module in self.project.modules:
             for place in ("pom.xml", "src/main/proto/**/*", "src/main/dist/bin/*", "bench/peers/**/*"):
                 recipes.extend(module.folder.glob(place))

@@ -13,7 +13,7 @@ unpack() {
 }
 for archive in "$packages"/echofield-[0-9]*.tar.gz; do unpack "$archive"; done
 kilobytes=$(du -sk --apparent-size /opt/field | cut -f1)
-((kilobytes <= 34 * 1024)) || fail "$kilobytes kB unpacked"
+((kilobytes <= 30 * 1024)) || fail "$kilobytes kB unpacked"
 mount --bind /opt/field /opt/field
 mount -o remount,bind,ro /opt/field
 # No locale and no runtime folder, as in cron.
