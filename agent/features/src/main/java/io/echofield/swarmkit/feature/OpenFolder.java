@@ -193,7 +193,7 @@ public final class OpenFolder implements Closeable {
 
   /** Writes all bytes at an offset of an open file. */
   public static void writeAt(FileChannel file, long offset, Bytes bytes) throws IOException {
-    ByteBuffer buffer = ByteBuffer.wrap(bytes.toArray());
+    ByteBuffer buffer = bytes.asBuffer();
     while (buffer.hasRemaining()) {
       file.write(buffer, offset + buffer.position());
     }

@@ -22,6 +22,9 @@ public final class AesSiv {
 
   private static final int BLOCK_BYTES = 16;
 
+  /** Size of the buffer for the output of CBC, of which CMAC needs only the last block. */
+  private static final int DISCARD_BYTES = 1_024;
+
   // Guarded by this.
   private final Cipher cbc;
   private final Cipher ctr;
@@ -51,51 +54,75 @@ public final class AesSiv {
   }
 
   /** Returns the tag and the ciphertext; {@code associated} is authenticated, but not included. */
-  public synchronized Bytes encrypt(Bytes associated, Bytes plain) {
+  public Bytes encrypt(Bytes associated, Bytes plain) {
+    return Bytes.copyOf(encrypt(associated, plain.toArray(), 0));
+  }
+
+  /** Returns a new array in which the tag and the ciphertext start at {@code offset}. */
+  synchronized byte[] encrypt(Bytes associated, byte[] text, int offset) {
     try {
-      byte[] text = plain.toArray();
       byte[] tag = s2v(associated.toArray(), text);
-      return Bytes.copyOf(tag).concat(Bytes.copyOf(counterMode(tag, text)));
+      byte[] encrypted = new byte[offset + TAG_BYTES + text.length];
+      System.arraycopy(tag, 0, encrypted, offset, TAG_BYTES);
+      counterMode(tag).doFinal(text, 0, text.length, encrypted, offset + TAG_BYTES);
+      return encrypted;
     } catch (GeneralSecurityException e) {
       throw aesUnavailable(e);
     }
   }
 
   /** Decrypts a message; empty if the key is wrong or the data was modified. */
-  public synchronized Optional<Bytes> decrypt(Bytes associated, Bytes encrypted) {
-    if (encrypted.size() < TAG_BYTES) {
+  public Optional<Bytes> decrypt(Bytes associated, Bytes encrypted) {
+    return decrypt(associated, encrypted.toArray(), 0).map(Bytes::copyOf);
+  }
+
+  /** Decrypts the message that starts at {@code offset} into a new array. */
+  synchronized Optional<byte[]> decrypt(Bytes associated, byte[] encrypted, int offset) {
+    int tagEnd = offset + TAG_BYTES;
+    if (encrypted.length < tagEnd) {
       return Optional.empty();
     }
+
     try {
-      byte[] tag = encrypted.slice(0, TAG_BYTES).toArray();
-      byte[] text = counterMode(tag, encrypted.slice(TAG_BYTES, encrypted.size()).toArray());
+      byte[] tag = Arrays.copyOfRange(encrypted, offset, tagEnd);
+      byte[] text = counterMode(tag).doFinal(encrypted, tagEnd, encrypted.length - tagEnd);
       return MessageDigest.isEqual(tag, s2v(associated.toArray(), text))
-          ? Optional.of(Bytes.copyOf(text))
+          ? Optional.of(text)
           : Optional.empty();
     } catch (GeneralSecurityException e) {
       throw aesUnavailable(e);
     }
   }
 
-  /** Applies AES-CTR, with two bits of the counter cleared (RFC 5297 section 2.5). */
-  private byte[] counterMode(byte[] tag, byte[] text) throws GeneralSecurityException {
+  /** Starts AES-CTR, with two bits of the counter cleared (RFC 5297 section 2.5). */
+  private Cipher counterMode(byte[] tag) throws GeneralSecurityException {
     byte[] counter = tag.clone();
     counter[8] &= 0x7f;
     counter[12] &= 0x7f;
     ctr.init(Cipher.ENCRYPT_MODE, ctrKey, new IvParameterSpec(counter));
-    return ctr.doFinal(text);
+    return ctr;
   }
 
   /** Computes S2V for one associated string (RFC 5297 section 2.4). */
   private byte[] s2v(byte[] associated, byte[] text) throws GeneralSecurityException {
     byte[] sum = xorEnd(doubled(zeroBlockMac), cmac(associated));
-    return cmac(
-        text.length >= BLOCK_BYTES
-            ? xorEnd(text.clone(), sum)
-            : xorEnd(padded(text), doubled(sum)));
+    if (text.length < BLOCK_BYTES) {
+      return cmac(xorEnd(padded(text), doubled(sum)));
+    }
+
+    // Only the last 16 bytes change, so the blocks before them need no copy.
+    int unchanged = (text.length / BLOCK_BYTES - 1) * BLOCK_BYTES;
+    byte[] discarded = new byte[Math.min(unchanged, DISCARD_BYTES)];
+    for (int at = 0; at < unchanged; at += DISCARD_BYTES) {
+      cbc.update(text, at, Math.min(DISCARD_BYTES, unchanged - at), discarded);
+    }
+    return cmac(xorEnd(Arrays.copyOfRange(text, unchanged, text.length), sum));
   }
 
-  /** Computes AES-CMAC (RFC 4493). Each call of the cipher restarts with the zero IV. */
+  /**
+   * Computes AES-CMAC (RFC 4493) of any blocks already passed to {@link #cbc}, followed by the
+   * message. The cipher then restarts with the zero IV.
+   */
   private byte[] cmac(byte[] message) throws GeneralSecurityException {
     boolean fullBlocks = message.length > 0 && message.length % BLOCK_BYTES == 0;
     byte[] chain =

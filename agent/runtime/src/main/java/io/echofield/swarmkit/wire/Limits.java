@@ -43,7 +43,7 @@ final class Limits {
   }
 
   static Bytes bytes(ByteString field) {
-    return Bytes.copyOf(field.toByteArray());
+    return Bytes.copyOf(field.asReadOnlyByteBuffer());
   }
 
   /** Returns the field's bytes, which must have exactly the given length. */
@@ -90,7 +90,7 @@ final class Limits {
   }
 
   static ByteString proto(Bytes bytes) {
-    return ByteString.copyFrom(bytes.toArray());
+    return ByteString.copyFrom(bytes.asBuffer());
   }
 
   /**

@@ -49,9 +49,11 @@ public final class TransferWire {
             .setTask(Limits.proto(message.task().bytes()))
             .setAttempt(message.attempt());
     write(message.content(), proto);
-    Bytes plain = Bytes.copyOf(proto.build().toByteArray());
-    return FrameCipher.TRANSFER_PREFIX.concat(
-        cipher(keys.get().newest()).encrypt(FrameCipher.TRANSFER_PREFIX, plain));
+    Bytes prefix = FrameCipher.TRANSFER_PREFIX;
+    byte[] packet =
+        cipher(keys.get().newest()).encrypt(prefix, proto.build().toByteArray(), prefix.size());
+    prefix.copyTo(packet, 0);
+    return Bytes.copyOf(packet);
   }
 
   private static void write(Content content, Transfer.Builder proto) {
@@ -89,19 +91,20 @@ public final class TransferWire {
     return InvalidBytes.decode("transfer malformed", () -> read(decrypt(packet)));
   }
 
-  private Bytes decrypt(Bytes packet) throws InvalidBytes {
+  private byte[] decrypt(Bytes packet) throws InvalidBytes {
     Limits.require(FrameCipher.isTransfer(packet), "not a transfer packet");
-    Bytes encrypted = packet.slice(FrameCipher.TRANSFER_PREFIX.size(), packet.size());
+    Bytes prefix = FrameCipher.TRANSFER_PREFIX;
+    byte[] encrypted = packet.toArray();
     FrameKeys now = keys.get();
     return Stream.concat(Stream.of(now.current()), now.accepted().stream())
-        .flatMap(key -> cipher(key).decrypt(FrameCipher.TRANSFER_PREFIX, encrypted).stream())
+        .flatMap(key -> cipher(key).decrypt(prefix, encrypted, prefix.size()).stream())
         .findFirst()
         .orElseThrow(() -> new InvalidBytes(FrameCodec.WRONG_MAC));
   }
 
-  private static TransferMessage read(Bytes plain)
+  private static TransferMessage read(byte[] plain)
       throws InvalidBytes, InvalidProtocolBufferException {
-    Transfer proto = Transfer.parseFrom(plain.toArray());
+    Transfer proto = Transfer.parseFrom(plain);
     return new TransferMessage(
         Limits.author(proto.getFrom(), "author"),
         Limits.author(proto.getTo(), "addressee"),

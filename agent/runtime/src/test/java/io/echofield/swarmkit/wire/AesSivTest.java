@@ -37,6 +37,25 @@ final class AesSivTest {
     assertThat(cipher.decrypt(zeros(16), encrypted)).contains(zeros(size));
   }
 
+  @ParameterizedTest(name = "{0} bytes")
+  @CsvSource({
+    "1040, cb850b696e3eedfb94e23476ddbce0f1",
+    "1055, 90ce068ddf74c87970df9d117a1e7add",
+    "1056, 1db5d25180b10b63e0fc35b13305ffda",
+    "32801, 71bfa34439800d9730ba4490f167761f"
+  })
+  void aLongMessageHasTheTagOfAnotherImplementation(int size, String tag) {
+    byte[] text = new byte[size];
+    for (int i = 0; i < size; i++) {
+      text[i] = (byte) (i % 251);
+    }
+
+    Bytes encrypted = cipher.encrypt(zeros(16), Bytes.copyOf(text));
+
+    assertThat(encrypted.slice(0, AesSiv.TAG_BYTES).hex()).isEqualTo(tag);
+    assertThat(cipher.decrypt(zeros(16), encrypted)).contains(Bytes.copyOf(text));
+  }
+
   @Test
   void whatIsCutOrHasOtherAssociatedDataIsRefused() {
     Bytes encrypted = cipher.encrypt(zeros(1), zeros(40));

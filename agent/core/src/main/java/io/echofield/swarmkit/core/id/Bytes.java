@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.id;
 
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
@@ -26,6 +27,13 @@ public final class Bytes implements Comparable<Bytes> {
 
   public static Bytes copyOf(byte[] source, int from, int to) {
     return from == to ? EMPTY : new Bytes(Arrays.copyOfRange(source, from, to));
+  }
+
+  /** Copies the remaining bytes of a buffer, without changing its position. */
+  public static Bytes copyOf(ByteBuffer source) {
+    byte[] copy = new byte[source.remaining()];
+    source.get(source.position(), copy);
+    return copy.length == 0 ? EMPTY : new Bytes(copy);
   }
 
   /**
@@ -92,6 +100,11 @@ public final class Bytes implements Comparable<Bytes> {
     return Arrays.copyOf(array, array.length);
   }
 
+  /** Returns a read-only view, which needs no copy. */
+  public ByteBuffer asBuffer() {
+    return ByteBuffer.wrap(array).asReadOnlyBuffer();
+  }
+
   /** Returns the part from {@code from} (inclusive) to {@code to} (exclusive). */
   public Bytes slice(int from, int to) {
     return from == 0 && to == array.length ? this : copyOf(array, from, to);
@@ -103,6 +116,10 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   public Bytes concat(Bytes other) {
+    if (isEmpty()) {
+      return other;
+    }
+
     byte[] joined = Arrays.copyOf(array, array.length + other.array.length);
     System.arraycopy(other.array, 0, joined, array.length, other.array.length);
     return new Bytes(joined);
