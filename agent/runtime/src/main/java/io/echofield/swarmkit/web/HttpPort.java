@@ -5,14 +5,18 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 
 /**
  * An HTTP port of a node. All ports have the same limits, because the JDK reads them once, when the
@@ -67,7 +71,7 @@ public final class HttpPort {
     boolean direct = address.getAddress() != null && address.getAddress().isLoopbackAddress();
     InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     HttpsServer secure = HttpsServer.create(direct ? address : loopback, 0);
-    secure.setHttpsConfigurator(new HttpsConfigurator(tls.get()));
+    secure.setHttpsConfigurator(new ChaChaFirst(tls.get()));
     secure.setExecutor(threads);
     try {
       return new HttpPort(
@@ -78,6 +82,31 @@ public final class HttpPort {
     } catch (IOException | RuntimeException e) {
       secure.stop(0);
       throw e;
+    }
+  }
+
+  /**
+   * Prefers ChaCha20-Poly1305. With the JIT compiler that agents use, it takes a fifth of the CPU
+   * time of AES-GCM, at both ends.
+   */
+  private static final class ChaChaFirst extends HttpsConfigurator {
+    ChaChaFirst(SSLContext context) {
+      super(context);
+    }
+
+    @Override
+    public void configure(HttpsParameters connection) {
+      SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
+      String[] suites = parameters.getCipherSuites();
+      Arrays.sort(suites, Comparator.comparing(suite -> !isPreferred(suite)));
+      parameters.setCipherSuites(suites);
+      parameters.setUseCipherSuitesOrder(true);
+      connection.setSSLParameters(parameters);
+    }
+
+    /** Leaves the slow DHE key exchange behind the suites with ECDHE. */
+    private static boolean isPreferred(String suite) {
+      return suite.contains("_CHACHA20_") && !suite.startsWith("TLS_DHE_");
     }
   }
 
