@@ -31,6 +31,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /** Makes the HTTP calls of one link. Thread-safe. */
@@ -48,6 +49,7 @@ final class HttpClientCalls {
   private static final int IDLE_SECONDS_MAX = HubHttpHandler.IDLE_SECONDS_MAX - 30;
 
   private static final int OK = 200;
+  private static final String CONTENT_TYPE = "application/octet-stream";
 
   /** Maximum number of bytes read from a response that does not come from a hub. */
   private static final int ERROR_BODY_BYTES_MAX = 4_096;
@@ -198,9 +200,37 @@ final class HttpClientCalls {
           .POST(HttpRequest.BodyPublishers.noBody());
     } else {
       request
-          .header("Content-Type", "application/octet-stream")
+          .header("Content-Type", CONTENT_TYPE)
           .POST(HttpRequest.BodyPublishers.ofByteArray(body));
     }
+    return send(request, inHeader ? 0 : body.length, timeout, answerBytesMax);
+  }
+
+  /**
+   * Like {@link #call}, but encodes each frame only when the connection is ready for it. Copies of
+   * a whole large body would outlive the young generation, and cause full collections.
+   */
+  PendingCall stream(
+      byte[] head, OutboundFrames.Batch batch, Duration timeout, int answerBytesMax) {
+    int bytes = head.length + batch.size();
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(target)
+            .timeout(timeout)
+            .header("Content-Type", CONTENT_TYPE)
+            .POST(
+                HttpRequest.BodyPublishers.fromPublisher(
+                    HttpRequest.BodyPublishers.ofByteArrays(
+                        () ->
+                            Stream.concat(
+                                    Stream.of(head), batch.frames().stream().map(HttpWire::encode))
+                                .iterator()),
+                    bytes));
+    return send(request, bytes, timeout, answerBytesMax);
+  }
+
+  /** Sends a request; {@code bodyBytes} is 0 if its message is in a header. */
+  private PendingCall send(
+      HttpRequest.Builder request, int bodyBytes, Duration timeout, int answerBytesMax) {
     if (settings.tariff().isPresent() || speed.isSlow()) {
       // This saves bytes over the JDK's default User-Agent.
       request.header("User-Agent", "echofield");
@@ -213,7 +243,7 @@ final class HttpClientCalls {
     AtomicLong headNanos = new AtomicLong();
     AtomicInteger status = new AtomicInteger();
     HttpRequest built = request.build();
-    meter.onRequest(built, inHeader ? 0 : body.length);
+    meter.onRequest(built, bodyBytes);
     synchronized (this) {
       responseFuture =
           clientsByDialTimeout
@@ -243,7 +273,7 @@ final class HttpClientCalls {
                     throw new CompletionException(toCallException(failure, status.get()));
                   }
                   headNanos.set(System.nanoTime() - headNanos.get());
-                  return read(response, inHeader);
+                  return read(response, bodyBytes == 0);
                 });
     return new PendingCall(responseFuture, answer, headNanos);
   }
@@ -305,7 +335,10 @@ final class HttpClientCalls {
       if (code != Code.DONE) {
         throw new CompletionException(new CallException(HttpFault.ofCode(code, address), OK));
       }
-      return in.readAllBytes();
+      // readAllBytes() would copy the answer twice.
+      byte[] answer = new byte[in.available()];
+      in.readFully(answer);
+      return answer;
     } catch (IOException e) {
       if (inHeader) {
         headerSupport =

@@ -72,8 +72,8 @@ record HttpFrame(
     }
     boolean retained = in.readUnsignedByte() != 0;
     Optional<NodeId> writer = writer(in);
-    byte[] payload = in.readNBytes(length);
-    if (payload.length < length) {
+    byte[] payload = new byte[length];
+    if (in.readNBytes(payload, 0, length) < length) {
       throw new EOFException("truncated frame");
     }
     return Optional.of(new HttpFrame(channel, slot, retained, writer, Bytes.copyOf(payload)));

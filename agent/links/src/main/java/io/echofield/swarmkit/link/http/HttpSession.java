@@ -12,11 +12,13 @@ import io.echofield.swarmkit.link.http.HttpWire.Kind;
 import io.echofield.swarmkit.link.http.HttpWire.Opening;
 import io.echofield.swarmkit.link.http.HubCredentials.Proof;
 import io.echofield.swarmkit.link.http.OutboundFrames.Batch;
+import io.echofield.swarmkit.wire.FrameCipher;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.Optional;
 
@@ -76,6 +78,9 @@ final class HttpSession {
    * numbers.
    */
   private static final long PIGGYBACK_DELAY_MILLIS = 100;
+
+  /** Average size from which frames are treated as bulk data. */
+  private static final int BULK_FRAME_BYTES_MIN = 8_192;
 
   private static final long IDLE_MILLIS = 60_000;
 
@@ -248,7 +253,10 @@ final class HttpSession {
   }
 
   private PendingCall call(byte[] body, long millisMax, int answerBytesMax) {
-    PendingCall pendingCall = link.calls.call(body, Duration.ofMillis(millisMax), answerBytesMax);
+    return wakeAtEnd(link.calls.call(body, Duration.ofMillis(millisMax), answerBytesMax));
+  }
+
+  private PendingCall wakeAtEnd(PendingCall pendingCall) {
     var unused = pendingCall.answer().whenComplete((answer, failure) -> link.thread.wake());
     return pendingCall;
   }
@@ -257,9 +265,7 @@ final class HttpSession {
   HttpFault run() throws InterruptedException {
     while (true) {
       if (poll != null && poll.isDone()) {
-        Exchange ended = poll;
-        poll = null;
-        onCallEnded(ended, true);
+        onPollEnded();
       }
       if (push != null && push.isDone()) {
         Exchange ended = push;
@@ -284,6 +290,19 @@ final class HttpSession {
       longest =
           push != null && push.replaced() ? Math.min(longest, REPLACED_CHECK_MILLIS) : longest;
       link.thread.sleep(next > now ? Math.min(next - now, longest) : longest);
+    }
+  }
+
+  private void onPollEnded() {
+    boolean hadRoom = inbound.isEmpty();
+    Exchange ended = poll;
+    poll = null;
+    onCallEnded(ended, true);
+
+    long now = LinkThread.monoMillis();
+    if (hadRoom && fault == null && hasOnlyFileData() && now >= nextCallMillis) {
+      // Delivery decrypts the parts. Let the next ones travel meanwhile.
+      startDueCalls(true, now);
     }
   }
 
@@ -337,16 +356,37 @@ final class HttpSession {
             waitSeconds,
             pulse,
             room,
-            lastReceived,
+            lastReceived + (hasOnlyFileData() ? inbound.size() : 0),
             batch.first());
-    byte[] body = body(call, batch);
+    byte[] head = HttpWire.message(Kind.CALL, call::write);
+    int bytes = head.length + batch.size();
     // A frame above the current call size is sent alone, and gets extra time.
-    long slow = body.length > link.uploadSizer.bytes() + HttpWire.HEAD_BYTES_MAX ? body.length : 0;
+    long slow = bytes > link.uploadSizer.bytes() + HttpWire.HEAD_BYTES_MAX ? bytes : 0;
     long millisMax = waitSeconds * 1_000L + timeoutMillis() + slow;
     int answerBytesMax = HttpWire.HEAD_BYTES_MAX + Math.max(room, HttpFrame.BYTES_MAX);
-    PendingCall pendingCall = call(body, millisMax, answerBytesMax);
+    PendingCall pendingCall =
+        isBulk(batch.frames())
+            ? wakeAtEnd(
+                link.calls.stream(head, batch, Duration.ofMillis(millisMax), answerBytesMax))
+            : call(body(call, batch), millisMax, answerBytesMax);
     int frames = batch.frames().size();
-    return new Exchange(pendingCall, batch.last(), frames, body.length, waitSeconds, false, now);
+    return new Exchange(pendingCall, batch.last(), frames, bytes, waitSeconds, false, now);
+  }
+
+  /** Whether these are large frames on a link where time matters more than a few extra bytes. */
+  private boolean isBulk(Collection<HttpFrame> frames) {
+    return !isMetered()
+        && !link.lineMode.isSlow()
+        && frames.stream().mapToInt(HttpFrame::size).average().orElse(0) >= BULK_FRAME_BYTES_MIN;
+  }
+
+  /**
+   * Whether the undelivered frames are all parts of files. These may be acknowledged before their
+   * delivery, because the node requests lost ones again.
+   */
+  private boolean hasOnlyFileData() {
+    return isBulk(inbound)
+        && inbound.stream().allMatch(frame -> FrameCipher.isTransfer(frame.payload()));
   }
 
   private static byte[] body(Call call, Batch batch) {
@@ -362,7 +402,7 @@ final class HttpSession {
 
   private void onCallEnded(Exchange exchange, boolean isLongPoll) {
     long now = LinkThread.monoMillis();
-    long gather = isMetered() ? METERED_BATCH_DELAY_MILLIS : BATCH_DELAY_MILLIS;
+
     try (DataInputStream in =
         new DataInputStream(new ByteArrayInputStream(exchange.pendingCall().result()))) {
       long taken = in.readLong();
@@ -387,8 +427,9 @@ final class HttpSession {
         }
         link.downloadSizer.recordDuration(
             bytes, exchange.pendingCall().bodyNanos().get() / 1_000_000);
-        nextCallMillis =
-            inbound.isEmpty() ? nextCallMillis : Math.max(nextCallMillis, now + gather);
+        nextCallMillis = Math.max(nextCallMillis, now + batchDelayMillis());
+        // The poll has arrived, so it needs no more head start.
+        nextPushMillis = isMetered() ? nextPushMillis : 0;
       } else {
         link.uploadSizer.recordDuration(
             exchange.bytes(), transferMillis(now - exchange.startedMillis()));
@@ -403,6 +444,18 @@ final class HttpSession {
     } catch (IOException e) {
       fault = HttpFault.ofCall(e, link.address(), "");
     }
+  }
+
+  /** Returns how long to wait for the node's replies to the frames that have just arrived. */
+  private long batchDelayMillis() {
+    if (inbound.isEmpty()) {
+      return 0;
+    } else if (isMetered()) {
+      return METERED_BATCH_DELAY_MILLIS;
+    }
+    return hasOnlyFileData() || outbound.waitingBytes() > PIGGYBACK_BYTES_MAX
+        ? 0
+        : BATCH_DELAY_MILLIS;
   }
 
   private void onCallFailed(CallException e, Exchange exchange, boolean isLongPoll, long now) {

@@ -217,13 +217,13 @@ final class HttpWire {
 
   /** Encodes a request with its {@link Kind}, or a response with its {@link Code}. */
   static byte[] message(MessageType type, Content content) {
-    return bytes(
-            out -> {
-              out.write(MAGIC);
-              out.writeByte(type.code());
-              content.write(out);
-            })
-        .toArray();
+    return encode(
+        HEAD_BYTES_MAX,
+        out -> {
+          out.write(MAGIC);
+          out.writeByte(type.code());
+          content.write(out);
+        });
   }
 
   static Kind readKind(DataInputStream in) throws IOException {
@@ -265,12 +265,20 @@ final class HttpWire {
   }
 
   private static Bytes bytes(Content content) {
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    return Bytes.copyOf(encode(HEAD_BYTES_MAX, content));
+  }
+
+  static byte[] encode(HttpFrame frame) {
+    return encode(frame.size(), frame::write);
+  }
+
+  private static byte[] encode(int expectedBytes, Content content) {
+    ByteArrayOutputStream all = new ByteArrayOutputStream(expectedBytes);
     try {
       content.write(new DataOutputStream(all));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write to a byte array", e);
     }
-    return Bytes.copyOf(all.toByteArray());
+    return all.toByteArray();
   }
 }

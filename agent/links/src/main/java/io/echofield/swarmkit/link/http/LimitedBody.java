@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.link.http;
 
 import io.echofield.swarmkit.link.Traffic;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,10 +14,11 @@ import java.util.concurrent.Flow.Subscription;
 final class LimitedBody implements BodySubscriber<byte[]> {
   private final int bytesMax;
   private final CompletableFuture<byte[]> body = new CompletableFuture<>();
-  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+  private final List<byte[]> chunks = new ArrayList<>();
   private final Traffic traffic;
   private final Runnable onFirstByte;
   private Subscription subscription;
+  private int size;
 
   /**
    * Creates the reader of one body.
@@ -46,20 +47,23 @@ final class LimitedBody implements BodySubscriber<byte[]> {
   public void onNext(List<ByteBuffer> parts) {
     traffic.recordRead(parts.stream().mapToInt(ByteBuffer::remaining).sum());
     for (ByteBuffer part : parts) {
-      while (bytes.size() == 0 && part.hasRemaining() && part.get(part.position()) == 0) {
+      while (size == 0 && part.hasRemaining() && part.get(part.position()) == 0) {
         part.get();
       }
-      if (bytes.size() == 0 && part.hasRemaining()) {
+      if (size == 0 && part.hasRemaining()) {
         onFirstByte.run();
       }
-      if (bytes.size() + part.remaining() > bytesMax) {
+      if (size + part.remaining() > bytesMax) {
         subscription.cancel();
         body.completeExceptionally(new IOException("the answer is too long"));
         return;
       }
-      byte[] copy = new byte[part.remaining()];
-      part.get(copy);
-      bytes.writeBytes(copy);
+      if (part.hasRemaining()) {
+        byte[] copy = new byte[part.remaining()];
+        part.get(copy);
+        chunks.add(copy);
+        size += copy.length;
+      }
     }
   }
 
@@ -70,6 +74,9 @@ final class LimitedBody implements BodySubscriber<byte[]> {
 
   @Override
   public void onComplete() {
-    body.complete(bytes.toByteArray());
+    ByteBuffer all = ByteBuffer.allocate(size);
+    chunks.forEach(all::put);
+    chunks.clear();
+    body.complete(all.array());
   }
 }

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.fixtures.LinkRecorder;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.LinkStatus.State;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +101,50 @@ class HttpLinkIT extends HttpEnds {
     await(SOON).until(() -> a.events.received().size() >= count);
     assertThat(texts(hub.events, Channel.DELTA)).isEqualTo(all);
     assertThat(texts(a.events, Channel.DELTA)).isEqualTo(all);
+  }
+
+  @Test
+  @Shows("L-3")
+  void partsOfFilesArriveOnceAndInOrderDespiteAFullInbox() {
+    Hub hub = new Hub(0);
+    End a = new End("a", hub.link.port(), HubTestKeys.SWARM).awaitUp();
+    Bytes transferPrefix = Bytes.ofHex("08041200");
+    List<Bytes> parts =
+        IntStream.range(0, 50)
+            .mapToObj(i -> transferPrefix.concat(bytes(i + "x".repeat(32_768))))
+            .toList();
+    a.events.refuse(3);
+
+    for (Bytes part : parts) {
+      assertThat(hub.link.offerPacket(new NodeId("a"), part)).isTrue();
+      assertThat(a.link.offerPacket(new NodeId("hub"), part)).isTrue();
+    }
+    say(hub.link, "end");
+    say(a.link, "end");
+
+    for (LinkRecorder events : List.of(hub.events, a.events)) {
+      await(SOON).until(() -> texts(events, Channel.DELTA).contains("end"));
+      assertThat(events.payloads(Channel.FEED)).isEqualTo(parts);
+    }
+  }
+
+  @Test
+  void aHubPrefersChaChaAndStillAcceptsAes(@TempDir Path keys) throws Exception {
+    BrokerCertificate key = BrokerCertificate.loadOrCreate(keys);
+    Hub hub = new Hub(0, Optional.of(() -> Tls.server(key.keyStore(), key.password())));
+    String aes = "TLS_AES_256_GCM_SHA384";
+    String chaCha = "TLS_CHACHA20_POLY1305_SHA256";
+
+    assertThat(negotiate(hub, key.pin(), aes, chaCha)).isEqualTo(chaCha);
+    assertThat(negotiate(hub, key.pin(), aes)).isEqualTo(aes);
+  }
+
+  private static String negotiate(Hub hub, Bytes pin, String... suites) throws IOException {
+    try (SSLSocket socket = (SSLSocket) Tls.pinned(pin).socket()) {
+      socket.setEnabledCipherSuites(suites);
+      socket.connect(new InetSocketAddress("127.0.0.1", hub.link.port()));
+      return socket.getSession().getCipherSuite();
+    }
   }
 
   @Test
