@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.feature.Manifest;
 import io.echofield.swarmkit.feature.OpenFolder;
+import io.echofield.swarmkit.link.LinkThread;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -13,10 +14,16 @@ import java.security.MessageDigest;
 
 /**
  * A file being received, under a temporary name next to its destination. The file itself records
- * the progress: leading pieces with valid hashes are kept, and each piece is durable before the
- * next begins. Not thread-safe.
+ * the progress: leading pieces with valid hashes are kept. A power failure loses at most the pieces
+ * that arrived within one second, and the incomplete one. Not thread-safe.
  */
 final class PartialFile implements Closeable {
+  /**
+   * Minimum time between two syncs. One for each piece would limit a fast link to the disk's
+   * latency.
+   */
+  private static final long SYNC_INTERVAL_MILLIS = 1_000;
+
   // Set at construction.
   private final OpenFolder folder;
   private final String partName;
@@ -35,6 +42,7 @@ final class PartialFile implements Closeable {
   private long verifiedBytes;
 
   private long written;
+  private long lastSyncMillis = LinkThread.monoMillis();
   private String remark = "";
 
   /**
@@ -112,12 +120,19 @@ final class PartialFile implements Closeable {
           written = verifiedBytes;
           return false;
         }
-        file.force(false);
         verifiedBytes = end;
-        requireRoom();
+        syncIfDue();
       }
     }
     return true;
+  }
+
+  private void syncIfDue() throws IOException {
+    if (LinkThread.monoMillis() - lastSyncMillis >= SYNC_INTERVAL_MILLIS) {
+      file.force(false);
+      lastSyncMillis = LinkThread.monoMillis();
+      requireRoom();
+    }
   }
 
   private void requireRoom() throws IOException {
