@@ -68,8 +68,7 @@ public final class NearbyFeature implements Feature {
   private final TokenBucket datagramLimiter = new TokenBucket(500, 250);
 
   private List<Author> carriedMembers = List.of();
-  private Optional<HubAnnouncement> lastAnnouncement = Optional.empty();
-  private long lastAnnouncementMillis;
+  private final AnnouncementSchedule announcements = new AnnouncementSchedule();
   private long lastScanMillis;
 
   // Shared between threads.
@@ -154,7 +153,9 @@ public final class NearbyFeature implements Feature {
     int broker = brokerPort.getAsInt();
     if (cutOff || now - lastScanMillis >= NETWORK_SCAN_MILLIS) {
       lastScanMillis = now;
-      network.refresh();
+      if (network.refresh()) {
+        announcements.onNewAddress();
+      }
     }
     List<NearbyFields.Unreachable> logged = unreachable;
     Neighbours.Step step =
@@ -187,17 +188,14 @@ public final class NearbyFeature implements Feature {
       driver.setRelayedMembers(step.carriedMembers());
     }
     Optional<HubAnnouncement> announcement = neighbourLinks.apply(step, broker);
-    if (announcement.isPresent()
-        && (!announcement.equals(lastAnnouncement)
-            || now - lastAnnouncementMillis >= Neighbours.ANNOUNCE_INTERVAL_MILLIS)) {
-      lastAnnouncementMillis = now;
+    if (announcements.pollDue(announcement, now)) {
       network.send(
           from ->
               announcement
                   .get()
                   .toSignedDatagram(identity.signer(), identity.swarm().swarmId(), bytes(from)));
     }
-    lastAnnouncement = announcement;
+
     if (!step.carriedMembers().equals(carriedMembers)) {
       carriedMembers = step.carriedMembers();
       writeCarried();
@@ -210,6 +208,7 @@ public final class NearbyFeature implements Feature {
     for (long now = monoMillis(); now < end; now = monoMillis()) {
       Optional<Broadcasts.Datagram> datagram = network.receive((int) (end - now));
       if (datagram.isPresent() && onDatagram(datagram.get(), neighbours)) {
+        announcements.onNewHub(monoMillis());
         // Wait briefly for the same hub's announcements from its other addresses.
         end = Math.min(end, monoMillis() + Neighbours.POLL_MILLIS / 10);
       }

@@ -90,8 +90,8 @@ public final class Broadcasts implements AutoCloseable {
     socket = new MulticastSocket(PORT);
   }
 
-  /** Reads the machine's networks again. */
-  public void refresh() throws IOException {
+  /** Reads the machine's networks again, and returns whether it has a new address. */
+  public boolean refresh() throws IOException {
     List<LocalAddress> now = new ArrayList<>();
     List<NetworkInterface> devices = new ArrayList<>();
     for (NetworkInterface device : Collections.list(NetworkInterface.getNetworkInterfaces())) {
@@ -116,7 +116,9 @@ public final class Broadcasts implements AutoCloseable {
         }
       }
     }
+    boolean hasNewAddress = !localAddresses.containsAll(now);
     localAddresses = now;
+    return hasNewAddress;
   }
 
   /** Limits the number of interfaces, dropping those of containers first, however old they are. */
