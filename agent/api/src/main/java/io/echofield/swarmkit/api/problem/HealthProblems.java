@@ -127,6 +127,7 @@ final class HealthProblems {
   private boolean isIntermittent(PeerView view) {
     return view.peer().filter(Peer::isShutDown).isEmpty()
         && (view.via().isPresent()
+            || view.isCarried()
             || view.author().filter(snapshot.alertIndex()::isIntermittent).isPresent());
   }
 

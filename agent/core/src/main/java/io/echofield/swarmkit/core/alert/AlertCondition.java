@@ -69,4 +69,10 @@ record AlertCondition(
     HealthState level = kind == Kind.STUCK ? HealthState.DEGRADED : HealthState.CRITICAL;
     return alertIndex.findAcknowledged(node, machine(), about, level, nowWallMillis).isPresent();
   }
+
+  /** Whether nothing new is known about this problem since an alert at the given time. */
+  boolean isUnchangedSince(long alertMillis) {
+    return (kind == Kind.STUCK || (kind == Kind.CRITICAL && view.isCarried()))
+        && alertMillis >= sinceMillis;
+  }
 }

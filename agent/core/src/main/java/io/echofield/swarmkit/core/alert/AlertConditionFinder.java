@@ -104,6 +104,9 @@ final class AlertConditionFinder {
         continue;
       } else if (!view.state().isReachable()) {
         absenceCondition(view, now).ifPresent(found::add);
+        if (view.isCarried()) {
+          found.addAll(carriedConditions(view, now));
+        }
         continue;
       }
       List<StalledTask> stalled =
@@ -140,6 +143,22 @@ final class AlertConditionFinder {
         noRepairPending && fault.bucketLevelMillis() >= silentAfterMillis / 4 * 3,
         Optional.of(fault),
         stalled.stream().filter(task -> isRepairOf(task, fault)).findFirst());
+  }
+
+  /**
+   * Returns the critical readings of a carried report. They are due once the report is as old as a
+   * live reading must last, because its machine may only have been cut off briefly.
+   */
+  private List<AlertCondition> carriedConditions(PeerView view, Now now) {
+    long reported = view.reportedWallMillis();
+    long ageMillis = now.wallMillis() - reported;
+    boolean due = ageMillis >= silentAfterMillis;
+    return CriticalReadings.carriedFailures(view, now.monoMillis() - ageMillis).stream()
+        .map(
+            fault ->
+                new AlertCondition(
+                    view, Kind.CRITICAL, reported, due, due, Optional.of(fault), Optional.empty()))
+        .toList();
   }
 
   private static boolean isRepairOf(StalledTask task, CriticalReadings.Failure fault) {

@@ -23,6 +23,8 @@ import java.util.Optional;
  * @param flapping whether any of the critical readings is flapping
  * @param stalledTask the task that the alert is about, or the stalled repair of one of these
  *     readings
+ * @param carriedMillis the time of the report, if a carrier brought it and the machine is out of
+ *     reach
  */
 public record AlertedMachine(
     Author id,
@@ -31,14 +33,15 @@ public record AlertedMachine(
     Optional<HealthReport> report,
     List<Reading> criticalReadings,
     boolean flapping,
-    Optional<StalledTask> stalledTask) {
+    Optional<StalledTask> stalledTask,
+    Optional<Long> carriedMillis) {
   public AlertedMachine {
     criticalReadings = List.copyOf(criticalReadings);
   }
 
   /** Creates a machine without critical readings or a stalled task. */
   public AlertedMachine(Author id, long session, String name, Optional<HealthReport> report) {
-    this(id, session, name, report, List.of(), false, Optional.empty());
+    this(id, session, name, report, List.of(), false, Optional.empty(), Optional.empty());
   }
 
   /** Whether the machine has never been reachable. */
@@ -53,7 +56,17 @@ public record AlertedMachine(
 
   static AlertedMachine of(PeerView view) {
     return view.peer()
-        .map(peer -> new AlertedMachine(peer.author(), peer.session(), view.label(), peer.report()))
+        .map(
+            peer ->
+                new AlertedMachine(
+                    peer.author(),
+                    peer.session(),
+                    view.label(),
+                    peer.report(),
+                    List.of(),
+                    false,
+                    Optional.empty(),
+                    view.isCarried() ? Optional.of(view.reportedWallMillis()) : Optional.empty()))
         .orElseGet(() -> new AlertedMachine(idOf(view), 0, view.label(), Optional.empty()));
   }
 
@@ -71,7 +84,8 @@ public record AlertedMachine(
         report,
         all.stream().map(CriticalReadings.Failure::reading).toList(),
         all.stream().anyMatch(CriticalReadings.Failure::flapping),
-        conditions.stream().flatMap(each -> each.stalledTask().stream()).findFirst());
+        conditions.stream().flatMap(each -> each.stalledTask().stream()).findFirst(),
+        carriedMillis);
   }
 
   /** Returns the {@link #id} of a machine. */

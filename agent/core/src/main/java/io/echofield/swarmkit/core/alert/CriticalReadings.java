@@ -152,6 +152,14 @@ final class CriticalReadings {
     return critical;
   }
 
+  /** Returns the failures in a carried report. Nothing is known about their history. */
+  static List<Failure> carriedFailures(PeerView view, long reportedMono) {
+    return view.readings().stream()
+        .filter(reading -> reading.state() == HealthState.CRITICAL)
+        .map(reading -> new Failure(reading, reportedMono, true, 0, 0, OptionalLong.empty(), false))
+        .toList();
+  }
+
   /** Returns the active failures of a machine, by name. */
   List<Failure> activeFailures(Author machine) {
     return failuresByMachine.getOrDefault(machine, Collections.emptySortedMap()).values().stream()

@@ -89,10 +89,33 @@ final class FleetSnapshot {
 
   /** Returns the problems of a machine that keep an incident open. */
   private List<AlertCondition> matchingConditions(Author machine, Kind kind, String subject) {
+    // An unreachable machine may still have the problem, unless a carried report shows otherwise.
+    boolean absenceMatches = !isDecidedByCarrier(machine, kind);
     return conditions.getOrDefault(machine, List.of()).stream()
-        // Absences always match, because an unreachable machine may still have the problem.
-        .filter(condition -> condition.kind().isAbsence() || condition.belongsTo(kind, subject))
+        .filter(
+            condition ->
+                (absenceMatches && condition.kind().isAbsence())
+                    || condition.belongsTo(kind, subject))
         .toList();
+  }
+
+  private boolean isDecidedByCarrier(Author machine, Kind kind) {
+    return kind == Kind.CRITICAL && views.containsKey(machine) && views.get(machine).isCarried();
+  }
+
+  /**
+   * Whether a machine's critical incident stays open without reminders, because no carrier has
+   * brought a report since the last alert. A node that lacks the carried report leaves the incident
+   * to its reporter.
+   */
+  boolean awaitsCarrier(Author machine, Incident incident, AlertIndex alertIndex) {
+    PeerView view = views.get(machine);
+    if (incident.kind() != Kind.CRITICAL || view == null || view.state().isReachable()) {
+      return false;
+    }
+    return view.isCarried()
+        ? view.reportedWallMillis() <= incident.lastAlertMillis()
+        : alertIndex.isIntermittent(machine) && !incident.reporter().equals(node.self());
   }
 
   /** Whether a machine still has a problem that keeps the incident open. */
@@ -110,6 +133,8 @@ final class FleetSnapshot {
         || isOngoing(machine, kind, subject)
         || (kind == Kind.CRITICAL && Maintenance.hasPausedService(view))) {
       return Optional.empty();
+    } else if (isDecidedByCarrier(machine, kind)) {
+      return Optional.of(view.reportedWallMillis()).filter(reported -> reported > sinceMillis);
     } else if (!view.state().isReachable()) {
       return isStillShutDown(machine, kind)
           ? Optional.empty()

@@ -61,6 +61,7 @@ final class OpenIncidents {
         back.add(machine);
         until = Math.max(until, time.get());
       } else if (fleet.isOngoing(machine, each.kind(), each.subject())
+          || fleet.awaitsCarrier(machine, each, alertIndex)
           || fleet.appearsRecovered(machine, each.kind(), each.subject())
           || ((fleet.isStillShutDown(machine, each.kind())
                   || fleet.wasLastSeenBefore(machine, each))
@@ -87,8 +88,7 @@ final class OpenIncidents {
       due = stageIfElapsed(until, millis + ReturnTracker.STABLE_MILLIS, now, DueAlert.Stage.BACK);
     } else if (!missing.isEmpty()) {
       due = stageIfElapsed(each.lastAlertMillis(), REMINDER_MILLIS, now, DueAlert.Stage.LASTS);
-      if (due.isPresent()
-          && fleet.areAcknowledged(missing, each.kind(), each.subject(), alertIndex)) {
+      if (due.isPresent() && !needsReminder(each, missing, fleet)) {
         due = Optional.empty();
       }
     } else {
@@ -146,6 +146,12 @@ final class OpenIncidents {
     } else {
       alerts.add(alert);
     }
+  }
+
+  private boolean needsReminder(Incident incident, List<Author> missing, FleetSnapshot fleet) {
+    return !fleet.areAcknowledged(missing, incident.kind(), incident.subject(), alertIndex)
+        && !missing.stream()
+            .allMatch(machine -> fleet.awaitsCarrier(machine, incident, alertIndex));
   }
 
   private static Optional<DueAlert.Stage> stageIfElapsed(

@@ -193,7 +193,12 @@ final class PendingIncidents {
       if (readings.stream().anyMatch(AlertCondition::due)) {
         List<AlertCondition> first = readings.subList(0, Math.min(READINGS_MAX, readings.size()));
         String names = String.join(" ", first.stream().map(AlertCondition::subject).toList());
-        critical.computeIfAbsent(names, any -> new ArrayList<>()).addAll(first);
+        if (first.get(0).view().isCarried()) {
+          // Each carried report has its own age.
+          add(Kind.CRITICAL, names, first, now);
+        } else {
+          critical.computeIfAbsent(names, any -> new ArrayList<>()).addAll(first);
+        }
       }
     }
     critical.forEach((names, same) -> add(Kind.CRITICAL, names, same, now));
@@ -268,9 +273,7 @@ final class PendingIncidents {
         .filter(
             incident ->
                 incident.isOpenFor(condition.machine())
-                    // Do not alert again about a task that has not changed since its last alert.
-                    || (condition.kind() == Kind.STUCK
-                        && incident.reportedMillis() >= condition.sinceMillis()))
+                    || condition.isUnchangedSince(incident.reportedMillis()))
         .findFirst();
   }
 

@@ -308,7 +308,8 @@ public final class HealthBoard {
     }
     if (before != null
         && !hasNewerStamp(update, before.peer())
-        && !hasMissedReport(update, before.peer())) {
+        && !hasMissedReport(update, before.peer())
+        && !addsCarriedMarker(update, before.peer())) {
       return Optional.empty();
     }
     KnownPeer after =
@@ -630,6 +631,17 @@ public final class HealthBoard {
     return update.session() == before.session()
         && update.counter() == before.counter()
         && reportedMillis(update) > reportedMillis(before);
+  }
+
+  /**
+   * Whether an update marks the known report as carried. A carrier with an uplink may have relayed
+   * it unmarked first.
+   */
+  private static boolean addsCarriedMarker(Peer update, Peer before) {
+    return update.hasCarriedReport()
+        && !before.hasCarriedReport()
+        && !hasNewerStamp(before, update)
+        && reportedMillis(update) == reportedMillis(before);
   }
 
   private static long reportedMillis(Peer peer) {

@@ -42,6 +42,11 @@ public record HealthReport(
 
   private static final Reading UNPLANNED = new Reading(UNPLANNED_STOP, 1_000, HealthState.OK);
 
+  /** Name of the reading that a carrier adds to the report of a machine without a link (N-12). */
+  public static final String CARRIED = "carried";
+
+  private static final Reading CARRIED_MARKER = new Reading(CARRIED, 1_000, HealthState.OK);
+
   private static final long MINUTE_MILLIS = 60_000;
 
   /**
@@ -128,8 +133,21 @@ public record HealthReport(
     return state == HealthState.OFFLINE && readings.contains(UNPLANNED);
   }
 
+  /** Returns a {@link #shortened} copy that is marked as carried. */
+  public HealthReport asCarried() {
+    return withReadings(Stream.concat(readings.stream(), Stream.of(CARRIED_MARKER)).toList())
+        .shortened();
+  }
+
+  /** Whether a neighbour took this report from a machine that had no link of its own. */
+  public boolean isCarried() {
+    return readings.contains(CARRIED_MARKER);
+  }
+
   private static boolean isMarker(Reading reading) {
-    return reading.name().equals(PAUSE) || reading.equals(UNPLANNED);
+    return reading.name().equals(PAUSE)
+        || reading.equals(UNPLANNED)
+        || reading.equals(CARRIED_MARKER);
   }
 
   /** Returns a copy with the ledger figures of another node that has the same entries. */
@@ -147,10 +165,7 @@ public record HealthReport(
         confidential);
   }
 
-  /**
-   * Returns a copy for small frames, with only the worst readings and the pause and shutdown
-   * markers.
-   */
+  /** Returns a copy for small frames, with only the worst readings and the markers. */
   public HealthReport shortened() {
 
     return withReadings(

@@ -128,4 +128,14 @@ public record Peer(
   public boolean marksConfidential() {
     return !version.isEmpty() && !runsFirstRelease() && !version.startsWith("0.2.");
   }
+
+  /** Whether the peer's newest report came from a carrier. */
+  public boolean hasCarriedReport() {
+    return report.filter(HealthReport::isCarried).isPresent();
+  }
+
+  /** Returns a copy whose report is marked as carried. */
+  public Peer withCarriedReport() {
+    return withReport(report.map(HealthReport::asCarried));
+  }
 }

@@ -62,4 +62,9 @@ public record PeerView(
   public List<Reading> readings() {
     return report().map(HealthReport::readings).orElse(List.of());
   }
+
+  /** Whether the peer is out of reach, and a carrier brought its newest report. */
+  public boolean isCarried() {
+    return !state.isReachable() && peer.filter(Peer::hasCarriedReport).isPresent();
+  }
 }

@@ -52,8 +52,8 @@ final class IncidentTexts {
   String format(DueAlert alert, Instant now) {
     return switch (alert.stage()) {
       case BEGUN -> alert.untilMillis() > 0 ? describePast(alert, now) : describeStart(alert, now);
-      case LASTS -> describeOngoing(alert, now);
-      case BACK -> describeRecovery(alert);
+      case LASTS -> describeOngoing(alert, now) + describeAge(alert, now).orElse("");
+      case BACK -> describeRecovery(alert) + describeAge(alert, now).orElse("");
       case REMOVED ->
           names(alert.machines())
               + (alert.machines().size() == 1 ? " was" : " were")
@@ -98,8 +98,8 @@ final class IncidentTexts {
           case LATE -> names + " should be back since " + since + ", but is still silent";
           case CRITICAL ->
               describeCritical(alert)
-                  + (first.flapping() ? ", on and off since " : ", since ")
-                  + since;
+                  + describeAge(alert, now)
+                      .orElse((first.flapping() ? ", on and off since " : ", since ") + since);
           case STUCK -> names + ": " + stalledText.orElse("a task needs you");
         };
     String often =
@@ -344,6 +344,23 @@ final class IncidentTexts {
       text.append(", ").append(names.get(i));
     }
     return text.toString();
+  }
+
+  /** Returns the time and age of the carried report that an alert about readings is based on. */
+  private Optional<String> describeAge(DueAlert alert, Instant now) {
+    if (alert.kind() != Kind.CRITICAL) {
+      return Optional.empty();
+    }
+    return alert
+        .machines()
+        .get(0)
+        .carriedMillis()
+        .map(
+            millis ->
+                ", as of %s (%s ago)"
+                    .formatted(
+                        times.format(Instant.ofEpochMilli(millis), now),
+                        Spans.approximate(Math.max(0, now.toEpochMilli() - millis))));
   }
 
   private String formatStartTime(DueAlert alert, Instant now) {

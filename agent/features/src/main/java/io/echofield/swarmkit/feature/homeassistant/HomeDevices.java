@@ -48,6 +48,7 @@ public final class HomeDevices {
       Set.of(
           DueRepairs.READING,
           HealthReport.UNPLANNED_STOP,
+          HealthReport.CARRIED,
           "v",
           "score",
           "outbox",

@@ -170,7 +170,14 @@ class IncidentTextsTest {
             true,
             Optional.empty());
     return new AlertedMachine(
-        van.id(), 1, van.name(), van.report(), List.of(), false, Optional.of(plea));
+        van.id(),
+        1,
+        van.name(),
+        van.report(),
+        List.of(),
+        false,
+        Optional.of(plea),
+        Optional.empty());
   }
 
   @Test
@@ -293,5 +300,26 @@ class IncidentTextsTest {
   void aRemovalIsNoReturn() {
     assertThat(text(Stage.REMOVED, Kind.SILENT, "", masts(1), masts(3), NOW.toEpochMilli(), 1))
         .startsWith("mast-1 was removed from the swarm; still missing: mast-3");
+  }
+
+  @Test
+  @Tag("words")
+  void aCarriedReportHasItsAge() {
+    AlertedMachine ill =
+        machine(
+            "hut", HealthState.CRITICAL, new Reading("disk_free_pct", 2_000, HealthState.CRITICAL));
+    AlertedMachine carried =
+        new AlertedMachine(
+            ill.id(),
+            1,
+            ill.name(),
+            ill.report(),
+            List.of(),
+            false,
+            Optional.empty(),
+            Optional.of(SINCE));
+
+    assertThat(text(Stage.BEGUN, Kind.CRITICAL, "", List.of(carried), List.of(), 0, 1))
+        .isEqualTo("hut has 2 % of its disk left, as of 02:10 (5 h ago)");
   }
 }

@@ -259,6 +259,7 @@ public final class PeerTracker {
             .report()
             .map(HealthReport::state)
             .equals(after.report().map(HealthReport::state))
+        || before.get().hasCarriedReport() != after.hasCarriedReport()
         || node.now.monoMillis() - written >= PEER_WRITE_MILLIS;
   }
 }

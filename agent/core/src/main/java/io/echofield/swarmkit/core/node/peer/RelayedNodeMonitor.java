@@ -278,7 +278,8 @@ public final class RelayedNodeMonitor {
           .put(
               peer.author(),
               new LastReport(ReportVersion.of(peer), status, Reporter.THIS_NODE, now.monoMillis()));
-      relayed.add(toRelayedReport(peer, suspect, now));
+      Peer marked = alwaysRelays(peer.author()) ? peer.withCarriedReport() : peer;
+      relayed.add(toRelayedReport(marked, suspect, now));
     }
     return relayed;
   }
