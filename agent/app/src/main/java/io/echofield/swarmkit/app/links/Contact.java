@@ -58,10 +58,12 @@ public final class Contact {
             .filter(link -> link instanceof MqttLinkSetting || link instanceof HttpLinkSetting)
             .map(LinkSetting::name)
             .toList();
-    return link ->
-        names.contains(link)
-            || OwnLinks.isBuiltIn(link.text())
-            || link.text().startsWith(BrokerSelection.PREFIX);
+    return link -> names.contains(link) || isAutomatic(link);
+  }
+
+  /** Whether a link leads to this node's callers or to a discovered broker. */
+  private static boolean isAutomatic(LinkName link) {
+    return OwnLinks.isBuiltIn(link.text()) || link.text().startsWith(BrokerSelection.PREFIX);
   }
 
   /** Updates the contact state from the node. Call this every few seconds. */
@@ -142,5 +144,20 @@ public final class Contact {
     return node.board()
         .view(member, node.now().wallMillis())
         .filter(view -> view.state().isReachable());
+  }
+
+  /**
+   * Whether the node is linked, and not just to a van that may leave. Such a van calls this node,
+   * or brings a broker along.
+   *
+   * @param operator a member whose direct contact always counts
+   * @param intermittent whether even the node's configured links work only now and then
+   */
+  public boolean isLasting(SwarmNode node, Author operator, boolean intermittent) {
+    if (node.ledger().isOperator(node.self()) || reachesDirectly(node, operator)) {
+      return isLinked(node);
+    }
+    return !intermittent
+        && new Contact(isRegularLink.and(link -> !isAutomatic(link))).isLinked(node);
   }
 }

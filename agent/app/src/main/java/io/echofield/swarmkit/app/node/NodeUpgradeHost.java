@@ -49,8 +49,8 @@ final class NodeUpgradeHost implements UpgradeHost {
   }
 
   @Override
-  public boolean isLinked(SwarmNode core) {
-    return contact.isLinked(core);
+  public boolean hasLastingContact(SwarmNode core, Author operator) {
+    return contact.isLasting(core, operator, node.settings().notices().comesAndGoes());
   }
 
   @Override

@@ -23,8 +23,13 @@ public interface UpgradeHost {
 
   boolean brokerListens();
 
-  /** Whether the node's configured links lead to any member. Confined to the driver thread. */
-  boolean isLinked(SwarmNode core);
+  /**
+   * Whether the node has contact that a new version must regain, which excludes that with a passing
+   * van. Confined to the driver thread.
+   *
+   * @param operator the member that ordered the upgrade
+   */
+  boolean hasLastingContact(SwarmNode core, Author operator);
 
   /** Whether a member's messages arrive on a configured link. Confined to the driver thread. */
   boolean hears(SwarmNode core, Author member);

@@ -101,7 +101,9 @@ final class UpgradeReport {
             yesNoLine("health", client.query(SwarmNode::hasChecked)),
             yesNoLine("root", !trial || reachedRoot),
             yesNoLine("broker", host.brokerListens()),
-            yesNoLine("contact", trial ? confirmed : client.query(host::isLinked)));
+            yesNoLine(
+                "contact",
+                trial ? confirmed : client.query(node -> hasLastingContact(node, job.get()))));
     Path draft = FILE.resolveSibling(FILE.getFileName() + ".new");
     AtomicFile.write(draft, FILE, (String.join("\n", lines) + "\n").getBytes(UTF_8));
   }
@@ -142,6 +144,13 @@ final class UpgradeReport {
       LOG.warn("upgrade root=failed reason=\"{}\"", e.getMessage());
       return false;
     }
+  }
+
+  private boolean hasLastingContact(SwarmNode node, Job.RunAction job) {
+    return node.ledger()
+        .task(job.task().key())
+        .filter(task -> host.hasLastingContact(node, task.creator()))
+        .isPresent();
   }
 
   private boolean isConfirmed(SwarmNode node) {
