@@ -69,7 +69,7 @@ a_folder_is_read_only() {
   ! has_systemd || folders=(/etc)
   for folder in "${folders[@]}"; do
     mount --rbind -o ro "$folder" "$folder"
-    upgrade 1 'ii 1' "nothing was installed: $folder" 'is read-only'
+    upgrade 1 'ii 1' "nothing was installed: $folder" 'is read-only' 'mount -o remount,rw'
     umount --lazy "$folder"
   done
 }
