@@ -72,6 +72,7 @@ final class GroupProgress {
       Stream<String> reasons =
           open.stream()
               .filter(one -> one.id().or(one::transfer).isPresent() && !one.text().isEmpty())
+              .filter(one -> !silence.isSilent(one.node()))
               .map(one -> one.node() + ": " + one.text());
       // Suggest only an approval now. Other next steps appear in the summary.
       Stream<String> approval =
