@@ -36,6 +36,11 @@ public interface GroupHook {
     return Optional.empty();
   }
 
+  /** Whether a machine is reachable, but only over links that cannot deliver the input. */
+  default boolean lacksLinkForInput(SwarmNode core, Author machine) {
+    return false;
+  }
+
   /**
    * Whether every machine is expected to accept the order. If so, a refusal explains how to enable
    * the order.

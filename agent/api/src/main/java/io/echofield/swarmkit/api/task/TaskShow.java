@@ -37,6 +37,8 @@ public record TaskShow(Details task, Optional<List<Machine>> machines, Optional<
   /**
    * One machine of a group.
    *
+   * @param carried whether the roll leaves the machine to a van or USB drive, and does not wait for
+   *     it
    * @param id the ID of the machine's task, once it has one
    * @param transfer the ID of the task that is still transferring the machine's package
    * @param code the reason code of the machine's task, while that is waiting or being cancelled
@@ -47,6 +49,7 @@ public record TaskShow(Details task, Optional<List<Machine>> machines, Optional<
       String node,
       ReportedStatus status,
       boolean reachable,
+      Optional<Boolean> carried,
       Optional<Boolean> cancelling,
       Optional<String> id,
       Optional<String> transfer,

@@ -48,4 +48,9 @@ public final class PeerAbilities {
             one ->
                 one.parameters().stream().anyMatch(declared -> declared.name().equals(parameter)));
   }
+
+  /** Whether a version may take files from a van or USB drive; true if it is unknown. */
+  public static boolean mayTakeCarriedFiles(String version) {
+    return !version.startsWith("0.1.") && !version.startsWith("0.2.");
+  }
 }

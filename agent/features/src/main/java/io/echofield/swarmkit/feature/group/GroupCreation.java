@@ -20,6 +20,7 @@ import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.GroupHook;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
 import io.echofield.swarmkit.remedy.Orders;
 import java.util.ArrayList;
@@ -175,8 +176,9 @@ final class GroupCreation {
       spec = new Spec(1, spec.priority(), spec.notAfterSeconds(), spec.attemptsMax(), parameters);
       batch = 1;
     }
+    GroupHook hook = hooks.of(task.action(), spec, batch > 0);
     Map<Boolean, List<Author>> reachable =
-        client.query(node -> partitionByReachability(node, machines));
+        client.query(node -> partitionByReachability(node, machines, hook));
     List<Author> ordered =
         Stream.concat(reachable.get(true).stream(), reachable.get(false).stream()).toList();
     GroupPlan plan =
@@ -256,13 +258,15 @@ final class GroupCreation {
    * it leads the roll and the task may harm it.
    */
   private static Map<Boolean, List<Author>> partitionByReachability(
-      SwarmNode node, List<Author> machines) {
+      SwarmNode node, List<Author> machines, GroupHook hook) {
     long now = System.currentTimeMillis();
     return machines.stream()
         .sorted(Comparator.comparing(node.self()::equals))
         .collect(
             Collectors.partitioningBy(
-                machine -> Contact.of(node, machine, now) == Contact.REACHABLE));
+                machine ->
+                    Contact.of(node, machine, now) == Contact.REACHABLE
+                        && !hook.lacksLinkForInput(node, machine)));
   }
 
   /**

@@ -20,6 +20,7 @@ import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.Cancelling;
+import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.time.WallTime;
@@ -330,7 +331,7 @@ final class GroupDocuments {
                   .or(() -> described)
                   .orElse("done, but not verified yet");
           case RUNNING ->
-              member.isReachable() ? described.orElse("") : "silent" + lastSeenSuffix(node, member);
+              member.isReachable() ? described.orElse("") : describeSilentRun(node, member);
           case RECEIVING ->
               put.map(
                       open ->
@@ -344,7 +345,8 @@ final class GroupDocuments {
     return new Machine(
         node.nameOf(member.machine()),
         member.state().status(),
-        member.isReachable(),
+        Contact.of(node, member.machine(), nowMillis) == Contact.REACHABLE,
+        Documents.unlessFalse(member.isCarried()),
         taskRow.flatMap(TaskRow::cancelling),
         task.map(found -> found.id().toString()),
         put.map(open -> open.id().toString()),
@@ -404,6 +406,8 @@ final class GroupDocuments {
       SwarmNode node, GroupMember member, Optional<TaskRow> taskRow, Optional<String> described) {
     if (!member.hasTask() && isHalted) {
       return "not started";
+    } else if (member.isCarried() && member.state() == State.WAITING) {
+      return describeCarried(node, member);
     } else if (member.contact() == Contact.INDIRECT) {
       return "runs when the task reaches it";
     } else if (!member.isReachable()) {
@@ -435,6 +439,25 @@ final class GroupDocuments {
       return "already has its task and will still run it";
     }
     return described.orElse("");
+  }
+
+  private String describeSilentRun(SwarmNode node, GroupMember member) {
+    return member.isCarried()
+        ? "has begun; the next van or USB drive brings the result"
+        : "silent" + lastSeenSuffix(node, member);
+  }
+
+  private String describeCarried(SwarmNode node, GroupMember member) {
+    if (!member.hasTask()) {
+      return roll.membersIn(State.DONE).isEmpty()
+          ? "until the task has succeeded on another machine"
+          : "for its turn";
+    } else if (group.plan().isExpired()) {
+      return "expired, unless it ran in time; no news from it since";
+    } else if (group.task(node, member.index()).filter(RepairNote::awaitsApproval).isPresent()) {
+      return "for approval: echofield task approve " + group.key().brief();
+    }
+    return "no result yet; runs when a link, van or USB drive reaches it";
   }
 
   private String lastSeenSuffix(SwarmNode node, GroupMember member) {

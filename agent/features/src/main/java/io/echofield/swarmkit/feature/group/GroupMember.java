@@ -64,7 +64,9 @@ record GroupMember(int index, Author machine, State state, boolean hasTask, Cont
     REACHABLE,
     AWAY,
     /** Only the machine's entries arrive, for example on USB drives, so its presence is unknown. */
-    INDIRECT;
+    INDIRECT,
+    /** The machine's task travels by van or USB drive, so its silence means nothing (G-10). */
+    CARRIED;
 
     static Contact of(SwarmNode node, Author machine, long nowMillis) {
       if (machine.equals(node.self())) {
@@ -76,6 +78,10 @@ record GroupMember(int index, Author machine, State state, boolean hasTask, Cont
       }
       return view.filter(node::needsNoReport).isPresent() ? INDIRECT : AWAY;
     }
+  }
+
+  boolean isCarried() {
+    return contact == Contact.CARRIED;
   }
 
   boolean isReachable() {

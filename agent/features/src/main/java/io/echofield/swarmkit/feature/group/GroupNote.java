@@ -53,16 +53,21 @@ sealed interface GroupNote {
     }
   }
 
-  /** Records the tasks that were added for the machines with the given indexes. */
-  record Added(List<Integer> indexes, List<TaskKey> keys) implements GroupNote {
+  /**
+   * Records the tasks that were added for the machines with the given indexes.
+   *
+   * @param carried whether the tasks travel by van or USB drive
+   */
+  record Added(List<Integer> indexes, List<TaskKey> keys, boolean carried) implements GroupNote {
     private static final String PREFIX = "added ";
+    private static final String CARRIED = " carried";
     private static final Pattern TASK = Pattern.compile(" ([0-9]{1,5}):([0-9a-f]{16})");
 
     @Override
     public String text() {
       return IntStream.range(0, keys.size())
           .mapToObj(i -> indexes.get(i) + ":" + keys.get(i))
-          .collect(Collectors.joining(" ", PREFIX, ""));
+          .collect(Collectors.joining(" ", PREFIX, carried ? CARRIED : ""));
     }
 
     private static Optional<GroupNote> read(String text) {
@@ -73,7 +78,8 @@ sealed interface GroupNote {
       return Optional.of(
           new Added(
               tasks.stream().map(task -> Integer.valueOf(task.group(1))).toList(),
-              tasks.stream().map(task -> new TaskKey(Bytes.ofHex(task.group(2)))).toList()));
+              tasks.stream().map(task -> new TaskKey(Bytes.ofHex(task.group(2)))).toList(),
+              text.endsWith(CARRIED)));
     }
   }
 

@@ -45,6 +45,7 @@ final class GroupNotes {
   private final Map<Integer, Long> addedArrivalByIndex = new TreeMap<>();
   private final Map<Integer, Long> skippedArrivalByIndex = new TreeMap<>();
   private final Set<Integer> checked = new TreeSet<>();
+  private final Set<Integer> carried = new TreeSet<>();
   private final Set<Integer> epochs = new TreeSet<>();
   private final List<Unverified> unverified = new ArrayList<>();
 
@@ -147,6 +148,9 @@ final class GroupNotes {
 
   private void apply(StoredEntry stored, GroupNote note) {
     if (note instanceof GroupNote.Added added) {
+      if (added.carried()) {
+        carried.addAll(added.indexes());
+      }
       for (int i = 0; i < added.keys().size(); i++) {
         int index = added.indexes().get(i);
         if (index < machineCount && taskByIndex.putIfAbsent(index, added.keys().get(i)) == null) {
@@ -184,6 +188,11 @@ final class GroupNotes {
   /** Returns the task of a machine; empty if it has none yet. */
   Optional<TaskKey> task(int index) {
     return Optional.ofNullable(taskByIndex.get(index));
+  }
+
+  /** Whether a machine got its task for a van or USB drive to deliver. */
+  boolean isCarried(int index) {
+    return carried.contains(index);
   }
 
   Collection<TaskKey> tasks() {

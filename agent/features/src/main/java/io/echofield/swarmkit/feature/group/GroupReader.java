@@ -45,6 +45,7 @@ final class GroupReader {
   private final GroupPlan plan;
   private final GroupHook hook;
   private final GroupNotes notes;
+  private final CarriedMachines carried;
   private final Map<Author, Integer> indexByMachine = new HashMap<>();
   private List<GroupMember> members = List.of();
   private Optional<GroupReader> predecessor = Optional.empty();
@@ -58,6 +59,7 @@ final class GroupReader {
     this.plan = plan;
     this.hook = hooks.of(plan.action(), plan.spec(), plan.isRoll());
     this.notes = new GroupNotes(head, plan.machines().size());
+    this.carried = new CarriedMachines(plan, hook, notes);
     for (int index = 0; index < plan.machines().size(); index++) {
       indexByMachine.put(plan.machines().get(index), index);
     }
@@ -182,21 +184,20 @@ final class GroupReader {
   private GroupMember member(SwarmNode node, int index, long nowMillis) {
     Author machine = plan.machines().get(index);
     boolean wasDone = index < members.size() && members.get(index).state() == State.DONE;
-    State state = wasDone ? State.DONE : state(node, index);
+    Contact contact = carried.contact(node, index, nowMillis);
+    State state = wasDone ? State.DONE : state(node, index, contact);
     boolean isRemoved =
         (state.isOpen() || state == State.EXPIRED) && node.roster().member(machine).isEmpty();
     return new GroupMember(
-        index,
-        machine,
-        isRemoved ? State.REMOVED : state,
-        notes.task(index).isPresent(),
-        Contact.of(node, machine, nowMillis));
+        index, machine, isRemoved ? State.REMOVED : state, notes.task(index).isPresent(), contact);
   }
 
-  private State state(SwarmNode node, int index) {
+  private State state(SwarmNode node, int index, Contact contact) {
     Optional<TaskView> found = task(node, index);
     if (found.isEmpty()) {
-      return notes.cancelReason().isPresent() ? State.CANCELLED : stateOfWaiting(node, index);
+      return notes.cancelReason().isPresent()
+          ? State.CANCELLED
+          : stateOfWaiting(node, index, contact);
     }
     TaskView task = found.get();
     Optional<Entry> report = hook.report(task);
@@ -207,8 +208,8 @@ final class GroupReader {
       case DONE -> isConfirmed(node, task) ? checked(node, index) : State.UNCONFIRMED;
       case CANCELLED -> stateOfCancelled(task.reason());
       case RUNNING -> State.RUNNING;
-      case FAILED -> task.isSettled() ? State.FAILED : stateOfWaiting(node, index);
-      case OPEN, CLAIMED -> stateOfWaiting(node, index);
+      case FAILED -> task.isSettled() ? State.FAILED : stateOfWaiting(node, index, contact);
+      case OPEN, CLAIMED -> stateOfWaiting(node, index, contact);
     };
   }
 
@@ -290,10 +291,14 @@ final class GroupReader {
     };
   }
 
-  private State stateOfWaiting(SwarmNode node, int index) {
-    if (plan.isExpired()) {
+  private State stateOfWaiting(SwarmNode node, int index, Contact contact) {
+    Author machine = plan.machines().get(index);
+    boolean isCarried = contact == Contact.CARRIED;
+    boolean isUnderWay = isCarried && notes.task(index).isPresent();
+    if (plan.isExpired() && (!isUnderWay || carried.hasNewsSinceExpiry(node, machine))) {
       return State.EXPIRED;
-    } else if (pendingPackage(node, index).isPresent()) {
+    } else if (pendingPackage(node, index).isPresent()
+        && !(isCarried && CarriedMachines.takesCarriedInput(node, machine))) {
       return State.RECEIVING;
     } else if (plan.after().isEmpty()) {
       return State.WAITING;
@@ -312,6 +317,7 @@ final class GroupReader {
         // A machine whose input transfer failed must still get its task, because only a task can
         // stop the roll.
         .filter(first -> notes.task(index).isPresent() || !isInput(first, index))
+        .filter(first -> !isReplaced(node, first, index))
         .map(first -> State.BLOCKED)
         .orElse(State.WAITING);
   }
@@ -321,5 +327,21 @@ final class GroupReader {
     return notes.stopReason().filter(RollStop.Cause.SILENT::matches).isPresent()
         ? hook.rollbackTime().map(time -> time.toMinutes() + " minutes")
         : Optional.empty();
+  }
+
+  /**
+   * Whether a later put has replaced an input. A repeated command adds its puts before the roll
+   * that replaces this one, which must not stop in between.
+   */
+  private boolean isReplaced(SwarmNode node, TaskView input, int index) {
+    String path = input.spec().parameters().getOrDefault("path", "");
+    return input.status() == TaskStatus.CANCELLED
+        && isInput(input, index)
+        && node.transfers().stream()
+            .anyMatch(
+                put ->
+                    isInput(put, index)
+                        && !put.id().equals(input.id())
+                        && path.equals(put.spec().parameters().get("path")));
   }
 }

@@ -54,9 +54,10 @@ final class GroupWriter {
                                       .plan()
                                       .task(group.key(), index, group.prerequisite(node, index)))
                           .toList());
+      boolean carried = some.stream().allMatch(GroupMember::isCarried);
       commands.add(
           new Command.AddTasks(
-              tasks, group.key(), keys -> new GroupNote.Added(indexes, keys).text()));
+              tasks, group.key(), keys -> new GroupNote.Added(indexes, keys, carried).text()));
     }
     client.commands(commands, "task").forEach(ApiAnswer::orRefuse);
   }

@@ -54,6 +54,7 @@ record Roll(int batch, int reachableCount, List<GroupMember> members, Set<Intege
     boolean waitsOnlyForAbsent =
         members.stream()
             .limit(reachableCount)
+            .filter(member -> !member.isCarried())
             .filter(member -> member.state() != State.RECEIVING || member.isReachable())
             .noneMatch(member -> member.state().isOpen() && !isSkipped(member));
     return members.stream()
@@ -65,7 +66,7 @@ record Roll(int batch, int reachableCount, List<GroupMember> members, Set<Intege
                     || (!waitsOnlyForAbsent
                         && member.index() < reachableCount
                         && (member.isDue() || member.state() == State.DONE)))
-        .filter(member -> member.contact() != Contact.INDIRECT)
+        .filter(member -> member.contact() != Contact.INDIRECT && !member.isCarried())
         .toList();
   }
 
@@ -83,9 +84,23 @@ record Roll(int batch, int reachableCount, List<GroupMember> members, Set<Intege
             .limit(batch)
             .toList();
     if (reachable.isEmpty()) {
-      return due.stream().filter(member -> member.contact() == Contact.INDIRECT).toList();
+      List<GroupMember> indirect =
+          due.stream().filter(member -> member.contact() == Contact.INDIRECT).toList();
+      return indirect.isEmpty() ? nextCarried(due) : indirect;
     }
     return reachable.stream().allMatch(GroupMember::isDue) ? reachable : List.of();
+  }
+
+  /**
+   * Returns the machines whose tasks are given to carriers now. Each batch would take a round of
+   * visits, so all get theirs together once the task has succeeded anywhere. Until then, only one
+   * batch does.
+   */
+  private List<GroupMember> nextCarried(List<GroupMember> due) {
+    long underWay =
+        members.stream().filter(member -> member.isCarried() && member.isInProgress()).count();
+    long room = membersIn(State.DONE).isEmpty() ? Math.max(0, batch - underWay) : due.size();
+    return due.stream().filter(GroupMember::isCarried).limit(room).toList();
   }
 
   /**

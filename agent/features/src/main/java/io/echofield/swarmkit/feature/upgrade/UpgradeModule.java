@@ -19,7 +19,7 @@ public final class UpgradeModule extends FeatureModule {
 
   @ProvidesIntoSet
   GroupHook rolls(FeatureContext node) {
-    return new UpgradeRolls(new Installations(node));
+    return new UpgradeRolls(node);
   }
 
   @ProvidesIntoSet

@@ -3,11 +3,14 @@ package io.echofield.swarmkit.feature.upgrade;
 import com.google.inject.Stage;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.GroupHook;
+import io.echofield.swarmkit.feature.Hops;
 import io.echofield.swarmkit.remedy.UpgradeConsent;
 import java.time.Duration;
 import java.util.Map;
@@ -18,10 +21,12 @@ import java.util.function.Predicate;
 final class UpgradeRolls implements GroupHook {
   private static final Duration ROLLBACK_TIME = Duration.ofMinutes(20);
 
+  private final FeatureContext node;
   private final Installations installations;
 
-  UpgradeRolls(Installations installations) {
-    this.installations = installations;
+  UpgradeRolls(FeatureContext node) {
+    this.node = node;
+    this.installations = new Installations(node);
   }
 
   @Override
@@ -37,6 +42,17 @@ final class UpgradeRolls implements GroupHook {
   @Override
   public Optional<String> inputName() {
     return Optional.of("package");
+  }
+
+  @Override
+  public boolean lacksLinkForInput(SwarmNode core, Author machine) {
+    return Hops.firstHop(machine, core, member -> core.hopTo(member, link -> true)).isPresent()
+        && Hops.firstHop(machine, core, member -> core.hopTo(member, this::carriesFiles)).isEmpty();
+  }
+
+  private boolean carriesFiles(LinkName name) {
+    return node.driver().links().stream()
+        .anyMatch(link -> link.name().equals(name) && link.packetBytesMax() > 0);
   }
 
   @Override

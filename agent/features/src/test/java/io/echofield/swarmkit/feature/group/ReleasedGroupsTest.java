@@ -100,7 +100,7 @@ class ReleasedGroupsTest {
     GroupNotes notes = new GroupNotes(HEAD, MACHINES.size());
 
     assertThat(GroupTasks.salt(KEY, 3).hex()).isEqualTo("11223344556677886772757000000003");
-    assertThat(new GroupNote.Added(List.of(0, 2), List.of(KEY, KEY)).text())
+    assertThat(new GroupNote.Added(List.of(0, 2), List.of(KEY, KEY), false).text())
         .isEqualTo("added 0:1122334455667788 2:1122334455667788");
     assertThat(RollStop.of("stopped 2: van fell silent"))
         .contains(new RollStop(2, "van fell silent"));
@@ -123,7 +123,7 @@ class ReleasedGroupsTest {
             "ended",
             GroupNote.Mark.ENDED,
             "added 2:1122334455667788",
-            new GroupNote.Added(List.of(2), List.of(KEY)),
+            new GroupNote.Added(List.of(2), List.of(KEY), false),
             "runs 4",
             new GroupNote.Checked(4),
             "continued 2",

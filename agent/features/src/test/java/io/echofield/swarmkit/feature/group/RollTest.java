@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RollTest {
   /**
    * Reads machines such as {@code done waiting:away due}: a state, or {@code due} without a task;
-   * then perhaps {@code away}, {@code indirect} and {@code skipped}.
+   * then perhaps {@code away}, {@code indirect}, {@code carried} and {@code skipped}.
    */
   private static Roll roll(int batch, int present, String machines) {
     List<GroupMember> members = new ArrayList<>();
@@ -29,9 +29,11 @@ class RollTest {
       int index = members.size();
       String state = word.replaceFirst(":.*", "");
       Contact contact =
-          word.contains("away")
-              ? Contact.AWAY
-              : word.contains("indirect") ? Contact.INDIRECT : Contact.REACHABLE;
+          word.contains("carried")
+              ? Contact.CARRIED
+              : word.contains("away")
+                  ? Contact.AWAY
+                  : word.contains("indirect") ? Contact.INDIRECT : Contact.REACHABLE;
       members.add(
           new GroupMember(
               index,
@@ -81,6 +83,15 @@ class RollTest {
     "the others may leave by then, 1, 1, done:away due, 1, ''",
     "those that return are rolled too, 1, 0, due due, 0, ''",
     "and watched, 1, 0, waiting:away due, '', 0",
+    "a station comes last,                     1, 1, due due:carried, 0, ''",
+    "and not before a verified success,        1, 1, unconfirmed due:carried, '', 0",
+    "nor after a failure,                      1, 1, failed due:carried, '', ''",
+    "then all stations get it,                 1, 1, done due:carried due:carried, 1 2, ''",
+    "without a success only one batch,         1, 0, due:carried due:carried, 0, ''",
+    "whose result the other stations await,    1, 0, waiting:carried due:carried, '', ''",
+    "but no machine with a link,               1, 0, running:carried due, 1, ''",
+    "a van may leave at any moment,            1, 2, unconfirmed:carried due, 1, ''",
+    "and the others may then leave too,        1, 2, running:carried done:away, '', ''",
     "machines that nobody hears come last, 1, 0, due:indirect due, 1, ''",
     "and all at once, 1, 0, due:indirect due:indirect due:away, 0 1, ''",
     "and are not waited for, 1, 0, waiting:indirect due, 1, ''"

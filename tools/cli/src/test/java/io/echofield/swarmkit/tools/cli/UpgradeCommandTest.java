@@ -220,4 +220,19 @@ class UpgradeCommandTest {
     assertThat(agent.err()).contains(text);
     assertThat(added).isEmpty();
   }
+
+  @Test
+  void aStationIsLeftToACarrierForNinetyDays() throws IOException {
+    helps.put("hut", HELP + "echofield");
+    agent.answers("file.check", "{\"machines\":[{\"node\":\"hut\",\"way\":\"narrow\"}]}");
+    agent.answers("task.check", "{\"nodes\":[\"hut\"]}");
+
+    assertThat(agent.run("upgrade", main, "--on", "hut", "--no-wait")).isZero();
+    assertThat(agent.err()).contains("Out of reach: hut").doesNotContain("Skipped");
+    assertThat(agent.run("upgrade", main, "--on", "hut", "--no-wait", "--expires", "1h")).isZero();
+
+    assertThat(added)
+        .extracting(task -> task.get("expires_s").toString())
+        .containsExactly("7776000", "7776000", "3600", "3600");
+  }
 }

@@ -40,6 +40,7 @@ public final class SilenceReport {
         seenNodes.add(one.node());
         update(one.node(), true);
       } else if (GroupProgress.isOpen(one)
+          && !one.carried().orElse(false)
           && (seenNodes.contains(one.node()) || one.status() != ReportedStatus.WAITING)) {
         update(one.node(), false);
       }

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.api.task.ActionList;
 import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskShow;
+import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.transfer.FileCheck;
 import io.echofield.swarmkit.feature.transfer.TransferRoute;
@@ -44,8 +45,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Puts signed packages on machines, and rolls out the order that installs them. */
 @Command(
@@ -60,7 +63,8 @@ import picocli.CommandLine.Parameters;
       "Ctrl-C, and a machine that is away is upgraded when it returns. The owner must accept",
       "the key that \"tools/package --sign\" prints:",
       "  sudo echofield config accept upgrades=KEY",
-      "A metered link needs --yes."
+      "A metered link needs --yes. A van or USB drive upgrades a machine without a link;",
+      "if one is out of reach, the default of --expires is 90d."
     },
     footerHeading = "%nExit code 1 if one fails; 2 if only offline machines remain.%n%nExamples%n",
     footer = {
@@ -73,6 +77,11 @@ public final class UpgradeCommand extends Subcommand {
    * Maximum wait for the local agent to return, which covers its own upgrade trial and a rollback.
    */
   private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(30);
+
+  /** Default expiry if a machine may need a carrier. It allows for a missed monthly visit. */
+  private static final Duration CARRIED_EXPIRY = Duration.ofDays(90);
+
+  @Spec private CommandSpec spec;
 
   @Parameters(
       paramLabel = "FILE",
@@ -155,7 +164,8 @@ public final class UpgradeCommand extends Subcommand {
             name ->
                 !unchecked
                     && !upToDateNodes.contains(name)
-                    && routeByNode.get(name) == TransferRoute.NARROW);
+                    && routeByNode.get(name) == TransferRoute.NARROW
+                    && !mayUseCarrier(name));
     if (!upToDateNodes.isEmpty()) {
       // This check fails while an earlier rollout is active, in which a machine may still roll
       // back.
@@ -164,7 +174,10 @@ public final class UpgradeCommand extends Subcommand {
               agent.call("task.check", upgradeOrder(upToDateNodes).with("unchecked", true)));
     }
     printNote("Up to date: %s.", upToDateNodes);
-    printNote("Skipped, because there is no broker or HTTP link: %s.", narrow);
+    printNote(
+        "Skipped, because there is no broker or HTTP link: %s. Versions up to 0.2.0 take no"
+            + " files from a van or USB drive.",
+        narrow);
     List<String> left =
         nodesMatching(name -> !upToDateNodes.contains(name) && !narrow.contains(name));
     if (left.isEmpty()) {
@@ -212,7 +225,20 @@ public final class UpgradeCommand extends Subcommand {
         names.stream().filter(name -> versionByNode.get(name).startsWith("0.1.")).toList());
     printNote(
         "Away: %s. Such a machine is upgraded when it returns.",
-        nodesWithRoute(names, TransferRoute.AWAY));
+        nodesWithRoute(names, TransferRoute.AWAY).stream()
+            .filter(name -> !mayUseCarrier(name))
+            .toList());
+    printNote(
+        "Out of reach: %s. Such a machine comes last, and is upgraded when it returns, or when a"
+            + " van or USB drive brings the packages. The result comes back the same way. To see"
+            + " where the packages are: echofield file list",
+        names.stream().filter(this::mayUseCarrier).toList());
+  }
+
+  private boolean mayUseCarrier(String name) {
+    TransferRoute route = routeByNode.get(name);
+    return (route == TransferRoute.AWAY || route == TransferRoute.NARROW)
+        && PeerAbilities.mayTakeCarriedFiles(versionByNode.get(name));
   }
 
   /** Returns the packages that machines have recorded; none if the agent lacks this call. */
@@ -278,9 +304,12 @@ public final class UpgradeCommand extends Subcommand {
     String on =
         nodesMatching(name -> !names.contains(name)).stream()
             .reduce(typed, (all, name) -> all + ",!" + name);
-    return options
-        .taskArguments(TransferKind.PUT, on, parameters)
-        .with("labels", machines.labels());
+    Row task = options.taskArguments(TransferKind.PUT, on, parameters);
+    if (!spec.commandLine().getParseResult().hasMatchedOption("--expires")
+        && packagesByNode.keySet().stream().anyMatch(this::mayUseCarrier)) {
+      task.replace("expires_s", CARRIED_EXPIRY.toSeconds());
+    }
+    return task.with("labels", machines.labels());
   }
 
   /** Returns the upgrade order, with the same machine selection and expiry as the transfers. */

@@ -16,9 +16,11 @@ import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -176,6 +178,78 @@ class UpgradeRollIT {
     String refused = fleet.add("task add upgrade --on van-3 --unchecked");
     await(TIMEOUT).until(() -> status(refused).equals("failed"));
     assertThat(fleet.type("why task " + refused).out()).contains("config accept upgrades=KEY");
+  }
+
+  /** Carries all entries from one machine to another in a file. */
+  private void carry(String from, String to) throws IOException {
+    Path bundle = Files.createTempDirectory(folder, "drive").resolve("all.bundle");
+    String export = "sync export " + bundle + " -c " + fleet.file(from, "config.yaml");
+    assertThat(fleet.type(from, export, Optional.empty()).exit()).isZero();
+    assertThat(fleet.type(to, "sync import " + bundle, Optional.empty()).exit()).isZero();
+  }
+
+  private void startStation() throws Exception {
+    fleet.join("hut", "", "");
+    Files.copy(
+        fleet.file("hut", "data/actions.d/update-maps"),
+        fleet.file("hut", "data/actions.d/upgrade"),
+        StandardCopyOption.COPY_ATTRIBUTES);
+    fleet.start("hut");
+  }
+
+  @Test
+  @Shows("G-10")
+  void theOrderTravelsWithItsPackageAndEndsIfThatIsRefused() throws Exception {
+    startStation();
+    Path file = signed("echofield");
+    Lab.Result first = fleet.type("upgrade " + file + " --on hut");
+    assertThat(first.exit()).isEqualTo(Exit.DEGRADED);
+    assertThat(first.out()).contains("no result yet");
+
+    Files.writeString(file, Files.readString(file) + "corrected");
+    String roll = fleet.add("upgrade " + file + " --on hut --no-wait");
+    assertThat(machines(roll)).allMatch(one -> one.has("id") && one.has("carried"));
+    carry("base", "hut");
+    await(TIMEOUT)
+        .until(
+            () ->
+                fleet
+                    .type("hut", "task show " + roll, Optional.empty())
+                    .out()
+                    .contains("did not arrive"));
+    carry("hut", "base");
+
+    fleet.awaitStates(roll, "blocked");
+    await(TIMEOUT).until(() -> status(roll).equals("failed"));
+    assertThat(fleet.runs()).containsExactly(0);
+  }
+
+  @Test
+  void aResultThatComesHomeAfterTheExpiryIsNoFailure() throws Exception {
+    startStation();
+    Path hold = Files.createFile(fleet.file("hut", "hold"));
+    String roll = fleet.add("task add upgrade --on hut* --batch 1 --expires 30s");
+    carry("base", "hut");
+    await(TIMEOUT).until(() -> machines(roll).get(0).text("text").contains("ran in time"));
+    assertThat(status(roll)).isEqualTo("open");
+
+    carry("hut", "base");
+    fleet.awaitStates(roll, "running");
+    Lab.Result waited = fleet.type("task show " + roll + " --wait");
+    assertThat(waited.exit()).isEqualTo(Exit.DEGRADED);
+    assertThat(waited.err() + waited.out()).contains("has begun").doesNotContain("silent");
+
+    Files.delete(hold);
+    String task = machines(roll).get(0).text("id");
+    assertThat(fleet.type("hut", "task show " + task + " --wait", Optional.empty()).exit())
+        .isZero();
+    // The station signs its result a moment later.
+    await(TIMEOUT)
+        .until(
+            () -> {
+              carry("hut", "base");
+              return status(roll).equals("done");
+            });
   }
 
   private Path signed(String name) throws IOException {
