@@ -12,9 +12,9 @@ import io.echofield.swarmkit.link.proxy.ProxyException;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
 import io.echofield.swarmkit.machine.network.Sockets;
 import io.echofield.swarmkit.web.HttpText;
-import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -239,7 +239,7 @@ final class HttpClientCalls {
         .account()
         .ifPresent(account -> request.header("Authorization", basicAuthorization(account)));
     proxy.ifPresent(any -> ClientProxies.addCredentials(any, request));
-    CompletableFuture<HttpResponse<byte[]>> responseFuture;
+    CompletableFuture<HttpResponse<InputStream>> responseFuture;
     AtomicLong headNanos = new AtomicLong();
     AtomicInteger status = new AtomicInteger();
     HttpRequest built = request.build();
@@ -262,7 +262,7 @@ final class HttpClientCalls {
     }
     long bodyMillis =
         speed.isSlow() ? SLOW_MILLIS_PER_BYTE * Math.min(answerBytesMax, HttpFrame.BYTES_MAX) : 0;
-    CompletableFuture<byte[]> answer =
+    CompletableFuture<DataInputStream> answer =
         responseFuture
             .orTimeout(timeout.toMillis() + 1_000 + bodyMillis, TimeUnit.MILLISECONDS)
             .handle(
@@ -284,15 +284,15 @@ final class HttpClientCalls {
    * @param bodyNanos time between the first and the last byte of the answer, once it is complete
    */
   record PendingCall(
-      CompletableFuture<HttpResponse<byte[]>> responseFuture,
-      CompletableFuture<byte[]> answer,
+      CompletableFuture<HttpResponse<InputStream>> responseFuture,
+      CompletableFuture<DataInputStream> answer,
       AtomicLong bodyNanos) {
     boolean isDone() {
       return answer.isDone();
     }
 
-    /** Returns the answer of a completed call. */
-    byte[] result() throws CallException {
+    /** Returns the answer of a completed call. It is in memory, and can be read once. */
+    DataInputStream result() throws CallException {
       try {
         return answer.join();
       } catch (CompletionException e) {
@@ -308,7 +308,7 @@ final class HttpClientCalls {
     }
   }
 
-  private byte[] read(HttpResponse<byte[]> response, boolean inHeader) {
+  private DataInputStream read(HttpResponse<InputStream> response, boolean inHeader) {
     String address = settings.address().toString();
     int status = response.statusCode();
     if (status != OK) {
@@ -324,10 +324,11 @@ final class HttpClientCalls {
               status));
     }
     Optional<String> header = response.headers().firstValue(HttpWire.HEADER);
-    try (DataInputStream in =
-        header.isPresent()
-            ? HttpWire.ofHeader(header.get())
-            : new DataInputStream(new ByteArrayInputStream(response.body()))) {
+    try {
+      DataInputStream in =
+          header.isPresent()
+              ? HttpWire.ofHeader(header.get())
+              : new DataInputStream(response.body());
       Code code = HttpWire.code(in);
       if (code == Code.MALFORMED && inHeader) {
         throw new MalformedException("the header is missing");
@@ -335,10 +336,7 @@ final class HttpClientCalls {
       if (code != Code.DONE) {
         throw new CompletionException(new CallException(HttpFault.ofCode(code, address), OK));
       }
-      // readAllBytes() would copy the answer twice.
-      byte[] answer = new byte[in.available()];
-      in.readFully(answer);
-      return answer;
+      return in;
     } catch (IOException e) {
       if (inHeader) {
         headerSupport =

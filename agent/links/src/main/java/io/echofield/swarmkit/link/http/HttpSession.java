@@ -13,7 +13,6 @@ import io.echofield.swarmkit.link.http.HttpWire.Opening;
 import io.echofield.swarmkit.link.http.HubCredentials.Proof;
 import io.echofield.swarmkit.link.http.OutboundFrames.Batch;
 import io.echofield.swarmkit.wire.FrameCipher;
-import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -249,7 +248,11 @@ final class HttpSession {
       }
       link.thread.sleep(IDLE_MILLIS);
     }
-    return pendingCall.result();
+    try (DataInputStream in = pendingCall.result()) {
+      return in.readAllBytes();
+    } catch (IOException e) {
+      throw new CallException(HttpFault.ofCall(e, link.address(), ""), 0);
+    }
   }
 
   private PendingCall call(byte[] body, long millisMax, int answerBytesMax) {
@@ -403,8 +406,7 @@ final class HttpSession {
   private void onCallEnded(Exchange exchange, boolean isLongPoll) {
     long now = LinkThread.monoMillis();
 
-    try (DataInputStream in =
-        new DataInputStream(new ByteArrayInputStream(exchange.pendingCall().result()))) {
+    try (DataInputStream in = exchange.pendingCall().result()) {
       long taken = in.readLong();
       long number = in.readLong();
       int bytes = in.available();

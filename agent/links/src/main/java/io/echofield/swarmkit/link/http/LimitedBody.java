@@ -2,19 +2,21 @@ package io.echofield.swarmkit.link.http;
 
 import io.echofield.swarmkit.link.Traffic;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Subscription;
 
 /** Reads a response body up to a maximum length, skipping leading keep-alive (zero) bytes. */
-final class LimitedBody implements BodySubscriber<byte[]> {
+final class LimitedBody implements BodySubscriber<InputStream> {
   private final int bytesMax;
-  private final CompletableFuture<byte[]> body = new CompletableFuture<>();
-  private final List<byte[]> chunks = new ArrayList<>();
+  private final CompletableFuture<InputStream> body = new CompletableFuture<>();
+  private final Queue<ByteBuffer> chunks = new ArrayDeque<>();
   private final Traffic traffic;
   private final Runnable onFirstByte;
   private Subscription subscription;
@@ -33,7 +35,7 @@ final class LimitedBody implements BodySubscriber<byte[]> {
   }
 
   @Override
-  public CompletionStage<byte[]> getBody() {
+  public CompletionStage<InputStream> getBody() {
     return body;
   }
 
@@ -61,7 +63,7 @@ final class LimitedBody implements BodySubscriber<byte[]> {
       if (part.hasRemaining()) {
         byte[] copy = new byte[part.remaining()];
         part.get(copy);
-        chunks.add(copy);
+        chunks.add(ByteBuffer.wrap(copy));
         size += copy.length;
       }
     }
@@ -74,9 +76,36 @@ final class LimitedBody implements BodySubscriber<byte[]> {
 
   @Override
   public void onComplete() {
-    ByteBuffer all = ByteBuffer.allocate(size);
-    chunks.forEach(all::put);
-    chunks.clear();
-    body.complete(all.array());
+    body.complete(new ChunkStream());
+  }
+
+  /** Reads the complete body, and releases each chunk once it has been read. */
+  private final class ChunkStream extends InputStream {
+    @Override
+    public int available() {
+      return size;
+    }
+
+    @Override
+    public int read() {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+    }
+
+    @Override
+    public int read(byte[] target, int offset, int length) {
+      if (chunks.isEmpty()) {
+        return length == 0 ? 0 : -1;
+      }
+
+      ByteBuffer chunk = chunks.element();
+      int count = Math.min(length, chunk.remaining());
+      chunk.get(target, offset, count);
+      size -= count;
+      if (!chunk.hasRemaining()) {
+        chunks.remove();
+      }
+      return count;
+    }
   }
 }
