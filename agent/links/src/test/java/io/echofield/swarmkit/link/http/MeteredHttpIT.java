@@ -16,7 +16,6 @@ import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Waits;
-import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -186,7 +185,7 @@ class MeteredHttpIT extends HttpEnds {
     Duration longer = Duration.ofMillis(SILENT_MILLIS_MAX + 500);
     await(SOON).during(longer).until(() -> !waiting.isDone());
     hub.link.offer(out(Channel.FEED, 0, "feed"));
-    DataInputStream in = new DataInputStream(new ByteArrayInputStream(waiting.result()));
+    DataInputStream in = waiting.result();
     assertThat(in.readLong()).isZero();
     assertThat(in.readLong()).isEqualTo(1);
     assertThat(HttpFrame.read(in).map(HttpFrame::payload)).contains(bytes("feed"));
