@@ -56,6 +56,7 @@ class CheckCommandTest {
     "swarm -w 0 -c 3, 1, SWARM WARNING",
     "ledger, 1, LEDGER WARNING: the ledger differs on c | differing=1;;;0",
     "outbox, 0, OUTBOX OK: 214 entries are pending | owed=214;;;0 oldest=90s;;;0",
+    "outbox -t10 -w100 -c1000, 1, owed=214;100;1000;0",
     "outbox -t 5 --warning 100 --critical 1000, 1, owed=214;100;1000;0",
     "tasks, 1, 'TASKS WARNING: 2 failed, 5 under way | failed=2;;;0 open=4;;;0'"
   })

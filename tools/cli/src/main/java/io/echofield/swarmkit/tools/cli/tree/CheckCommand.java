@@ -105,19 +105,22 @@ final class CheckCommand extends Subcommand {
     for (String word : words.subList(command, words.size())) {
       String option = LONG_OPTION_BY_SHORT.get(word.substring(0, Math.min(2, word.length())));
       if (option == null) {
-        boolean seconds =
-            !replaced.isEmpty()
-                && replaced.get(replaced.size() - 1).equals(TIMEOUT)
-                && word.matches("[0-9]+");
-        replaced.add(seconds ? word + "s" : word);
+        replaced.add(withUnit(replaced.isEmpty() ? "" : replaced.get(replaced.size() - 1), word));
       } else {
         replaced.add(option);
         if (word.length() > 2) {
-          replaced.add(word.substring(2));
+          replaced.add(withUnit(option, word.substring(2)));
         }
       }
     }
     return replaced;
+  }
+
+  /**
+   * Returns the value of an option. Monitoring systems give a timeout in seconds, without a unit.
+   */
+  private static String withUnit(String option, String value) {
+    return option.equals(TIMEOUT) && value.matches("[0-9]+") ? value + "s" : value;
   }
 
   @Override
