@@ -139,7 +139,9 @@
                   <arg file="${dist}/lib"/>
                 </exec>
                 <copy file="${project.basedir}/../../LICENSE" todir="${dist}"/>
-                <copy file="${project.basedir}/src/main/dist/bin/echofield" todir="${dist}/bin"/>
+                <copy todir="${dist}/bin">
+                  <fileset dir="${project.basedir}/src/main/dist/bin"/>
+                </copy>
                 <chmod file="${dist}/bin/echofield" perm="755"/>
                 <!-- tools/echofield builds again if a source was saved after this build began. -->
                 <touch file="${dist}.stamp" datetime="${build.began}" pattern="${maven.build.timestamp.format}"/>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.call.LauncherCommands;
 import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentFlags;
@@ -87,6 +88,7 @@ class SupportedClassesTest {
           InaccessibleService.class,
           SettingValues.class,
           SettingsSource.class,
+          LauncherCommands.class,
           TailFilter.class,
           Entry.class);
 

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.call.LauncherCommands;
 import io.echofield.swarmkit.app.agents.AgentRegistration;
 import io.echofield.swarmkit.app.agents.MountWait;
 import io.echofield.swarmkit.app.calls.CallRouter;
@@ -411,6 +412,11 @@ public final class Agent implements NodeHost, AutoCloseable {
     return node.driver()
         .query(n -> n.ledger().logs().values().stream().mapToLong(LogState::count).sum())
         .join();
+  }
+
+  /** Lets the launcher script run commands in this process. An offline agent ignores this. */
+  public void serveCommands(LauncherCommands commands) {
+    servers.ifPresent(running -> running.serveCommands(commands));
   }
 
   /** Returns the port of the HTTP API, or 0 for an offline agent. */

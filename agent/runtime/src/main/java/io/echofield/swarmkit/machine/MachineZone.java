@@ -33,6 +33,11 @@ public final class MachineZone {
     update();
   }
 
+  /** Returns whether the default zone is the machine's, and not that of a JVM option. */
+  public static synchronized boolean followsSystemZone() {
+    return followsSystemZone;
+  }
+
   /** Returns the default zone, brought up to date. */
   public static synchronized ZoneId current() {
     update();

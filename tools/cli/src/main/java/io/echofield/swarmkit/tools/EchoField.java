@@ -7,6 +7,7 @@ import io.echofield.swarmkit.tools.cli.DaemonSignals;
 import io.echofield.swarmkit.tools.cli.agent.AgentRunParser;
 import io.echofield.swarmkit.tools.cli.agent.LogLines;
 import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
+import io.echofield.swarmkit.tools.cli.tree.QuickCommands;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ public final class EchoField {
       new RootProcess(System.err).serve(System.in, System.out);
       return;
     }
-    Optional<Integer> exit = AgentRunParser.tryRun(arguments);
+    Optional<Integer> exit = AgentRunParser.tryRun(QuickCommands::enable, arguments);
     System.exit(exit.isPresent() ? exit.get() : CommandLineRun.ofProcess(arguments));
   }
 }

@@ -52,6 +52,9 @@ public final class ApiServer implements AutoCloseable {
 
   static final String PATH = "/v1/";
 
+  /** Name of the call for {@link LauncherCommands}. */
+  private static final String LAUNCHER_CALL = "launcher";
+
   /**
    * The Host header of a client on this machine. A web page that reaches this port through another
    * name is refused.
@@ -69,6 +72,7 @@ public final class ApiServer implements AutoCloseable {
   private final AgentCalls calls;
   private final byte[] token;
   private final Map<String, Stream> streams = new ConcurrentHashMap<>();
+  private volatile Optional<LauncherCommands> commands = Optional.empty();
 
   /** Handler of a streaming call. It may respond indefinitely, and closes the exchange itself. */
   public interface Stream {
@@ -117,6 +121,11 @@ public final class ApiServer implements AutoCloseable {
   /** Registers the handler of a streaming call, which also accepts GET. */
   public void addStream(String call, Stream handler) {
     streams.put(call, handler);
+  }
+
+  /** Starts to answer the launcher script, which needs the token like any other caller. */
+  public void serveCommands(LauncherCommands handler) {
+    commands = Optional.of(handler);
   }
 
   /** Returns whether a request comes from this machine, and not from a web page. */
@@ -174,11 +183,25 @@ public final class ApiServer implements AutoCloseable {
           413,
           ApiAnswer.error(
               Exit.USAGE, "the request body must not exceed " + BODY_BYTES_MAX + " bytes", ""));
+    } else if (call.equals(LAUNCHER_CALL)) {
+      runCommand(exchange, new String(body, StandardCharsets.UTF_8));
     } else if (stream != null) {
       stream.handle(exchange, ignoredArgumentFields(call, body, exchange.getRequestURI()));
     } else {
       ApiAnswer answer = call(call, body, exchange);
       sendAnswer(exchange, answer.isError() ? 400 : 200, answer);
+    }
+  }
+
+  private void runCommand(HttpExchange exchange, String request) throws IOException {
+    try (exchange) {
+      Optional<String> reply =
+          CallThreads.runUninterrupted(() -> commands.flatMap(handler -> handler.run(request)));
+      if (reply.isPresent()) {
+        HttpPort.send(exchange, 200, reply.get().getBytes(StandardCharsets.UTF_8));
+      } else {
+        exchange.sendResponseHeaders(204, -1);
+      }
     }
   }
 

@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 /** The version and build of this program, as reported by commands, beacons and health documents. */
 public final class ProgramVersion {
   // Read once: an upgrade replaces the file while the old program still runs.
+  private static final String BUILD = buildLine().strip();
   private static final String TEXT =
-      of(ProgramVersion.class.getPackage().getImplementationVersion(), buildLine());
+      of(ProgramVersion.class.getPackage().getImplementationVersion(), BUILD);
 
   private ProgramVersion() {}
 
@@ -21,6 +22,11 @@ public final class ProgramVersion {
    */
   public static String text() {
     return TEXT;
+  }
+
+  /** Returns the line that {@code lib/BUILD} had at the start; empty outside an installation. */
+  public static String build() {
+    return BUILD;
   }
 
   /**

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.call.ApiServer;
 import io.echofield.swarmkit.api.call.DeclaredCalls;
+import io.echofield.swarmkit.api.call.LauncherCommands;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.Settings;
@@ -91,6 +92,10 @@ public final class HttpServers implements AutoCloseable {
 
   public int port() {
     return server.port();
+  }
+
+  public void serveCommands(LauncherCommands commands) {
+    server.serveCommands(commands);
   }
 
   /**

@@ -18,6 +18,7 @@ import picocli.CommandLine.ScopeType;
 public final class Globals implements Runnable {
   private final Terminal terminal;
   private final boolean colourWanted;
+  private final int columns;
   private final Function<Globals, AgentCalls> agentConnector;
 
   @Option(
@@ -100,7 +101,21 @@ public final class Globals implements Runnable {
 
   public Globals(
       Terminal terminal, boolean colourWanted, Function<Globals, AgentCalls> agentConnector) {
+    this(
+        terminal,
+        colourWanted,
+        Integer.getInteger("echofield.columns", Terminal.COLUMNS),
+        agentConnector);
+  }
+
+  /** Creates the options for the terminal of another process, which has the given width. */
+  public Globals(
+      Terminal terminal,
+      boolean colourWanted,
+      int columns,
+      Function<Globals, AgentCalls> agentConnector) {
     this.terminal = terminal;
+    this.columns = columns;
     this.colourWanted = colourWanted;
     this.agentConnector = agentConnector;
   }
@@ -210,7 +225,7 @@ public final class Globals implements Runnable {
   }
 
   public Colours colours() {
-    return terminal.outColours(colourWanted && !noColor);
+    return terminal.outColours(colourWanted && !noColor, columns);
   }
 
   public Colours errorColours() {

@@ -97,10 +97,8 @@ public record Terminal(
     return out.checkError() && !isPipeBroken();
   }
 
-  Colours outColours(boolean colourAllowed) {
-    return outIsTerminal
-        ? new Colours(colourAllowed, Integer.getInteger("echofield.columns", COLUMNS))
-        : new Colours(false);
+  Colours outColours(boolean colourAllowed, int columns) {
+    return outIsTerminal ? new Colours(colourAllowed, columns) : new Colours(false);
   }
 
   Colours errColours(boolean colourAllowed) {

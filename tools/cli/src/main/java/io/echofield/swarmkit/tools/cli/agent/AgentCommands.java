@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AgentOptions;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,10 +50,16 @@ public final class AgentCommands {
     @Option(names = "--until-stdin-closes", hidden = true)
     private boolean untilStdinCloses;
 
+    private final Consumer<Agent> onStart;
+
+    public Run(Consumer<Agent> onStart) {
+      this.onStart = onStart;
+    }
+
     @Override
     public Integer call() throws InterruptedException {
       AgentProcess process = new AgentProcess(globals, options.flags(globals));
-      return once ? process.runOnce() : process.run(untilStdinCloses);
+      return once ? process.runOnce() : process.run(untilStdinCloses, onStart);
     }
   }
 

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,11 +75,12 @@ final class AgentProcess {
   }
 
   /** Runs until a signal, a {@code stop} call or, if requested, the end of standard input. */
-  int run(boolean untilStdinCloses) {
+  int run(boolean untilStdinCloses, Consumer<Agent> onStart) {
     StopHook hook = stopOnSignal();
     Optional<Throwable> failure;
     try {
       Agent running = start();
+      onStart.accept(running);
       DaemonSignals.reloadWith(() -> reload(running));
       CompletableFuture<Optional<Throwable>> end = running.ended().copy();
       running

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli.agent;
 
+import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
@@ -10,6 +11,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Parses the usual forms of {@code agent run} without picocli: a node runs for months, and would
@@ -24,7 +26,7 @@ public final class AgentRunParser {
   private boolean untilStdinCloses;
 
   /** Runs a node and returns its exit code; empty if picocli must parse the command. */
-  public static Optional<Integer> tryRun(String... arguments)
+  public static Optional<Integer> tryRun(Consumer<Agent> onStart, String... arguments)
       throws IOException, InterruptedException {
     List<String> words = List.of(arguments);
     if (words.size() < 2 || !words.get(0).equals("agent") || !words.get(1).equals("run")) {
@@ -32,14 +34,15 @@ public final class AgentRunParser {
     }
     AgentRunParser parser = new AgentRunParser();
     return parser.parse(words.subList(2, words.size()))
-        ? Optional.of(parser.run(arguments))
+        ? Optional.of(parser.run(onStart, arguments))
         : Optional.empty();
   }
 
-  private int run(String... arguments) throws IOException, InterruptedException {
+  private int run(Consumer<Agent> onStart, String... arguments)
+      throws IOException, InterruptedException {
     Globals globals = Globals.ofNode(flags, verbose, quiet);
     try {
-      return new AgentProcess(globals, flags).run(untilStdinCloses);
+      return new AgentProcess(globals, flags).run(untilStdinCloses, onStart);
     } catch (RuntimeException e) {
       return AnswerPrinter.handleException(globals, arguments, e);
     }

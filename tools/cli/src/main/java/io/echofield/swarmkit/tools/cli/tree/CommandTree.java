@@ -81,7 +81,7 @@ final class CommandTree {
               "agent",
               "agent run|once|stop|reload|pause|resume",
               "Runs, pauses and stops a node on this machine.",
-              CommandEntry.of("run", AgentCommands.Run::new),
+              CommandEntry.of("run", () -> new AgentCommands.Run(QuickCommands::enable)),
               CommandEntry.of("once", AgentCommands.Once::new),
               CommandEntry.of("stop", AgentCommands.Stop::new),
               CommandEntry.of("reload", ReloadCommand::new),

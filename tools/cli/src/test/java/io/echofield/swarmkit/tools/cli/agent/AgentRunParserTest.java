@@ -70,8 +70,8 @@ class AgentRunParserTest {
 
   @Test
   void otherCommandsAreNotTouched() throws Exception {
-    assertThat(AgentRunParser.tryRun("status")).isEqualTo(Optional.empty());
-    assertThat(AgentRunParser.tryRun("agent", "once")).isEqualTo(Optional.empty());
+    assertThat(AgentRunParser.tryRun(agent -> {}, "status")).isEqualTo(Optional.empty());
+    assertThat(AgentRunParser.tryRun(agent -> {}, "agent", "once")).isEqualTo(Optional.empty());
   }
 
   /** Returns the flags of a plain command; empty if picocli must parse it. */
