@@ -190,7 +190,8 @@ export function readingCards(readings, about) {
   const hasPast = ({ name }) => about.past.has(name);
   const services = readings.filter(({ name }) => isUpOrDown(name));
   const values = readings.filter(({ name }) => !isUpOrDown(name));
-  const hasCard = (each) => hasPast(each) || each.state !== 'ok' || place(each) <= MAIN.length;
+  const isNamed = ({ name }) => Object.hasOwn(about.node.named ?? {}, name);
+  const hasCard = (each) => hasPast(each) || isNamed(each) || each.state !== 'ok' || place(each) <= MAIN.length;
   const others = values.filter((each) => !hasCard(each));
   return html`<ul class="readings">
       ${

@@ -2,6 +2,7 @@
 import { byRelease } from './builds.js';
 import { html } from './html.js';
 import { STATES, addressOf, isNamedLink, labelsOf, signed } from './parts.js';
+import { label, valued } from './readings.js';
 import { DAY_MILLIS, strip } from './strip.js';
 import { naturally, number } from './text.js';
 import { age, moment } from './time.js';
@@ -93,7 +94,7 @@ function waiting({ node, waiting: actions }, { data }) {
 }
 
 /** @type {Column[]} */
-export const COLUMNS = [
+const BUILT_IN = [
   {
     id: 'name',
     title: 'Machine',
@@ -168,6 +169,27 @@ export const COLUMNS = [
       html`<small class="${lag && 'lags'}" title="${node.version}">${lag && `${lag}: `}${node.version}</small>`,
   },
 ];
+
+/** @returns {Column} */
+const named = (name) => ({
+  id: `named-${name}`,
+  title: label(name).replace(/^./, (first) => first.toUpperCase()),
+  order: rising,
+  value: ({ node }) => (Object.hasOwn(node.named ?? {}, name) ? node.named[name] : undefined),
+  cell: ({ node }) => figure((value) => valued(name, value))(node.named[name], stateOf(node, new RegExp(`^${name}$`))),
+});
+
+/**
+ * Returns the columns in which any machine has a value. The readings that owners have named come before the built-in ones.
+ *
+ * @param {Row[]} rows
+ */
+export function columnsOf(rows) {
+  const names = [...new Set(rows.flatMap(({ node }) => Object.keys(node.named ?? {})))].sort(naturally);
+  return BUILT_IN.flatMap((column) => (column.id === 'measured' ? [column, ...names.map(named)] : [column])).filter(
+    ({ value }) => rows.some((row) => value(row) !== undefined),
+  );
+}
 
 /**
  * Sorts rows by a column. Machines without a value come last, and equal ones keep their order.

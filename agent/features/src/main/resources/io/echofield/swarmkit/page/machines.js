@@ -1,6 +1,6 @@
 // The table of all machines, with its search, its filter by label and its order.
 import { lag, newestBuild } from './builds.js';
-import { COLUMNS, hasOldReadings, isPause, servicesDown, sorted } from './columns.js';
+import { columnsOf, hasOldReadings, isPause, servicesDown, sorted } from './columns.js';
 import { follow } from './find.js';
 import { glance } from './glance.js';
 import { html } from './html.js';
@@ -61,7 +61,7 @@ export function machines(page) {
   const { query } = page.route;
   const { search = '', label = '', sort = '' } = query;
   const all = rowsOf(page);
-  const columns = COLUMNS.filter(({ value }) => all.some((row) => value(row) !== undefined));
+  const columns = columnsOf(all);
   const by =
     columns.find(({ id }) => id === sort.replace(/^-/, '')) ||
     columns.find(({ id }) => id === USUAL_ORDER);

@@ -71,6 +71,11 @@ public final class HealthJson {
 
   private HealthJson() {}
 
+  /** Whether the document uses this name itself, and so omits a reading that has it. */
+  public static boolean isReservedField(String name) {
+    return RESERVED_FIELDS.contains(name);
+  }
+
   /** A hint, from a node's MQTT will or shutdown notice, that it is offline. */
   public record OfflineHint(NodeId node, long session) {}
 

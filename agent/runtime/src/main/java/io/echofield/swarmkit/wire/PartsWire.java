@@ -71,6 +71,7 @@ final class PartsWire {
           io.echofield.swarmkit.wire.v1.Reading.newBuilder()
               .setName(reading.name())
               .setMilli(reading.milli())
+              .setNamed(report.named().contains(reading.name()))
               .setState(toProto(reading.state())));
     }
     return proto.build();
@@ -80,11 +81,15 @@ final class PartsWire {
       throws InvalidBytes {
     Limits.checkCount(proto.getReadingsCount(), HealthReport.READINGS_MAX, "readings");
     List<Reading> readings = new ArrayList<>(proto.getReadingsCount());
+    List<String> named = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (io.echofield.swarmkit.wire.v1.Reading reading : proto.getReadingsList()) {
       Limits.require(Reading.isLegalName(reading.getName()), "reading name illegal");
       Limits.require(names.add(reading.getName()), "a reading comes twice");
       readings.add(new Reading(reading.getName(), reading.getMilli(), state(reading.getState())));
+      if (reading.getNamed()) {
+        named.add(reading.getName());
+      }
     }
     return new HealthReport(
         state(proto.getState()),
@@ -96,7 +101,8 @@ final class PartsWire {
         Limits.unsigned(proto.getTasksOpen()),
         proto.getLedger(),
         Limits.inRange(proto.getPeers(), 0, Integer.MAX_VALUE, "peers"),
-        proto.getConfidential());
+        proto.getConfidential(),
+        named);
   }
 
   private static io.echofield.swarmkit.wire.v1.HealthState toProto(HealthState state) {

@@ -67,7 +67,8 @@ public final class RandomMessages {
         uint32(),
         random.nextLong(),
         (int) ledger.number(0, Integer.MAX_VALUE),
-        random.nextBoolean());
+        random.nextBoolean(),
+        readings.stream().filter(reading -> reading.milli() % 2 == 0).map(Reading::name).toList());
   }
 
   public HeadSig headSig() {

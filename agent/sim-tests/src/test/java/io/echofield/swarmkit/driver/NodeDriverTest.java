@@ -568,7 +568,8 @@ class NodeDriverTest {
             60_000,
             "",
             HealingSettings.DEFAULT,
-            Optional.empty()),
+            Optional.empty(),
+            List.of()),
         new NodeParts(
             HASH,
             entries,

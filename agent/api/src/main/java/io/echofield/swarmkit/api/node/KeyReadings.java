@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.JsonRecords.Inlined;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Reading;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -13,15 +14,17 @@ import java.util.TreeMap;
  * @param readings the values by name; {@code disk_pct} is that of the fullest disk, and {@code
  *     services} and {@code services_down} are counts
  * @param unwell the states of all readings of the report that are not ok, by name
+ * @param named the further values that the machine's owner has chosen; absent if there are none
  */
-public record KeyReadings(Map<String, Double> readings, Map<String, String> unwell)
+public record KeyReadings(
+    Map<String, Double> readings, Map<String, String> unwell, Optional<Map<String, Double>> named)
     implements Inlined {
   private static final Set<String> PASS_THROUGH_READINGS =
       Set.of("load1", "cpu_pct", "mem_pct", "temp_c", "battery_pct");
   private static final Set<String> NON_SERVICE_READINGS = Set.of("links_up", "charger_up");
 
   static KeyReadings of(HealthReport report) {
-    KeyReadings key = new KeyReadings(new TreeMap<>(), new TreeMap<>());
+    KeyReadings key = new KeyReadings(new TreeMap<>(), new TreeMap<>(), namedValues(report));
     for (Reading reading : report.readings()) {
       String name = reading.name();
       if (PASS_THROUGH_READINGS.contains(name)) {
@@ -37,6 +40,15 @@ public record KeyReadings(Map<String, Double> readings, Map<String, String> unwe
     }
     report.problems().forEach((name, state) -> key.unwell.put(name, state.word()));
     return key;
+  }
+
+  private static Optional<Map<String, Double>> namedValues(HealthReport report) {
+    Map<String, Double> values = new TreeMap<>();
+    report
+        .namedReadings()
+        .forEach(reading -> values.put(reading.name(), reading.milli() / 1_000.0));
+    values.keySet().removeAll(PASS_THROUGH_READINGS);
+    return values.isEmpty() ? Optional.empty() : Optional.of(values);
   }
 
   private static boolean isDisk(String readingName, HealthReport report) {

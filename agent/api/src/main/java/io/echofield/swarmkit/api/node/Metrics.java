@@ -30,7 +30,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * Writes a node's metrics for Prometheus. There are few time series: none per task, and for each
- * other node only its state and the age of its newest report.
+ * other node only its state, its named readings and the age of its newest report.
  */
 final class Metrics {
   /**
@@ -187,6 +187,20 @@ final class Metrics {
             view.peer()
                 .flatMap(known -> Documents.age(known.lastSeenWallMillis(), snapshot.nowMillis()))
                 .ifPresent(age -> out.sample(age, "peer", peer)));
+    writePeerReadings(peerByName);
+  }
+
+  private void writePeerReadings(SortedMap<String, PeerView> peerByName) {
+    out.beginFamily(
+        "echofield_peer_reading",
+        "Last reported value of a reading that another node names in health.readings.");
+    peerByName.forEach(
+        (peer, view) -> {
+          for (Reading reading : view.report().map(HealthReport::namedReadings).orElse(List.of())) {
+            out.sample(
+                BigDecimal.valueOf(reading.milli(), 3), "peer", peer, "reading", reading.name());
+          }
+        });
   }
 
   private void writeLedger(SwarmNode node) {

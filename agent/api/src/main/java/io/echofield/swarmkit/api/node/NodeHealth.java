@@ -31,8 +31,12 @@ public record NodeHealth(
       implements Inlined {
     /** Returns this machine's readings with their reasons. */
     public static Readings own(List<Reading> readings, Findings found) {
+      List<String> reported = readings.stream().map(Reading::name).toList();
       List<Reading> details =
-          found.details().stream().sorted(Comparator.comparing(Reading::name)).toList();
+          found.details().stream()
+              .filter(detail -> !reported.contains(detail.name()))
+              .sorted(Comparator.comparing(Reading::name))
+              .toList();
       return new Readings(
           rows(readings, found.reasons()), Optional.of(rows(details, found.reasons())));
     }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.jobs;
 
+import io.echofield.swarmkit.check.host.SensorStates;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.feature.transfer.RunningOutputs;
@@ -14,6 +15,7 @@ public final class AgentJobs {
   private final RunningScripts scripts;
   private final StartHold hold;
   private final RunningOutputs outputs;
+  private final SensorStates sensors = new SensorStates();
 
   public AgentJobs(RunningScripts scripts, StartHold hold, RunningOutputs outputs) {
     this.scripts = scripts;
@@ -31,6 +33,10 @@ public final class AgentJobs {
 
   public RunningOutputs outputs() {
     return outputs;
+  }
+
+  public SensorStates sensors() {
+    return sensors;
   }
 
   public AgentJobs() {

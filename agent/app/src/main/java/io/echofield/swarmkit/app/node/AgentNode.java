@@ -25,6 +25,7 @@ import io.echofield.swarmkit.app.links.HubHost;
 import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.links.NearbyBrokers;
 import io.echofield.swarmkit.app.links.NodeBrokers;
+import io.echofield.swarmkit.app.links.SensorSubscriptions;
 import io.echofield.swarmkit.app.links.TaskEventPublisher;
 import io.echofield.swarmkit.app.membership.Admissions;
 import io.echofield.swarmkit.app.membership.Authority;
@@ -81,6 +82,7 @@ public final class AgentNode implements AutoCloseable {
   private final Admissions admissions;
   private final BrokerSlot brokerSlot;
   private final NodeBrokers machineBrokers;
+  private final SensorSubscriptions sensors;
   private final AgentJobs jobs;
   private final Timers timers = new Timers();
 
@@ -133,6 +135,7 @@ public final class AgentNode implements AutoCloseable {
     this.identity = Identity.load(folder.keys(), settings.topicRoot());
     this.admissions = Admissions.load(folder.keys(), settings.topicRoot());
     this.machineBrokers = new NodeBrokers(settings, brokerSlot);
+    this.sensors = new SensorSubscriptions(machineBrokers, jobs.sensors());
     Module featureModule =
         Modules.combine(Modules.combine(modules), new FeaturePorts(this, timers));
     this.composition = live ? Optional.of(compose(brokers, featureModule)) : Optional.empty();
@@ -230,6 +233,9 @@ public final class AgentNode implements AutoCloseable {
 
   private AgentNode open() throws AgentException {
     try {
+      if (live) {
+        sensors.update(settings.checks().named());
+      }
       openStore();
       if (live) {
         answerJoins(injector.getInstance(EnrolmentDispatcher.class));
@@ -295,6 +301,7 @@ public final class AgentNode implements AutoCloseable {
       sharedTexts = texts;
       settings = next;
       catalog = reloader.orElseThrow().catalog();
+      sensors.update(next.checks().named());
     }
     return applied;
   }
@@ -435,6 +442,7 @@ public final class AgentNode implements AutoCloseable {
       driver.stop(STOP_GRACE_MILLIS, planned || !settings.notices().shutdowns());
     }
     features.close();
+    sensors.close();
     broker.ifPresent(BrokerHost::close);
   }
 

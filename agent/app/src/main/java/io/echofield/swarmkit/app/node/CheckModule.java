@@ -7,16 +7,20 @@ import com.google.inject.multibindings.MapBinder;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.check.host.NamedCheck;
+import io.echofield.swarmkit.check.host.SensorStates;
 import io.echofield.swarmkit.feature.ExecutionHook;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Binds this machine's health checks by name. */
 final class CheckModule implements Module {
   private final Settings settings;
+  private final SensorStates sensors;
 
-  CheckModule(Settings settings) {
+  CheckModule(Settings settings, SensorStates sensors) {
     this.settings = settings;
+    this.sensors = sensors;
   }
 
   @Override
@@ -26,7 +30,7 @@ final class CheckModule implements Module {
     Provider<Set<ExecutionHook>> hooks = binder.getProvider(NodeComposition.HOOKS);
     Set<String> named =
         settings.checks().named().stream().map(NamedCheck::name).collect(Collectors.toSet());
-    LocalChecks.configured(settings.dataDir(), settings)
+    LocalChecks.configured(settings.dataDir(), settings, Optional.of(sensors))
         .forEach(
             (name, check) -> {
               Provider<HealthCheck> hooked =

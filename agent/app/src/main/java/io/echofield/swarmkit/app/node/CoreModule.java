@@ -154,7 +154,8 @@ public final class CoreModule extends AbstractModule {
             connectivityReadings(settings),
             settings.remediation().repairs().all(),
             alertTextsByAction(settings)),
-        Optional.of(profile));
+        Optional.of(profile),
+        settings.checks().namedReadings());
   }
 
   /** Returns the texts of the {@code notify} actions that have no address of their own. */

@@ -17,7 +17,9 @@ import io.echofield.swarmkit.app.root.RootLogs;
 import io.echofield.swarmkit.app.settings.links.LinkSecrets;
 import io.echofield.swarmkit.app.settings.stored.StoredInboxes;
 import io.echofield.swarmkit.broker.LocalClient;
+import io.echofield.swarmkit.check.host.MqttSensor;
 import io.echofield.swarmkit.check.host.NamedCheck;
+import io.echofield.swarmkit.check.host.SensorTopic;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -42,6 +44,7 @@ import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.setting.BrokerAddress;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -137,6 +140,9 @@ final class FeaturePorts extends AbstractModule {
       for (LinkSetting link : node.settings().links()) {
         MqttLinkSetting.Security.Client client = LinkSecrets.client(link);
         files.addAll(List.of(LinkSecrets.passwordFile(link), client.key(), client.certificate()));
+      }
+      for (SensorTopic source : MqttSensor.sources(node.settings().checks().named())) {
+        files.add(source.broker().flatMap(BrokerAddress::passwordFile));
       }
       return files.stream().flatMap(Optional::stream).toList();
     };

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.app.plugins.Plugins;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.check.host.HostChecks;
 import io.echofield.swarmkit.check.host.ResourceUsage;
+import io.echofield.swarmkit.check.host.SensorStates;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class LocalChecks {
    * @param folder a folder on the disk that holds the node's data
    */
   public static SortedMap<String, HealthCheck> all(Path folder, Settings settings) {
-    SortedMap<String, HealthCheck> own = configured(folder, settings);
+    SortedMap<String, HealthCheck> own = configured(folder, settings, Optional.empty());
     Plugins plugins = Plugins.find();
     if (!plugins.hasAny()) {
       return own;
@@ -53,8 +54,9 @@ public final class LocalChecks {
   }
 
   /** Returns the built-in and configured checks, plus those whose readings only rules use. */
-  static SortedMap<String, HealthCheck> configured(Path folder, Settings settings) {
-    SortedMap<String, HealthCheck> checks = HostChecks.all(folder, settings.checks());
+  static SortedMap<String, HealthCheck> configured(
+      Path folder, Settings settings, Optional<SensorStates> sensors) {
+    SortedMap<String, HealthCheck> checks = HostChecks.all(folder, settings.checks(), sensors);
     for (ResourceUsage.Resource resource : ResourceUsage.Resource.values()) {
       boolean isRead =
           settings.remediation().rules().stream()

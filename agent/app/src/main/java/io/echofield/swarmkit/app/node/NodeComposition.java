@@ -66,7 +66,7 @@ final class NodeComposition {
     List<Module> modules = new ArrayList<>(plugins);
     modules.add(new StoreModule(true));
     modules.add(links);
-    modules.add(new CheckModule(settings));
+    modules.add(new CheckModule(settings, jobs.sensors()));
     modules.add(
         binder ->
             MapBinder.newMapBinder(binder, String.class, HealthCheck.class)

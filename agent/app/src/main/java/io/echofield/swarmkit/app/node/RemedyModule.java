@@ -15,6 +15,7 @@ import io.echofield.swarmkit.app.root.RootActions;
 import io.echofield.swarmkit.app.settings.explain.DryRunSettings;
 import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.check.HealthCheck;
+import io.echofield.swarmkit.check.host.SensorStates;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -83,6 +84,10 @@ final class RemedyModule extends AbstractModule {
           new Mounts(),
           new MachineBusy(Path.of("/"), settings.remediation().repairs().hold()),
           jobs);
+    }
+
+    SensorStates sensors() {
+      return jobs.sensors();
     }
   }
 

@@ -92,7 +92,7 @@ final class SettingsReloader {
 
   private Injector injector(Settings settings, Module more) {
     return Guice.createInjector(
-        new CheckModule(settings),
+        new CheckModule(settings, composition.machineState().sensors()),
         new RemedyModule(settings, composition.machineState()),
         binder -> {
           binder.bind(AlertSink.class).toInstance(initialInjector.getInstance(AlertSink.class));

@@ -89,6 +89,7 @@ final class FileReader {
     section("health")
         .flatMap(health -> health.section("checks"))
         .ifPresent(checks -> ChecksReader.read(checks, layer, this::path));
+    section("health").ifPresent(health -> ChecksReader.readNamedReadings(health, layer));
     section("remediation")
         .ifPresent(remediation -> RemediationReader.read(remediation, this::path, layer));
     section("notices").ifPresent(notices -> AlertSettingReader.read(notices, this::path, layer));

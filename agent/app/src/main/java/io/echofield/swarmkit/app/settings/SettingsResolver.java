@@ -249,7 +249,11 @@ public final class SettingsResolver {
       named.add(check.value());
       choices.recordValue(HostChecks.keyOf(check.value()), check.value().text(), check.origin());
     }
-    return new CheckSettings(thresholds, ignored, named, cycleMillis);
+    Optional<List<String>> readings =
+        choices.find(SettingKey.HEALTH_READINGS).isPresent()
+            ? Optional.of(choices.chooseNames(SettingKey.HEALTH_READINGS))
+            : Optional.empty();
+    return new CheckSettings(thresholds, ignored, named, cycleMillis, readings);
   }
 
   private Limit limit(SettingKey<Limit> key, Limit defaults) {

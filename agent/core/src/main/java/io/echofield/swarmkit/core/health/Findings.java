@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * The results of a health cycle.
  *
  * @param readings the readings that are published to all nodes
- * @param details additional readings for local rules and operators; never rated or published
+ * @param details additional readings for local rules and operators; never rated, and published only
+ *     if {@code health.readings} names them
  * @param reasons the cause of a reading in one line, by the reading's name: {@code no process}
  */
 public record Findings(

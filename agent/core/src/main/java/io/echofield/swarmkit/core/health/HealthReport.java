@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  * @param score 0 worst to 100 best
  * @param ledgerPrefix the first 8 bytes of the ledger hash, big-endian
  * @param confidential whether other nodes must not publish it as a health document
+ * @param named the readings that the owner has chosen for the fleet to see (X-61); names without a
+ *     reading are dropped
  */
 public record HealthReport(
     HealthState state,
@@ -27,9 +29,13 @@ public record HealthReport(
     long tasksOpen,
     long ledgerPrefix,
     int peers,
-    boolean confidential) {
+    boolean confidential,
+    List<String> named) {
   /** Maximum number of readings per report. The worst are kept; ties are broken by name. */
   public static final int READINGS_MAX = 32;
+
+  /** Maximum number of named readings per report. Further ones are ordinary readings. */
+  public static final int NAMED_MAX = 8;
 
   /**
    * Name of the reading of a machine in maintenance: minutes until the pause ends, or 0 if it is
@@ -57,6 +63,14 @@ public record HealthReport(
 
   public HealthReport {
     readings = List.copyOf(readings);
+    named =
+        named.isEmpty()
+            ? List.of()
+            : readings.stream()
+                .map(Reading::name)
+                .filter(named::contains)
+                .limit(NAMED_MAX)
+                .toList();
   }
 
   /** Creates a report that other nodes may publish. */
@@ -71,13 +85,33 @@ public record HealthReport(
       long ledgerPrefix,
       int peers) {
     this(
-        state, score, time, readings, uptimeSeconds, outbox, tasksOpen, ledgerPrefix, peers, false);
+        state,
+        score,
+        time,
+        readings,
+        uptimeSeconds,
+        outbox,
+        tasksOpen,
+        ledgerPrefix,
+        peers,
+        false,
+        List.of());
   }
 
   /** Returns a copy that other nodes must not publish. */
   public HealthReport asConfidential() {
     return new HealthReport(
-        state, score, time, readings, uptimeSeconds, outbox, tasksOpen, ledgerPrefix, peers, true);
+        state,
+        score,
+        time,
+        readings,
+        uptimeSeconds,
+        outbox,
+        tasksOpen,
+        ledgerPrefix,
+        peers,
+        true,
+        named);
   }
 
   /** Returns the readings that are not OK, by name. */
@@ -125,7 +159,8 @@ public record HealthReport(
         tasksOpen,
         ledgerPrefix,
         peers,
-        confidential);
+        confidential,
+        named);
   }
 
   /** Whether this report announces an unplanned shutdown. */
@@ -162,16 +197,33 @@ public record HealthReport(
         other.tasksOpen,
         other.ledgerPrefix,
         peers,
-        confidential);
+        confidential,
+        named);
   }
 
-  /** Returns a copy for small frames, with only the worst readings and the markers. */
+  /**
+   * Returns a copy for small frames, with only the worst readings, the named ones and the markers.
+   */
   public HealthReport shortened() {
 
     return withReadings(
-        Stream.concat(worst(BRIEF_READINGS_MAX), readings.stream().filter(HealthReport::isMarker))
-            .distinct()
-            .toList());
+        // The named readings come last, because a frame that is too small loses the last ones
+        // first.
+        Stream.concat(essentialReadings(), namedReadings().stream()).distinct().toList());
+  }
+
+  /** Like {@link #shortened}, but keeps a named reading only if it is among the worst. */
+  public HealthReport shortest() {
+    return withReadings(essentialReadings().distinct().toList());
+  }
+
+  private Stream<Reading> essentialReadings() {
+    return Stream.concat(
+        worst(BRIEF_READINGS_MAX), readings.stream().filter(HealthReport::isMarker));
+  }
+
+  public List<Reading> namedReadings() {
+    return readings.stream().filter(reading -> named.contains(reading.name())).toList();
   }
 
   /** Returns up to {@code max} readings that are not OK, worst first. */
@@ -211,7 +263,7 @@ public record HealthReport(
   public HealthReport plusReading(Reading reading) {
     List<Reading> more = new ArrayList<>(readings);
     more.add(reading);
-    List<Reading> all = Scoring.forReport(more);
+    List<Reading> all = Scoring.forReport(more, named);
     Scoring scoring = Scoring.of(all);
     return new HealthReport(
         scoring.state(),
@@ -223,7 +275,8 @@ public record HealthReport(
         tasksOpen,
         ledgerPrefix,
         peers,
-        confidential);
+        confidential,
+        named);
   }
 
   /** Returns a copy with the given readings. */
@@ -238,6 +291,7 @@ public record HealthReport(
         tasksOpen,
         ledgerPrefix,
         peers,
-        confidential);
+        confidential,
+        named);
   }
 }

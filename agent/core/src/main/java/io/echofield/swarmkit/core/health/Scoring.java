@@ -36,6 +36,14 @@ public record Scoring(HealthState state, int score) {
    * dropped first.
    */
   public static List<Reading> forReport(List<Reading> readings) {
+    return forReport(readings, List.of());
+  }
+
+  /**
+   * Like {@link #forReport(List)}; of readings with the same state, the named ones are dropped
+   * last.
+   */
+  public static List<Reading> forReport(List<Reading> readings, List<String> named) {
     SortedMap<String, Reading> byName = new TreeMap<>();
     for (Reading reading : readings) {
       byName.merge(reading.name(), reading, Scoring::worse);
@@ -44,6 +52,7 @@ public record Scoring(HealthState state, int score) {
     selected.sort(
         Comparator.comparing(Reading::state)
             .reversed()
+            .thenComparing(reading -> !named.contains(reading.name()))
             .thenComparing(ScheduleReading::isTime)
             .thenComparing(Reading::name));
     selected = selected.subList(0, Math.min(selected.size(), HealthReport.READINGS_MAX));

@@ -165,7 +165,8 @@ final class HealthReporter {
         ledgerStats.openTasks(),
         ledgerStats.hashPrefix(),
         old.peers(),
-        old.confidential());
+        old.confidential(),
+        old.named());
   }
 
   /** Whether at least one health cycle has finished. */
@@ -308,7 +309,10 @@ final class HealthReporter {
     } else if (before.state() != after.state()) {
       return HealthChange.DEGRADED;
     }
-    return before.problems().equals(after.problems()) ? HealthChange.NONE : HealthChange.READING;
+    // The first value of a named reading is sent immediately. Later ones wait for a regular report.
+    boolean isSame =
+        before.problems().equals(after.problems()) && before.named().containsAll(after.named());
+    return isSame ? HealthChange.NONE : HealthChange.READING;
   }
 
   private static boolean isCritical(HealthReport report) {
@@ -324,6 +328,11 @@ final class HealthReporter {
 
   private List<Reading> readings(Now now) {
     List<Reading> readings = new ArrayList<>(findings.readings());
+    for (Reading detail : findings.details()) {
+      if (node.settings.namedReadings().contains(detail.name())) {
+        readings.add(new Reading(detail.name(), detail.milli(), HealthState.OK));
+      }
+    }
     readings.addAll(ownReadings());
     readings.addAll(new DueRepairs(node, repairs).readings(readings, now));
     readings.addAll(repairs.readings(now));
@@ -416,12 +425,13 @@ final class HealthReporter {
         scoring.state(),
         scoring.score(),
         node.clock.stamp(wallMillis),
-        Scoring.forReport(measured),
+        Scoring.forReport(measured, node.settings.namedReadings()),
         uptimeSeconds,
         node.engine.pending(),
         ledgerStats.openTasks(),
         ledgerStats.hashPrefix(),
         node.board.presentPeers(wallMillis).size(),
-        node.settings.sync().confidential());
+        node.settings.sync().confidential(),
+        node.settings.namedReadings());
   }
 }

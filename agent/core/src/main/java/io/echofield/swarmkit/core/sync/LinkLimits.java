@@ -145,7 +145,7 @@ public record LinkLimits(
   /** Maximum size of the sender's own part of a beacon, with all leases and readings. */
   private static final int OWN_BEACON_BYTES = 3_000;
 
-  /** Maximum size of one relayed report in bytes. */
+  /** Maximum size of one relayed report in bytes, without its named readings. */
   private static final int RELAYED_REPORT_BYTES = 300;
 
   public boolean radio() {

@@ -92,6 +92,25 @@ public sealed interface Message {
       return with(health, name, version);
     }
 
+    /** Returns a copy whose relayed reports have only their worst readings. */
+    public Beacon withShortestRelayedReports() {
+      return new Beacon(
+          stamp,
+          digests,
+          rosterVersion,
+          pauseVersion,
+          liveOnly,
+          leases,
+          health,
+          name,
+          publicKey,
+          goodbye,
+          version,
+          relayedReports.stream().map(RelayedReport::shortest).toList(),
+          profile,
+          linkUsage);
+    }
+
     /** Returns a copy of this beacon with the given link usage. */
     public Beacon with(LinkUsage newLinkUsage) {
       return new Beacon(
@@ -227,6 +246,19 @@ public sealed interface Message {
       public RelayedReport withDistance(Distance from) {
         return new RelayedReport(
             author, stamp, ageSeconds, name, health, version, goodbye, suspect, from);
+      }
+
+      private RelayedReport shortest() {
+        return new RelayedReport(
+            author,
+            stamp,
+            ageSeconds,
+            name,
+            health.map(HealthReport::shortest),
+            version,
+            goodbye,
+            suspect,
+            distance);
       }
     }
 

@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.check.host;
 
+import io.echofield.swarmkit.core.health.HealthReport;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The health checks that run on a machine, and their thresholds.
@@ -8,12 +10,14 @@ import java.util.List;
  * @param ignoredSensors temperature sensors to ignore
  * @param named user-defined checks, in dependency order
  * @param cycleMillis interval between health cycles
+ * @param readings the setting {@code health.readings}; see {@link #namedReadings}
  */
 public record CheckSettings(
     HostThresholds thresholds,
     List<String> ignoredSensors,
     List<NamedCheck> named,
-    long cycleMillis) {
+    long cycleMillis,
+    Optional<List<String>> readings) {
   /** The settings that apply if nothing is configured. */
   public static final CheckSettings DEFAULT =
       new CheckSettings(HostThresholds.DEFAULT, List.of(), List.of(), 30_000);
@@ -21,5 +25,29 @@ public record CheckSettings(
   public CheckSettings {
     ignoredSensors = List.copyOf(ignoredSensors);
     named = List.copyOf(named);
+    readings = readings.map(List::copyOf);
+  }
+
+  /** Creates settings without {@code health.readings}. */
+  public CheckSettings(
+      HostThresholds thresholds,
+      List<String> ignoredSensors,
+      List<NamedCheck> named,
+      long cycleMillis) {
+    this(thresholds, ignoredSensors, named, cycleMillis, Optional.empty());
+  }
+
+  /**
+   * Returns the readings that the fleet sees. By default these are the values of the first {@code
+   * mqtt} checks.
+   */
+  public List<String> namedReadings() {
+    return readings.orElseGet(
+        () ->
+            named.stream()
+                .filter(check -> check.subject() instanceof MqttSensor)
+                .map(NamedCheck::name)
+                .limit(HealthReport.NAMED_MAX)
+                .toList());
   }
 }

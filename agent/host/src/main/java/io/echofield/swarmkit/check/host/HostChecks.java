@@ -24,8 +24,17 @@ public final class HostChecks {
    * load reports N: agents under test then stay healthy on a busy machine.
    */
   public static SortedMap<String, HealthCheck> all(Path dataFolder, CheckSettings settings) {
+    return all(dataFolder, settings, Optional.empty());
+  }
+
+  /**
+   * Like {@link #all(Path, CheckSettings)}. {@code sensors} is present in an agent, which
+   * subscribes to their topics.
+   */
+  public static SortedMap<String, HealthCheck> all(
+      Path dataFolder, CheckSettings settings, Optional<SensorStates> sensors) {
     SortedMap<String, HealthCheck> checks =
-        all(Path.of("/proc"), Path.of("/sys"), dataFolder, settings);
+        all(Path.of("/proc"), Path.of("/sys"), dataFolder, settings, sensors);
     Integer load = Integer.getInteger("echofield.fixed-load");
     if (load != null) {
       Hysteresis hysteresis = Hysteresis.high(settings.thresholds().loadPerCore());
@@ -42,6 +51,15 @@ public final class HostChecks {
    */
   public static SortedMap<String, HealthCheck> all(
       Path proc, Path sys, Path dataFolder, CheckSettings settings) {
+    return all(proc, sys, dataFolder, settings, Optional.empty());
+  }
+
+  private static SortedMap<String, HealthCheck> all(
+      Path proc,
+      Path sys,
+      Path dataFolder,
+      CheckSettings settings,
+      Optional<SensorStates> sensors) {
     HostThresholds thresholds = settings.thresholds();
     SortedMap<String, HealthCheck> checks = new TreeMap<>();
     checks.put("battery", new BatteryCheck(sys, thresholds.batteryPct()));
@@ -60,7 +78,12 @@ public final class HostChecks {
     Map<String, ScheduledCheck> checkByName = new TreeMap<>();
     for (NamedCheck check : settings.named()) {
       Optional<ScheduledCheck> dependency = check.after().map(checkByName::get);
-      checkByName.put(check.name(), new ScheduledCheck(check, settings.cycleMillis(), dependency));
+      HealthCheck plain =
+          sensors.isPresent()
+              ? sensors.get().check(check, dataFolder)
+              : check.subject().check(check.name());
+      checkByName.put(
+          check.name(), new ScheduledCheck(check, plain, settings.cycleMillis(), dependency));
     }
     checks.putAll(checkByName);
     return checks;

@@ -8,7 +8,7 @@ import io.echofield.swarmkit.core.health.HealthState;
  * a threshold does not change its state in every cycle.
  */
 final class Hysteresis {
-  private static final int MARGIN_DIVISOR = 10;
+  static final int MARGIN_DIVISOR = 10;
 
   private final Limit limit;
   private final boolean badWhenHigh;

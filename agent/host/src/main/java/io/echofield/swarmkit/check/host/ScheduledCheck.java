@@ -37,8 +37,16 @@ final class ScheduledCheck implements DetailedCheck {
   private long lastStartNanos;
 
   ScheduledCheck(NamedCheck definition, long cycleMillis, Optional<ScheduledCheck> dependency) {
+    this(definition, definition.subject().check(definition.name()), cycleMillis, dependency);
+  }
+
+  ScheduledCheck(
+      NamedCheck definition,
+      HealthCheck check,
+      long cycleMillis,
+      Optional<ScheduledCheck> dependency) {
     this.name = definition.name();
-    this.check = definition.subject().check(name);
+    this.check = check;
     this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(definition.intervalMillis().orElse(0));
     this.timeoutNanos =
         TimeUnit.MILLISECONDS.toNanos(

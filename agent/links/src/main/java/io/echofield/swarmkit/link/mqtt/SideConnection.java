@@ -77,6 +77,14 @@ public final class SideConnection implements AutoCloseable {
     /** Receives a message; {@code payload} is empty if a retained message was deleted. */
     void onMessage(String topic, Bytes payload);
 
+    /** Receives a message that the broker had retained before the subscription. */
+    default void onRetainedMessage(String topic, Bytes payload) {
+      onMessage(topic, payload);
+    }
+
+    /** Reports why a connection failed or ended. The next attempt follows automatically. */
+    default void onDisconnected(String reason) {}
+
     /**
      * Returns the messages to publish now. Called about once a second while the connection is up.
      */
@@ -137,6 +145,9 @@ public final class SideConnection implements AutoCloseable {
       while (!isClosed()) {
         long begin = LinkThread.monoMillis();
         String why = attempt();
+        if (!isClosed()) {
+          handler.onDisconnected(why);
+        }
         if (!why.equals(lastLoggedReason) && !isClosed()) {
           log.warn("link={} beside=down reason=\"{}\"", name, why);
           lastLoggedReason = why;
@@ -202,7 +213,9 @@ public final class SideConnection implements AutoCloseable {
       long left = nextPollMillis - LinkThread.monoMillis();
       ReceivedMessage next =
           accepted.listener().messages.poll(Math.max(0, left), TimeUnit.MILLISECONDS);
-      if (next != null && !next.equals(WAKE)) {
+      if (next != null && next.retained()) {
+        handler.onRetainedMessage(next.topic(), next.payload());
+      } else if (next != null && !next.equals(WAKE)) {
         handler.onMessage(next.topic(), next.payload());
       } else if (next == null) {
         for (int i = 0; i < RETRIES_MAX && !accepted.listener().rateLimitedIds.isEmpty(); i++) {
@@ -255,10 +268,10 @@ public final class SideConnection implements AutoCloseable {
     accepted.connection().publish(item, limits.retainAvailable(), limits.qosMax());
   }
 
-  private record ReceivedMessage(String topic, Bytes payload) {}
+  private record ReceivedMessage(String topic, Bytes payload, boolean retained) {}
 
   /** Sentinel message that wakes the thread. No real topic is empty. */
-  private static final ReceivedMessage WAKE = new ReceivedMessage("", Bytes.EMPTY);
+  private static final ReceivedMessage WAKE = new ReceivedMessage("", Bytes.EMPTY, false);
 
   /** Receives events from Paho's threads. */
   private final class Inbox implements BrokerConnection.Listener {
@@ -281,7 +294,7 @@ public final class SideConnection implements AutoCloseable {
 
     @Override
     public void onMessage(String topic, byte[] payload, boolean retained) {
-      if (!messages.offer(new ReceivedMessage(topic, Bytes.copyOf(payload)))) {
+      if (!messages.offer(new ReceivedMessage(topic, Bytes.copyOf(payload), retained))) {
         endReason = "more than " + INBOX_MESSAGES_MAX + " messages are waiting";
       }
     }

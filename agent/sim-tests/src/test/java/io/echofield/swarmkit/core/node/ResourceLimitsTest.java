@@ -168,7 +168,8 @@ class ResourceLimitsTest {
             0,
             0,
             0,
-            false);
+            false,
+            List.of());
 
     assertThat(
             FleetCircuitBreaker.checkUnhealthyPeers(

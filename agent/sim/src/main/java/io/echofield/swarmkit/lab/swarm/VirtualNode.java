@@ -86,6 +86,9 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   /** The node's links with {@code documents: false}; applies from its next start. */
   public List<LinkName> linksWithoutDocuments = List.of();
 
+  /** The setting {@code health.readings}. */
+  public List<String> namedReadings = List.of();
+
   /** The pending crash points. The node crashes once at each, when it next reaches it. */
   public final Set<CrashPoint> crashes = EnumSet.noneOf(CrashPoint.class);
 

@@ -43,7 +43,8 @@ final class VirtualParts {
         NodeSettings.defaultLeaseMillis(swarm.settings().beaconMillis()),
         node.version,
         node.healing,
-        node.profile);
+        node.profile,
+        node.namedReadings);
   }
 
   /** Builds the parts of the core, seeding its random source from the swarm's. */

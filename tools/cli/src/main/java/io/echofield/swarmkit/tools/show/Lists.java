@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.node.NodeRow;
 import io.echofield.swarmkit.api.node.OutboxList;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -56,16 +57,19 @@ public final class Lists {
   /** Lists the nodes with those readings that at least one of them has. */
   public static List<String> readings(AnswerFields answer, Colours colours, Instant now) {
     List<NodeRow> nodes = answer.as(NodeList.class).nodes();
-    String headings = "~NODE STATE >MEASURED >LOAD >CPU >RAM >DISK >TEMP >BATTERY >DOWN";
-    Table table = new Table(colours, headings.split(" "));
+    List<ReadingColumn> columns =
+        ReadingColumn.of(nodes).stream()
+            .filter(column -> nodes.stream().anyMatch(node -> column.valueFor(node).isPresent()))
+            .toList();
+    Stream<String> headings =
+        Stream.concat(
+            Stream.of("~NODE", "STATE", ">MEASURED"),
+            columns.stream().map(column -> ">" + column.name().toUpperCase(Locale.ROOT)));
+    Table table = new Table(colours, headings.toArray(String[]::new));
     for (NodeRow node : nodes) {
-      Stream<String> values = Stream.of(ReadingColumn.values()).map(column -> column.text(node));
+      Stream<String> values = columns.stream().map(column -> column.text(node));
       String age = node.reported().reportAgeS().map(TimeText::seconds).orElse("-");
       table.row(Stream.concat(Stream.of(node.node(), node.state(), age), values).toArray());
-    }
-    for (ReadingColumn column : ReadingColumn.values()) {
-      table.keepIf(
-          nodes.stream().anyMatch(node -> column.valueFor(node).isPresent()), column.name());
     }
     return table.lines();
   }

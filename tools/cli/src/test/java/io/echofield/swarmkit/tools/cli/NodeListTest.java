@@ -45,6 +45,26 @@ class NodeListTest {
   }
 
   @Test
+  void namedReadingsHaveColumnsAndSortLowestFirst() throws IOException {
+    ScriptedAgent fleet = new ScriptedAgent();
+    fleet.answers(
+        "node.list",
+        """
+        {"nodes":[
+         {"node":"base","state":"ok","readings":{}},
+         {"node":"north","state":"ok","readings":{},"named":{"tank":42.5,"ups_v":12}},
+         {"node":"south","state":"silent","readings":{},"named":{"tank":7}}]}
+        """);
+    assertThat(fleet.run("node", "list", "--sort", "tank")).isZero();
+    assertThat(fleet.out().lines())
+        .containsExactly(
+            "NODE   STATE   MEASURED  TANK  UPS_V",
+            "south  silent         -   (7)      -",
+            "north  ok             -  42.5     12",
+            "base   ok             -     -      -");
+  }
+
+  @Test
   void withoutSortingTheOrderStays() {
     assertThat(agent.run("node", "list", "--readings")).isZero();
     assertThat(agent.out()).containsSubsequence("DISK", "base", "buoy", "ship", "van");

@@ -7,9 +7,11 @@ import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.check.host.HostThresholds;
 import io.echofield.swarmkit.check.host.Limit;
 import io.echofield.swarmkit.check.host.ResourceUsage;
+import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.setting.ValueReader;
+import io.echofield.swarmkit.setting.Wording;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +95,22 @@ public final class ChecksReader {
       layer.put(key, limit(section.get(), defaults, scale), section.get().origin());
       section.get().finish();
     }
+  }
+
+  /** Reads {@code health.readings}. */
+  public static void readNamedReadings(Section health, Layer layer) {
+    layer.put(
+        SettingKey.HEALTH_READINGS,
+        health.valueList("readings", HealthReport.NAMED_MAX, ChecksReader::readingName));
+  }
+
+  private static Decoded<String> readingName(String text) {
+    String name = text.replace('-', '_').replace('.', '_');
+    return Reading.isLegalName(name)
+        ? new Decoded.Accepted<>(name)
+        : ValueReader.refused(
+            "the name of a reading, not " + Wording.quote(text),
+            "echofield health show lists them");
   }
 
   private static void readUsage(

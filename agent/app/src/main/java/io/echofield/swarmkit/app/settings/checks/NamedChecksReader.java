@@ -104,6 +104,9 @@ final class NamedChecksReader {
     if (RESERVED_NAMES.contains(name)) {
       return Optional.of("this name is reserved for a built-in reading; choose another");
     }
+    if (kind == SubjectForms.Kind.MQTT && SensorForms.nameError(name).isPresent()) {
+      return SensorForms.nameError(name);
+    }
     SourcedValue<NamedCheck> other = checks.get(name);
     if (other != null) {
       return Optional.of(

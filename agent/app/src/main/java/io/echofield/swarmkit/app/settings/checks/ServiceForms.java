@@ -19,13 +19,13 @@ import java.util.regex.Pattern;
 
 /** Reads a service check and its liveness probe. */
 final class ServiceForms {
-  private static final long SPAN_MILLIS_MIN = 1_000;
+  static final long SPAN_MILLIS_MIN = 1_000;
 
   /**
    * Maximum value of {@code within}. A log that is written less often cannot reveal a failure in
    * time.
    */
-  private static final long WITHIN_MILLIS_MAX = 31 * 86_400_000L;
+  static final long WITHIN_MILLIS_MAX = 31 * 86_400_000L;
 
   private static final long START_MILLIS_MAX = 3_600_000;
 

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.check.host.ExtraDisk;
 import io.echofield.swarmkit.check.host.Limit;
 import io.echofield.swarmkit.check.host.LocalService;
+import io.echofield.swarmkit.check.host.MqttSensor;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.Plugin;
 import io.echofield.swarmkit.check.host.ReachTargets;
@@ -50,7 +51,8 @@ final class SubjectForms {
     REACH(ReachTargets.LONGEST_SUFFIX, "write the host to check, like 192.0.2.1"),
     DISK(ExtraDisk.LONGEST_SUFFIX, "write a folder on that disk, like /srv/video"),
     PLUGIN(Plugin.LONGEST_SUFFIX, "write the program's absolute path"),
-    SERVICE(LocalService.LONGEST_SUFFIX, "write a liveness probe, or running");
+    SERVICE(LocalService.LONGEST_SUFFIX, "write a liveness probe, or running"),
+    MQTT(MqttSensor.LONGEST_SUFFIX, "write a topic, like sensors/tank within 10m");
 
     private final String longestSuffix;
     private final String missingValueAdvice;
@@ -88,6 +90,8 @@ final class SubjectForms {
               .map(path -> new ExtraDisk(path.value(), Optional.empty(), diskFree));
       case PLUGIN -> section.value(name, entry.value(), Plugin::parse).map(SourcedValue::value);
       case SERVICE -> services.readShortForm(section, entry);
+      case MQTT ->
+          section.value(name, entry.value(), SensorForms::parseShortForm).map(SourcedValue::value);
     };
   }
 
@@ -106,6 +110,7 @@ final class SubjectForms {
       case PLUGIN ->
           require(keys, "command", keys.value("command", Plugin::parse)).map(kept -> kept);
       case SERVICE -> services.readLongForm(name, keys);
+      case MQTT -> SensorForms.readLongForm(keys);
     };
   }
 
@@ -113,8 +118,7 @@ final class SubjectForms {
     return targets.isEmpty() ? Optional.empty() : Optional.of(new ReachTargets(targets));
   }
 
-  private static <T> Optional<T> require(
-      Section keys, String key, Optional<SourcedValue<T>> value) {
+  static <T> Optional<T> require(Section keys, String key, Optional<SourcedValue<T>> value) {
     if (value.isEmpty() && keys.entry(key).isEmpty()) {
       keys.reportError(keys.origin(), keys.name(key) + ": is missing; add it");
     }

@@ -26,7 +26,7 @@ final class HealthyReadings {
     }
   }
 
-  /** The empty range, for readings that exist only in an abnormal state. */
+  /** The empty range, for readings that exist only in an abnormal state, or may have any value. */
   private static final Range NONE = new Range(1, 0);
 
   private static final Range UP = new Range(1, 1);
@@ -86,6 +86,8 @@ final class HealthyReadings {
               NONE),
           "usage",
           Map.of(),
+          "mqtt",
+          Map.of("", NONE, "_starting", NONE),
           "reach",
           Map.of("_ms", new Range(1, 50)),
           "disk",

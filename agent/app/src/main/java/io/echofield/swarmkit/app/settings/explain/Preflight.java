@@ -107,6 +107,7 @@ public final class Preflight {
     lines.addAll(OrderSentences.warnings(settings));
     lines.addAll(ScheduleCheck.withScripts(settings).warnings(effectiveByKey));
     CollectPreflight.check(settings, add);
+    SensorPreflight.check(settings, add);
     AlertPreflight.checkDestinations(settings.notices(), file)
         .forEach(line -> add.accept(SettingKey.NOTICES_TO.name(), line));
     AlertPreflight.checkHeartbeat(settings.notices())
@@ -190,7 +191,7 @@ public final class Preflight {
         : Optional.empty();
   }
 
-  private static Optional<String> checkPasswordFile(Path passwordFile) {
+  static Optional<String> checkPasswordFile(Path passwordFile) {
     if (Files.isReadable(passwordFile)) {
       return checkPasswordContent(passwordFile);
     }

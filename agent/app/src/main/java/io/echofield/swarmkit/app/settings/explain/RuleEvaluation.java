@@ -147,7 +147,7 @@ public final class RuleEvaluation {
   /** Returns the check that produces the term's reading; empty for built-in readings. */
   private Optional<String> owner(Term term) {
     return checks.stream()
-        .filter(name -> term.reading().startsWith(name + "_"))
+        .filter(name -> term.reading().equals(name) || term.reading().startsWith(name + "_"))
         .max(Comparator.comparingInt(String::length));
   }
 

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  */
 public final class MaskedKeys {
   /** The keys that are new in 0.3. A later release needs an instance with its own marker. */
-  public static final MaskedKeys SINCE_0_3 = new MaskedKeys("#since-0.3:", List.of("collect"));
+  public static final MaskedKeys SINCE_0_3 =
+      new MaskedKeys("#since-0.3:", List.of("collect", "health.checks.mqtt", "health.readings"));
 
   private final String marker;
   private final Pattern mask;

@@ -21,6 +21,7 @@ import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.check.host.CheckSettings;
 import io.echofield.swarmkit.check.host.HostChecks;
 import io.echofield.swarmkit.check.host.HostThresholds;
+import io.echofield.swarmkit.check.host.MqttSensor;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.Plugin;
 import io.echofield.swarmkit.core.heal.Allowance;
@@ -89,6 +90,7 @@ public final class SharedLayers {
   private final SharedSources collect;
   private HostThresholds thresholds;
   private List<String> ignoredSensors;
+  private Optional<List<String>> namedReadings;
   private long intervalMillis;
   private long verifyMillis;
 
@@ -114,6 +116,7 @@ public final class SharedLayers {
     limits = new TreeMap<>(remediation.repairs().limits());
     thresholds = local.checks().thresholds();
     ignoredSensors = local.checks().ignoredSensors();
+    namedReadings = local.checks().readings();
     intervalMillis = local.healthIntervalMillis();
     verifyMillis = remediation.repairs().verifyMillis();
     scripts = new SharedScripts(local, this.effectiveByKey);
@@ -187,7 +190,8 @@ public final class SharedLayers {
             .toList();
     return local
         .with(
-            new CheckSettings(thresholds, ignoredSensors, sortedChecks(), intervalMillis),
+            new CheckSettings(
+                thresholds, ignoredSensors, sortedChecks(), intervalMillis, namedReadings),
             new RemediationSetting(
                 before.mode(),
                 actions,
@@ -301,6 +305,12 @@ public final class SharedLayers {
     ignoredSensors =
         mergeValue(
             SettingKey.CHECK_SENSORS_IGNORED, ignoredSensors, names -> String.join(", ", names));
+    if (layer.get(SettingKey.HEALTH_READINGS).isPresent()
+        && !isKept(SettingKey.HEALTH_READINGS.name())) {
+      namedReadings =
+          Optional.of(
+              mergeValue(SettingKey.HEALTH_READINGS, List.of(), names -> String.join(", ", names)));
+    }
     thresholds =
         new HostThresholds(
             mergeValue(SettingKey.CHECK_DISK, thresholds.diskFreePct(), SettingsResolver::text),
@@ -353,14 +363,26 @@ public final class SharedLayers {
     String before = HostChecks.keyOf(checks.getOrDefault(check.name(), check));
     if (isKept(before, CHECKS_PREFIX + check.name())) {
       return;
-    } else if (check.subject() instanceof Plugin && !sharing.programs()) {
-      currentRemarks.add(
-          "the check " + check.name() + " is left out: " + programConsentMessage("runs a program"));
+    }
+    Optional<String> refusal = checkRefusal(check.subject());
+    if (refusal.isPresent()) {
+      currentRemarks.add("the check " + check.name() + " is left out: " + refusal.get());
       return;
     }
     effectiveByKey.remove(before);
     checks.put(check.name(), check);
     recordValue(HostChecks.keyOf(check), check.text(), given.origin());
+  }
+
+  /** Returns why a shared check must not run here. */
+  private Optional<String> checkRefusal(NamedCheck.Subject subject) {
+    if (subject instanceof MqttSensor sensor) {
+      if (!SharedReader.hasLocalBroker(sensor)) {
+        return Optional.of("its broker is not on loopback");
+      }
+      return sharing.scripts() ? Optional.empty() : Optional.of(recordMissingGrant("scripts"));
+    }
+    return subject instanceof Plugin ? requireProgramConsent("runs a program") : Optional.empty();
   }
 
   /** Returns the checks, sorted so that each follows its {@code after} dependency. */

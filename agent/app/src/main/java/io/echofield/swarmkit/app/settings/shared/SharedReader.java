@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.settings.shared;
 
+import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.settings.checks.ChecksReader;
 import io.echofield.swarmkit.app.settings.rules.RemediationReader;
@@ -12,6 +13,7 @@ import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.StructuredReader;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
+import io.echofield.swarmkit.check.host.MqttSensor;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -30,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -160,6 +163,7 @@ public final class SharedReader {
     if (faults.isEmpty()) {
       MaskedKeys.SINCE_0_3.check(file, content.yaml(), faults);
       NewerKeys.check(file, content.yaml(), faults);
+      checkSensors(read.checks(), faults);
       read.refuseUnknownActions(existsElsewhere, faults);
       ScriptList.check(scripts, content.scripts(), Origin.file(file), faults);
     }
@@ -178,9 +182,36 @@ public final class SharedReader {
     return read;
   }
 
+  /** Reports the uses of {@code mqtt} checks that other machines would refuse. */
+  private static void checkSensors(List<SourcedValue<NamedCheck>> checks, Faults faults) {
+    Set<String> sensors = new TreeSet<>();
+    for (SourcedValue<NamedCheck> given : checks) {
+      NamedCheck check = given.value();
+      if (check.subject() instanceof MqttSensor sensor) {
+        sensors.add(check.name());
+        if (!hasLocalBroker(sensor)) {
+          faults.add(
+              given.origin(),
+              check.name()
+                  + ": a shared check needs a broker on loopback; write it into the machine's own file");
+        }
+      } else if (check.after().filter(sensors::contains).isPresent()) {
+        faults.add(
+            given.origin(),
+            check.name()
+                + ": after: release 0.2.0 has no mqtt checks and would refuse the whole file; remove after");
+      }
+    }
+  }
+
+  static boolean hasLocalBroker(MqttSensor sensor) {
+    return sensor.source().broker().map(broker -> HostPort.isLoopback(broker.host())).orElse(true);
+  }
+
   private static void readHealth(Section health, Result read) {
     value(health, "interval", SettingKey.HEALTH_INTERVAL, read.layer());
     health.section("checks").ifPresent(checks -> checks(checks, read));
+    ChecksReader.readNamedReadings(health, read.layer());
     finish(health, SettingKey.HEALTH_INTERVAL.name());
   }
 

@@ -177,6 +177,8 @@ public class SettingKey<T> {
   public static final SettingKey<List<String>> CHECK_SENSORS_IGNORED =
       new SettingKey<>("health.checks.temperature.ignore");
   public static final SettingKey<Limit> CHECK_BATTERY = new SettingKey<>("health.checks.battery");
+  public static final SettingKey<List<String>> HEALTH_READINGS =
+      new SettingKey<>("health.readings");
   public static final SettingKey<List<SourcedValue<NamedCheck>>> CHECKS_NAMED =
       new SettingKey<>("health.checks.named");
 

@@ -26,6 +26,7 @@ import java.util.TreeMap;
  *     few lost beacons lose no lease
  * @param version the program version that peers see; empty: none
  * @param profile labels, mode and actions that peers see; empty: none
+ * @param namedReadings the readings and details that the owner has chosen for the fleet to see
  */
 public record NodeSettings(
     NodeId node,
@@ -39,7 +40,8 @@ public record NodeSettings(
     long leaseMillis,
     String version,
     HealingSettings healing,
-    Optional<NodeProfile> profile) {
+    Optional<NodeProfile> profile,
+    List<String> namedReadings) {
   /** The label that contains each node's own name. */
   public static final String NODE_LABEL = "node";
 
@@ -64,6 +66,7 @@ public record NodeSettings(
     expectedPeers = List.copyOf(expectedPeers);
     links = List.copyOf(links);
     rules = List.copyOf(rules);
+    namedReadings = List.copyOf(namedReadings);
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     if (healthMillis < 100 || healthMillis > 86_400_000L) {
       throw new IllegalArgumentException(

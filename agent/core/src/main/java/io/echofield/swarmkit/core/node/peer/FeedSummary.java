@@ -101,7 +101,7 @@ public final class FeedSummary {
           peer.name(),
           peer.report().map(HealthReport::state),
           peer.report()
-              .map(HealthReport::shortened)
+              .map(HealthReport::shortest)
               .map(HealthReport::criticalNames)
               .orElse(List.of()),
           peer.report().map(Turn::of).orElse(Turn.NONE),

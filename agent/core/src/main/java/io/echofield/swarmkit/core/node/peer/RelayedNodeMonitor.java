@@ -111,7 +111,7 @@ public final class RelayedNodeMonitor {
       return new PeerStatus(
           name,
           report.map(HealthReport::state),
-          report.map(HealthReport::shortened).map(HealthReport::criticalNames).orElse(List.of()),
+          report.map(HealthReport::shortest).map(HealthReport::criticalNames).orElse(List.of()),
           goodbye,
           suspect);
     }

@@ -445,14 +445,19 @@ final class BeaconSender implements MessageSender {
         link.peers.anyEarlierRelease() || (link.limits.metered() && !link.isFeed());
     return SignificantFields.of(last, hasEarlierRelease)
             .equals(SignificantFields.of(beacon, hasEarlierRelease))
-        && (link.limits.metered() || scheduleTimes(last).equals(scheduleTimes(beacon)))
+        && (link.limits.metered() || promptReadings(last).equals(promptReadings(beacon)))
         && (beacon.profile().isEmpty() || beacon.profile().equals(last.profile()));
   }
 
-  private static List<Reading> scheduleTimes(Message.Beacon beacon) {
+  /** Returns the readings whose new values make the next beacon on an unmetered link a full one. */
+  private List<Reading> promptReadings(Message.Beacon beacon) {
+    List<String> named =
+        link.context.settings().publishEveryCheck()
+            ? beacon.health().map(HealthReport::named).orElse(List.of())
+            : List.of();
     return beacon.health().stream()
         .flatMap(report -> report.readings().stream())
-        .filter(ScheduleReading::isTime)
+        .filter(reading -> ScheduleReading.isTime(reading) || named.contains(reading.name()))
         .toList();
   }
 

@@ -33,13 +33,16 @@ public final class BeaconFit {
   }
 
   /**
-   * Trims a beacon to fit a frame by dropping, in this order: profile, version, readings (last
-   * first), name and health.
+   * Trims a beacon to fit a frame by dropping, in this order: the named readings of relayed
+   * reports, profile, version, readings (last first), name and health.
    */
   public static Message.Beacon fit(
       Message.Beacon beacon, boolean signed, FrameCodec codec, int frameBytesMax) {
     int room = frameBytesMax - (signed ? SIGNATURE_BYTES : 0);
-    Message.Beacon fitting = beacon;
+    Message.Beacon fitting =
+        beacon.relayedReports().isEmpty() || codec.encode(beacon, Optional.empty()).size() <= room
+            ? beacon
+            : beacon.withShortestRelayedReports();
     while ((fitting.profile().isPresent()
             || fitting.health().isPresent()
             || !fitting.name().isEmpty()

@@ -364,7 +364,8 @@ class LeaseTest {
         leaseMillis,
         "",
         HealingSettings.DEFAULT,
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   @Test

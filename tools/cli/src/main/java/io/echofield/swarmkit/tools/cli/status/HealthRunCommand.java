@@ -8,6 +8,9 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.node.LocalChecks;
 import io.echofield.swarmkit.app.settings.shared.SharedLayers;
+import io.echofield.swarmkit.check.HealthCheck;
+import io.echofield.swarmkit.check.host.MqttSensor;
+import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.Scoring;
 import io.echofield.swarmkit.feature.shared.SharedFile;
@@ -20,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import picocli.CommandLine.Command;
 
 /**
@@ -45,7 +49,14 @@ public final class HealthRunCommand extends Subcommand {
     // The future data folder will be on the disk of its nearest existing parent.
     Path folder = agent == null ? FileErrors.nearestFolder(settings.dataDir()) : agent.dataDir();
     String node = agent == null ? settings.nodeId().text() : agent.node().text();
-    ChecksOnce once = ChecksOnce.run(LocalChecks.all(folder, settings), globals.timeoutMillis());
+    SortedMap<String, HealthCheck> checks = LocalChecks.all(folder, settings);
+    for (NamedCheck check : settings.checks().named()) {
+      if (agent != null && check.subject() instanceof MqttSensor) {
+        checks.put(
+            check.name(), new AgentSensorCheck(check.name(), agent, globals.timeoutMillis()));
+      }
+    }
+    ChecksOnce once = ChecksOnce.run(checks, globals.timeoutMillis());
     List<String> faults = new ArrayList<>();
     once.errorByCheck().forEach((check, why) -> faults.add(check + ": " + why));
     ApiAnswer answer = Documents.of("health.run", health(node, once.findings(), faults)).ok();

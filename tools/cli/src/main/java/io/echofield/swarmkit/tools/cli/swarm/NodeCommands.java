@@ -1,8 +1,13 @@
 package io.echofield.swarmkit.tools.cli.swarm;
 
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.node.NodeList;
+import io.echofield.swarmkit.setting.Wording;
 import io.echofield.swarmkit.tools.cli.AnswerFormatter;
+import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Lists;
 import io.echofield.swarmkit.tools.show.ReadingColumn;
 import java.util.Comparator;
@@ -31,14 +36,17 @@ public final class NodeCommands {
   public static final class Listing extends Subcommand {
     @Option(
         names = "--readings",
-        description = "show load, CPU, RAM, disk, temperature, battery and services down")
+        description =
+            "show load, CPU, RAM, disk, temperature, battery, services down and named readings")
     private boolean readings;
 
     @Option(
         names = "--sort",
         paramLabel = "COLUMN",
-        description = "sort by a reading, worst first: load, cpu, ram, disk, temp, battery or down")
-    private ReadingColumn sort;
+        description =
+            "sort by a reading, worst first: load, cpu, ram, disk, temp, battery or down;"
+                + " or by a named one, lowest first")
+    private String sort;
 
     @Override
     public Integer call() {
@@ -48,10 +56,25 @@ public final class NodeCommands {
 
     private ApiAnswer sortNodes(ApiAnswer answer) {
       if (sort != null && !answer.isError()) {
-        Comparator<Map<String, Object>> order = Comparator.comparingDouble(sort::rank);
+        Comparator<Map<String, Object>> order =
+            Comparator.comparingDouble(sortColumn(answer)::rank);
         answer.document().put("nodes", answer.rows("nodes").stream().sorted(order).toList());
       }
       return answer;
+    }
+
+    private ReadingColumn sortColumn(ApiAnswer answer) {
+      List<ReadingColumn> columns =
+          ReadingColumn.of(AnswerFields.of(answer).as(NodeList.class).nodes());
+      for (ReadingColumn column : columns) {
+        if (column.name().equalsIgnoreCase(sort.replace('-', '_'))) {
+          return column;
+        }
+      }
+      throw new Failure(
+          Exit.USAGE,
+          "--sort: there is no column " + Wording.quote(sort),
+          "choose one of " + String.join(", ", columns.stream().map(ReadingColumn::name).toList()));
     }
   }
 

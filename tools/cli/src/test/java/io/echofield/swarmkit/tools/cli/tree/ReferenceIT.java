@@ -134,7 +134,8 @@ class ReferenceIT {
     Files.createDirectory(folder.resolve("drop"));
     String yaml = "data_dir: %s\nlinks: [{name: drop, files: drop}]\nsync: {interval: 1s}\n";
     try (Agent base = start("node_id: base\n" + yaml.replace("%s", "base"));
-        Agent van = start("node_id: van\n" + yaml.replace("%s", "van"))) {
+        Agent van =
+            start("node_id: van\nhealth: {readings: [links]}\n" + yaml.replace("%s", "van"))) {
       assertThat(van.api().call("agent.pause", Map.of()).isError()).isFalse();
       assertThat(base.api().call("agent.pause", Map.of()).isError()).isFalse();
       await("all metrics have samples")
@@ -143,6 +144,7 @@ class ReferenceIT {
                   assertThat(scrape(base))
                       .contains(
                           "echofield_peer_age_seconds{",
+                          "echofield_peer_reading{",
                           "echofield_problem{",
                           "echofield_tasks{",
                           "echofield_health_reading_state{"));
