@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
  *
  * <p>The used heap includes garbage, so it is only an upper bound. The gauge requests a full GC if
  * that bound is high and has grown, and periodically while usage is high, to detect when it falls.
- * A node with a small ledger never triggers one. The JMX beans would cost every node RAM, and are
- * only as recent as the last full GC.
+ * A node with a small ledger triggers one only if garbage accumulates. The JMX beans would cost
+ * every node RAM, and are only as recent as the last full GC.
  */
 public final class HeapGauge implements Gauge {
   private static final long MEBIBYTE = 1 << 20;
@@ -38,6 +38,13 @@ public final class HeapGauge implements Gauge {
 
   /** Heap growth that triggers a full GC; clamped to 5 to 10 % of the limit. */
   private static final long GROWTH_BYTES = 4 * MEBIBYTE;
+
+  /**
+   * Heap usage beyond twice the live size that triggers a full GC. Java 25 enlarges the old
+   * generation instead of collecting it, so a transfer would leave about a MB of garbage in RAM for
+   * each MB of the file.
+   */
+  private static final long GARBAGE_BYTES_MAX = 24 * MEBIBYTE;
 
   /**
    * Delay before the next GC after heap growth, which may have been a burst. Doubles after each GC.
@@ -106,7 +113,8 @@ public final class HeapGauge implements Gauge {
     liveBytes = Math.min(liveBytes, used);
     longLivedBytes = Math.min(longLivedBytes, used);
     long growth = Math.max(Math.min(GROWTH_BYTES, limitBytes / 10), limitBytes / 20);
-    if (justCollected && percent(used) >= Usage.DEGRADED_PERCENT && used >= liveBytes + growth) {
+    boolean nearsLimit = percent(used) >= Usage.DEGRADED_PERCENT && used >= liveBytes + growth;
+    if (justCollected && (nearsLimit || used >= 2 * liveBytes + GARBAGE_BYTES_MAX)) {
       collectAndMeasure(nowMonoMillis, GC_INTERVAL_MILLIS);
     } else if (isUsageHigh() && nowMonoMillis - lastGcMono >= gcIntervalMillis) {
       collectAndMeasure(nowMonoMillis, 2 * gcIntervalMillis);

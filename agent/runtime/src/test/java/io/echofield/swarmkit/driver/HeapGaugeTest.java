@@ -28,6 +28,17 @@ class HeapGaugeTest {
   }
 
   @Test
+  void garbageThatJavaLeavesInTheOldGenerationIsCollected() {
+    for (int i = 0; i < 300; i++) {
+      garbage += MB;
+      assertThat(work(0)).isZero();
+      assertThat(used()).isLessThan(45 * MB);
+    }
+
+    assertThat(collections).isLessThan(12);
+  }
+
+  @Test
   void garbageIsNotTakenForLiveObjects() {
     garbage = 110 * MB;
 
