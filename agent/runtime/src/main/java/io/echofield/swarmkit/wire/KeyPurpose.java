@@ -9,11 +9,12 @@ public enum KeyPurpose {
   FRAMES("frames"),
   FILES("files"),
   TRANSFERS("transfers"),
+  PARCELS("parcels"),
   /** Encrypts the previous frame key in the roster. */
   CHAIN("chain");
 
   /** Length of the key ID stored in an encrypted file. */
-  static final int ID_BYTES = 8;
+  public static final int ID_BYTES = 8;
 
   private final String label;
 

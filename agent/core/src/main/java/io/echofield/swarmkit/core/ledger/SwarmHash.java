@@ -31,6 +31,7 @@ public final class SwarmHash {
   private static final String HISTORY = "echofield history v1";
   private static final String OFFER = "echofield offer v1";
   private static final String COLLECT = "echofield collect v1";
+  private static final String PARCEL = "echofield parcel v1";
   private static final String FLOOR = "echofield floor v1";
   private static final String FLOOR_PART = "echofield floor part v1";
   private static final String RANK = "echofield rank v1";
@@ -93,6 +94,11 @@ public final class SwarmHash {
   /** Returns the bytes to sign for a file collection note. */
   public Bytes collectSignInput(Author addressee, Bytes note) {
     return input(COLLECT, addressee.bytes().concat(note));
+  }
+
+  /** Returns the bytes that the origin of a parcel signs. */
+  public Bytes parcelSignInput(Bytes label) {
+    return input(PARCEL, label);
   }
 
   /** Returns the bytes that the authority signs in the head of a floor. */

@@ -291,6 +291,11 @@ public final class SwarmNode {
     return core.writer.runner().claims().distances().isSlowToReach(member);
   }
 
+  /** Whether the last known route to a member uses no slow or metered link. */
+  public boolean isLocal(Author member) {
+    return core.writer.runner().claims().distances().isLocal(member);
+  }
+
   /** Whether a link is a radio that is up. */
   public boolean isRadio(LinkName link) {
     return core.gateway.isRadio(link);

@@ -163,7 +163,7 @@ public final class Distances {
   }
 
   /** Whether the last known route to a node uses only fast links. */
-  boolean isLocal(Author author) {
+  public boolean isLocal(Author author) {
     return author.equals(node.self) || distanceTo(author).reach() == Distance.Reach.LOCAL;
   }
 
