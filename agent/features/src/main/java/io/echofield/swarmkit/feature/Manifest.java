@@ -7,6 +7,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 
 /**
@@ -38,6 +39,19 @@ public record Manifest(long size, Bytes hashes) {
       }
       return Bytes.copyOf(bytes.array());
     };
+  }
+
+  /** Returns the content of a file that is opened for each read. */
+  public static Content readable(Path path) {
+    return (offset, length) -> {
+      try (FileChannel file = FileChannel.open(path)) {
+        return readable(file).read(offset, length);
+      }
+    };
+  }
+
+  public static Content readable(Bytes bytes) {
+    return (offset, length) -> bytes.slice((int) offset, (int) offset + length);
   }
 
   public static Manifest of(long size, Content content) throws IOException {

@@ -1,0 +1,27 @@
+package io.echofield.swarmkit.feature;
+
+import io.echofield.swarmkit.core.id.Author;
+import java.util.List;
+import java.util.Optional;
+
+/** The vans and USB drives, as a feature with a {@link Cargo} sees them. Thread-safe. */
+public interface Carriers {
+  /**
+   * A carrier that has got data of a shipment.
+   *
+   * @param van the van's name; empty for a drive
+   * @param complete whether it got all that was waiting
+   */
+  record Loaded(Optional<String> van, long sinceMillis, boolean complete) {}
+
+  /** Whether a word of a machine's consent makes it a van. */
+  static boolean isConsent(String word) {
+    return word.equals("carry") || word.startsWith("carry=");
+  }
+
+  /** Signals that there may be new shipments. Never blocks. */
+  void wake();
+
+  /** Returns the carriers that had a shipment of this node when it last saw them. */
+  List<Loaded> carrying(Author destination, String shipment);
+}

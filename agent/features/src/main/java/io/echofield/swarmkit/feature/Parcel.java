@@ -1,0 +1,35 @@
+package io.echofield.swarmkit.feature;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+
+/**
+ * A part of a {@link Shipment} on a carrier, as its origin has signed it.
+ *
+ * @param size the size of its content
+ * @param loadedMillis when the carrier got it, by a clock that may be wrong; not signed
+ */
+public record Parcel(
+    Author origin,
+    Author destination,
+    String shipment,
+    long start,
+    long end,
+    int size,
+    Bytes details,
+    long loadedMillis) {
+  /** Whether this is the {@link Shipment#status} of its shipment, and not a range. */
+  public boolean isStatus() {
+    return end == 0;
+  }
+
+  /** Returns the {@link Cargo#kind} of its shipment. */
+  public String kind() {
+    return shipment.substring(0, Math.max(0, shipment.indexOf('/')));
+  }
+
+  /** Returns the name of its shipment without the kind. */
+  public String name() {
+    return shipment.substring(shipment.indexOf('/') + 1);
+  }
+}
