@@ -11,13 +11,29 @@ import java.util.function.Consumer;
  */
 public interface PieceTransport {
   /** Maximum size of a note, a short message between two members. */
-  int NOTE_BYTES_MAX = 2_048;
+  int NOTE_BYTES_MAX = 3_000;
 
   /** The name under which a fetched piece is stored. */
   String PIECE_FILE = "piece";
 
+  /** The feature that a note is for. Its code is the note's first byte. */
+  enum Subject {
+    COLLECT(1),
+    CARRY(2);
+
+    private final byte code;
+
+    Subject(int code) {
+      this.code = (byte) code;
+    }
+
+    public Bytes prefix() {
+      return Bytes.copyOf(new byte[] {code});
+    }
+  }
+
   /** Sends a short message, which may be lost, repeated or reordered. */
-  void send(Author to, Bytes note);
+  void send(Subject subject, Author to, Bytes note);
 
   /**
    * Answers the requests of one member for a piece.
@@ -52,8 +68,13 @@ public interface PieceTransport {
     void close();
   }
 
-  /** How a download ended; {@code detail} is the error message of {@link Kind#FAILED}. */
-  record FetchResult(Kind kind, String detail) {
+  /**
+   * How a download ended.
+   *
+   * @param detail the error message of {@link Kind#FAILED}
+   * @param hashes the list of hashes of a complete piece
+   */
+  record FetchResult(Kind kind, String detail, Bytes hashes) {
     /** The ways in which a download ends. */
     public enum Kind {
       COMPLETE,

@@ -23,10 +23,19 @@ public interface TransferServices {
   Optional<PacketRoute> route(Author member, SwarmNode core);
 
   /**
-   * Sets the listener that receives each note with its claimed, unverified author. While a listener
-   * is set, the links stay subscribed to packets. The listener must not block.
+   * Whether packets reach a member over links that are neither metered nor slow. Must be called on
+   * the driver thread.
    */
-  void setNoteListener(Optional<BiConsumer<Author, Bytes>> listener);
+  boolean isNear(Author member, SwarmNode core);
+
+  /**
+   * Sets the listener that receives each note with its claimed, unverified author. It must not
+   * block.
+   */
+  void setNoteListener(PieceTransport.Subject subject, BiConsumer<Author, Bytes> listener);
+
+  /** Sets whether the links stay subscribed to packets for the sake of these notes. */
+  void expectNotes(PieceTransport.Subject subject, boolean expected);
 
   /**
    * Opens a folder, unless it belongs to the system or to the node itself.

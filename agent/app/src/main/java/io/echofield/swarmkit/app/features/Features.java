@@ -30,7 +30,6 @@ public final class Features {
     return List.of(
         new HistoryModule(),
         new TrafficModule(),
-        new CarryModule(),
         new PauseModule(),
         new EncryptionModule(),
         // Must start before alerts, which use the link history that it restores.
@@ -42,6 +41,8 @@ public final class Features {
         new GroupModule(),
         new TransferModule(),
         new CollectModule(),
+        // Must stop before the features whose data it carries.
+        new CarryModule(),
         // Must start after history, which would otherwise record run times as measurements.
         new SchedulesModule(),
         new SharedSettingsModule(),

@@ -42,6 +42,11 @@ final class NodeCarryKeys implements CarryKeys {
     node.identity().keys().enableEncryption();
   }
 
+  @Override
+  public Bytes newest() {
+    return chain().newest();
+  }
+
   private KeyChain chain() {
     return new NodeClient(node.driver())
         .query(

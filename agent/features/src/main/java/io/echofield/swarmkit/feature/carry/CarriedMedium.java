@@ -5,6 +5,8 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.carry.parcel.CarrierStop;
+import io.echofield.swarmkit.feature.carry.parcel.StopResult;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.LinkStatusRecorder;
 import io.echofield.swarmkit.link.LinkThread;
@@ -13,10 +15,12 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * Exchanges entries with one removable medium: imports the files of other nodes, and writes the
- * entries that the medium lacks. Not thread-safe.
+ * Exchanges entries and parcels with one removable medium: reads what other nodes have left, and
+ * writes what the medium lacks. Not thread-safe.
  */
 final class CarriedMedium {
   /**
@@ -36,16 +40,18 @@ final class CarriedMedium {
 
   private static final long BACKOFF_MILLIS_MAX = 600_000;
 
-  private static final String KEEP_INSERTED_ADVICE = "do not remove the drive";
+  static final String KEEP_INSERTED_ADVICE = "do not remove the drive";
 
   // Set at construction.
   private final Path mountPoint;
   private final BundleDirectory bundles;
   private final NodeDriver driver;
   private final LinkStatusRecorder recorder;
+  private final Function<MediumFinder.Medium, Optional<CarrierStop>> stopFactory;
 
   // State kept between polls.
   private Status status;
+  private Optional<CarrierStop> stop = Optional.empty();
   private Bytes previousHeads = Bytes.EMPTY;
   private long unchangedSinceMono;
   private long outdatedSinceMono = Long.MAX_VALUE;
@@ -53,11 +59,16 @@ final class CarriedMedium {
   private long pausedUntilMono = Long.MIN_VALUE;
 
   CarriedMedium(
-      Path mountPoint, BundleDirectory bundles, NodeDriver driver, LinkStatusRecorder recorder) {
+      Path mountPoint,
+      BundleDirectory bundles,
+      NodeDriver driver,
+      LinkStatusRecorder recorder,
+      Function<MediumFinder.Medium, Optional<CarrierStop>> stopFactory) {
     this.mountPoint = mountPoint;
     this.bundles = bundles;
     this.driver = driver;
     this.recorder = recorder;
+    this.stopFactory = stopFactory;
     this.status =
         new Status(State.CONNECTING, "reading the files at " + mountPoint, KEEP_INSERTED_ADVICE);
   }
@@ -83,12 +94,12 @@ final class CarriedMedium {
       return status;
     }
     try {
-      status =
-          synchronise(medium, userWaiting ? INTERACTIVE_DELAY_MILLIS_MAX : UNSETTLED_MILLIS_MAX);
+      status = exchange(medium, userWaiting);
       failures = 0;
     } catch (IOException | RuntimeException e) {
       status = failureStatus(mountPoint, e);
       bundles.files().clear();
+      stop = Optional.empty();
       failures++;
       pausedUntilMono =
           LinkThread.monoMillis()
@@ -97,8 +108,11 @@ final class CarriedMedium {
     return status;
   }
 
-  private Status synchronise(MediumFinder.Medium medium, long unsettledMillisMax)
-      throws IOException {
+  /**
+   * Entries are read before parcels, which need their keys and tasks, and written before them,
+   * because they matter more.
+   */
+  private Status exchange(MediumFinder.Medium medium, boolean userWaiting) throws IOException {
     if (status.state() != State.UP) {
       status.reportTo(recorder);
     }
@@ -106,6 +120,23 @@ final class CarriedMedium {
     if (read > 0) {
       recorder.recordReceived(read);
     }
+    long delayMillisMax = userWaiting ? INTERACTIVE_DELAY_MILLIS_MAX : UNSETTLED_MILLIS_MAX;
+    stop = stop.or(() -> stopFactory.apply(medium));
+    if (stop.isEmpty()) {
+      return writeEntries(medium, delayMillisMax);
+    }
+    if (userWaiting || read > 0) {
+      stop.get().checkAgain();
+    }
+    StopResult unloaded = stop.get().unload();
+    Status entries = writeEntries(medium, delayMillisMax);
+    return entries.state() == State.UP
+        ? ParcelStatus.of(unloaded, stop.get().load()).orElse(entries)
+        : entries;
+  }
+
+  private Status writeEntries(MediumFinder.Medium medium, long unsettledMillisMax)
+      throws IOException {
     LedgerState ledger =
         RunningLedgerSource.await(
             driver.query(n -> new LedgerState(n.ledger().arrivals(), n.headsHash())));

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.carry.parcel.ParcelFeature;
 import java.util.List;
 
 /** Watches the inboxes while the node runs, and answers the calls of the {@code sync} commands. */
@@ -16,11 +17,11 @@ final class CarryFeature implements Feature {
   private final CarryCalls bundleCalls;
   private final Inboxes inboxes;
 
-  CarryFeature(FeatureContext node, InboxStore store, CarryKeys keys) {
+  CarryFeature(FeatureContext node, InboxStore store, CarryKeys keys, ParcelFeature parcels) {
     this.node = node;
     this.store = store;
     this.bundleCalls = new CarryCalls(node, keys);
-    this.inboxes = new Inboxes(node, keys, bundleCalls);
+    this.inboxes = new Inboxes(node, keys, bundleCalls, parcels);
   }
 
   @Override

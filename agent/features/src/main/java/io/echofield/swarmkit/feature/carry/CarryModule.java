@@ -1,14 +1,58 @@
 package io.echofield.swarmkit.feature.carry;
 
+import com.google.inject.Provider;
+import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.driver.AfterCommitHook;
+import io.echofield.swarmkit.feature.Cargo;
+import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.feature.TransferServices;
+import io.echofield.swarmkit.feature.carry.parcel.CarryLimit;
+import io.echofield.swarmkit.feature.carry.parcel.ParcelFeature;
+import io.echofield.swarmkit.setting.Setting;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Set;
 
-/** Guice module for syncing through bundle files that users carry between nodes. */
+/** Carries the ledger in bundle files, and other data in parcels on vans and USB drives. */
 public final class CarryModule extends FeatureModule {
+  /**
+   * Has one item if the machine accepts {@code carry}. It is parsed together with the other {@code
+   * accept} keys.
+   */
+  public static final Setting<List<CarryLimit>> LIMIT = new Setting.Derived<>("accept.carry");
+
+  @Provides
+  @Singleton
+  ParcelFeature parcels(
+      FeatureContext node,
+      TransferServices transfers,
+      Provider<Set<Cargo>> cargoes,
+      CarryKeys keys) {
+    return new ParcelFeature(
+        node, transfers, cargoes::get, keys, node.setting(LIMIT).stream().findFirst());
+  }
+
+  @Provides
+  Carriers carriers(ParcelFeature parcels) {
+    return parcels;
+  }
+
   @ProvidesIntoSet
-  Feature feature(FeatureContext node, InboxStore store, CarryKeys keys) {
-    return new CarryFeature(node, store, keys);
+  Feature carryParcels(ParcelFeature parcels) {
+    return parcels;
+  }
+
+  @ProvidesIntoSet
+  AfterCommitHook followPlace(ParcelFeature parcels) {
+    return parcels;
+  }
+
+  @ProvidesIntoSet
+  Feature feature(FeatureContext node, InboxStore store, CarryKeys keys, ParcelFeature parcels) {
+    return new CarryFeature(node, store, keys, parcels);
   }
 }

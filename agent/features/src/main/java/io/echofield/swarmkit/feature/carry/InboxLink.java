@@ -4,16 +4,19 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.carry.parcel.ParcelFeature;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.LinkStatusRecorder;
+import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.RecordingLink;
 import io.echofield.swarmkit.link.StallTimer;
 import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -69,6 +72,7 @@ public final class InboxLink extends RecordingLink {
   private volatile Thread thread;
   private volatile boolean stopping;
   private volatile boolean finishing;
+  private volatile long finishEndMillis;
 
   // Confined to the link's thread.
   private final Map<Path, CarriedMedium> media = new TreeMap<>();
@@ -83,7 +87,8 @@ public final class InboxLink extends RecordingLink {
       FeatureContext node,
       CarryKeys keys,
       CarryCalls calls,
-      MediaInUse inUse) {
+      MediaInUse inUse,
+      ParcelFeature parcels) {
     super(new LinkStatusRecorder(name, "inbox", mountPoint.toString()));
     this.name = name;
     this.mountPoint = mountPoint;
@@ -101,7 +106,17 @@ public final class InboxLink extends RecordingLink {
                 new BundleDirectory(
                     author, ledger, importer, cache, keys::isEncryptionEnabled, this::onProgress),
                 node.driver(),
-                recorder);
+                recorder,
+                medium -> parcels.stopOf(new MountedDrive(medium, this::onParcelProgress)));
+  }
+
+  private void onParcelProgress() throws InterruptedIOException {
+    if (stopping && (!finishing || LinkThread.monoMillis() > finishEndMillis)) {
+      throw new InterruptedIOException("the node is stopping");
+    }
+    stallTimer.recordProgress();
+    recorder.setState(
+        State.CONNECTING, "copying files at " + mountPoint, CarriedMedium.KEEP_INSERTED_ADVICE);
   }
 
   private void onProgress(String activity, long done, long total) {
@@ -159,6 +174,7 @@ public final class InboxLink extends RecordingLink {
    * Waits at most {@code graceMillis} for the link to start, and as long again for the writing.
    */
   public void finish(long graceMillis) {
+    finishEndMillis = LinkThread.monoMillis() + graceMillis / 2;
     finishing = true;
     // The driver thread starts a link a moment after it was added.
     Daemons.await(started, graceMillis);

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.carry;
 
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.carry.parcel.ParcelFeature;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,19 +19,21 @@ public final class Inboxes {
   private final FeatureContext node;
   private final CarryKeys keys;
   private final CarryCalls carryCalls;
+  private final ParcelFeature parcels;
   private final MediaInUse mediaInUse = new MediaInUse();
   private final List<InboxLink> links = new CopyOnWriteArrayList<>();
 
   /** Creates an instance with no inboxes. */
-  Inboxes(FeatureContext node, CarryKeys keys, CarryCalls carryCalls) {
+  Inboxes(FeatureContext node, CarryKeys keys, CarryCalls carryCalls, ParcelFeature parcels) {
     this.node = node;
     this.keys = keys;
     this.carryCalls = carryCalls;
+    this.parcels = parcels;
   }
 
   /** Starts to read and write media that are mounted at the given path. */
   public void add(LinkName name, Path mountPoint) {
-    InboxLink link = new InboxLink(name, mountPoint, node, keys, carryCalls, mediaInUse);
+    InboxLink link = new InboxLink(name, mountPoint, node, keys, carryCalls, mediaInUse, parcels);
     links.add(link);
     node.driver().addLink(link);
   }

@@ -1,9 +1,7 @@
 package io.echofield.swarmkit.feature.collect;
 
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 
 /**
  * The durable state of a source, apart from its {@link FileIndex}. Not thread-safe.
@@ -14,7 +12,6 @@ import java.nio.ByteBuffer;
 final class CheckpointFile {
   private static final String FILE = "checkpoint";
   private static final int SLOT_BYTES = PieceFormat.HEADER_BYTES_MAX + 16 * 1_024;
-  private static final int SLOT_HEADER_BYTES = 2 * Integer.BYTES;
 
   private final FileTree tree;
   private SourceCheckpoint current;
@@ -34,12 +31,8 @@ final class CheckpointFile {
 
   /** Returns the checkpoint in a slot, or an empty one if the slot is damaged. */
   private static SourceCheckpoint read(FileTree.Handle file, long offset) throws IOException {
-    Bytes header = file.read(offset, SLOT_HEADER_BYTES);
-    int length = Math.max(0, Math.min(header.intAt(0), SLOT_BYTES - SLOT_HEADER_BYTES));
-    byte[] message = file.read(offset + SLOT_HEADER_BYTES, length).toArray();
-    return header.intAt(Integer.BYTES) == ByteRanges.checksum(message, 0, length)
-        ? SourceCheckpoint.parseFrom(message)
-        : SourceCheckpoint.getDefaultInstance();
+    return CheckedRecord.read(file, offset, SLOT_BYTES, SourceCheckpoint.parser())
+        .orElse(SourceCheckpoint.getDefaultInstance());
   }
 
   SourceCheckpoint get() {
@@ -49,13 +42,9 @@ final class CheckpointFile {
   /** Replaces the checkpoint, and returns when that is durable. */
   void save(SourceCheckpoint.Builder changed) throws IOException {
     SourceCheckpoint next = changed.setRevision(current.getRevision() + 1).build();
-    byte[] message = next.toByteArray();
-    ByteBuffer slot = ByteBuffer.allocate(SLOT_HEADER_BYTES + message.length);
-    slot.putInt(message.length)
-        .putInt(ByteRanges.checksum(message, 0, message.length))
-        .put(message);
+
     try (FileTree.Handle file = tree.openToWrite(FILE, FileTree.PRIVATE)) {
-      file.write(next.getRevision() % 2 * SLOT_BYTES, Bytes.copyOf(slot.array()));
+      file.write(next.getRevision() % 2 * SLOT_BYTES, CheckedRecord.encode(next));
       file.sync();
     }
     current = next;

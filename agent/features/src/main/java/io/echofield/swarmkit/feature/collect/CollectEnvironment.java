@@ -81,7 +81,7 @@ final class CollectEnvironment implements NoteSender {
 
   @Override
   public void send(Author to, CollectNote note) {
-    transport().send(to, codec.encode(to, note));
+    transport().send(PieceTransport.Subject.COLLECT, to, codec.encode(to, note));
   }
 
   Optional<Verified> verify(Author author, Bytes signed) {

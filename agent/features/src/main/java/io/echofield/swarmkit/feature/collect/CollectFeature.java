@@ -5,8 +5,10 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.PieceTransport;
 import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.setting.SettingValues;
 import java.nio.file.Files;
@@ -22,16 +24,21 @@ final class CollectFeature implements Feature {
   private final FeatureContext node;
   private final TransferServices transfers;
   private final CollectSettings settings;
+  private final Carriers carriers;
   private volatile boolean running;
+  private volatile List<Author> bases = List.of();
   private volatile boolean openSwarm;
   private volatile Optional<CollectService> service = Optional.empty();
 
   // Confined to the driver thread.
   private int rosterItems = -1;
-  private List<Author> bases = List.of();
-  private boolean listening;
 
-  CollectFeature(FeatureContext node, TransferServices transfers, CollectSettings settings) {
+  CollectFeature(
+      FeatureContext node,
+      TransferServices transfers,
+      CollectSettings settings,
+      Carriers carriers) {
+    this.carriers = carriers;
     this.node = node;
     this.transfers = transfers;
     this.settings = settings;
@@ -40,6 +47,7 @@ final class CollectFeature implements Feature {
   @Override
   public void start() {
     running = node.isLive();
+    transfers.setNoteListener(PieceTransport.Subject.COLLECT, this::onNote);
     if (Files.exists(node.dataDir().resolve(CollectModule.STATE_FOLDER))
         || Files.exists(node.dataDir().resolve(CollectModule.REGISTRY_FILE))) {
       activate();
@@ -49,7 +57,9 @@ final class CollectFeature implements Feature {
 
   private synchronized void activate() {
     if (running && service.isEmpty()) {
-      service = Optional.of(new CollectService(new CollectEnvironment(node, transfers, settings)));
+      service =
+          Optional.of(
+              new CollectService(new CollectEnvironment(node, transfers, settings), carriers));
     }
   }
 
@@ -87,10 +97,7 @@ final class CollectFeature implements Feature {
     }
     // The base always listens, because gateways and feeds pass on only a part of each beacon.
     boolean isBase = bases.contains(core.self());
-    if (listening != (isBase || service.isPresent())) {
-      listening = !listening;
-      transfers.setNoteListener(listening ? Optional.of(this::onNote) : Optional.empty());
-    }
+    transfers.expectNotes(PieceTransport.Subject.COLLECT, isBase || service.isPresent());
     if (service.isPresent()) {
       service
           .get()
@@ -119,12 +126,27 @@ final class CollectFeature implements Feature {
     return openSwarm;
   }
 
-  private void onNote(Author author, Bytes note) {
+  /** Returns the member to which carriers take the data. */
+  Optional<Author> base() {
+    return bases.stream().findFirst();
+  }
+
+  boolean hasSource(String name) {
+    return settings.current().get(CollectModule.SOURCES).stream()
+        .anyMatch(source -> source.name().equals(name));
+  }
+
+  /** Returns the service, and starts it if necessary; empty if the node is stopped. */
+  Optional<CollectService> activeService() {
     if (service.isEmpty()) {
       activate();
       followSoon();
     }
-    service.ifPresent(active -> active.onNote(author, note));
+    return service;
+  }
+
+  private void onNote(Author author, Bytes note) {
+    activeService().ifPresent(active -> active.onNote(author, note));
   }
 
   @Override

@@ -4,6 +4,8 @@ import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.driver.AfterCommitHook;
+import io.echofield.swarmkit.feature.Cargo;
+import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -49,8 +51,11 @@ public final class CollectModule extends FeatureModule {
   @Provides
   @Singleton
   CollectFeature collect(
-      FeatureContext node, TransferServices transfers, CollectSettings settings) {
-    return new CollectFeature(node, transfers, settings);
+      FeatureContext node,
+      TransferServices transfers,
+      CollectSettings settings,
+      Carriers carriers) {
+    return new CollectFeature(node, transfers, settings, carriers);
   }
 
   @ProvidesIntoSet
@@ -81,5 +86,10 @@ public final class CollectModule extends FeatureModule {
   @ProvidesIntoSet
   AfterCommitHook followNode(CollectFeature collect) {
     return AfterCommitHook.of((node, now) -> collect.follow(node));
+  }
+
+  @ProvidesIntoSet
+  Cargo cargo(FeatureContext node, CollectFeature collect) {
+    return new CollectCargo(node, collect);
   }
 }

@@ -3,11 +3,14 @@ package io.echofield.swarmkit.feature.collect;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.OnDemandTimer;
+import io.echofield.swarmkit.feature.Shipment;
 import io.echofield.swarmkit.setting.SettingValues;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,7 @@ final class CollectService implements AutoCloseable {
   private static final int NOTES_MAX = 1_024;
 
   private final CollectEnvironment environment;
+  private final Carriers carriers;
   private final OnDemandTimer timer = new OnDemandTimer("collect", this::run);
   private final Queue<SignedNote> notes = new LinkedBlockingQueue<>(NOTES_MAX);
   private final Map<String, SourceRunner> runnerByName = new ConcurrentSkipListMap<>();
@@ -31,7 +35,6 @@ final class CollectService implements AutoCloseable {
   private volatile Optional<ReceiverRunner> receiver = Optional.empty();
   private volatile Optional<Situation> situation = Optional.empty();
 
-  @GuardedBy("this")
   private final RetiredSources retired;
 
   @GuardedBy("this")
@@ -50,7 +53,8 @@ final class CollectService implements AutoCloseable {
 
   private record SignedNote(Author author, Bytes bytes) {}
 
-  CollectService(CollectEnvironment environment) {
+  CollectService(CollectEnvironment environment, Carriers carriers) {
+    this.carriers = carriers;
     this.environment = environment;
     this.retired = new RetiredSources(environment);
   }
@@ -85,6 +89,25 @@ final class CollectService implements AutoCloseable {
     return receiver.map(ReceiverRunner::sources).orElse(List.of());
   }
 
+  Optional<SourceRunner> runner(String source) {
+    return Optional.ofNullable(runnerByName.get(source));
+  }
+
+  Optional<ReceiverRunner> receiver() {
+    return receiver;
+  }
+
+  /** Returns what carriers can take from this node. Never blocks. */
+  List<Shipment> shipments(Optional<Author> base) {
+    List<Shipment> all = new ArrayList<>();
+    if (base.isPresent()) {
+      runnerByName.values().forEach(runner -> all.add(new SourceShipment(runner, base.get())));
+      all.addAll(retired.shipments(base.get()));
+    }
+    receiver.ifPresent(runner -> all.addAll(runner.receipts()));
+    return all;
+  }
+
   SourceLog log() {
     return log;
   }
@@ -102,6 +125,7 @@ final class CollectService implements AutoCloseable {
         timer.schedule(WorkerThread.RETRY_MILLIS);
       }
       retired.findAllExcept(runnerByName.keySet());
+      carriers.wake();
     }
     while (!notes.isEmpty()) {
       SignedNote signed = notes.remove();

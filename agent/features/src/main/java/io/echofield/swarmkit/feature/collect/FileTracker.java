@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.feature.collect.FileTree.Stat;
 import io.echofield.swarmkit.feature.collect.TrackedFile.Delivered;
 import io.echofield.swarmkit.feature.collect.TrackedFile.Stage;
+import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import java.io.Closeable;
 import java.io.IOException;
@@ -50,7 +51,12 @@ final class FileTracker implements Closeable {
   private final FileIndex index;
   private final LongSupplier clock;
   private final RandomGenerator random;
+
+  /** The last piece for which the receiver has signed. No file of a later one is deleted. */
+  private long confirmedPiece;
+
   private long producedMillis;
+  private long readyCount;
   private String readError = "";
   private String deleteError = "";
   private String sendError = "";
@@ -158,10 +164,13 @@ final class FileTracker implements Closeable {
       if (store(path, old, file, Stage.SETTLING)) {
         settling.add(path, sendMillis(file));
       }
-    } else if (source.deleteMillis().isPresent()) {
+    } else if (source.deleteMillis().isPresent() && isConfirmed(file.delivered())) {
       store(path, old, file, Stage.AGING);
       aging.add(path, file.changedMillis() + source.deleteMillis().get());
-    } else if (marking || old.stage() != Stage.IDLE || !old.isDelivered()) {
+    } else if (marking
+        || old.stage() != Stage.IDLE
+        || !old.isDelivered()
+        || !old.delivered().equals(file.delivered())) {
       store(path, old, file, Stage.IDLE);
     }
   }
@@ -182,7 +191,12 @@ final class FileTracker implements Closeable {
   private void settle(String path) {
     TrackedFile known = index.get(path);
     if (stageOf(known).hasUndeliveredData() && stageOf(known) != Stage.READY) {
-      checkReady(path, known).ifPresent(file -> ready.add(new PathQueue.Item(file.path(), 0)));
+      checkReady(path, known)
+          .ifPresent(
+              file -> {
+                ready.add(new PathQueue.Item(file.path(), 0));
+                readyCount++;
+              });
     }
   }
 
@@ -240,6 +254,11 @@ final class FileTracker implements Closeable {
     ready.remove();
   }
 
+  /** Returns how often a file has become ready. */
+  long readyCount() {
+    return readyCount;
+  }
+
   boolean hasReady() {
     return ready.size() > 0;
   }
@@ -257,8 +276,8 @@ final class FileTracker implements Closeable {
   }
 
   /**
-   * Records a file version as delivered after a signed receipt. The record is durable after {@link
-   * #sync}.
+   * Records a file version as delivered after a signed receipt, or as being in a fixed piece. The
+   * record is durable after {@link #sync}.
    */
   void markDelivered(String path, Delivered version) {
     TrackedFile known = index.get(path);
@@ -273,8 +292,45 @@ final class FileTracker implements Closeable {
             known.size(),
             Math.min(now, known.changedMillis()),
             now,
-            0,
+            isConfirmed(version) ? 0 : known.failures(),
             version));
+  }
+
+  void setConfirmedPiece(long number) {
+    confirmedPiece = number;
+  }
+
+  private boolean isConfirmed(Delivered version) {
+    return version.piece() <= confirmedPiece;
+  }
+
+  /** Lets a file of a fixed piece be deleted, after {@link #setConfirmedPiece}. */
+  void markConfirmed(String path, long piece) {
+    TrackedFile known = index.get(path);
+    if (known.delivered().piece() == piece && stageOf(known) == Stage.IDLE) {
+      TrackedFile file = known.withFailures(0).withStage(Stage.IDLE, generation);
+      store(path, known, file, Stage.IDLE);
+      enqueue(path, file, file);
+    }
+  }
+
+  /**
+   * Sends a whole file again because the receiver has moved past a fixed piece without it, unless a
+   * later version does not depend on that.
+   */
+  void markMissed(FileSegment version, long piece, boolean refused) {
+    String path = version.getPath();
+    TrackedFile known = index.get(path);
+    Delivered last = known.delivered();
+    if (last.piece() == piece || (last.piece() > piece && last.size() > version.getSize())) {
+      TrackedFile file = known.withDelivered(Delivered.NOTHING);
+      store(path, known, known.isDelivered() ? file : file.withFailure(), Stage.SETTLING);
+      if (refused) {
+        markRefused(path, "its disk refuses the name or the size");
+      } else {
+        settle(path);
+      }
+    }
   }
 
   /**
@@ -337,6 +393,7 @@ final class FileTracker implements Closeable {
     TrackedFile file = index.get(path);
     // Skip a file that changed after it was queued, because it has a newer queue entry.
     if (stageOf(file) != expected
+        || !isConfirmed(file.delivered())
         || clock.getAsLong() < file.changedMillis() + source.deleteMillis().orElseThrow()) {
       return;
     }

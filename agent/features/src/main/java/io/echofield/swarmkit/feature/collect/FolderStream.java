@@ -2,8 +2,12 @@ package io.echofield.swarmkit.feature.collect;
 
 import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.FileSegment;
+import io.echofield.swarmkit.wire.collect.PieceFailure;
+import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
 import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
@@ -13,6 +17,7 @@ import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -20,8 +25,11 @@ import java.util.random.RandomGenerator;
 
 /**
  * Turns one folder into a sequence of pieces, and marks files as delivered when receipts arrive.
- * One piece is outstanding at a time. Not thread-safe. After an exception it must be closed and
- * opened again.
+ * Not thread-safe. After an exception it must be closed and opened again.
+ *
+ * <p>Over a link, one piece is <i>outstanding</i> at a time, and is planned again if it fails. For
+ * a carrier, the stream runs ahead of its receipts. Those pieces are <i>fixed</i>: later ones build
+ * on them, so the receiver moves past their failures and lists them.
  */
 final class FolderStream implements Closeable {
   /**
@@ -35,10 +43,16 @@ final class FolderStream implements Closeable {
   private final long clockOffsetMillis;
   private final CheckpointFile checkpoint;
   private final PieceHistory history;
+  private final FixedPieces fixed;
+  private final RandomGenerator random;
   private final FileTracker tracker;
   private final FolderScanner scanner;
   private final PiecePlanner planner;
   private Optional<PlannedPiece> outstanding = Optional.empty();
+  private boolean hasArrival;
+
+  /** A fixed piece whose content the receiver could not get. */
+  private Optional<StreamPosition> unavailable = Optional.empty();
 
   /**
    * Opens the stream, without touching the source's folder.
@@ -56,6 +70,8 @@ final class FolderStream implements Closeable {
       throws IOException {
     this.source = source;
     this.monoClock = monoClock;
+    this.random = random;
+    this.fixed = new FixedPieces(state);
     this.checkpoint = new CheckpointFile(state);
     this.clockOffsetMillis = checkpoint.get().getClock() - monoClock.getAsLong();
     this.history = new PieceHistory(state);
@@ -74,7 +90,11 @@ final class FolderStream implements Closeable {
     // The index can be ahead of the checkpoint if the checkpoint was damaged, or was backed up
     // before the index.
     tracker.rewindTo(saved.getPosition().getNumber());
-    if (saved.hasPiece() && PieceFormat.positionOf(saved.getPiece()).equals(saved.getPosition())) {
+    tracker.setConfirmedPiece(confirmed().getNumber());
+    if (saved.hasConfirmed() && !fixed.load(saved.getConfirmed(), saved.getPosition())) {
+      continueFrom(saved.getReceiver(), saved.getConfirmed());
+    } else if (saved.hasPiece()
+        && PieceFormat.positionOf(saved.getPiece()).equals(saved.getPosition())) {
       recordDelivery(saved.getPiece());
     } else if (saved.hasPiece()) {
       outstanding = Optional.of(saved.getPiece());
@@ -112,13 +132,58 @@ final class FolderStream implements Closeable {
     return outstanding;
   }
 
+  /** Returns the last position for which the receiver has signed. */
+  StreamPosition confirmed() {
+    return checkpoint.get().hasConfirmed()
+        ? checkpoint.get().getConfirmed()
+        : checkpoint.get().getPosition();
+  }
+
+  /** Returns the serial for a report on a carrier. */
+  long serial() {
+    return checkpoint.get().getSerial();
+  }
+
+  boolean isFixed(StreamPosition position) {
+    return fixed.contains(position);
+  }
+
+  /** Returns the piece that follows the confirmed position, if there is one yet. */
+  Optional<PlannedPiece> next() throws IOException {
+    return fixed.isEmpty() ? outstanding : Optional.of(fixed.get(confirmed().getNumber() + 1));
+  }
+
+  PieceOffer offer(PlannedPiece piece) {
+    StreamPosition position = PieceFormat.positionOf(piece);
+    return PieceFormat.offer(piece)
+        .setMetered(source.metered())
+        .setFixed(isFixed(position))
+        .setSkip(unavailable.equals(Optional.of(position)))
+        .build();
+  }
+
   boolean hasDataToSend() {
-    return outstanding.isPresent() || tracker.hasReady() || checkpoint.get().hasUnfinished();
+    return !fixed.isEmpty() || outstanding.isPresent() || hasDataToPlan();
+  }
+
+  long readyCount() {
+    return tracker.readyCount();
+  }
+
+  /** Returns whether the receiver has confirmed a file since the last call. */
+  boolean pollArrival() {
+    boolean result = hasArrival;
+    hasArrival = false;
+    return result;
+  }
+
+  private boolean hasDataToPlan() {
+    return tracker.hasReady() || checkpoint.get().hasUnfinished();
   }
 
   /** Plans a piece, unless one is outstanding or no file is ready. */
   void plan(int bytesMax) throws IOException {
-    while (outstanding.isEmpty() && hasDataToSend()) {
+    while (outstanding.isEmpty() && hasDataToPlan()) {
       outstanding = planner.plan(checkpoint.get(), bytesMax);
       if (outstanding.isPresent()) {
         checkpoint.save(changed());
@@ -128,13 +193,77 @@ final class FolderStream implements Closeable {
     }
   }
 
+  /**
+   * Returns the fixed piece with a number, and plans it if it is the next one; empty if no file is
+   * ready.
+   */
+  Optional<PlannedPiece> fixedPiece(Author receiver, long number, int bytesMax) throws IOException {
+    if (number == checkpoint.get().getPosition().getNumber() + 1
+        && fixed.count() < FixedPieces.COUNT_MAX) {
+      plan(bytesMax);
+      if (outstanding.isPresent()) {
+        fix(receiver);
+      }
+    }
+    return fixed.position(number).isPresent() ? Optional.of(fixed.get(number)) : Optional.empty();
+  }
+
+  private void fix(Author receiver) throws IOException {
+    fixed.add(
+        outstanding.orElseThrow().toBuilder()
+            .setWaitingSince(tracker.tally().oldestMillis(now()))
+            .build());
+    complete(changed().setConfirmed(confirmed()), receiver);
+  }
+
+  /**
+   * Starts from the beginning if the base is another than before, and returns whether it is. Asking
+   * it would take a whole journey.
+   */
+  boolean restartIfReplaced(Author receiver) throws IOException {
+    ByteString known = checkpoint.get().getReceiver();
+    boolean replaced = !known.isEmpty() && !known.equals(ProtoBytes.proto(receiver.bytes()));
+    if (replaced) {
+      continueFrom(ProtoBytes.proto(receiver.bytes()), StreamPosition.getDefaultInstance());
+    }
+    return replaced;
+  }
+
+  /**
+   * Applies a verified receipt of any age, and returns false if it is outdated. One that confirms
+   * nothing new must have the present serial.
+   */
+  boolean acceptCarried(Author receiver, CollectNote note) throws IOException {
+    if (note.getSerial() != serial() && !isFixed(note.getReceipt().getPosition())) {
+      return false;
+    }
+    accept(receiver, note.getReceipt());
+    checkpoint.save(changed().setSerial(random.nextLong()));
+    return true;
+  }
+
   /** Applies a verified receipt that has a position and answers the source's latest report. */
   void accept(Author receiver, PieceReceipt receipt) throws IOException {
     StreamPosition position = receipt.getPosition();
     if (outstanding.map(PieceFormat::positionOf).equals(Optional.of(position))) {
-      complete(receiver, position);
-    } else if (!position.equals(checkpoint.get().getPosition())) {
-      continueFrom(receiver, position);
+      if (fixed.isEmpty()
+          && receipt.getFailuresUntil() == 0
+          && PieceFailures.of(receipt, position.getNumber()).isEmpty()) {
+        complete(changed().setSerial(random.nextLong()), receiver);
+        hasArrival |= !checkpoint.get().hasUnfinished();
+      } else {
+        // The station was restored to a moment before it fixed this piece.
+        fix(receiver);
+        confirm(receiver, receipt);
+      }
+    } else if (isFixed(position)) {
+      confirm(receiver, receipt);
+    } else if (!position.equals(confirmed())) {
+      continueFrom(ProtoBytes.proto(receiver.bytes()), position);
+    } else if (!fixed.isEmpty()) {
+      if (receipt.getChanged() || isHeldInVain(receipt)) {
+        unavailable = fixed.position(position.getNumber() + 1);
+      }
     } else if (outstanding.isPresent() && (receipt.getDiscard() || isHeldInVain(receipt))) {
       discard(receipt);
     }
@@ -142,21 +271,75 @@ final class FolderStream implements Closeable {
   }
 
   /**
-   * Marks the outstanding piece as delivered. The checkpoint is saved first, so the index never
-   * names a piece whose number may be reused.
+   * Applies a receipt for fixed pieces. Missed files are durably queued again before their pieces
+   * count as confirmed.
    */
-  private void complete(Author receiver, StreamPosition position) throws IOException {
-    PlannedPiece piece = outstanding.orElseThrow();
+  private void confirm(Author receiver, PieceReceipt receipt) throws IOException {
+    long first = confirmed().getNumber() + 1;
+    long last = PieceFailures.lastCovered(receipt);
+    if (last < first) {
+      return;
+    }
     SourceCheckpoint.Builder next =
         changed()
-            .setPosition(position)
-            .setReceiver(PieceFormat.proto(receiver.bytes()))
-            .clearUnfinished();
+            .setConfirmed(fixed.position(last).orElseThrow())
+            .setReceiver(ProtoBytes.proto(receiver.bytes()))
+            .setSerial(random.nextLong());
+    for (long number = first; number <= last; number++) {
+      for (PieceFailure failure : PieceFailures.of(receipt, number)) {
+        requeueMissed(number, failure, next);
+      }
+    }
+    tracker.sync();
+    checkpoint.save(next.getConfirmed().equals(next.getPosition()) ? next.clearConfirmed() : next);
+    tracker.setConfirmedPiece(last);
+    for (long number = first; number <= last; number++) {
+      for (FileSegment segment : fixed.get(number).getHeader().getSegmentsList()) {
+        tracker.markConfirmed(segment.getPath(), number);
+        hasArrival |= PieceFormat.completesFile(segment);
+      }
+    }
+    fixed.releaseThrough(last);
+  }
+
+  private void requeueMissed(long number, PieceFailure failure, SourceCheckpoint.Builder next)
+      throws IOException {
+    List<FileSegment> segments = fixed.get(number).getHeader().getSegmentsList();
+    for (int i = 0; i < segments.size(); i++) {
+      FileSegment segment = segments.get(i);
+      if (!PieceFailures.includes(failure, i)) {
+        continue;
+      }
+      if (PieceFormat.completesFile(segment)) {
+        tracker.markMissed(segment, number, failure.getRefused());
+      } else if (outstanding.isEmpty()
+          && next.getUnfinished().getPath().equals(segment.getPath())
+          && number >= next.getUnfinishedSince()) {
+        // The rest of this file would be rejected too.
+        next.clearUnfinished();
+        tracker.requeue(segment.getPath(), true);
+      }
+    }
+  }
+
+  /**
+   * Moves the position past the outstanding piece. The checkpoint is saved first, so the index
+   * never names a piece whose number may be reused.
+   */
+  private void complete(SourceCheckpoint.Builder next, Author receiver) throws IOException {
+    PlannedPiece piece = outstanding.orElseThrow();
+    next.setPosition(PieceFormat.positionOf(piece))
+        .setReceiver(ProtoBytes.proto(receiver.bytes()))
+        .clearUnfinished();
     FileSegment first = piece.getHeader().getSegments(0);
+    if (first.getOffset() == first.getBase()) {
+      next.setUnfinishedSince(next.getPosition().getNumber());
+    }
     if (!PieceFormat.completesFile(first)) {
       next.setUnfinished(first).setUnfinishedFingerprint(piece.getFingerprints(0));
     }
     checkpoint.save(next);
+    tracker.setConfirmedPiece(confirmed().getNumber());
     outstanding = Optional.empty();
     recordDelivery(piece);
   }
@@ -174,7 +357,7 @@ final class FolderStream implements Closeable {
                 segment.getSize(),
                 segment.getModified(),
                 piece.getFingerprints(i),
-                PieceFormat.bytes(segment.getHash())));
+                ProtoBytes.bytes(segment.getHash())));
       }
     }
     tracker.sync();
@@ -183,9 +366,9 @@ final class FolderStream implements Closeable {
   /**
    * Whether the receiver waits for room for a piece whose files are gone. It cannot notice that.
    */
-  private boolean isHeldInVain(PieceReceipt receipt) {
+  private boolean isHeldInVain(PieceReceipt receipt) throws IOException {
     return receipt.getHold() != CollectHold.NOT_HELD
-        && !outstanding.orElseThrow().getHeader().getSegmentsList().stream()
+        && !next().orElseThrow().getHeader().getSegmentsList().stream()
             .allMatch(planner::mayContinue);
   }
 
@@ -219,19 +402,27 @@ final class FolderStream implements Closeable {
    * Adopts the receiver's position after a mismatch, which occurs when either side was restored or
    * replaced.
    */
-  private void continueFrom(Author receiver, StreamPosition position) throws IOException {
-    ByteString receiverId = PieceFormat.proto(receiver.bytes());
+  private void continueFrom(ByteString receiverId, StreamPosition position) throws IOException {
+
     tracker.rewindTo(lastPieceAtReceiver(receiverId, position));
     history.clear();
     outstanding = Optional.empty();
-    checkpoint.save(changed().setPosition(position).setReceiver(receiverId).clearUnfinished());
+    checkpoint.save(
+        changed()
+            .setPosition(position)
+            .setReceiver(receiverId)
+            .clearUnfinished()
+            .clearConfirmed()
+            .setSerial(random.nextLong()));
+    fixed.releaseThrough(Long.MAX_VALUE);
+    tracker.setConfirmedPiece(position.getNumber());
     history.add(position);
     scanner.requestScan();
   }
 
   /** Returns the number of the last delivered piece that a receiver at this position still has. */
   private long lastPieceAtReceiver(ByteString receiverId, StreamPosition position) {
-    long own = checkpoint.get().getPosition().getNumber();
+    long own = confirmed().getNumber();
     if (position.getNumber() <= own) {
       return history.contains(position) ? position.getNumber() : 0;
     }
@@ -257,6 +448,7 @@ final class FolderStream implements Closeable {
   /** Saves the clock if a waiting file, a deletion or {@code expect} depends on it. */
   void saveClock() throws IOException {
     if (tracker.tally().waitingFiles() > 0
+        || !fixed.isEmpty()
         || nextDeleteMillis() != Long.MAX_VALUE
         || source.expectMillis().isPresent()) {
       checkpoint.save(changed());
@@ -269,11 +461,13 @@ final class FolderStream implements Closeable {
     FileTally tally = tracker.tally();
     FileSegment unfinished = checkpoint.get().getUnfinished();
     long sentBytes = PieceFormat.end(unfinished) - unfinished.getBase();
-    long waitedMillis = Math.max(0, now - tally.oldestMillis(now));
+    long waitedMillis =
+        Math.max(0, now - Math.min(tally.oldestMillis(now), fixed.oldestMillis(now)));
     SourceSummary.Builder summary =
         SourceSummary.newBuilder()
-            .setWaitingFiles(tally.waitingFiles())
-            .setWaitingBytes(Math.max(0, tally.waitingBytes() - sentBytes))
+            .setWaitingFiles(
+                Math.max(tally.waitingFiles() + fixed.files(), fixed.isEmpty() ? 0 : 1))
+            .setWaitingBytes(Math.max(0, tally.waitingBytes() - sentBytes) + fixed.bytes())
             .setOldestAgeSeconds(waitedMillis / 1_000)
             .addAllFaults(tracker.faults());
     scanner.fault().ifPresent(summary::addFaults);

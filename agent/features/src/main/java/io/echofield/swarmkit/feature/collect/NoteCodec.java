@@ -51,7 +51,7 @@ final class NoteCodec {
         && (!note.getReport().hasOffer() || isValid(note.getReport().getOffer()));
   }
 
-  private static boolean isValid(PieceOffer offer) {
+  static boolean isValid(PieceOffer offer) {
     return offer.getId().size() == PieceFormat.HASH_BYTES
         && offer.getSize() > 0
         && offer.getSize() <= PieceFormat.BYTES_MAX;

@@ -5,8 +5,10 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceHeader;
+import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
@@ -87,12 +89,35 @@ final class PieceFormat {
   }
 
   static Manifest manifest(PlannedPiece piece) {
-    return new Manifest(piece.getSize(), bytes(piece.getHashes()));
+    return new Manifest(piece.getSize(), ProtoBytes.bytes(piece.getHashes()));
   }
 
   /** Returns the position of a receiver that has stored a piece. */
   static StreamPosition positionOf(PlannedPiece piece) {
-    return next(piece.getHeader().getAfter(), proto(manifest(piece).id()));
+    return next(piece.getHeader().getAfter(), ProtoBytes.proto(manifest(piece).id()));
+  }
+
+  static StreamPosition positionOf(PieceOffer offer) {
+    return next(offer.getAfter(), offer.getId());
+  }
+
+  static PieceOffer.Builder offer(PlannedPiece piece) {
+    FileSegment first = piece.getHeader().getSegments(0);
+    return PieceOffer.newBuilder()
+        .setNeededBytes(neededBytes(first))
+        .setContinues(first.getOffset() > first.getBase())
+        .setId(positionOf(piece).getPiece())
+        .setSize(piece.getSize())
+        .setAfter(piece.getHeader().getAfter())
+        .setFiles(newFiles(piece.getHeader()));
+  }
+
+  /** Returns how many files a piece completes, other than by appending to them. */
+  static int newFiles(PieceHeader header) {
+    return (int)
+        header.getSegmentsList().stream()
+            .filter(segment -> segment.getBase() == 0 && completesFile(segment))
+            .count();
   }
 
   /** Returns the position after one more piece. */
@@ -101,13 +126,5 @@ final class PieceFormat {
         .setNumber(position.getNumber() + 1)
         .setPiece(pieceId)
         .build();
-  }
-
-  static Bytes bytes(ByteString proto) {
-    return Bytes.copyOf(proto.toByteArray());
-  }
-
-  static ByteString proto(Bytes bytes) {
-    return ByteString.copyFrom(bytes.toArray());
   }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect;
 
+import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
 
@@ -25,7 +26,7 @@ final class PieceHistory {
       return;
     }
     try (FileTree.Handle file = tree.openToWrite(FILE, FileTree.PRIVATE)) {
-      file.write(offset(position), PieceFormat.bytes(position.getPiece()).slice(0, ID_BYTES));
+      file.write(offset(position), ProtoBytes.bytes(position.getPiece()).slice(0, ID_BYTES));
     } catch (IOException e) {
       // Ignore the error, because delivery must continue on a full disk.
     }
@@ -33,7 +34,7 @@ final class PieceHistory {
 
   boolean contains(StreamPosition position) {
     try (FileTree.Handle file = tree.openToRead(FILE)) {
-      return PieceFormat.bytes(position.getPiece())
+      return ProtoBytes.bytes(position.getPiece())
           .startsWith(file.read(offset(position), ID_BYTES));
     } catch (IOException e) {
       return false;

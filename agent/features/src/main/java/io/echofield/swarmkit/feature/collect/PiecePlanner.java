@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.feature.collect.FileTracker.Candidate;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceHeader;
@@ -93,14 +94,19 @@ final class PiecePlanner {
     Set<String> paths = new HashSet<>();
     long room = bytesMax;
     int headerBytes = 0;
+    boolean hasRewritten = false;
     while (room > 0 && paths.size() < PieceFormat.SEGMENTS_MAX && headerBytes < HEADER_BYTES_FULL) {
       Optional<Candidate> next = tracker.peekReady();
       if (next.isEmpty()) {
         return;
       }
       Candidate file = next.get();
-      // A piece is discarded as a whole, so a file that may fail gets its own piece.
-      if (!paths.isEmpty() && (file.mayFail() || file.stat().size() > room)) {
+      // A piece is discarded as a whole, so a file that may fail gets its own piece. Files
+      // that have changed before are kept apart from new ones for the same reason.
+      if (!paths.isEmpty()
+          && (file.mayFail()
+              || file.delivered().exists() != hasRewritten
+              || file.stat().size() > room)) {
         return;
       }
       tracker.takeReady();
@@ -108,6 +114,7 @@ final class PiecePlanner {
           paths.contains(file.path()) ? Optional.empty() : firstSegment(file, bytesMax);
       if (segment.isPresent()) {
         paths.add(file.path());
+        hasRewritten = file.delivered().exists();
         header.addSegments(segment.get());
         piece.addFingerprints(fingerprint(file));
         int charged = Math.max(StationQuota.BLOCK_BYTES, segment.get().getLength());
@@ -175,7 +182,7 @@ final class PiecePlanner {
     try {
       Bytes hashes = Manifest.of(content.size(), content).hashes();
       return Optional.of(
-          piece.setSize((int) content.size()).setHashes(PieceFormat.proto(hashes)).build());
+          piece.setSize((int) content.size()).setHashes(ProtoBytes.proto(hashes)).build());
     } catch (IOException e) {
       piece
           .getHeader()

@@ -4,11 +4,13 @@ import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.feature.collect.FileTree.Handle;
 import io.echofield.swarmkit.feature.collect.FileTree.Stat;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceHeader;
+import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
@@ -68,12 +70,14 @@ final class PieceUnpacker {
   /**
    * Stores a piece with a valid header, and returns when that is durable.
    *
-   * @return a receipt that says whether the piece must be discarded, and because of which files
+   * @return a receipt that says whether the piece must be discarded, and because of which files. Of
+   *     a fixed piece, the other files are stored, and the receipt has the failure.
    */
-  PieceReceipt.Builder unpack(PieceHeader header, Handle piece) throws IOException {
+  PieceReceipt.Builder unpack(PieceHeader header, Manifest.Content piece, PieceOffer offer)
+      throws IOException {
     List<FileSegment> segments = header.getSegmentsList();
     List<Manifest.Content> contents = new ArrayList<>();
-    long start = piece.size() - PieceFormat.contentBytes(header);
+    long start = offer.getSize() - PieceFormat.contentBytes(header);
     for (FileSegment segment : segments) {
       contents.add(ByteRanges.shifted(piece, start, segment.getOffset()));
       start += segment.getLength();
@@ -84,11 +88,11 @@ final class PieceUnpacker {
     } else {
       tree.delete(partialPath);
       forEach(segments.size(), i -> rejected.set(i, !hasHash(segments.get(i), contents.get(i))));
-      if (rejected.isEmpty() && refused.isEmpty()) {
+      if (offer.getFixed() || failed().isEmpty()) {
         forEach(segments.size(), i -> store(segments.get(i), contents.get(i)));
       }
     }
-    if (!rejected.isEmpty() || !refused.isEmpty()) {
+    if (!offer.getFixed() && !failed().isEmpty()) {
       return PieceReceipt.newBuilder()
           .setDiscard(true)
           .setRejected(ByteString.copyFrom(rejected.toByteArray()))
@@ -98,14 +102,29 @@ final class PieceUnpacker {
     for (String folder : foldersToSync) {
       tree.syncFolder(folder);
     }
-    return PieceReceipt.newBuilder();
+    PieceReceipt.Builder receipt = PieceReceipt.newBuilder();
+    if (!failed().isEmpty()) {
+      receipt.addFailures(
+          PieceFailures.ofPiece(header.getAfter().getNumber() + 1)
+              .setSegments(ByteString.copyFrom(failed().toByteArray()))
+              .setRefused(!refused.isEmpty()));
+    }
+    return receipt;
+  }
+
+  private BitSet failed() {
+    BitSet failed = (BitSet) rejected.clone();
+    failed.or(refused);
+    return failed;
   }
 
   /**
-   * Runs a step for each segment. A file that the disk refuses, as for its name, stops no other.
+   * Runs a step for each segment that has not failed. A file that the disk refuses, as for its
+   * name, stops no other.
    */
   private void forEach(int count, SegmentStep step) throws IOException {
-    for (int i = 0; i < count; i++) {
+    BitSet skipped = failed();
+    for (int i = skipped.nextClearBit(0); i < count; i = skipped.nextClearBit(i + 1)) {
       try {
         step.run(i);
       } catch (NoRoomException | ClosedChannelException e) {
@@ -167,8 +186,7 @@ final class PieceUnpacker {
     prepareFolder(TreePaths.parent(path));
     try (Handle stored = tree.openToRead(path)) {
       stored.sync();
-      return ByteRanges.hash(stored, version.getSize())
-          .equals(PieceFormat.bytes(version.getHash()));
+      return ByteRanges.hash(stored, version.getSize()).equals(ProtoBytes.bytes(version.getHash()));
     }
   }
 
@@ -253,19 +271,18 @@ final class PieceUnpacker {
    * them.
    */
   private void prepareFolder(String folder) throws IOException {
-    if (!foldersToSync.add(folder) || folder.isEmpty()) {
-      return;
+    if (!folder.isEmpty() && !foldersToSync.contains(folder)) {
+      prepareFolder(TreePaths.parent(folder));
+      Optional<Stat> old = tree.stat(folder);
+      if (old.filter(Stat::isFolder).isEmpty()) {
+        quota.chargeFile(0);
+        if (old.isPresent()) {
+          setAside(folder, old.get());
+        }
+        tree.createFolder(folder);
+      }
     }
-    prepareFolder(TreePaths.parent(folder));
-    Optional<Stat> old = tree.stat(folder);
-    if (old.filter(Stat::isFolder).isPresent()) {
-      return;
-    }
-    quota.chargeFile(0);
-    if (old.isPresent()) {
-      setAside(folder, old.get());
-    }
-    tree.createFolder(folder);
+    foldersToSync.add(folder);
   }
 
   /** Durably renames an older version: {@code a.jpg} becomes {@code a~20270115-093000.jpg}. */

@@ -1,5 +1,8 @@
 package io.echofield.swarmkit.feature.collect;
 
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.feature.Shipment;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
@@ -24,6 +27,11 @@ final class ReceiverRunner {
   /** Minimum pause between saves of the registry, and between checks for abandoned downloads. */
   private static final long TIDY_MILLIS = 60_000;
 
+  /**
+   * Longest wait for a carried piece to be stored. The last piece of a large file takes minutes.
+   */
+  private static final long CALL_MILLIS_MAX = 600_000;
+
   private static final long IDLE_MILLIS = 86_400_000;
 
   /**
@@ -39,6 +47,8 @@ final class ReceiverRunner {
   private final StreamReceiver receiver;
   private final WorkerThread thread =
       new WorkerThread("collect-receiver", this::step, this::cleanUp);
+  private final CallQueue<CarriedReceiver> calls =
+      new CallQueue<>(thread, CALL_MILLIS_MAX, "the disk for collected files does not answer");
   private final Queue<Runnable> work = new LinkedBlockingQueue<>();
 
   // Confined to the receiver's thread.
@@ -106,6 +116,29 @@ final class ReceiverRunner {
     submit(() -> receiver.retainStations(environment.members()));
   }
 
+  /** Runs work for a carrier on the receiver's thread, and waits for it. */
+  <R> R carry(CallQueue.Work<CarriedReceiver, R> call) throws IOException {
+    return calls.call(call);
+  }
+
+  List<Shipment> receipts() {
+    return registry.all().stream()
+        .filter(source -> source.getCarried().getAwaitsReceipt())
+        .<Shipment>map(source -> new ReceiptShipment(this, source))
+        .toList();
+  }
+
+  /** Whether a source has reported by a carrier that it needs no receipt. */
+  boolean hasSettled(Author station, String name) {
+    return registry.all().stream()
+        .filter(source -> source.getSource().equals(name))
+        .map(KnownSource::getCarried)
+        .anyMatch(
+            contact ->
+                !contact.getAwaitsReceipt()
+                    && ProtoBytes.bytes(contact.getStation()).equals(station.bytes()));
+  }
+
   private void submit(Runnable task) {
     work.add(task);
     thread.wake(0);
@@ -116,6 +149,7 @@ final class ReceiverRunner {
       for (int left = work.size(); left > 0; left--) {
         work.remove().run();
       }
+      calls.runAll(receiver.carried());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -142,6 +176,7 @@ final class ReceiverRunner {
 
   private void cleanUp() {
     receiver.close();
+    calls.failAll(new IOException("collect is stopping"));
     save();
   }
 }

@@ -1,5 +1,8 @@
 package io.echofield.swarmkit.feature.collect;
 
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.feature.Shipment;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.wire.collect.CollectHold;
@@ -9,20 +12,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Tells the base about sources that were removed from the settings, so that it stops listing them.
- * Their state stays, so a source that is added again sends nothing twice. Not thread-safe.
+ * Their state stays, so a source that is added again sends nothing twice. Only {@link #shipments}
+ * is thread-safe.
  */
 final class RetiredSources {
   /** Name of the marker file which records that the base knows of a source's removal. */
   static final String MARKER = "retired";
 
   private final CollectEnvironment environment;
-  private final Set<String> pending = new TreeSet<>();
+  private final Set<String> pending = ConcurrentHashMap.newKeySet();
   private final long serial = new SecureRandom().nextLong();
   private long startMillis;
   private long dueMillis;
@@ -52,16 +57,27 @@ final class RetiredSources {
     if (now >= dueMillis) {
       dueMillis = now + base.retryPauseMillis(now - startMillis, CollectHold.NOT_HELD);
       for (String name : pending) {
-        environment.send(
-            base.author(),
-            CollectNote.newBuilder()
-                .setSource(name)
-                .setSerial(serial)
-                .setReport(SourceReport.newBuilder().setRetired(true))
-                .build());
+        environment.send(base.author(), note(name));
       }
     }
     return pending.isEmpty() ? OptionalLong.empty() : OptionalLong.of(dueMillis - now);
+  }
+
+  private CollectNote note(String name) {
+    return CollectNote.newBuilder()
+        .setSource(name)
+        .setSerial(serial)
+        .setReport(SourceReport.newBuilder().setRetired(true))
+        .build();
+  }
+
+  /** Returns the same reports for carriers. They get no receipt, so each carrier takes them. */
+  List<Shipment> shipments(Author base) {
+    return pending.stream()
+        .map(
+            name ->
+                Shipment.ofStatus(CollectCargo.heading(base, name), ProtoBytes.encode(note(name))))
+        .toList();
   }
 
   void onReceipt(CollectNote note) throws IOException {

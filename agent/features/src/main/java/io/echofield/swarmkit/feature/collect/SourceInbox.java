@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.feature.PieceTransport;
+import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -80,6 +81,10 @@ final class SourceInbox {
         .orElse(StreamPosition.getDefaultInstance());
   }
 
+  FailureMarkers failures() {
+    return new FailureMarkers(tree, folder);
+  }
+
   /** Durably replaces the position. */
   void advanceTo(StreamPosition next) throws IOException {
     List<StreamPosition> old = markers();
@@ -129,7 +134,7 @@ final class SourceInbox {
             name ->
                 StreamPosition.newBuilder()
                     .setNumber(Long.parseLong(name.group(1)))
-                    .setPiece(PieceFormat.proto(Bytes.ofHex(name.group(2))))
+                    .setPiece(ProtoBytes.proto(Bytes.ofHex(name.group(2))))
                     .build())
         .toList();
   }
@@ -144,6 +149,6 @@ final class SourceInbox {
 
   private String markerPath(StreamPosition position) {
     return path(
-        "stored-" + position.getNumber() + "-" + PieceFormat.bytes(position.getPiece()).hex());
+        "stored-" + position.getNumber() + "-" + ProtoBytes.bytes(position.getPiece()).hex());
   }
 }

@@ -1,21 +1,37 @@
 package io.echofield.swarmkit.feature.collect;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.feature.Parcel;
+import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.wire.collect.CarriedContact;
 import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
 import io.echofield.swarmkit.wire.collect.PieceHeader;
+import io.echofield.swarmkit.wire.collect.PieceOffer;
+import io.echofield.swarmkit.wire.collect.SourceFault;
+import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** The last reported state of each source, kept by the receiver for display only. Thread-safe. */
+/**
+ * The last reported state of each source, which the receiver shows, and needs to send receipts by
+ * carriers. Thread-safe.
+ */
 final class SourceRegistry {
   /** Maximum number of sources of one station, including those that it has not retired yet. */
   private static final int SOURCES_PER_STATION_MAX = 4 * CollectSource.COUNT_MAX;
+
+  /** A carried report that seems older was dated by a wrong clock. */
+  private static final long JOURNEY_MILLIS_MAX = TimeUnit.DAYS.toMillis(90);
 
   private final LongSupplier wallClock;
 
@@ -33,9 +49,7 @@ final class SourceRegistry {
 
   /** Records a report, and returns false if the station has too many sources. */
   synchronized boolean recordReport(String station, String source, SourceSummary summary) {
-    if (!sourceByKey.containsKey(key(station, source))
-        && sourceByKey.subMap(key(station, ""), key(station, "~")).size()
-            >= SOURCES_PER_STATION_MAX) {
+    if (!hasRoomFor(station, source)) {
       return false;
     }
     SourceSummary.Builder shown = summary.toBuilder().clearFaults();
@@ -45,8 +59,82 @@ final class SourceRegistry {
             fault ->
                 shown.addFaults(
                     fault.toBuilder().setDetail(SourceFaults.printable(fault.getDetail()))));
-    put(edit(station, source).setSummary(shown).setReported(wallClock.getAsLong()).build());
+    put(
+        edit(station, source)
+            .clearCarried()
+            .setSummary(shown)
+            .setReported(wallClock.getAsLong())
+            .build());
     return true;
+  }
+
+  private synchronized boolean hasRoomFor(String station, String source) {
+    return sourceByKey.containsKey(key(station, source))
+        || sourceByKey.subMap(key(station, ""), key(station, "~")).size() < SOURCES_PER_STATION_MAX;
+  }
+
+  /** Like {@link #recordReport}, with the time at which the carrier got the report. */
+  synchronized boolean recordCarriedReport(SourceKey key, Parcel parcel, CollectNote note) {
+    SourceReport report = note.getReport();
+    if (!recordReport(key.station(), key.source(), report.getSummary())) {
+      return false;
+    }
+    KnownSource.Builder known = edit(key.station(), key.source());
+    long age = known.getReported() - parcel.loadedMillis();
+    if (0 < age && age < JOURNEY_MILLIS_MAX) {
+      known.setReported(parcel.loadedMillis());
+    }
+    put(
+        known
+            .setCarried(
+                CarriedContact.newBuilder()
+                    .setStation(ProtoBytes.proto(parcel.origin().bytes()))
+                    .setSerial(note.getSerial())
+                    .setAwaitsReceipt(report.getAwaitsReceipt())
+                    .setCounted(report.getConfirmed().getNumber()))
+            .build());
+    return true;
+  }
+
+  /**
+   * Records that carriers shall take a receipt to a source. Returns false if the station has too
+   * many sources.
+   */
+  @CanIgnoreReturnValue
+  synchronized boolean oweReceipt(SourceKey key, Author station) {
+    if (!hasRoomFor(key.station(), key.source())) {
+      return false;
+    }
+    KnownSource.Builder known = edit(key.station(), key.source());
+    known.getCarriedBuilder().setStation(ProtoBytes.proto(station.bytes())).setAwaitsReceipt(true);
+    put(known.build());
+    return true;
+  }
+
+  /** Takes a piece off the backlog that the source reported before the carrier left. */
+  synchronized void recordCarriedPiece(SourceKey key, PieceOffer piece) {
+    KnownSource.Builder known = edit(key.station(), key.source());
+    long number = PieceFormat.positionOf(piece).getNumber();
+    if (number <= known.getCarried().getCounted()) {
+      return;
+    }
+    known.getCarriedBuilder().setCounted(number);
+    if (!piece.getSkip()) {
+      SourceSummary.Builder summary = known.getSummaryBuilder();
+      long bytes = Math.max(0, summary.getWaitingBytes() - piece.getSize());
+      summary
+          .setWaitingBytes(bytes)
+          .setWaitingFiles(
+              bytes == 0 ? 0 : Math.max(1, summary.getWaitingFiles() - piece.getFiles()));
+      if (bytes == 0) {
+        List<SourceFault> faults =
+            summary.getFaultsList().stream()
+                .filter(fault -> fault.getKind() != SourceFault.Kind.LATE)
+                .toList();
+        summary.clearHold().clearFaults().addAllFaults(faults);
+      }
+    }
+    put(known.build());
   }
 
   synchronized void recordArrival(String station, String source, PieceHeader piece) {

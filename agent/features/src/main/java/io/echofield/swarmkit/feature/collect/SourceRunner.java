@@ -4,8 +4,6 @@ import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
 import io.echofield.swarmkit.machine.mount.MountTable;
 import io.echofield.swarmkit.wire.collect.KnownSource;
-import io.echofield.swarmkit.wire.collect.PieceReceipt;
-import io.echofield.swarmkit.wire.collect.PlannedPiece;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
@@ -13,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -44,6 +43,9 @@ final class SourceRunner {
    */
   private static final int RECEIPTS_MAX = 16;
 
+  /** Longest time for which a carrier waits for this source before it turns to others. */
+  private static final long CALL_MILLIS_MAX = 10_000;
+
   private final CollectSource source;
   private final CollectEnvironment environment;
   private final Supplier<Optional<BaseContact>> base;
@@ -51,12 +53,14 @@ final class SourceRunner {
   private final RealFileTree state;
   private final FolderDisk disk;
   private final WorkerThread thread;
+  private final CallQueue<CarriedSource> calls;
   private final Queue<CollectEnvironment.Verified> receipts =
       new ArrayBlockingQueue<>(RECEIPTS_MAX);
 
   // Read by other threads.
   private volatile SourceSummary summary = SourceSummary.getDefaultInstance();
   private volatile long lastArrivalMillis;
+  private volatile long revision;
   private volatile OptionalLong stepStartMillis = OptionalLong.empty();
 
   // Confined to the source's thread.
@@ -78,6 +82,7 @@ final class SourceRunner {
     this.state = RealFileTree.creating(environment.stateFolder().resolve(source.name()));
     this.disk = FolderDisk.strict(Path.of(source.folder()));
     this.thread = new WorkerThread("collect-" + source.name(), this::step, this::cleanUp);
+    this.calls = new CallQueue<>(thread, CALL_MILLIS_MAX, "still reading " + source.folder());
   }
 
   private RealFileTree folderTree() {
@@ -102,6 +107,16 @@ final class SourceRunner {
     if (receipts.offer(receipt)) {
       thread.wake(0);
     }
+  }
+
+  /** Runs work for a carrier on the source's thread, and waits for it. */
+  <R> R carry(CallQueue.Work<CarriedSource, R> call) throws IOException {
+    return calls.call(call);
+  }
+
+  /** Returns a number that changes when there may be more for a carrier. Never blocks. */
+  long revision() {
+    return revision;
   }
 
   /** Returns the state after the latest step. Never blocks. */
@@ -170,14 +185,22 @@ final class SourceRunner {
     open.sender().update(base.get(), fault);
     while (!receipts.isEmpty()) {
       CollectEnvironment.Verified receipt = receipts.remove();
-      Optional<PlannedPiece> offered = open.stream().outstanding();
+
       open.sender().onReceipt(receipt.author().author(), receipt.note());
-      if (offered.isPresent() && confirmsFile(receipt.note().getReceipt(), offered.get())) {
-        lastArrivalMillis = System.currentTimeMillis();
-      }
+    }
+    calls.runAll(new CarriedSource(open.stream(), open.sender()));
+    if (open.stream().pollArrival()) {
+      lastArrivalMillis = System.currentTimeMillis();
     }
     long pauseMillis = open.sender().step();
     summary = open.sender().summary();
+    revision =
+        Objects.hash(
+            summary.getWaitingFiles(),
+            summary.getWaitingBytes(),
+            summary.getFaultsCount(),
+            open.stream().serial(),
+            open.stream().readyCount());
     return Math.min(pauseMillis, fault.isPresent() ? WorkerThread.RETRY_MILLIS : checkMillis());
   }
 
@@ -225,11 +248,6 @@ final class SourceRunner {
     return fault;
   }
 
-  private static boolean confirmsFile(PieceReceipt receipt, PlannedPiece piece) {
-    return receipt.getPosition().equals(PieceFormat.positionOf(piece))
-        && PieceFormat.completesFile(piece.getHeader().getSegments(0));
-  }
-
   /**
    * Whether a disk below the folder was mounted or unmounted, which the watcher does not report.
    */
@@ -263,6 +281,7 @@ final class SourceRunner {
                 1,
                 SourceFaults.detail(state.locate("").toString(), error)));
     close(false);
+    calls.failAll(error);
     return WorkerThread.RETRY_MILLIS;
   }
 

@@ -3,18 +3,15 @@ package io.echofield.swarmkit.feature.collect;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.feature.PieceTransport;
-import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
-import io.echofield.swarmkit.wire.collect.PieceHeader;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +24,7 @@ import java.util.stream.Collectors;
 
 /**
  * The receiver's side of the protocol: it fetches the pieces that sources offer, stores them in
- * order, and sends signed receipts for synced data. Its disk is the only record of received data.
- * Not thread-safe.
+ * order, and sends signed receipts for synced data. Not thread-safe.
  */
 final class StreamReceiver implements AutoCloseable {
   /** A download is given up if its source has not repeated the offer for this long. */
@@ -41,16 +37,14 @@ final class StreamReceiver implements AutoCloseable {
   private static final long USEFUL_ROOM_BYTES = 128 * 1_024;
 
   private final FileTree tree;
-  private final Supplier<Optional<Long>> quotaBytes;
+  private final PieceStore store;
   private final PieceTransport transport;
   private final NoteSender notes;
   private final SourceRegistry registry;
   private final Executor ownThread;
   private final LongSupplier clock;
-  private final Map<String, StationQuota> quotaByStation = new HashMap<>();
-  private final Map<SourceKey, Arrival> arrivals = new LinkedHashMap<>();
 
-  private record SourceKey(String station, String source) {}
+  private final Map<SourceKey, Arrival> arrivals = new LinkedHashMap<>();
 
   /** A verified report, and the monotonic time at which it came. */
   private record Request(
@@ -81,12 +75,17 @@ final class StreamReceiver implements AutoCloseable {
       Executor ownThread,
       LongSupplier clock) {
     this.tree = tree;
-    this.quotaBytes = quotaBytes;
+    this.store = new PieceStore(tree, quotaBytes, registry, clock);
     this.transport = transport;
     this.notes = notes;
     this.registry = registry;
     this.ownThread = ownThread;
     this.clock = clock;
+  }
+
+  /** Returns the receiver of carried pieces, for use on the same thread. */
+  CarriedReceiver carried() {
+    return new CarriedReceiver(store, registry, this::forget);
   }
 
   /** Handles a verified report of a member. */
@@ -105,14 +104,20 @@ final class StreamReceiver implements AutoCloseable {
   /** Starts fetching the offered piece, or returns a receipt with the reason for declining it. */
   private Optional<PieceReceipt.Builder> consider(Request request) throws IOException {
     PieceOffer offer = request.report().getOffer();
+    store.inbox(request.key()).failures().joinThrough(request.report().getConfirmed().getNumber());
     if (!request.report().hasOffer()
         && request.report().getSummary().getWaitingFiles() == 0
         && request.report().getSummary().getFaultsCount() == 0) {
       // A file that had begun to arrive may have been deleted on the station.
-      tree.delete(inbox(request.key()).partialPath());
+      tree.delete(store.inbox(request.key()).partialPath());
     }
-    if (!request.report().hasOffer() || !offer.getAfter().equals(inbox(request.key()).position())) {
+    if (!request.report().hasOffer() || !store.follows(request.key(), offer)) {
       // This also answers a repeated offer of the last stored piece.
+      return Optional.of(PieceReceipt.newBuilder());
+    }
+    if (offer.getSkip()) {
+      stop(request.key());
+      store.skip(request.key(), offer);
       return Optional.of(PieceReceipt.newBuilder());
     }
     Arrival current = arrivals.get(request.key());
@@ -121,24 +126,19 @@ final class StreamReceiver implements AutoCloseable {
       current.fetching.retry();
       return Optional.empty();
     }
-    if (!offer.getContinues()) {
-      tree.delete(inbox(request.key()).partialPath());
-    }
-    StationQuota quota = quota(request.key());
-    long room = quota.pieceRoomBytes();
-    if (offer.getSize() > room && room >= USEFUL_ROOM_BYTES) {
+    store.dropUnfinishedFile(request.key(), offer);
+    long room = store.quota(request.key()).pieceRoomBytes();
+    if (!offer.getFixed() && offer.getSize() > room && room >= USEFUL_ROOM_BYTES) {
       return Optional.of(PieceReceipt.newBuilder().setDiscard(true));
     }
-    quota.requirePieceRoom(offer);
-    inbox(request.key()).requireWritable();
-    Path folder = inbox(request.key()).create(quota);
+    Path folder = store.admit(request.key(), offer);
     Arrival arrival = new Arrival();
     arrival.request = request;
     arrival.fetching =
         transport.fetch(
             new PieceTransport.Wanted(
                 request.author(),
-                PieceFormat.bytes(offer.getId()),
+                ProtoBytes.bytes(offer.getId()),
                 offer.getSize(),
                 offer.getMetered(),
                 folder),
@@ -163,29 +163,17 @@ final class StreamReceiver implements AutoCloseable {
       case METERED -> PieceReceipt.newBuilder().setHold(CollectHold.METERED);
       case BUDGET -> PieceReceipt.newBuilder().setHold(CollectHold.BUDGET);
       case FAILED -> {
-        quota(request.key()).requirePieceRoom(request.report().getOffer());
+        store.quota(request.key()).requirePieceRoom(request.report().getOffer());
         throw new IOException(result.detail());
       }
     };
   }
 
   private PieceReceipt.Builder store(Request request) throws IOException {
-    SourceKey key = request.key();
-    SourceInbox inbox = inbox(key);
-    String path = inbox.path(PieceTransport.PIECE_FILE);
-    PieceReceipt.Builder receipt = PieceReceipt.newBuilder();
+    String path = store.inbox(request.key()).path(PieceTransport.PIECE_FILE);
+    PieceReceipt.Builder receipt;
     try (FileTree.Handle piece = tree.openToRead(path)) {
-      Optional<PieceHeader> header = PieceFormat.readHeader(piece, piece.size());
-      if (header.isEmpty() || !header.get().getAfter().equals(inbox.position())) {
-        receipt.setDiscard(true);
-      } else {
-        receipt = new PieceUnpacker(tree, inbox, quota(key)).unpack(header.get(), piece);
-      }
-      if (!receipt.getDiscard()) {
-        inbox.advanceTo(
-            PieceFormat.next(header.orElseThrow().getAfter(), request.report().getOffer().getId()));
-        registry.recordArrival(key.station(), key.source(), header.orElseThrow());
-      }
+      receipt = store.store(request.key(), request.report().getOffer(), piece);
     }
     tree.delete(path);
     return receipt;
@@ -194,26 +182,22 @@ final class StreamReceiver implements AutoCloseable {
   /** Runs the work for a request, then sends the resulting receipt or the failure reason. */
   private void answer(Request request, Answer work) {
     Optional<PieceReceipt.Builder> receipt;
-    String detail = "";
     try {
       receipt = work.get();
+      receipt.ifPresent(
+          made ->
+              registry.recordHold(
+                  request.key().station(), request.key().source(), made.getHold(), ""));
     } catch (IOException e) {
-      CollectHold hold =
-          e instanceof NoRoomException full ? full.hold() : CollectHold.RECEIVER_FAILED;
-      receipt = Optional.of(PieceReceipt.newBuilder().setHold(hold));
-      detail =
-          e instanceof FileSystemException file
-              ? file.getFile() + ": " + FileErrors.of(e)
-              : FileErrors.of(e);
+      receipt = Optional.of(PieceReceipt.newBuilder().setHold(store.recordError(request.key(), e)));
     }
     if (receipt.isPresent()) {
-      registry.recordHold(
-          request.key().station(), request.key().source(), receipt.get().getHold(), detail);
       try {
+        PieceFailures.addToNote(receipt.get(), store.inbox(request.key()).failures().all());
         receipt
             .get()
-            .setRoomBytes(quota(request.key()).pieceRoomBytes())
-            .setPosition(inbox(request.key()).position());
+            .setRoomBytes(store.quota(request.key()).pieceRoomBytes())
+            .setPosition(store.inbox(request.key()).position());
       } catch (IOException e) {
         receipt.get().setHold(CollectHold.RECEIVER_FAILED);
       }
@@ -260,7 +244,7 @@ final class StreamReceiver implements AutoCloseable {
     stop(key);
     registry.removeIf(known -> key.equals(new SourceKey(known.getStation(), known.getSource())));
     try {
-      inbox(key).deletePartialData();
+      store.inbox(key).deletePartialData();
     } catch (IOException e) {
       // The partial data stays, and still counts towards the station's quota.
     }
@@ -268,15 +252,6 @@ final class StreamReceiver implements AutoCloseable {
 
   private void stop(SourceKey key) {
     Optional.ofNullable(arrivals.remove(key)).ifPresent(arrival -> arrival.fetching.close());
-  }
-
-  private SourceInbox inbox(SourceKey key) {
-    return new SourceInbox(tree, key.station(), key.source());
-  }
-
-  private StationQuota quota(SourceKey key) {
-    return quotaByStation.computeIfAbsent(
-        key.station(), station -> new StationQuota(tree, station, quotaBytes, clock));
   }
 
   @Override

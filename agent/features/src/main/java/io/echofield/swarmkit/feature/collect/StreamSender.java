@@ -5,7 +5,6 @@ import io.echofield.swarmkit.feature.Manifest;
 import io.echofield.swarmkit.feature.PieceTransport;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
-import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
@@ -98,8 +97,7 @@ final class StreamSender implements AutoCloseable {
    */
   void update(Optional<BaseContact> contact, Optional<SourceFault> fault) {
     if (!contact.equals(base) || fault.isPresent() != folderFault.isPresent()) {
-      endExchange();
-      hasNews = true;
+      restartExchange();
     }
     if (!contact.map(BaseContact::route).equals(base.map(BaseContact::route))) {
       pieceBytes = Math.min(pieceBytes, PIECE_BYTES_FIRST);
@@ -133,15 +131,15 @@ final class StreamSender implements AutoCloseable {
     if (!receipt.hasPosition()) {
       return;
     }
+    Optional<PieceOffer> offered = answered.piece.map(stream::offer);
     if (folderFault.isEmpty()) {
       stream.accept(from, receipt);
     }
     if (answered.piece.isEmpty()) {
       endExchange();
-    } else if (stream.outstanding().isEmpty()) {
+    } else if (!stream.next().map(stream::offer).equals(offered)) {
       adaptPieceSize(answered, receipt.getDiscard());
-      endExchange();
-      hasNews = true;
+      restartExchange();
     }
     // Use half of the receiver's free space, to allow for the header and partly filled blocks.
     pieceBytes = (int) Math.max(PIECE_BYTES_MIN, Math.min(pieceBytes, receipt.getRoomBytes() / 2));
@@ -176,9 +174,12 @@ final class StreamSender implements AutoCloseable {
     if (folderFault.isEmpty()
         && !waitsForFreeLink()
         && exchange.flatMap(one -> one.piece).isEmpty()) {
-      stream.plan(contact.route().slow() ? PIECE_BYTES_MIN : pieceBytes);
-      if (stream.outstanding().isPresent()) {
-        startExchange(contact, stream.outstanding());
+      if (stream.next().isEmpty()) {
+        stream.plan(contact.route().slow() ? PIECE_BYTES_MIN : pieceBytes);
+      }
+      Optional<PlannedPiece> next = stream.next();
+      if (next.isPresent()) {
+        startExchange(contact, next);
       }
     }
     if (stream.now() >= nextReportMillis(contact)) {
@@ -236,9 +237,21 @@ final class StreamSender implements AutoCloseable {
     report(contact, started);
   }
 
-  private Manifest.Content servedContent(Exchange served) {
+  /** Returns the bytes of a piece, which any thread may read. */
+  Manifest.Content contentOf(PlannedPiece piece) {
     FileTree folder = folderForServing.get();
-    PieceContent content = new PieceContent(folder, served.piece.orElseThrow().getHeader());
+    PieceContent content = new PieceContent(folder, piece.getHeader());
+    return (offset, length) -> {
+      synchronized (content) {
+        try (folder) {
+          return content.read(offset, length);
+        }
+      }
+    };
+  }
+
+  private Manifest.Content servedContent(Exchange served) {
+    Manifest.Content content = contentOf(served.piece.orElseThrow());
     return (offset, length) -> {
       // Bytes that are read again, as for a piece that is refused each time, are no progress.
       if (offset + length > served.readBytes) {
@@ -246,9 +259,7 @@ final class StreamSender implements AutoCloseable {
         served.progressMillis = stream.now();
         served.hold = CollectHold.NOT_HELD;
       }
-      try (folder) {
-        return content.read(offset, length);
-      }
+      return content.read(offset, length);
     };
   }
 
@@ -256,8 +267,9 @@ final class StreamSender implements AutoCloseable {
     reported = summary();
     reportedMillis = stream.now();
     hasNews = false;
-    SourceReport.Builder report = SourceReport.newBuilder().setSummary(reported);
-    current.piece.ifPresent(piece -> report.setOffer(offer(piece)));
+    SourceReport.Builder report =
+        SourceReport.newBuilder().setSummary(reported).setConfirmed(stream.confirmed());
+    current.piece.ifPresent(piece -> report.setOffer(stream.offer(piece)));
     notes.send(
         contact.author(),
         CollectNote.newBuilder()
@@ -267,16 +279,14 @@ final class StreamSender implements AutoCloseable {
             .build());
   }
 
-  private PieceOffer offer(PlannedPiece piece) {
-    FileSegment first = piece.getHeader().getSegments(0);
-    return PieceOffer.newBuilder()
-        .setNeededBytes(PieceFormat.neededBytes(first))
-        .setContinues(first.getOffset() > first.getBase())
-        .setId(PieceFormat.positionOf(piece).getPiece())
-        .setSize(piece.getSize())
-        .setAfter(piece.getHeader().getAfter())
-        .setMetered(source.metered())
-        .build();
+  boolean hasUsableFolder() {
+    return folderFault.isEmpty();
+  }
+
+  /** Reports again with a new serial, because answers to the earlier reports no longer apply. */
+  void restartExchange() {
+    endExchange();
+    hasNews = true;
   }
 
   SourceSummary summary() {

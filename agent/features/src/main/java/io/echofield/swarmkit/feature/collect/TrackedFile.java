@@ -60,7 +60,8 @@ record TrackedFile(
   }
 
   /**
-   * The newest version of a file that the receiver has confirmed with a signed receipt.
+   * The newest version of a file that the receiver has confirmed with a signed receipt, or that is
+   * in a fixed piece.
    *
    * @param piece the number of the piece that completed this version; 0 if no version was delivered
    * @param fingerprint the file's attribute fingerprint when it had this content; 0 if unknown
@@ -96,7 +97,10 @@ record TrackedFile(
   }
 
   TrackedFile withFailure() {
-    int count = Math.min(Byte.MAX_VALUE, failures + 1);
+    return withFailures(Math.min(Byte.MAX_VALUE, failures + 1));
+  }
+
+  TrackedFile withFailures(int count) {
     return new TrackedFile(
         stage, generation, fingerprint, size, changedMillis, waitingSinceMillis, count, delivered);
   }

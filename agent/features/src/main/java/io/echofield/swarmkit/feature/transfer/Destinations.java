@@ -63,8 +63,8 @@ final class Destinations {
   }
 
   /** Whether an earlier process has completed a fetch. */
-  boolean isFetched(Transfer transfer) {
-    return Files.exists(spool.fetchedPath(transfer));
+  boolean isFetched(Transfer transfer) throws IOException {
+    return Files.exists(spool.fetchedPath(transfer)) || spool.arrival(transfer).isPresent();
   }
 
   /**

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.feature.Manifest;
 import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
+import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
@@ -44,6 +45,10 @@ abstract class Download {
 
   /** A file up to this size is requested with its hashes, which saves a round trip. */
   private static final int TINY_BYTES_MAX = 4_096;
+
+  private static final int CARRIED_STEP_BYTES = 128 * 1_024;
+
+  private static final String CHANGED = "the file changed during the transfer; try again";
 
   /** How a download ended; {@code text} is the result, or the reason for the failure. */
   record End(boolean done, String text) {}
@@ -108,6 +113,11 @@ abstract class Download {
 
   final long size() {
     return size;
+  }
+
+  /** Returns the list of hashes, as far as it has arrived. */
+  final Bytes hashes() {
+    return hashes;
   }
 
   final Optional<End> end() {
@@ -263,9 +273,47 @@ abstract class Download {
         });
   }
 
+  /**
+   * Takes one short step in storing a range that the source has signed and a carrier has brought.
+   * Returns whether further steps follow.
+   */
+  final boolean storeSome(Manifest manifest, long from, long to, Manifest.Content content)
+      throws IOException {
+    progressMillis = LinkThread.monoMillis();
+    long written = writtenBytes();
+    if (end.isPresent()) {
+      return false;
+    } else if (!isOpen() || size != manifest.size() || !hashes.equals(manifest.hashes())) {
+      close();
+      expect(manifest.id(), manifest.size());
+      hashes = manifest.hashes();
+      runOrFail(this::open);
+    } else if (isChecking()) {
+      check(progressMillis);
+    } else if (written < from || written >= to) {
+      return false;
+    } else {
+      Bytes bytes = content.read(written, (int) Math.min(CARRIED_STEP_BYTES, to - written));
+      runOrFail(
+          () -> {
+            if (!file.orElseThrow().append(bytes)) {
+              throw new IOException(CHANGED);
+            }
+            publishIfComplete();
+          });
+    }
+    return end.isEmpty();
+  }
+
+  final void failAsGone() {
+    if (end.isEmpty()) {
+      endWith(new End(false, goneReason()));
+    }
+  }
+
   private void onMismatch() throws IOException {
     if (++mismatches >= MISMATCHES_MAX || size == 0) {
-      throw new IOException("the file changed during the transfer; try again");
+      throw new IOException(CHANGED);
     }
     restart();
   }
@@ -384,7 +432,7 @@ abstract class Download {
         file.get().close();
       }
     } catch (IOException e) {
-      // Nothing is lost, because each complete piece has been synced.
+      // The next attempt checks what is on the disk.
     }
     file = Optional.empty();
     restart();

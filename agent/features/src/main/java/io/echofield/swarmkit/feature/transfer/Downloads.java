@@ -200,7 +200,8 @@ final class Downloads {
     return rivals.size() < max;
   }
 
-  private void touch(Download download) {
+  /** Records that a download may have progressed, ended, or opened its file. */
+  void touch(Download download) {
     changed.accept(download);
     boolean unused = download.isOpen() ? open.add(download) : open.remove(download);
     if (download.end().isPresent()) {

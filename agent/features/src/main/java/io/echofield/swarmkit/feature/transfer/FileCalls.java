@@ -175,6 +175,8 @@ final class FileCalls {
             && !isOwn
             && transfer.isEmpty()
             && stored.filter(text -> parts.texts().isFinal(task, text)).isEmpty();
+    String summary =
+        transfer.isPresent() ? parts.spool().arrival(transfer.get()).orElse(result) : result;
     boolean hasFile = transfer.flatMap(this::fetchedFile).isPresent();
     return node.client()
         .query(
@@ -187,8 +189,10 @@ final class FileCalls {
                     stored.isPresent(),
                     hasMore && (stored.isEmpty() || isReachable(runner, core)),
                     hasFile,
-                    transfer.flatMap(Transfer::modified).map(Object::toString),
-                    transfer.flatMap(Transfer::mode).map(bits -> Texts.format("%03o", bits)),
+                    transfer.flatMap(one -> one.modified(summary)).map(Object::toString),
+                    transfer
+                        .flatMap(one -> one.mode(summary))
+                        .map(bits -> Texts.format("%03o", bits)),
                     transfer.map(one -> new TransferList(node, parts).row(one, core))));
   }
 

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Manifest;
 import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Offer;
 import java.io.IOException;
@@ -29,8 +30,8 @@ import java.util.stream.Collectors;
 
 /** The files and texts that this node offers for transfer, by task. Thread-safe. */
 final class Offers implements AutoCloseable {
-  /** Maximum number of texts in memory; further transfers wait. */
-  private static final int TEXTS_MAX = 8;
+  /** Maximum size of the texts in memory; further transfers wait. */
+  private static final int TEXTS_BYTES_MAX = 8 * Program.LONG_OUTPUT_BYTES_MAX;
 
   /**
    * Maximum size of a file that is copied before sending, so that changes to the original cannot
@@ -133,8 +134,7 @@ final class Offers implements AutoCloseable {
     Fetch fetch = fetches.get(transfer.key());
     if (fetch != null) {
       Optional<Source> unused = resultIfDone(fetch);
-    } else if (!transfer.isText()
-        || fetches.values().stream().filter(one -> one.transfer().isText()).count() < TEXTS_MAX) {
+    } else if (!transfer.isText() || textsBytes() < TEXTS_BYTES_MAX) {
       FutureTask<Source> task =
           new FutureTask<>(() -> transfer.isText() ? prepareText(transfer) : prepareFile(transfer));
       fetches.put(transfer.key(), new Fetch(transfer, task));
@@ -145,6 +145,24 @@ final class Offers implements AutoCloseable {
                 onPrepared.accept(preparedSource(transfer.key()));
               });
     }
+  }
+
+  /** Returns the size of the texts, assuming the largest for those that are not prepared yet. */
+  private long textsBytes() {
+    return fetches.values().stream()
+        .map(Fetch::transfer)
+        .filter(Transfer::isText)
+        .mapToLong(
+            one ->
+                preparedSource(one.key())
+                    .map(source -> source.manifest().size())
+                    .orElse((long) Program.LONG_OUTPUT_BYTES_MAX))
+        .sum();
+  }
+
+  /** Whether the content of a fetch is being prepared, or its failure is about to end the task. */
+  boolean isPreparing(TaskKey task) {
+    return fetches.containsKey(task) && preparedSource(task).isEmpty();
   }
 
   private static Optional<Source> resultIfDone(Fetch fetch) throws IOException {
@@ -164,7 +182,7 @@ final class Offers implements AutoCloseable {
 
   private Source prepareText(Transfer transfer) throws IOException, InterruptedException {
     Bytes packed = texts.pack(transfer);
-    Manifest.Content content = (at, length) -> packed.slice((int) at, (int) at + length);
+    Manifest.Content content = Manifest.readable(packed);
     return new Source(transfer, Manifest.of(packed.size(), content), content);
   }
 
@@ -192,7 +210,7 @@ final class Offers implements AutoCloseable {
             transfer,
             copied.get(),
             copied.get().id(),
-            readable(spool.snapshotPath(transfer)),
+            Manifest.readable(spool.snapshotPath(transfer)),
             attributes);
       }
     }
@@ -214,14 +232,6 @@ final class Offers implements AutoCloseable {
       boolean unused = spool.snapshotPath(transfer).toFile().delete();
       return Optional.empty();
     }
-  }
-
-  private static Manifest.Content readable(Path path) {
-    return (offset, length) -> {
-      try (FileChannel file = FileChannel.open(path)) {
-        return Manifest.readable(file).read(offset, length);
-      }
-    };
   }
 
   /** Returns the content that was prepared for a fetch task, if it is ready. */
@@ -247,11 +257,21 @@ final class Offers implements AutoCloseable {
           .filter(source -> source.transfer().reader().equals(request.from()))
           .filter(source -> source.transfer().attempt() == request.attempt());
     }
-    Bytes file = put.file().orElseThrow(() -> new IOException("the task does not specify a file"));
+    return sourceOf(put);
+  }
+
+  /** Like {@link #sourceFor}, for an open transfer that this node sends. */
+  Optional<Source> sourceOf(Transfer transfer) throws IOException {
+    if (transfer.kind() != TransferKind.PUT) {
+      return preparedSource(transfer.key());
+    }
+    Bytes file =
+        transfer.file().orElseThrow(() -> new IOException("the task does not specify a file"));
     Optional<Manifest> known = lastPut.filter(last -> last.id().equals(file)).map(Source::manifest);
     Manifest manifest =
         known.or(() -> spool.manifest(file)).orElseThrow(() -> new IOException("it is gone"));
-    Source source = new Source(put, manifest, file, readable(spool.copyPath(file)), "");
+    Source source =
+        new Source(transfer, manifest, file, Manifest.readable(spool.copyPath(file)), "");
     lastPut = Optional.of(source);
     return Optional.of(source);
   }

@@ -56,7 +56,7 @@ final class PieceDownload extends Download {
     if (kind.isPresent() && !reported) {
       reported = true;
       endWith(end().orElse(new End(false, "")));
-      onEnd.accept(new FetchResult(kind.get(), end().orElseThrow().text()));
+      onEnd.accept(new FetchResult(kind.get(), end().orElseThrow().text(), hashes()));
     }
   }
 

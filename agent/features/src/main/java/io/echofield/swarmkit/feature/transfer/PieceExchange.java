@@ -26,9 +26,11 @@ final class PieceExchange implements PieceTransport {
   private final TransferRunner runner;
   private final BiConsumer<Author, Bytes> noteListener;
   private final NoteFragments fragments = new NoteFragments();
-  private final Map<TaskId, Served> servedById = new ConcurrentHashMap<>();
+  private final Map<Reading, Served> served = new ConcurrentHashMap<>();
 
-  private record Served(Author reader, Manifest manifest, Manifest.Content content) {}
+  private record Reading(Author reader, TaskId piece) {}
+
+  private record Served(Manifest manifest, Manifest.Content content) {}
 
   PieceExchange(
       Author self,
@@ -60,8 +62,8 @@ final class PieceExchange implements PieceTransport {
           .add(message, fragment.error())
           .ifPresent(note -> noteListener.accept(message.from(), note));
     } else if (message.content() instanceof TransferMessage.Request) {
-      Served piece = servedById.get(message.task());
-      if (piece != null && piece.reader().equals(message.from())) {
+      Served piece = served.get(new Reading(message.from(), message.task()));
+      if (piece != null) {
         sender.servePiece(message, piece.manifest(), piece.content());
       }
     } else {
@@ -70,20 +72,20 @@ final class PieceExchange implements PieceTransport {
   }
 
   @Override
-  public void send(Author to, Bytes note) {
+  public void send(Subject subject, Author to, Bytes note) {
     Optional<TransferRouter.NextHop> hop = router.routeTo(to).or(() -> router.returnRouteTo(to));
     if (hop.isPresent()) {
-      NoteFragments.split(self, to, note, hop.get().partBytesMax())
+      NoteFragments.split(self, to, subject.prefix().concat(note), hop.get().partBytesMax())
           .forEach(message -> router.send(hop, message));
     }
   }
 
   @Override
   public Runnable serve(Author reader, Manifest manifest, Manifest.Content content) {
-    TaskId id = taskId(manifest.id());
-    Served piece = new Served(reader, manifest, content);
-    servedById.put(id, piece);
-    return () -> servedById.remove(id, piece);
+    Reading id = new Reading(reader, taskId(manifest.id()));
+    Served piece = new Served(manifest, content);
+    served.put(id, piece);
+    return () -> served.remove(id, piece);
   }
 
   @Override

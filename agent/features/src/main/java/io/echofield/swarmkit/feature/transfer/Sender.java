@@ -170,7 +170,7 @@ final class Sender implements AutoCloseable {
   }
 
   /** Returns a range of the stream, which has the hashes and then the content. */
-  private static Bytes range(Manifest manifest, Manifest.Content content, long offset, int length)
+  static Bytes range(Manifest manifest, Manifest.Content content, long offset, int length)
       throws IOException {
     Bytes hashes = manifest.hashes();
     long end = Math.min(offset + length, hashes.size() + manifest.size());

@@ -78,6 +78,24 @@ final class Spool {
         transfer.task().id() + "-" + transfer.attempt() + (transfer.isText() ? ".gz" : ""));
   }
 
+  /**
+   * Records that a carrier has brought a file, with its {@link TransferTexts#summary}. The task
+   * ends only after the next journey, and the operator may take the file before.
+   */
+  void recordArrival(Transfer fetch, String summary) throws IOException {
+    PrivateText.write(arrivalPath(fetch), summary);
+  }
+
+  Optional<String> arrival(Transfer fetch) throws IOException {
+    return Files.exists(arrivalPath(fetch))
+        ? Optional.of(Files.readString(arrivalPath(fetch)))
+        : Optional.empty();
+  }
+
+  private Path arrivalPath(Transfer fetch) {
+    return Path.of(fetchedPath(fetch) + ".arrived");
+  }
+
   Path input(TaskId command, CommandInput input) {
     return folder.resolve(command + "-" + input.file().hex() + ".input");
   }

@@ -88,9 +88,12 @@ final class TaskDownload extends Download {
 
   /** Reports the end of a fetch to its source, which then ends the task. */
   void sendReceipt() {
+    router.send(router.routeTo(source()), toSource(receipt()));
+  }
+
+  Receipt receipt() {
     End result = end().orElseThrow();
-    router.send(
-        router.routeTo(source()), toSource(new Receipt(result.done() ? "" : result.text())));
+    return new Receipt(result.done() ? "" : result.text());
   }
 
   @Override

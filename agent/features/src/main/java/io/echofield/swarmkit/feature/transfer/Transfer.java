@@ -56,6 +56,11 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
   /** {@code true} if the operator has accepted the cost of metered links. */
   public static final String PAID = "paid";
 
+  /**
+   * Parameter for the name of a van that shall carry a put although it has never met the target.
+   */
+  public static final String VIA = "via";
+
   /** Up to this size a transfer uses metered links without the operator's confirmation. */
   public static final long UNCONFIRMED_BYTES_MAX = 100_000;
 
@@ -111,8 +116,11 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
    * result.
    */
   Optional<Integer> mode() {
-    String digits =
-        kind == TransferKind.PUT ? parameter(MODE) : TransferTexts.modeIn(task.result().orElse(""));
+    return mode(task.result().orElse(""));
+  }
+
+  Optional<Integer> mode(String result) {
+    String digits = kind == TransferKind.PUT ? parameter(MODE) : TransferTexts.modeIn(result);
     return Optional.of(digits)
         .filter(octal -> octal.matches("[0-7]{3}"))
         .map(octal -> Integer.parseInt(octal, 8));
@@ -123,11 +131,15 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
    * result.
    */
   Optional<FileTime> modified() {
+    return modified(task.result().orElse(""));
+  }
+
+  Optional<FileTime> modified(String result) {
     try {
       return Optional.of(
           kind == TransferKind.PUT
               ? FileTime.fromMillis(Long.parseLong(parameter(MODIFIED)))
-              : FileTime.from(Instant.parse(TransferTexts.modifiedIn(task.result().orElse("")))));
+              : FileTime.from(Instant.parse(TransferTexts.modifiedIn(result))));
     } catch (NumberFormatException | DateTimeParseException e) {
       return Optional.empty(); // Releases up to 0.2.0 send no modification time.
     }

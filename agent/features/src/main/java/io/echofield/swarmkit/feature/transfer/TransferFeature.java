@@ -18,6 +18,8 @@ import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.Cargo;
+import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -31,8 +33,10 @@ import io.echofield.swarmkit.wire.FrameCipher;
 import io.echofield.swarmkit.wire.FrameWire;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -42,7 +46,10 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   private final RunningOutputs runningOutputs;
   private final Supplier<TransferParts> partsFactory;
   private volatile Supplier<List<SourceRow>> sourceRows = List::of;
-  private volatile Optional<BiConsumer<Author, Bytes>> noteListener = Optional.empty();
+  private final Supplier<Carriers> carriers;
+  private final Map<PieceTransport.Subject, BiConsumer<Author, Bytes>> noteListeners =
+      new ConcurrentHashMap<>();
+  private final Set<PieceTransport.Subject> expectedNotes = ConcurrentHashMap.newKeySet();
 
   @GuardedBy("this")
   private Optional<TransferParts> parts = Optional.empty();
@@ -65,7 +72,9 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
       DataUseSource dataUse,
       LogSource logs,
       SecretFiles secrets,
-      RunningOutputs runningOutputs) {
+      RunningOutputs runningOutputs,
+      Supplier<Carriers> carriers) {
+    this.carriers = carriers;
     this.runningOutputs = runningOutputs;
     this.node = node;
     this.partsFactory =
@@ -106,6 +115,7 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     }
     if (!open.equals(lastOpenTransfers)) {
       parts().runner().setOpenTransfers(open);
+      carriers.get().wake();
     }
     lastOpenTransfers = open;
   }
@@ -115,9 +125,12 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     boolean watches = parts.isPresent() && parts.get().watches().hasActiveWatchers();
     boolean expected =
         expectsFiles
-            || ((watches || runningOutputs.hasAny() || noteListener.isPresent())
+            || ((watches
+                    || runningOutputs.hasAny()
+                    || expectedNotes.contains(PieceTransport.Subject.COLLECT))
                 && node.swarmTitle().isPresent());
-    knownLinks.forEach(link -> link.expectPackets(expected));
+    boolean carries = expectedNotes.contains(PieceTransport.Subject.CARRY);
+    knownLinks.forEach(link -> link.expectPackets(expected || (carries && !link.limits().paid())));
   }
 
   @Override
@@ -130,9 +143,7 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     if (member.equals(core.self())) {
       return Optional.of(new PacketRoute(Optional.empty(), false, false));
     }
-    return parts()
-        .router()
-        .hop(member, core)
+    return TransferRouter.hop(member, core, node.driver())
         .map(
             hop ->
                 new PacketRoute(
@@ -142,13 +153,35 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   }
 
   @Override
-  public void setNoteListener(Optional<BiConsumer<Author, Bytes>> listener) {
-    noteListener = listener;
-    subscribe();
+  public boolean isNear(Author member, SwarmNode core) {
+    return member.equals(core.self())
+        || (core.isLocal(member)
+            && route(member, core).filter(route -> !route.metered()).isPresent());
+  }
+
+  @Override
+  public void setNoteListener(PieceTransport.Subject subject, BiConsumer<Author, Bytes> listener) {
+    noteListeners.put(subject, listener);
+  }
+
+  @Override
+  public void expectNotes(PieceTransport.Subject subject, boolean expected) {
+    if (expected ? expectedNotes.add(subject) : expectedNotes.remove(subject)) {
+      subscribe();
+    }
   }
 
   private void onNote(Author author, Bytes note) {
-    noteListener.ifPresent(listener -> listener.accept(author, note));
+    noteListeners.forEach(
+        (subject, listener) -> {
+          if (note.startsWith(subject.prefix())) {
+            listener.accept(author, note.slice(1, note.size()));
+          }
+        });
+  }
+
+  Cargo cargo() {
+    return parts().cargo();
   }
 
   @Override

@@ -1,10 +1,13 @@
 package io.echofield.swarmkit.feature.transfer;
 
+import com.google.inject.Provider;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.FrameInterceptor;
+import io.echofield.swarmkit.feature.Cargo;
+import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -44,8 +47,9 @@ public final class TransferModule extends FeatureModule {
       DataUseSource dataUse,
       LogSource logs,
       SecretFiles secrets,
-      RunningOutputs running) {
-    return new TransferFeature(node, frames, dataUse, logs, secrets, running);
+      RunningOutputs running,
+      Provider<Carriers> carriers) {
+    return new TransferFeature(node, frames, dataUse, logs, secrets, running, carriers::get);
   }
 
   @Provides
@@ -87,5 +91,10 @@ public final class TransferModule extends FeatureModule {
   @ProvidesIntoSet
   FrameInterceptor frameInterceptor(TransferFeature transfers) {
     return transfers::onFrame;
+  }
+
+  @ProvidesIntoSet
+  Cargo cargo(TransferFeature transfers) {
+    return transfers.cargo();
   }
 }

@@ -24,6 +24,7 @@ final class TransferParts {
   private final LiveSender liveSender;
   private final LiveWatches watches;
   private final PieceExchange pieces;
+  private final TransferCargo cargo;
 
   TransferParts(
       AcceptedFolders folders,
@@ -35,7 +36,8 @@ final class TransferParts {
       TransferRunner runner,
       LiveSender liveSender,
       LiveWatches watches,
-      PieceExchange pieces) {
+      PieceExchange pieces,
+      TransferCargo cargo) {
     this.folders = folders;
     this.spool = spool;
     this.texts = texts;
@@ -46,6 +48,7 @@ final class TransferParts {
     this.liveSender = liveSender;
     this.watches = watches;
     this.pieces = pieces;
+    this.cargo = cargo;
   }
 
   AcceptedFolders folders() {
@@ -78,6 +81,10 @@ final class TransferParts {
 
   PieceExchange pieces() {
     return pieces;
+  }
+
+  TransferCargo cargo() {
+    return cargo;
   }
 
   static TransferParts of(
@@ -117,7 +124,17 @@ final class TransferParts {
         new PieceExchange(node.signer().author(), router, sender, runner, noteListener);
     router.deliverPiecesTo(pieces::receive);
     return new TransferParts(
-        folders, spool, texts, board, router, sender, runner, liveSender, watches, pieces);
+        folders,
+        spool,
+        texts,
+        board,
+        router,
+        sender,
+        runner,
+        liveSender,
+        watches,
+        pieces,
+        new TransferCargo(node, runner, offers, spool));
   }
 
   /** Whether this process has taken part in a transfer. */

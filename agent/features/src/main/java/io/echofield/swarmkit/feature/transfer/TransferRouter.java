@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.sync.Hop;
+import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Hops;
 import io.echofield.swarmkit.link.Incoming;
@@ -144,7 +145,11 @@ final class TransferRouter {
   }
 
   private Optional<Link> link(LinkName name) {
-    return node.driver().links().stream()
+    return link(name, node.driver());
+  }
+
+  private static Optional<Link> link(LinkName name, NodeDriver driver) {
+    return driver.links().stream()
         .filter(link -> link.name().equals(name) && partBytes(link) >= PART_BYTES_MIN)
         .findFirst();
   }
@@ -153,12 +158,16 @@ final class TransferRouter {
    * Returns the first hop to a member on a link that carries transfers. Call on the driver thread.
    */
   Optional<Hop> hop(Author to, SwarmNode core) {
+    return hop(to, core, node.driver());
+  }
+
+  static Optional<Hop> hop(Author to, SwarmNode core, NodeDriver driver) {
     // A packet reaches a metered member by its own topic, not by a feed.
     return Hops.firstHop(
         to,
         core,
         member ->
-            core.hopTo(member, name -> link(name).isPresent())
+            core.hopTo(member, name -> link(name, driver).isPresent())
                 .map(hop -> new Hop(hop.link(), hop.channel(), member, 0, hop.cost())));
   }
 

@@ -89,6 +89,8 @@ final class TransferRunner implements AutoCloseable {
   private final AtomicBoolean changed = new AtomicBoolean(true);
   private volatile List<Transfer> openTransfers = List.of();
   private volatile boolean sawTransfers;
+  private volatile List<Transfer> allowedTransfers = List.of();
+  private final Map<TaskKey, Receipt> receiptByTask = new ConcurrentHashMap<>();
   private final Map<Path, PieceDownload> pieceByFolder = new ConcurrentHashMap<>();
 
   // Guarded by this.
@@ -176,6 +178,44 @@ final class TransferRunner implements AutoCloseable {
     return openTransfers;
   }
 
+  /** Returns the open transfers that are neither expired nor held back by this node's gate. */
+  List<Transfer> allowedTransfers() {
+    return allowedTransfers;
+  }
+
+  /** Returns the receipt of a fetch that has ended here, while its task is still open. */
+  Optional<Receipt> receiptOf(TaskKey fetch) {
+    return Optional.ofNullable(receiptByTask.get(fetch));
+  }
+
+  /** Does all due work on the calling thread, and writes the ends of tasks without delay. */
+  synchronized void update() throws IOException {
+    nextChangePassMillis = Long.MIN_VALUE;
+    run();
+    pendingEnds.write(false, LinkThread.monoMillis());
+  }
+
+  /** A short piece of work on a download. */
+  interface DownloadStep<T> {
+    T apply(TaskDownload download) throws IOException;
+  }
+
+  /**
+   * Runs a step on the calling thread; empty if this node does not read that attempt of the
+   * transfer now.
+   */
+  synchronized <T> Optional<T> withDownload(Transfer transfer, DownloadStep<T> step)
+      throws IOException {
+    Optional<TaskDownload> download =
+        taskDownload(transfer.key()).filter(one -> one.transfer().attempt() == transfer.attempt());
+    if (download.isEmpty()) {
+      return Optional.empty();
+    }
+    T result = step.apply(download.get());
+    downloads.touch(download.get());
+    return Optional.of(result);
+  }
+
   /** Returns the files that this node still has to send. */
   Set<Bytes> neededFiles() {
     long now = System.currentTimeMillis();
@@ -252,6 +292,8 @@ final class TransferRunner implements AutoCloseable {
     }
     List<Download> stopped = downloads.keep(withPieces(reading), LinkThread.monoMillis());
     stopped.forEach(one -> receiptCountByTask.remove(one.key()));
+    stopped.forEach(one -> receiptByTask.remove(one.key()));
+    allowedTransfers = allowed;
     reading.stream().filter(one -> one.end().isPresent()).forEach(this::finish);
     if (reading.isEmpty()) {
       storedPuts.unload();
@@ -323,7 +365,7 @@ final class TransferRunner implements AutoCloseable {
    * Whether a transfer has expired. Asks the core, which knows whether this machine's clock is
    * ahead of the creator's.
    */
-  private boolean isExpired(Transfer transfer, long wallMillis) {
+  boolean isExpired(Transfer transfer, long wallMillis) {
     return transfer.isExpired(wallMillis)
         && (transfer.task().creator().equals(self)
             || node.client().query(core -> core.isExpired(transfer.task(), wallMillis)));
@@ -471,6 +513,9 @@ final class TransferRunner implements AutoCloseable {
     if (!download.end().orElseThrow().done() && !receiptCountByTask.containsKey(transfer.key())) {
       // Delete the files now, because the task may stay open for a long time.
       drop(transfer.task().id(), Optional.of(transfer));
+    }
+    if (transfer.kind() != TransferKind.PUT) {
+      receiptByTask.put(transfer.key(), download.receipt());
     }
     if (transfer.kind() == TransferKind.PUT) {
       receiptCountByTask.put(transfer.key(), 1);

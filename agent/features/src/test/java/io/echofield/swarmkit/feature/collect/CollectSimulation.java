@@ -254,7 +254,7 @@ final class CollectSimulation implements PieceTransport {
   }
 
   @Override
-  public void send(Author to, Bytes note) {
+  public void send(Subject subject, Author to, Bytes note) {
     throw new AssertionError("notes go through a NoteSender");
   }
 
@@ -281,7 +281,7 @@ final class CollectSimulation implements PieceTransport {
                       && station.running
                       && servedById.containsKey(piece.id())) {
                     ended = true;
-                    onEnd.accept(new FetchResult(download(piece), ""));
+                    onEnd.accept(new FetchResult(download(piece), "", Bytes.EMPTY));
                   }
                 });
           }

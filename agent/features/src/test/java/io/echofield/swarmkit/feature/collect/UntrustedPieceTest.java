@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.testing.Fuzzer;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceHeader;
+import io.echofield.swarmkit.wire.collect.PieceOffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,10 @@ class UntrustedPieceTest {
       assertThat(inbox.create(quota)).isDirectory();
       file.write(0, piece(segment));
       return !new PieceUnpacker(tree, inbox, quota)
-          .unpack(header(piece(segment)).orElseThrow(), file)
+          .unpack(
+              header(piece(segment)).orElseThrow(),
+              file,
+              PieceOffer.newBuilder().setSize((int) file.size()).build())
           .getDiscard();
     }
   }

@@ -1,0 +1,101 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.wire.carry.StoredParcel;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The verified parcels on a carrier, kept up to date while this node changes them. Not thread-safe.
+ */
+final class CarrierContents {
+  private static final Comparator<SignedParcel> IN_ORDER =
+      Comparator.comparingLong((SignedParcel parcel) -> parcel.label().getStart())
+          .thenComparingLong(parcel -> parcel.label().getEnd())
+          .thenComparingLong(parcel -> parcel.stored().getLoaded());
+
+  private final Carrier carrier;
+  private final Depot depot;
+  private final Map<ShipmentKey, Map<Bytes, SignedParcel>> byShipment = new LinkedHashMap<>();
+  private boolean hasUnknownOrigins;
+
+  CarrierContents(Carrier carrier, Depot depot) {
+    this.carrier = carrier;
+    this.depot = depot;
+  }
+
+  /**
+   * Lists the carrier again, and deletes the parcels that are forged, or useless according to the
+   * ledger.
+   */
+  void refresh() throws IOException {
+    Set<StoredParcel> verified =
+        byShipment.values().stream()
+            .flatMap(parcels -> parcels.values().stream())
+            .map(SignedParcel::stored)
+            .collect(Collectors.toSet());
+    List<SignedParcel> listed =
+        carrier.list().stream().sorted(Comparator.comparing(SignedParcel::id)).toList();
+    Set<SignedParcel> ended = new HashSet<>(depot.facts().ended(listed));
+    Map<Author, Member> members = depot.facts().members();
+    byShipment.clear();
+    hasUnknownOrigins = false;
+    for (SignedParcel parcel : listed) {
+      Member origin = members.get(parcel.origin());
+      if (ended.contains(parcel)) {
+        carrier.remove(parcel);
+      } else if (origin == null) {
+        hasUnknownOrigins = true;
+      } else if (verified.contains(parcel.stored()) || depot.signer().isSignedBy(origin, parcel)) {
+        add(parcel);
+      } else {
+        carrier.remove(parcel);
+      }
+    }
+  }
+
+  /** Whether some parcels cannot be verified until a newer roster arrives. */
+  boolean hasUnknownOrigins() {
+    return hasUnknownOrigins;
+  }
+
+  int count() {
+    return byShipment.values().stream().mapToInt(Map::size).sum();
+  }
+
+  List<ShipmentKey> shipments() {
+    return List.copyOf(byShipment.keySet());
+  }
+
+  /** Returns the parcels of a shipment: its status, and then its ranges in order. */
+  List<SignedParcel> of(ShipmentKey shipment) {
+    return byShipment.getOrDefault(shipment, Map.of()).values().stream().sorted(IN_ORDER).toList();
+  }
+
+  List<SignedParcel> rangesOf(ShipmentKey shipment) {
+    return of(shipment).stream().filter(parcel -> !parcel.isStatus()).toList();
+  }
+
+  void add(SignedParcel parcel) {
+    byShipment
+        .computeIfAbsent(parcel.shipment(), key -> new LinkedHashMap<>())
+        .put(parcel.id(), parcel);
+  }
+
+  void remove(SignedParcel parcel) throws IOException {
+    carrier.remove(parcel);
+    Map<Bytes, SignedParcel> parcels = byShipment.get(parcel.shipment());
+    parcels.remove(parcel.id());
+    if (parcels.isEmpty()) {
+      byShipment.remove(parcel.shipment());
+    }
+  }
+}

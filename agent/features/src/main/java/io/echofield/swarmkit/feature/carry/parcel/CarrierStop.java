@@ -1,0 +1,113 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.feature.Shipment;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/**
+ * The time for which one carrier is at this node. Decides when to unload and to load it. Not
+ * thread-safe.
+ */
+public final class CarrierStop {
+  private static final long RETRY_MILLIS_MIN = 500;
+  private static final long RETRY_MILLIS_MAX = 60_000;
+
+  /**
+   * Pause before a carrier that stays gets the new data of a continuous shipment. It grows with
+   * each parcel, so that a drive lasts for a season.
+   */
+  private static final long TOP_UP_MILLIS_MIN = 5_000;
+
+  private static final long TOP_UP_MILLIS_PER_PARCEL = 1_000;
+
+  private final Carrier carrier;
+  private final Depot depot;
+  private final LongSupplier clock;
+  private final CarrierContents contents;
+
+  private StopResult unloaded = new StopResult();
+  private StopResult loaded = new StopResult();
+  private Map<ShipmentKey, Long> revisions = Map.of();
+  private long newsMillis;
+  private long unloadMillis;
+  private long loadMillis;
+  private long topUpMillis;
+
+  CarrierStop(Carrier carrier, Depot depot, LongSupplier clock) {
+    this.carrier = carrier;
+    this.depot = depot;
+    this.clock = clock;
+    this.contents = new CarrierContents(carrier, depot);
+    checkAgain();
+  }
+
+  /** Makes both steps due, because the carrier may have changed or a user is waiting. */
+  public void checkAgain() {
+    newsMillis = clock.getAsLong();
+    unloadMillis = newsMillis;
+    loadMillis = newsMillis;
+  }
+
+  /**
+   * Unloads if that is due, and returns the latest result. After an exception, the stop must not be
+   * used again.
+   */
+  @CanIgnoreReturnValue
+  public StopResult unload() throws IOException {
+    if (clock.getAsLong() >= unloadMillis) {
+      int damagedBefore = unloaded.damaged();
+      contents.refresh();
+      unloaded = new Unloader(carrier, contents, depot, clock).run();
+      unloaded.addDamaged(damagedBefore);
+      unloadMillis =
+          unloaded.keptBytes() > 0 || contents.hasUnknownOrigins() ? retryMillis() : Long.MAX_VALUE;
+    }
+    return unloaded;
+  }
+
+  /** Like {@link #unload}, which must come first. */
+  @CanIgnoreReturnValue
+  public StopResult load() throws IOException {
+    long now = clock.getAsLong();
+    List<Shipment> waiting = depot.waiting();
+    Map<ShipmentKey, Long> current = new HashMap<>();
+    boolean hasNews = false;
+    for (Shipment shipment : waiting) {
+      ShipmentKey key = ShipmentKey.of(depot.self(), shipment);
+      current.put(key, shipment.revision());
+      hasNews |=
+          !current.get(key).equals(revisions.get(key))
+              && (!shipment.isContinuous() || now >= topUpMillis);
+    }
+    hasNews |= !current.keySet().equals(revisions.keySet());
+    if (hasNews || now >= loadMillis) {
+      newsMillis = hasNews ? now : newsMillis;
+      revisions = current;
+      contents.refresh();
+      loaded = new Loader(carrier, contents, depot).run(waiting);
+      topUpMillis =
+          clock.getAsLong() + TOP_UP_MILLIS_MIN + TOP_UP_MILLIS_PER_PARCEL * contents.count();
+      if (loaded.delay().isPresent()) {
+        loadMillis = retryMillis();
+      } else {
+        loadMillis =
+            loaded.notFitting().isEmpty() ? Long.MAX_VALUE : topUpMillis + RETRY_MILLIS_MAX;
+      }
+    }
+    return loaded;
+  }
+
+  /** Whether nothing is left to unload, and this node has nothing to send. */
+  boolean isIdle() {
+    return revisions.isEmpty() && unloadMillis == Long.MAX_VALUE && loadMillis == Long.MAX_VALUE;
+  }
+
+  private long retryMillis() {
+    long now = clock.getAsLong();
+    return now + Math.max(RETRY_MILLIS_MIN, Math.min(RETRY_MILLIS_MAX, (now - newsMillis) / 8));
+  }
+}

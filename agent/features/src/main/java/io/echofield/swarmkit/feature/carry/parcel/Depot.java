@@ -1,0 +1,94 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.feature.Cargo;
+import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.wire.carry.ParcelRoute;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** This node as the origin and destination of parcels. All its stops share it. Thread-safe. */
+final class Depot {
+  private final ParcelSigner signer;
+  private final SwarmFacts facts;
+  private final List<Cargo> cargoes;
+  private final UnaryOperator<Set<Author>> nearOnes;
+  private final LoadRecords records;
+  private final Consumer<Optional<Author>> supplyListener;
+
+  /** {@code nearOnes} returns those of some members that need no carrier. */
+  Depot(
+      ParcelSigner signer,
+      SwarmFacts facts,
+      Collection<Cargo> cargoes,
+      UnaryOperator<Set<Author>> nearOnes,
+      LoadRecords records,
+      Consumer<Optional<Author>> supplyListener) {
+    this.signer = signer;
+    this.facts = facts;
+    this.cargoes = List.copyOf(cargoes);
+    this.nearOnes = nearOnes;
+    this.records = records;
+    this.supplyListener = supplyListener;
+  }
+
+  Author self() {
+    return signer.self();
+  }
+
+  ParcelSigner signer() {
+    return signer;
+  }
+
+  SwarmFacts facts() {
+    return facts;
+  }
+
+  LoadRecords records() {
+    return records;
+  }
+
+  /** Returns the feature that handles a parcel; empty if it comes from a later release. */
+  Optional<Cargo> cargoOf(SignedParcel parcel) {
+    String kind = parcel.parcel().kind();
+    return cargoes.stream().filter(cargo -> cargo.kind().equals(kind)).findFirst();
+  }
+
+  /** Called when a van, or otherwise a drive, has brought this node a parcel. */
+  void onSupplied(Optional<Author> van) {
+    supplyListener.accept(van);
+  }
+
+  List<Shipment> allShipments() {
+    return cargoes.stream().flatMap(cargo -> cargo.shipments().stream()).toList();
+  }
+
+  /** Returns the shipments that need a carrier. */
+  List<Shipment> waiting() {
+    List<Shipment> all = allShipments();
+    if (all.isEmpty()) {
+      return all;
+    }
+    Set<Author> near =
+        nearOnes.apply(
+            all.stream().map(one -> one.heading().destination()).collect(Collectors.toSet()));
+    return all.stream().filter(one -> !near.contains(one.heading().destination())).toList();
+  }
+
+  static ParcelRoute routeOf(Shipment shipment) {
+    return ParcelRoute.newBuilder()
+        .setDestination(ProtoBytes.proto(shipment.heading().destination().bytes()))
+        .setVia(shipment.heading().via())
+        .build();
+  }
+
+  static Set<ParcelRoute> routesOf(List<Shipment> shipments) {
+    return shipments.stream().map(Depot::routeOf).collect(Collectors.toSet());
+  }
+}

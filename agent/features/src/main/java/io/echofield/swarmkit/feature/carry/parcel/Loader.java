@@ -1,0 +1,255 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.Cargo;
+import io.echofield.swarmkit.feature.Parcel;
+import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.wire.carry.ParcelRoute;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Gives a carrier the parcels of this node that it lacks, in one pass. */
+final class Loader {
+  /** The usual size of a parcel. A stop at 100 Mbit/s completes one each second. */
+  private static final int PARCEL_BYTES = 8 << 20;
+
+  private final Carrier carrier;
+  private final CarrierContents contents;
+  private final Depot depot;
+  private final StopResult result = new StopResult();
+
+  /** The shipments that may have more to load, the next one first. */
+  private final Deque<Cursor> queue = new ArrayDeque<>();
+
+  /** How far a shipment has been packed. */
+  private static final class Cursor {
+    private final Shipment shipment;
+    private final ShipmentKey key;
+    private final Deque<SignedParcel> present;
+    private long position;
+    private boolean exhausted;
+    private boolean stopped;
+
+    Cursor(Shipment shipment, ShipmentKey key, List<SignedParcel> present, long position) {
+      this.shipment = shipment;
+      this.key = key;
+      this.present = new ArrayDeque<>(present);
+      this.position = position;
+    }
+
+    void skipPresent() {
+      while (!present.isEmpty() && present.element().label().getStart() <= position) {
+        position = Math.max(position, present.remove().label().getEnd());
+      }
+    }
+  }
+
+  private record Range(Cursor cursor, Shipment.Packed packed) {}
+
+  Loader(Carrier carrier, CarrierContents contents, Depot depot) {
+    this.carrier = carrier;
+    this.contents = contents;
+    this.depot = depot;
+  }
+
+  /**
+   * Loads what operators have asked for first, the smallest first. Then the continuous shipments
+   * take turns.
+   */
+  StopResult run(List<Shipment> waiting) throws IOException {
+    Set<ParcelRoute> accepted = carrier.accepted(Depot.routesOf(waiting));
+    List<Shipment> shipments =
+        waiting.stream()
+            .filter(one -> accepted.contains(Depot.routeOf(one)))
+            .sorted(
+                Comparator.comparing(Shipment::isContinuous)
+                    .thenComparingLong(Shipment::waitingBytes))
+            .toList();
+    removeObsolete();
+    for (Shipment shipment : shipments) {
+      ShipmentKey key = ShipmentKey.of(depot.self(), shipment);
+      loadStatus(shipment);
+      result
+          .attempt(shipment::start)
+          .ifPresent(start -> queue.add(new Cursor(shipment, key, contents.rangesOf(key), start)));
+    }
+    List<Cursor> cursors = List.copyOf(queue);
+    try {
+      loadRanges();
+    } finally {
+      record(cursors);
+    }
+    if (result.delay().isEmpty()) {
+      carrier.onLoadedAll();
+    }
+    return result;
+  }
+
+  private void removeObsolete() throws IOException {
+    for (ShipmentKey key : contents.shipments()) {
+      List<SignedParcel> parcels = contents.of(key);
+      Optional<Cargo> cargo = depot.cargoOf(parcels.get(0));
+      if (key.origin().equals(depot.self()) && cargo.isPresent()) {
+        Set<Parcel> obsolete =
+            new HashSet<>(
+                result
+                    .attempt(
+                        () ->
+                            cargo
+                                .get()
+                                .obsolete(parcels.stream().map(SignedParcel::parcel).toList()))
+                    .orElse(List.of()));
+        for (SignedParcel parcel : parcels) {
+          if (obsolete.contains(parcel.parcel())) {
+            contents.remove(parcel);
+          }
+        }
+      }
+    }
+  }
+
+  /** Replaces the status of one shipment, if it has any and the carrier goes its way. */
+  void loadStatus(ShipmentKey key) throws IOException {
+    for (Shipment shipment : depot.waiting()) {
+      if (ShipmentKey.of(depot.self(), shipment).equals(key)
+          && !carrier.accepted(Set.of(Depot.routeOf(shipment))).isEmpty()) {
+        loadStatus(shipment);
+      }
+    }
+  }
+
+  private void loadStatus(Shipment shipment) throws IOException {
+    Optional<Bytes> status = result.attempt(shipment::status).orElse(Optional.empty());
+    if (status.isEmpty()) {
+      return;
+    }
+    Shipment.Packed packed = Shipment.Packed.of(0, 0, Bytes.EMPTY, status.get());
+    List<SignedParcel> earlier =
+        new ArrayList<>(contents.of(ShipmentKey.of(depot.self(), shipment)));
+    earlier.removeIf(parcel -> !parcel.isStatus());
+    boolean present = earlier.removeIf(parcel -> parcel.fileId().equals(packed.manifest().id()));
+    if (present || begin(shipment, packed).await() == Carrier.LoadResult.STORED) {
+      for (SignedParcel parcel : earlier) {
+        contents.remove(parcel);
+      }
+    }
+  }
+
+  /** Packs each range while the one before it travels. */
+  private void loadRanges() throws IOException {
+    Optional<Range> next = pack(carrier.roomBytes());
+    while (next.isPresent()) {
+      Range range = next.get();
+      long roomAfter =
+          carrier.roomBytes() - range.packed().manifest().size() - SignedParcel.OVERHEAD_BYTES;
+      if (roomAfter < 0) {
+        conclude(range, Carrier.LoadResult.NO_ROOM);
+      } else {
+        Carrier.Loading loading = begin(range.cursor().shipment, range.packed());
+        next = pack(roomAfter);
+        conclude(range, loading.await());
+      }
+      if (next.isPresent() && next.get().cursor().stopped) {
+        next = pack(carrier.roomBytes());
+      }
+    }
+  }
+
+  private Optional<Range> pack(long roomBytes) {
+    int bytesMax =
+        (int) Math.max(0, Math.min(PARCEL_BYTES, roomBytes - SignedParcel.OVERHEAD_BYTES));
+    while (!queue.isEmpty()) {
+      Cursor cursor = queue.remove();
+      cursor.skipPresent();
+      Optional<Optional<Shipment.Packed>> answer =
+          result.attempt(() -> cursor.shipment.pack(cursor.position, bytesMax));
+      Optional<Shipment.Packed> packed = answer.orElse(Optional.empty());
+      if (packed.isPresent()) {
+        cursor.position = packed.get().end();
+        if (cursor.shipment.isContinuous()) {
+          queue.addLast(cursor);
+        } else {
+          queue.addFirst(cursor);
+        }
+        return Optional.of(new Range(cursor, packed.get()));
+      }
+      cursor.exhausted = answer.isPresent();
+    }
+    return Optional.empty();
+  }
+
+  private Carrier.Loading begin(Shipment shipment, Shipment.Packed packed) throws IOException {
+    Optional<SignedParcel> parcel = depot.signer().sign(shipment.heading(), packed);
+    if (parcel.isEmpty()) {
+      return () -> Carrier.LoadResult.CHANGED;
+    }
+    Carrier.Loading loading = carrier.load(parcel.get(), packed);
+    return () -> {
+      Carrier.LoadResult ended = loading.await();
+      if (ended == Carrier.LoadResult.STORED) {
+        contents.add(parcel.get());
+      }
+      return ended;
+    };
+  }
+
+  private void conclude(Range range, Carrier.LoadResult first) throws IOException {
+    Cursor cursor = range.cursor();
+    Optional<Shipment.Packed> substitute =
+        first == Carrier.LoadResult.CHANGED
+            ? result
+                .attempt(() -> cursor.shipment.substitute(range.packed()))
+                .orElse(Optional.empty())
+            : Optional.empty();
+    Carrier.LoadResult ended =
+        substitute.isPresent() ? begin(cursor.shipment, substitute.get()).await() : first;
+    if (ended == Carrier.LoadResult.STORED) {
+      depot.records().add(carrier.vanName(), cursor.key);
+      return;
+    }
+    cursor.stopped = true;
+    queue.remove(cursor);
+    if (ended == Carrier.LoadResult.NO_ROOM) {
+      long loaded =
+          contents.rangesOf(cursor.key).stream()
+              .mapToLong(parcel -> parcel.label().getSize())
+              .sum();
+      Author to = cursor.key.destination();
+      String name =
+          Optional.ofNullable(depot.facts().members().get(to))
+              .map(member -> member.name().text())
+              .orElse(to.brief());
+      result.addNotFitting(
+          new StopResult.Remainder(
+              cursor.shipment.heading().title(),
+              name,
+              Math.max(range.packed().manifest().size(), cursor.shipment.waitingBytes() - loaded)));
+    }
+  }
+
+  private void record(List<Cursor> cursors) {
+    Set<ShipmentKey> present =
+        contents.shipments().stream()
+            .filter(key -> key.origin().equals(depot.self()) && !contents.rangesOf(key).isEmpty())
+            .collect(Collectors.toSet());
+    Set<ShipmentKey> complete =
+        cursors.stream()
+            .filter(
+                cursor ->
+                    cursor.exhausted
+                        && contents.rangesOf(cursor.key).stream()
+                            .anyMatch(parcel -> parcel.label().getEnd() == cursor.position))
+            .map(cursor -> cursor.key)
+            .collect(Collectors.toSet());
+    depot.records().replace(carrier.vanName(), present, complete);
+  }
+}

@@ -1,0 +1,101 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.wire.KeyPurpose;
+import io.echofield.swarmkit.wire.carry.StoredParcel;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+
+/** The layout of a parcel's file, as {@code carry.proto} defines it. */
+final class ParcelFile {
+  static final int BLOCK_BYTES = Manifest.pieceBytes(SignedParcel.CONTENT_BYTES_MAX);
+
+  /** The key ID in a file that is not encrypted. */
+  static final Bytes NO_KEY = Bytes.copyOf(new byte[KeyPurpose.ID_BYTES]);
+
+  private static final String SUFFIX = ".parcel";
+  private static final int FOOTER_BYTES = KeyPurpose.ID_BYTES + 2 * Integer.BYTES;
+  private static final int STORED_BYTES_MAX = 16 * 1_024;
+
+  private ParcelFile() {}
+
+  /** What follows the content. {@code stored} is a {@link StoredParcel}, encrypted with the key. */
+  record Trailer(Bytes stored, Bytes keyId) {
+    Bytes encode() {
+      Bytes covered = stored.concat(keyId).concat(SwarmHash.encodeInt(stored.size()));
+      CRC32C crc = new CRC32C();
+      crc.update(covered.toArray());
+      return covered.concat(SwarmHash.encodeInt(crc.getValue()));
+    }
+  }
+
+  static Path path(Path folder, SignedParcel parcel) {
+    return folder.resolve(parcel.id().hex() + SUFFIX);
+  }
+
+  /** Whether a path is a regular file with the name of a parcel. */
+  static boolean isParcel(Path file) {
+    return file.getFileName().toString().matches("[0-9a-f]{16}" + Pattern.quote(SUFFIX))
+        && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
+  }
+
+  static FileChannel open(Path file) throws IOException {
+    return FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
+  }
+
+  /** Returns the trailer of a file; empty if it is damaged. */
+  static Optional<Trailer> readTrailer(Path path) throws IOException {
+    try (FileChannel file = open(path)) {
+      int tailBytes = (int) Math.min(file.size(), STORED_BYTES_MAX + FOOTER_BYTES);
+      Bytes tail = Manifest.readable(file).read(file.size() - tailBytes, tailBytes);
+      int footer = tailBytes - FOOTER_BYTES;
+      int length = footer < 0 ? -1 : tail.intAt(footer + KeyPurpose.ID_BYTES);
+      if (length < 0 || length > footer) {
+        return Optional.empty();
+      }
+      Trailer trailer =
+          new Trailer(
+              tail.slice(footer - length, footer),
+              tail.slice(footer, footer + KeyPurpose.ID_BYTES));
+      return trailer.encode().equals(tail.slice(footer - length, tailBytes))
+          ? Optional.of(trailer)
+          : Optional.empty();
+    }
+  }
+
+  /**
+   * Reads a decrypted {@link StoredParcel}; empty if it is malformed, or belongs into another file.
+   */
+  static Optional<SignedParcel> parse(Path file, Bytes stored) {
+    return ProtoBytes.decode(stored, StoredParcel.parser())
+        .flatMap(SignedParcel::read)
+        .filter(parcel -> path(file.getParent(), parcel).equals(file));
+  }
+
+  /**
+   * Returns the block of a range that begins at an offset; empty if it has changed or cannot be
+   * read.
+   */
+  static Optional<Bytes> intactBlock(Shipment.Packed packed, long offset) {
+    Manifest manifest = packed.manifest();
+    try {
+      Bytes block = packed.content().read(offset, (int) (manifest.pieceEnd(offset) - offset));
+      return block.isEmpty() || manifest.matches(offset, SwarmHash.sha256().digest(block.toArray()))
+          ? Optional.of(block)
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,16 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.feature.Shipment;
+
+/** Identifies a shipment among those of all members. */
+record ShipmentKey(Author origin, Author destination, String name) {
+  static ShipmentKey of(Author origin, Shipment shipment) {
+    return new ShipmentKey(origin, shipment.heading().destination(), shipment.heading().name());
+  }
+
+  /** Returns the shipment that carries the receipts for this one. */
+  ShipmentKey reversed() {
+    return new ShipmentKey(destination, origin, name);
+  }
+}

@@ -1,0 +1,114 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.feature.Parcel;
+import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.wire.carry.ParcelLabel;
+import io.echofield.swarmkit.wire.carry.ParcelRoute;
+import io.echofield.swarmkit.wire.carry.StoredParcel;
+import java.util.Optional;
+
+/** A parcel's well-formed label, with a signature that may not be verified yet. */
+record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
+  /**
+   * Content up to this size is part of the label, so that receipts reach a station whose disk is
+   * full.
+   */
+  static final int INLINE_BYTES_MAX = 1_536;
+
+  /** Maximum size of the content, which leaves room for the largest piece of {@code collect}. */
+  static final int CONTENT_BYTES_MAX = 17 << 20;
+
+  /** The space that a parcel takes beside its content. */
+  static final int OVERHEAD_BYTES = 8_192;
+
+  private static final int LABEL_BYTES_MAX = 2_560;
+  private static final int ID_BYTES = 8;
+  private static final int FILE_ID_BYTES = 32;
+
+  /** Reads an untrusted parcel; empty if it breaks a rule of the format. */
+  static Optional<SignedParcel> read(StoredParcel stored) {
+    try {
+      ParcelLabel label = ParcelLabel.parseFrom(stored.getLabel());
+      Bytes id =
+          Bytes.copyOf(SwarmHash.sha256().digest(stored.getLabel().toByteArray()), 0, ID_BYTES);
+      return stored.getLabel().size() <= LABEL_BYTES_MAX && isValid(label)
+          ? Optional.of(new SignedParcel(id, label, stored))
+          : Optional.empty();
+    } catch (InvalidProtocolBufferException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isValid(ParcelLabel label) {
+    return label.getOrigin().size() == Author.BYTES
+        && label.getDestination().size() == Author.BYTES
+        && label.getShipment().matches("[a-z]{1,16}/[a-z0-9.-]{1,64}")
+        && label.getStart() >= 0
+        && (label.getStart() < label.getEnd() || (label.getStart() == 0 && label.getEnd() == 0))
+        && label.getSize() <= CONTENT_BYTES_MAX
+        && label.getFile().size() == FILE_ID_BYTES
+        && label.getContent().size() == (label.getSize() <= INLINE_BYTES_MAX ? label.getSize() : 0)
+        && (label.getTask().isEmpty() || label.getTask().size() == TaskId.BYTES);
+  }
+
+  Author origin() {
+    return new Author(ProtoBytes.bytes(label.getOrigin()));
+  }
+
+  Author destination() {
+    return new Author(ProtoBytes.bytes(label.getDestination()));
+  }
+
+  boolean concerns(Author member) {
+    return origin().equals(member) || destination().equals(member);
+  }
+
+  ShipmentKey shipment() {
+    return new ShipmentKey(origin(), destination(), label.getShipment());
+  }
+
+  ParcelRoute route() {
+    return ParcelRoute.newBuilder()
+        .setDestination(label.getDestination())
+        .setVia(label.getVia())
+        .build();
+  }
+
+  Bytes fileId() {
+    return ProtoBytes.bytes(label.getFile());
+  }
+
+  boolean isInline() {
+    return label.getSize() <= INLINE_BYTES_MAX;
+  }
+
+  boolean isStatus() {
+    return label.getEnd() == 0;
+  }
+
+  long diskBytes() {
+    return (long) label.getSize() + OVERHEAD_BYTES;
+  }
+
+  /** Returns the parcel as a feature sees it. */
+  Parcel parcel() {
+    return new Parcel(
+        origin(),
+        destination(),
+        label.getShipment(),
+        label.getStart(),
+        label.getEnd(),
+        label.getSize(),
+        ProtoBytes.bytes(label.getDetails()),
+        stored.getLoaded());
+  }
+
+  SignedParcel withStored(StoredParcel.Builder changed) {
+    return new SignedParcel(id, label, changed.build());
+  }
+}

@@ -1,0 +1,18 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Member;
+import java.util.List;
+import java.util.Map;
+
+/** What the ledger says about parcels. Thread-safe, but must not be called on the driver thread. */
+interface SwarmFacts {
+  /** Returns the present members. */
+  Map<Author, Member> members();
+
+  /**
+   * Returns the parcels whose task has ended, or whose origin or destination was removed from the
+   * swarm.
+   */
+  List<SignedParcel> ended(List<SignedParcel> parcels);
+}

@@ -1,0 +1,131 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.feature.Cargo;
+import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.feature.Parcel;
+import io.echofield.swarmkit.feature.ProtoBytes;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes the parcels for this node from a carrier, in one pass. */
+final class Unloader {
+  private static final Logger LOG = LoggerFactory.getLogger(Unloader.class);
+
+  /**
+   * Pause between two receipts for one shipment. The carrier may leave at any moment, and should
+   * have a recent one.
+   */
+  private static final long RECEIPT_MILLIS = 2_000;
+
+  private final Carrier carrier;
+  private final CarrierContents contents;
+  private final Depot depot;
+  private final LongSupplier clock;
+  private final StopResult result = new StopResult();
+
+  Unloader(Carrier carrier, CarrierContents contents, Depot depot, LongSupplier clock) {
+    this.carrier = carrier;
+    this.contents = contents;
+    this.depot = depot;
+    this.clock = clock;
+  }
+
+  /** Unloads the smallest shipment first, so that receipts and logs do not wait for a backlog. */
+  StopResult run() throws IOException {
+    List<List<SignedParcel>> shipments =
+        contents.shipments().stream()
+            .filter(key -> key.destination().equals(depot.self()))
+            .map(contents::of)
+            .sorted(
+                Comparator.comparingLong(
+                    parcels -> parcels.stream().mapToLong(SignedParcel::diskBytes).sum()))
+            .toList();
+    for (List<SignedParcel> parcels : shipments) {
+      Optional<Cargo> cargo = depot.cargoOf(parcels.get(0));
+      if (cargo.isPresent()) {
+        unloadShipment(cargo.get(), parcels);
+      }
+    }
+    return result;
+  }
+
+  private void unloadShipment(Cargo cargo, List<SignedParcel> parcels) throws IOException {
+    ShipmentKey key = parcels.get(0).shipment();
+    Loader receipts = new Loader(carrier, contents, depot);
+    long receiptMillis = clock.getAsLong() + RECEIPT_MILLIS;
+    int done = 0;
+    for (; done < parcels.size() && unload(cargo, parcels.get(done)); done++) {
+      contents.remove(parcels.get(done));
+      if (clock.getAsLong() >= receiptMillis) {
+        receipts.loadStatus(key.reversed());
+        receiptMillis = clock.getAsLong() + RECEIPT_MILLIS;
+      }
+    }
+    parcels.subList(done, parcels.size()).forEach(result::addKept);
+    if (done > 0) {
+      depot.onSupplied(carrier.van().map(Member::author));
+      receipts.loadStatus(key.reversed());
+      LOG.info(
+          "carrier={} unloaded={} from={} parcels={}",
+          carrier.vanName().orElse("drive"),
+          key.name(),
+          key.origin(),
+          done);
+    }
+  }
+
+  /** Returns whether the carrier may delete the parcel. */
+  private boolean unload(Cargo cargo, SignedParcel signed) throws IOException {
+    Parcel parcel = signed.parcel();
+    Cargo.Need need = result.attempt(() -> cargo.need(parcel)).orElse(Cargo.Need.LATER);
+    if (need != Cargo.Need.NOW) {
+      return need == Cargo.Need.NEVER;
+    }
+    if (signed.isInline()) {
+      return result
+          .attempt(
+              () ->
+                  cargo.unload(
+                      parcel, Manifest.readable(ProtoBytes.bytes(signed.label().getContent()))))
+          .orElse(false);
+    }
+    Optional<Path> copy = carrier.fetch(signed);
+    if (copy.isEmpty()) {
+      return discardDamaged(cargo, parcel);
+    }
+    try (FileChannel file =
+        FileChannel.open(copy.get(), StandardOpenOption.READ, StandardOpenOption.DELETE_ON_CLOSE)) {
+      return result.attempt(() -> cargo.unload(parcel, Manifest.readable(file))).orElse(false);
+    }
+  }
+
+  /**
+   * A van's damage is not passed on, or a faulty van could make the destination skip what a good
+   * one brings.
+   */
+  private boolean discardDamaged(Cargo cargo, Parcel parcel) {
+    LOG.warn(
+        "carrier={} damaged={} from={}",
+        carrier.vanName().orElse("drive"),
+        parcel.shipment(),
+        parcel.origin());
+    result.addDamaged(1);
+    return carrier.van().isPresent()
+        || result
+            .attempt(
+                () -> {
+                  cargo.onDamaged(parcel);
+                  return true;
+                })
+            .isPresent();
+  }
+}

@@ -1,0 +1,16 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import io.echofield.swarmkit.core.id.Author;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Where a van is.
+ *
+ * @param strangers the members that it is meeting away from the base
+ * @param residents the members that it has found to be at the base themselves
+ */
+record VanPlace(NearMembers near, Set<Author> strangers, Set<Author> residents) {
+  static final VanPlace NOWHERE =
+      new VanPlace(new NearMembers(Map.of(), false), Set.of(), Set.of());
+}

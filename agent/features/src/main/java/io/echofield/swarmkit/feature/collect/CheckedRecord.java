@@ -1,0 +1,44 @@
+package io.echofield.swarmkit.feature.collect;
+
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.ProtoBytes;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/** A message on disk behind its length and CRC-32C, for files that are overwritten in place. */
+final class CheckedRecord {
+  static final int HEADER_BYTES = 2 * Integer.BYTES;
+
+  private CheckedRecord() {}
+
+  static Bytes encode(MessageLite message) {
+    byte[] bytes = message.toByteArray();
+    return Bytes.copyOf(
+        ByteBuffer.allocate(HEADER_BYTES + bytes.length)
+            .putInt(bytes.length)
+            .putInt(ByteRanges.checksum(bytes, 0, bytes.length))
+            .put(bytes)
+            .array());
+  }
+
+  /** Returns the message at an offset; empty if there is none, or it is damaged. */
+  static <T> Optional<T> read(FileTree.Handle file, long offset, int bytesMax, Parser<T> parser)
+      throws IOException {
+    long room = Math.min(bytesMax, file.size() - offset) - HEADER_BYTES;
+    if (room <= 0) {
+      return Optional.empty();
+    }
+    Bytes header = file.read(offset, HEADER_BYTES);
+    int length = header.intAt(0);
+    if (length <= 0 || length > room) {
+      return Optional.empty();
+    }
+    Bytes message = file.read(offset + HEADER_BYTES, length);
+    return header.intAt(Integer.BYTES) == ByteRanges.checksum(message.toArray(), 0, length)
+        ? ProtoBytes.decode(message, parser)
+        : Optional.empty();
+  }
+}
