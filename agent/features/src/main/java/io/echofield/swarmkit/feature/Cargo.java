@@ -14,6 +14,9 @@ public interface Cargo {
   /** Returns the word with which the names of its shipments begin, followed by a slash. */
   String kind();
 
+  /** Returns once {@link #shipments} reflects the ledger and the settings. */
+  default void refresh() throws IOException {}
+
   /** Returns what this node has for other members, reachable or not. Never blocks. */
   List<Shipment> shipments();
 

@@ -108,6 +108,11 @@ final class CarriedMedium {
     return status;
   }
 
+  /** Makes the next poll look at all parcels again, because a user has asked. */
+  void checkAgain() {
+    stop.ifPresent(CarrierStop::checkAgain);
+  }
+
   /**
    * Entries are read before parcels, which need their keys and tasks, and written before them,
    * because they matter more.
@@ -125,7 +130,7 @@ final class CarriedMedium {
     if (stop.isEmpty()) {
       return writeEntries(medium, delayMillisMax);
     }
-    if (userWaiting || read > 0) {
+    if (read > 0) {
       stop.get().checkAgain();
     }
     StopResult unloaded = stop.get().unload();

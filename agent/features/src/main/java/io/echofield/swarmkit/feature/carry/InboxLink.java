@@ -207,6 +207,7 @@ public final class InboxLink extends RecordingLink {
         wakeSignal.drainPermits();
         for (var each = pollRequests.poll(); each != null; each = pollRequests.poll()) {
           waiting.add(each);
+          media.values().forEach(CarriedMedium::checkAgain);
         }
         if (!stopping && pollMedia(userWaiting) != State.CONNECTING) {
           waiting.forEach(each -> each.complete(null));

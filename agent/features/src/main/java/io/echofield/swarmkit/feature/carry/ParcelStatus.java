@@ -32,7 +32,7 @@ final class ParcelStatus {
     if (unloaded.keptBytes() > 0) {
       adviceByRemark.put(
           "this machine cannot store " + Texts.size(unloaded.keptBytes()) + " from the drive yet",
-          "see why: echofield file list");
+          unloaded.keptReason().orElse("see why: echofield file list"));
     }
     if (unloaded.damaged() > 0) {
       adviceByRemark.put(

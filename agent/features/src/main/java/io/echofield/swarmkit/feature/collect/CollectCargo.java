@@ -46,6 +46,13 @@ final class CollectCargo implements Cargo {
     return collect.service().map(service -> service.shipments(collect.base())).orElse(List.of());
   }
 
+  @Override
+  public void refresh() throws IOException {
+    if (!collect.isReady()) {
+      throw new IOException("collect is starting");
+    }
+  }
+
   private Optional<SourceRunner> source(Parcel parcel) {
     return collect.service().flatMap(service -> service.runner(parcel.name()));
   }

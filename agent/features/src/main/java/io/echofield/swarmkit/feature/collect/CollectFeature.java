@@ -26,12 +26,13 @@ final class CollectFeature implements Feature {
   private final CollectSettings settings;
   private final Carriers carriers;
   private volatile boolean running;
-  private volatile List<Author> bases = List.of();
+  private volatile Optional<Author> carryTarget = Optional.empty();
   private volatile boolean openSwarm;
   private volatile Optional<CollectService> service = Optional.empty();
 
   // Confined to the driver thread.
   private int rosterItems = -1;
+  private List<Author> bases = List.of();
 
   CollectFeature(
       FeatureContext node,
@@ -99,9 +100,10 @@ final class CollectFeature implements Feature {
     boolean isBase = bases.contains(core.self());
     transfers.expectNotes(PieceTransport.Subject.COLLECT, isBase || service.isPresent());
     if (service.isPresent()) {
-      service
-          .get()
-          .update(new CollectService.Situation(values, rosterItems, isBase, contact(core)));
+      Optional<BaseContact> contact = contact(core);
+      carryTarget =
+          contact.map(BaseContact::author).or(() -> core.roster().base().map(Member::author));
+      service.get().update(new CollectService.Situation(values, rosterItems, isBase, contact));
     }
   }
 
@@ -128,7 +130,14 @@ final class CollectFeature implements Feature {
 
   /** Returns the member to which carriers take the data. */
   Optional<Author> base() {
-    return bases.stream().findFirst();
+    return carryTarget;
+  }
+
+  /** Whether each configured source has been started. */
+  boolean isReady() {
+    return service
+        .map(CollectService::hasStarted)
+        .orElse(settings.current().get(CollectModule.SOURCES).isEmpty());
   }
 
   boolean hasSource(String name) {

@@ -34,6 +34,7 @@ final class CollectService implements AutoCloseable {
   private final SourceLog log = new SourceLog();
   private volatile Optional<ReceiverRunner> receiver = Optional.empty();
   private volatile Optional<Situation> situation = Optional.empty();
+  private volatile boolean started;
 
   private final RetiredSources retired;
 
@@ -108,6 +109,10 @@ final class CollectService implements AutoCloseable {
     return all;
   }
 
+  boolean hasStarted() {
+    return started;
+  }
+
   SourceLog log() {
     return log;
   }
@@ -125,6 +130,7 @@ final class CollectService implements AutoCloseable {
         timer.schedule(WorkerThread.RETRY_MILLIS);
       }
       retired.findAllExcept(runnerByName.keySet());
+      started = true;
       carriers.wake();
     }
     while (!notes.isEmpty()) {

@@ -74,7 +74,9 @@ final class PieceExchange implements PieceTransport {
   @Override
   public void send(Subject subject, Author to, Bytes note) {
     Optional<TransferRouter.NextHop> hop = router.routeTo(to).or(() -> router.returnRouteTo(to));
-    if (hop.isPresent()) {
+    boolean metered =
+        hop.flatMap(TransferRouter.NextHop::link).filter(link -> link.limits().paid()).isPresent();
+    if (hop.isPresent() && !(metered && subject == Subject.CARRY)) {
       NoteFragments.split(self, to, subject.prefix().concat(note), hop.get().partBytesMax())
           .forEach(message -> router.send(hop, message));
     }

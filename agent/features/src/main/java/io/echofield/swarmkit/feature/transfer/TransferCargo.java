@@ -51,6 +51,10 @@ final class TransferCargo implements Cargo {
   private final Map<String, Long> confirmedBytes = new ConcurrentHashMap<>();
   private final Map<String, Long> receivedBytes = new ConcurrentHashMap<>();
 
+  private volatile Replaced lastReplaced = new Replaced(List.of(), Set.of());
+
+  private record Replaced(List<Transfer> among, Set<TaskKey> puts) {}
+
   TransferCargo(FeatureContext node, TransferRunner runner, Offers offers, Spool spool) {
     this.node = node;
     this.self = node.signer().author();
@@ -76,12 +80,17 @@ final class TransferCargo implements Cargo {
   }
 
   @Override
+  public void refresh() throws IOException {
+    runner.update();
+  }
+
+  @Override
   public List<Shipment> shipments() {
     List<Transfer> open = runner.allowedTransfers();
     Set<String> names = open.stream().map(TransferCargo::nameOf).collect(Collectors.toSet());
     confirmedBytes.keySet().retainAll(names);
     receivedBytes.keySet().retainAll(names);
-    Set<TaskKey> replaced = replacedPuts(open);
+    Set<TaskKey> replaced = replacedPuts();
     List<Shipment> shipments = new ArrayList<>();
     for (Transfer transfer : open) {
       if (transfer.source().equals(self) && !replaced.contains(transfer.key())) {
@@ -128,6 +137,16 @@ final class TransferCargo implements Cargo {
                     .map(bytes -> TransferStatus.newBuilder().setReceivedBytes(bytes).build()));
   }
 
+  private Set<TaskKey> replacedPuts() {
+    List<Transfer> open = runner.allowedTransfers();
+    Replaced known = lastReplaced;
+    if (!known.among().equals(open)) {
+      known = new Replaced(open, replacedPuts(open));
+      lastReplaced = known;
+    }
+    return known.puts();
+  }
+
   /**
    * Returns the puts for which the same sender has a later one to the same path. They are not
    * carried unless that fails.
@@ -170,8 +189,7 @@ final class TransferCargo implements Cargo {
     Optional<Transfer> transfer =
         transferOf(parcels.get(0))
             .filter(one -> nameOf(one).equals(parcels.get(0).shipment()) && !isOver(one));
-    if (transfer.isEmpty()
-        || replacedPuts(runner.allowedTransfers()).contains(transfer.get().key())) {
+    if (transfer.isEmpty() || replacedPuts().contains(transfer.get().key())) {
       return parcels;
     }
     long confirmed = confirmedBytes.getOrDefault(nameOf(transfer.get()), 0L);
@@ -227,7 +245,7 @@ final class TransferCargo implements Cargo {
 
   private Need needRange(Transfer transfer) throws IOException {
     runner.update();
-    if (replacedPuts(runner.allowedTransfers()).contains(transfer.key())) {
+    if (replacedPuts().contains(transfer.key())) {
       return Need.NEVER;
     }
     Optional<Boolean> ended = runner.withDownload(transfer, download -> download.end().isPresent());

@@ -86,6 +86,7 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   private synchronized TransferParts parts() {
     if (parts.isEmpty()) {
       parts = Optional.of(partsFactory.get());
+      parts.get().runner().onChange(() -> carriers.get().wake());
       if (stopped || !node.isLive()) {
         parts.get().close();
       }
@@ -115,7 +116,6 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     }
     if (!open.equals(lastOpenTransfers)) {
       parts().runner().setOpenTransfers(open);
-      carriers.get().wake();
     }
     lastOpenTransfers = open;
   }

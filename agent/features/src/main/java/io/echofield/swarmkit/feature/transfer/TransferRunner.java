@@ -89,6 +89,7 @@ final class TransferRunner implements AutoCloseable {
   private final AtomicBoolean changed = new AtomicBoolean(true);
   private volatile List<Transfer> openTransfers = List.of();
   private volatile boolean sawTransfers;
+  private volatile Runnable changeListener = () -> {};
   private volatile List<Transfer> allowedTransfers = List.of();
   private final Map<TaskKey, Receipt> receiptByTask = new ConcurrentHashMap<>();
   private final Map<Path, PieceDownload> pieceByFolder = new ConcurrentHashMap<>();
@@ -181,6 +182,11 @@ final class TransferRunner implements AutoCloseable {
   /** Returns the open transfers that are neither expired nor held back by this node's gate. */
   List<Transfer> allowedTransfers() {
     return allowedTransfers;
+  }
+
+  /** Sets who is told when {@link #allowedTransfers} changes. It must not block. */
+  void onChange(Runnable listener) {
+    changeListener = listener;
   }
 
   /** Returns the receipt of a fetch that has ended here, while its task is still open. */
@@ -293,7 +299,10 @@ final class TransferRunner implements AutoCloseable {
     List<Download> stopped = downloads.keep(withPieces(reading), LinkThread.monoMillis());
     stopped.forEach(one -> receiptCountByTask.remove(one.key()));
     stopped.forEach(one -> receiptByTask.remove(one.key()));
-    allowedTransfers = allowed;
+    if (!allowed.equals(allowedTransfers)) {
+      allowedTransfers = allowed;
+      changeListener.run();
+    }
     reading.stream().filter(one -> one.end().isPresent()).forEach(this::finish);
     if (reading.isEmpty()) {
       storedPuts.unload();
@@ -416,7 +425,10 @@ final class TransferRunner implements AutoCloseable {
   private List<Download> withPieces(List<TaskDownload> ofTasks) {
     Map<TaskKey, Download> byKey = new LinkedHashMap<>();
     ofTasks.forEach(download -> byKey.put(download.key(), download));
-    pieceByFolder.values().forEach(download -> byKey.putIfAbsent(download.key(), download));
+    // Two vans may bring the same piece, and a finished download stays registered.
+    pieceByFolder.values().stream()
+        .sorted(Comparator.comparing(download -> download.end().isPresent()))
+        .forEach(download -> byKey.putIfAbsent(download.key(), download));
     return List.copyOf(byKey.values());
   }
 
@@ -496,6 +508,9 @@ final class TransferRunner implements AutoCloseable {
       reportProgress(task);
     } else if (download instanceof PieceDownload piece) {
       piece.reportIfEnded();
+      if (piece.end().isPresent()) {
+        wake();
+      }
     }
   }
 

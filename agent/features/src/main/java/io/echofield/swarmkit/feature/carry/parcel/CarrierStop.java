@@ -73,6 +73,10 @@ public final class CarrierStop {
   @CanIgnoreReturnValue
   public StopResult load() throws IOException {
     long now = clock.getAsLong();
+    StopResult refreshed = new StopResult();
+    if (now >= loadMillis) {
+      depot.refresh(refreshed);
+    }
     List<Shipment> waiting = depot.waiting();
     Map<ShipmentKey, Long> current = new HashMap<>();
     boolean hasNews = false;
@@ -89,6 +93,7 @@ public final class CarrierStop {
       revisions = current;
       contents.refresh();
       loaded = new Loader(carrier, contents, depot).run(waiting);
+      refreshed.delay().ifPresent(loaded::setDelay);
       topUpMillis =
           clock.getAsLong() + TOP_UP_MILLIS_MIN + TOP_UP_MILLIS_PER_PARCEL * contents.count();
       if (loaded.delay().isPresent()) {

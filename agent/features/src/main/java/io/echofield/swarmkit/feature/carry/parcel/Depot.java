@@ -4,7 +4,9 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.feature.Cargo;
 import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.wire.carry.ParcelRoute;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +65,17 @@ final class Depot {
   /** Called when a van, or otherwise a drive, has brought this node a parcel. */
   void onSupplied(Optional<Author> van) {
     supplyListener.accept(van);
+  }
+
+  /** Brings the shipments up to date, and records in a result if some are not known yet. */
+  void refresh(StopResult result) {
+    for (Cargo cargo : cargoes) {
+      try {
+        cargo.refresh();
+      } catch (IOException e) {
+        result.setDelay(FileErrors.of(e));
+      }
+    }
   }
 
   List<Shipment> allShipments() {

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature.carry.parcel;
 
-import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Member;
@@ -16,7 +15,6 @@ import io.echofield.swarmkit.wire.AesSiv;
 import io.echofield.swarmkit.wire.KeyPurpose;
 import io.echofield.swarmkit.wire.carry.ParcelRoute;
 import java.io.IOException;
-import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -28,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +42,7 @@ final class DriveCarrier implements Carrier {
   private final ParcelDrive drive;
   private final Path folder;
   private final Path staging;
-  private final Author self;
+
   private final DriveKeys keys;
   private final Map<Path, KnownFile> known = new HashMap<>();
   private final Map<Bytes, AesSiv> cipherByKeyId = new HashMap<>();
@@ -52,11 +51,11 @@ final class DriveCarrier implements Carrier {
   private record KnownFile(SignedParcel parcel, Bytes keyId) {}
 
   /** {@code staging} is a local folder for the parcel that is being unloaded. */
-  DriveCarrier(ParcelDrive drive, SwarmId swarm, Author self, DriveKeys keys, Path staging) {
+  DriveCarrier(ParcelDrive drive, SwarmId swarm, DriveKeys keys, Path staging) {
     this.drive = drive;
     this.folder = drive.folder().resolve("parcels-" + swarm.bytes().slice(0, 4).hex());
     this.staging = staging;
-    this.self = self;
+
     this.keys = keys;
   }
 
@@ -96,7 +95,7 @@ final class DriveCarrier implements Carrier {
     try {
       trailer = ParcelFile.readTrailer(file);
     } catch (IOException e) {
-      rethrowUnlessDamaged(file, e);
+      ParcelFile.rethrowUnlessDamaged(file, e);
     }
     if (trailer.isPresent()) {
       Bytes keyId = trailer.get().keyId();
@@ -109,24 +108,13 @@ final class DriveCarrier implements Carrier {
               .get()
               .decrypt(Bytes.EMPTY, trailer.get().stored())
               .flatMap(stored -> ParcelFile.parse(file, stored));
-      // After a key change the origin writes its parcels again, because a new member may lack the
-      // old key.
-      if (parcel.isPresent()
-          && (!parcel.get().origin().equals(self)
-              || keyId.equals(KeyPurpose.idOf(keys.newest())))) {
+      if (parcel.isPresent()) {
         known.put(file, new KnownFile(parcel.get(), keyId));
         return;
       }
     }
     delete(file);
     fileCount--;
-  }
-
-  /** Tells a bad sector or a truncated file from a drive that was pulled out or may not be read. */
-  private static void rethrowUnlessDamaged(Path file, IOException error) throws IOException {
-    if (error instanceof ClosedChannelException || !Files.isReadable(file)) {
-      throw error;
-    }
   }
 
   private Optional<AesSiv> cipher(Bytes keyId) {
@@ -206,8 +194,13 @@ final class DriveCarrier implements Carrier {
   public Optional<Path> fetch(SignedParcel parcel) throws IOException {
     Path path = ParcelFile.path(folder, parcel);
     AesSiv cipher = cipher(known.get(path).keyId()).orElseThrow();
-    PrivateText.ensureFolder(staging);
-    Path copy = Files.createTempFile(staging, "drive", "");
+    Path copy = staging.resolve(UUID.randomUUID().toString());
+    StagingException.onFailureOf(
+        () -> {
+          PrivateText.ensureFolder(staging);
+          OpenFolder.requireSpace(staging, parcel.diskBytes(), parcel.diskBytes());
+          Files.createFile(copy);
+        });
     boolean intact = false;
     try (FileChannel file = ParcelFile.open(path);
         FileChannel out = FileChannel.open(copy, StandardOpenOption.WRITE)) {
@@ -220,13 +213,14 @@ final class DriveCarrier implements Carrier {
         try {
           block = cipher.decrypt(Bytes.EMPTY, Manifest.readable(file).read(at, length));
         } catch (IOException e) {
-          rethrowUnlessDamaged(path, e);
+          ParcelFile.rethrowUnlessDamaged(path, e);
         }
         if (block.isEmpty()) {
           return Optional.empty();
         }
-        OpenFolder.writeAt(out, manifest.offset(), block.get());
-        manifest.add(block.get());
+        Bytes plain = block.get();
+        StagingException.onFailureOf(() -> OpenFolder.writeAt(out, manifest.offset(), plain));
+        manifest.add(plain);
       }
       intact = manifest.build().id().equals(parcel.fileId());
       return intact ? Optional.of(copy) : Optional.empty();

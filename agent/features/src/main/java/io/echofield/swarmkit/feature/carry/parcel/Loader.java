@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.carry.parcel;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.feature.Cargo;
 import io.echofield.swarmkit.feature.Parcel;
 import io.echofield.swarmkit.feature.Shipment;
@@ -22,10 +23,17 @@ final class Loader {
   /** The usual size of a parcel. A stop at 100 Mbit/s completes one each second. */
   private static final int PARCEL_BYTES = 8 << 20;
 
+  /**
+   * The base leaves this part of a carrier free, or a large put could keep all stations from
+   * delivering.
+   */
+  private static final int HOMEWARD_SHARE_DIVISOR = 4;
+
   private final Carrier carrier;
   private final CarrierContents contents;
   private final Depot depot;
   private final StopResult result = new StopResult();
+  private long reservedBytes;
 
   /** The shipments that may have more to load, the next one first. */
   private final Deque<Cursor> queue = new ArrayDeque<>();
@@ -75,6 +83,7 @@ final class Loader {
                     .thenComparingLong(Shipment::waitingBytes))
             .toList();
     removeObsolete();
+    reservedBytes = reserveForStations();
     for (Shipment shipment : shipments) {
       ShipmentKey key = ShipmentKey.of(depot.self(), shipment);
       loadStatus(shipment);
@@ -92,6 +101,25 @@ final class Loader {
       carrier.onLoadedAll();
     }
     return result;
+  }
+
+  private long reserveForStations() throws IOException {
+    if (Optional.ofNullable(depot.facts().members().get(depot.self()))
+        .filter(Member::hasAuthority)
+        .isEmpty()) {
+      return 0;
+    }
+    long own =
+        contents.shipments().stream()
+            .filter(key -> key.origin().equals(depot.self()))
+            .flatMap(key -> contents.of(key).stream())
+            .mapToLong(SignedParcel::diskBytes)
+            .sum();
+    return (own + carrier.roomBytes()) / HOMEWARD_SHARE_DIVISOR;
+  }
+
+  private long roomBytes() throws IOException {
+    return carrier.roomBytes() - reservedBytes;
   }
 
   private void removeObsolete() throws IOException {
@@ -117,10 +145,13 @@ final class Loader {
     }
   }
 
-  /** Replaces the status of one shipment, if it has any and the carrier goes its way. */
-  void loadStatus(ShipmentKey key) throws IOException {
+  /** Replaces the status of these shipments, if they have any and the carrier goes their way. */
+  void loadStatus(Set<ShipmentKey> keys) throws IOException {
+    if (keys.isEmpty()) {
+      return;
+    }
     for (Shipment shipment : depot.waiting()) {
-      if (ShipmentKey.of(depot.self(), shipment).equals(key)
+      if (keys.contains(ShipmentKey.of(depot.self(), shipment))
           && !carrier.accepted(Set.of(Depot.routeOf(shipment))).isEmpty()) {
         loadStatus(shipment);
       }
@@ -146,11 +177,10 @@ final class Loader {
 
   /** Packs each range while the one before it travels. */
   private void loadRanges() throws IOException {
-    Optional<Range> next = pack(carrier.roomBytes());
+    Optional<Range> next = pack(roomBytes());
     while (next.isPresent()) {
       Range range = next.get();
-      long roomAfter =
-          carrier.roomBytes() - range.packed().manifest().size() - SignedParcel.OVERHEAD_BYTES;
+      long roomAfter = roomBytes() - range.packed().manifest().size() - SignedParcel.OVERHEAD_BYTES;
       if (roomAfter < 0) {
         conclude(range, Carrier.LoadResult.NO_ROOM);
       } else {
@@ -159,7 +189,7 @@ final class Loader {
         conclude(range, loading.await());
       }
       if (next.isPresent() && next.get().cursor().stopped) {
-        next = pack(carrier.roomBytes());
+        next = pack(roomBytes());
       }
     }
   }
@@ -218,7 +248,9 @@ final class Loader {
     }
     cursor.stopped = true;
     queue.remove(cursor);
-    if (ended == Carrier.LoadResult.NO_ROOM) {
+    if (ended == Carrier.LoadResult.CHANGED) {
+      result.setDelay("reading " + cursor.shipment.heading().title() + " again");
+    } else {
       long loaded =
           contents.rangesOf(cursor.key).stream()
               .mapToLong(parcel -> parcel.label().getSize())

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.wire.carry.CarryNote;
+import java.io.File;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Connects parcels to the node. Its parts are created when the node first sends, receives or
@@ -79,12 +81,23 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
   @Override
   public void start() {
     if (running) {
+      deleteUnloadedCopies();
       transfers.setNoteListener(PieceTransport.Subject.CARRY, this::onNote);
       transfers.expectNotes(PieceTransport.Subject.CARRY, limit.isPresent());
       if (Files.exists(node.dataDir().resolve(VAN_FOLDER))) {
         startVan();
       }
     }
+  }
+
+  /**
+   * Deletes what a crash has left of parcels from drives. Downloads from vans are in subfolders,
+   * and continue.
+   */
+  private void deleteUnloadedCopies() {
+    Stream.ofNullable(node.dataDir().resolve(STAGING_FOLDER).toFile().listFiles())
+        .flatMap(Stream::of)
+        .forEach(File::delete);
   }
 
   @Override
@@ -167,12 +180,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
       return Optional.empty();
     }
     Carrier carrier =
-        new DriveCarrier(
-            drive,
-            node.swarmId(),
-            node.signer().author(),
-            keys,
-            node.dataDir().resolve(STAGING_FOLDER));
+        new DriveCarrier(drive, node.swarmId(), keys, node.dataDir().resolve(STAGING_FOLDER));
     return Optional.of(new CarrierStop(carrier, depot(), LinkThread::monoMillis));
   }
 

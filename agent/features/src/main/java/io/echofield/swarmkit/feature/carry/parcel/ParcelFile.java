@@ -8,7 +8,9 @@ import io.echofield.swarmkit.feature.Shipment;
 import io.echofield.swarmkit.wire.KeyPurpose;
 import io.echofield.swarmkit.wire.carry.StoredParcel;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -71,6 +73,18 @@ final class ParcelFile {
       return trailer.encode().equals(tail.slice(footer - length, tailBytes))
           ? Optional.of(trailer)
           : Optional.empty();
+    }
+  }
+
+  /**
+   * Tells a bad sector or a truncated file from an interrupt, a drive that was pulled out, or a
+   * file that cannot be opened.
+   */
+  static void rethrowUnlessDamaged(Path file, IOException error) throws IOException {
+    if (error instanceof ClosedChannelException
+        || error instanceof FileSystemException
+        || !Files.isReadable(file)) {
+      throw error;
     }
   }
 

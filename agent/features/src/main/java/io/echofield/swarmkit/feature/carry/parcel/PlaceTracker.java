@@ -36,7 +36,10 @@ final class PlaceTracker {
           .ifPresent(
               link ->
                   companions.onBaseHeard(
-                      core.reachability().reachablePeers(link, nowMillis), nowMillis));
+                      core.reachability().reachablePeers(link, nowMillis).stream()
+                          .filter(member -> transfers.isNear(member, core))
+                          .toList(),
+                      nowMillis));
     }
     return base.isPresent();
   }

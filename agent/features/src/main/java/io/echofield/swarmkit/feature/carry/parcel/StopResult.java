@@ -11,6 +11,7 @@ public final class StopResult {
   private final List<Remainder> notFitting = new ArrayList<>();
   private Optional<String> delay = Optional.empty();
   private long keptBytes;
+  private Optional<String> keptReason = Optional.empty();
   private int damaged;
 
   /** The part of a shipment for which the carrier has no room. */
@@ -37,6 +38,19 @@ public final class StopResult {
 
   void addKept(SignedParcel parcel) {
     keptBytes += Math.max(1, parcel.label().getSize());
+  }
+
+  void setDelay(String reason) {
+    delay = Optional.of(reason);
+  }
+
+  void setKeptReason(String reason) {
+    keptReason = Optional.of(reason);
+  }
+
+  /** Returns why parcels stay on the carrier, if their tasks and sources do not show that. */
+  public Optional<String> keptReason() {
+    return keptReason;
   }
 
   void addDamaged(int count) {

@@ -10,8 +10,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +23,8 @@ final class Unloader {
   private static final Logger LOG = LoggerFactory.getLogger(Unloader.class);
 
   /**
-   * Pause between two receipts for one shipment. The carrier may leave at any moment, and should
-   * have a recent one.
+   * Pause between two rounds of receipts. The carrier may leave at any moment, and should have a
+   * recent one.
    */
   private static final long RECEIPT_MILLIS = 2_000;
 
@@ -31,12 +33,15 @@ final class Unloader {
   private final Depot depot;
   private final LongSupplier clock;
   private final StopResult result = new StopResult();
+  private final Set<ShipmentKey> unanswered = new HashSet<>();
+  private long receiptMillis;
 
   Unloader(Carrier carrier, CarrierContents contents, Depot depot, LongSupplier clock) {
     this.carrier = carrier;
     this.contents = contents;
     this.depot = depot;
     this.clock = clock;
+    this.receiptMillis = clock.getAsLong() + RECEIPT_MILLIS;
   }
 
   /** Unloads the smallest shipment first, so that receipts and logs do not wait for a backlog. */
@@ -55,25 +60,27 @@ final class Unloader {
         unloadShipment(cargo.get(), parcels);
       }
     }
+    new Loader(carrier, contents, depot).loadStatus(unanswered);
     return result;
   }
 
   private void unloadShipment(Cargo cargo, List<SignedParcel> parcels) throws IOException {
     ShipmentKey key = parcels.get(0).shipment();
-    Loader receipts = new Loader(carrier, contents, depot);
-    long receiptMillis = clock.getAsLong() + RECEIPT_MILLIS;
+
     int done = 0;
     for (; done < parcels.size() && unload(cargo, parcels.get(done)); done++) {
       contents.remove(parcels.get(done));
+      unanswered.add(key.reversed());
       if (clock.getAsLong() >= receiptMillis) {
-        receipts.loadStatus(key.reversed());
+        new Loader(carrier, contents, depot).loadStatus(unanswered);
+        unanswered.clear();
         receiptMillis = clock.getAsLong() + RECEIPT_MILLIS;
       }
     }
     parcels.subList(done, parcels.size()).forEach(result::addKept);
     if (done > 0) {
       depot.onSupplied(carrier.van().map(Member::author));
-      receipts.loadStatus(key.reversed());
+
       LOG.info(
           "carrier={} unloaded={} from={} parcels={}",
           carrier.vanName().orElse("drive"),
@@ -98,7 +105,13 @@ final class Unloader {
                       parcel, Manifest.readable(ProtoBytes.bytes(signed.label().getContent()))))
           .orElse(false);
     }
-    Optional<Path> copy = carrier.fetch(signed);
+    Optional<Path> copy;
+    try {
+      copy = carrier.fetch(signed);
+    } catch (StagingException e) {
+      result.setKeptReason(e.getMessage());
+      return false;
+    }
     if (copy.isEmpty()) {
       return discardDamaged(cargo, parcel);
     }

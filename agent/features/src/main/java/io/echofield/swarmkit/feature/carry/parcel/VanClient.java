@@ -50,7 +50,8 @@ final class VanClient implements Carrier, AutoCloseable {
   private final UnaryOperator<Set<ParcelRoute>> chooseRoutes;
   private final BlockingQueue<CarryNote> answers = new ArrayBlockingQueue<>(64);
   private long serial = new SecureRandom().nextLong();
-  private long roomBytes;
+  private volatile long roomBytes;
+  private boolean hasDelivered;
   private volatile boolean left;
   private Runnable stopServing = () -> {};
 
@@ -98,6 +99,11 @@ final class VanClient implements Carrier, AutoCloseable {
    */
   void onLeft() {
     left = true;
+  }
+
+  /** Whether the van says that it has ever delivered a parcel, and so is known to travel. */
+  boolean hasDelivered() {
+    return hasDelivered;
   }
 
   boolean hasLeft() {
@@ -163,7 +169,7 @@ final class VanClient implements Carrier, AutoCloseable {
     CarryNote.Builder serve = CarryNote.newBuilder().setServe(ProtoBytes.proto(parcel.id()));
     BlockingQueue<PieceTransport.FetchResult> ended = new LinkedBlockingQueue<>();
     requireDone(call(serve));
-    PrivateText.ensureFolder(staging);
+    StagingException.onFailureOf(() -> PrivateText.ensureFolder(staging));
     PieceTransport.Fetching started =
         transport.fetch(
             new PieceTransport.Wanted(
@@ -177,7 +183,7 @@ final class VanClient implements Carrier, AutoCloseable {
           case COMPLETE -> Optional.of(staging.resolve(PieceTransport.PIECE_FILE));
           case CHANGED -> Optional.empty();
           case METERED, BUDGET -> throw new IOException("the link is metered");
-          case FAILED -> throw new IOException(result.get().detail());
+          case FAILED -> throw new StagingException(result.get().detail());
         };
       }
       requireDone(call(serve));
@@ -220,6 +226,7 @@ final class VanClient implements Carrier, AutoCloseable {
         VanAnswer answer = note.get().getAnswer();
         if (answer.getResult() != VanAnswer.Result.DOWNLOADING) {
           roomBytes = Math.max(0, answer.getRoomBytes());
+          hasDelivered = answer.getHasDelivered();
           return answer;
         }
       }

@@ -74,6 +74,16 @@ final class VanMemory {
     return met.contains(key(member));
   }
 
+  void onDelivery() {
+    if (!hasDelivered()) {
+      save(saved.toBuilder().setHasDelivered(true));
+    }
+  }
+
+  boolean hasDelivered() {
+    return saved.getHasDelivered();
+  }
+
   boolean hasMetAny() {
     return !met.isEmpty();
   }

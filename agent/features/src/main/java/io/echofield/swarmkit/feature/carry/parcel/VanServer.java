@@ -230,6 +230,7 @@ final class VanServer implements AutoCloseable {
     Runnable stopEarlier = client.stopServing;
     client.stopServing = transport.serve(member, manifest.get(), store.content(parcel.get()));
     stopEarlier.run();
+    memory.onDelivery();
     return Result.DONE;
   }
 
@@ -245,7 +246,10 @@ final class VanServer implements AutoCloseable {
         member,
         CarryNote.newBuilder()
             .setSerial(serial)
-            .setAnswer(answer.setRoomBytes(store.roomBytes(limit, member, false))));
+            .setAnswer(
+                answer
+                    .setHasDelivered(memory.hasDelivered())
+                    .setRoomBytes(store.roomBytes(limit, member, false))));
   }
 
   private void send(Author member, CarryNote.Builder note) {

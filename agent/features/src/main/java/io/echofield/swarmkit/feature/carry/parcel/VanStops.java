@@ -46,8 +46,8 @@ final class VanStops implements AutoCloseable {
   private static final long POLL_MILLIS = 2_000;
 
   /**
-   * How many of the vans that are here get the same data. Those that came last are the most likely
-   * to leave.
+   * How many of the machines that have never delivered anything get the same data. Those that came
+   * last are the most likely to leave.
    */
   private static final int COPIES_MAX = 3;
 
@@ -186,10 +186,15 @@ final class VanStops implements AutoCloseable {
       return accepted.stream()
           .filter(
               route ->
-                  route.getVia().equals(van.name().text())
+                  client.hasDelivered()
+                      || route.getVia().equals(van.name().text())
                       || visits.values().stream()
                               .filter(
-                                  other -> other.number > number && other.routes.contains(route))
+                                  other ->
+                                      other.number > number
+                                          && other.client.roomBytes()
+                                              >= SignedParcel.CONTENT_BYTES_MAX
+                                          && other.routes.contains(route))
                               .count()
                           < COPIES_MAX)
           .collect(Collectors.toSet());
@@ -217,6 +222,9 @@ final class VanStops implements AutoCloseable {
         Thread.currentThread().interrupt();
       } finally {
         visits.remove(van.author());
+        if (!routes.isEmpty()) {
+          visits.values().forEach(other -> other.invitations.release());
+        }
       }
     }
   }

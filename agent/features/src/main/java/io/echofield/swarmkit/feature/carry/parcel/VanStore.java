@@ -59,9 +59,15 @@ final class VanStore {
     }
   }
 
+  /** Returns the parcel in a file; empty if that is damaged or cannot be read. */
   private static Optional<SignedParcel> read(Path file) throws IOException {
-    return ParcelFile.readTrailer(file)
-        .flatMap(trailer -> ParcelFile.parse(file, trailer.stored()));
+    try {
+      return ParcelFile.readTrailer(file)
+          .flatMap(trailer -> ParcelFile.parse(file, trailer.stored()));
+    } catch (IOException e) {
+      ParcelFile.rethrowUnlessDamaged(file, e);
+      return Optional.empty();
+    }
   }
 
   private void index(SignedParcel parcel) {

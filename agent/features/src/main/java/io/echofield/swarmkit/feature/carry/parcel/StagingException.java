@@ -1,0 +1,26 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.machine.FileStep;
+import java.io.IOException;
+
+/**
+ * Thrown if this node's own disk cannot take the copy of a parcel. The stop continues, because
+ * loading the carrier may free that disk.
+ */
+final class StagingException extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  StagingException(String message) {
+    super(message);
+  }
+
+  /** Runs a step on this node's own disk. */
+  static void onFailureOf(FileStep step) throws StagingException {
+    try {
+      step.run();
+    } catch (IOException e) {
+      throw new StagingException(FileErrors.of(e));
+    }
+  }
+}
