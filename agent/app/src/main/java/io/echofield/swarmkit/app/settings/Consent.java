@@ -3,16 +3,20 @@ package io.echofield.swarmkit.app.settings;
 import io.echofield.swarmkit.app.RemediationSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.settings.rules.OwnServices;
+import io.echofield.swarmkit.app.settings.value.CarrySetting;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.Decoding;
+import io.echofield.swarmkit.feature.Carriers;
+import io.echofield.swarmkit.feature.carry.CarryModule;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.feature.upgrade.UpgradeOrder;
 import io.echofield.swarmkit.remedy.UpgradeConsent;
 import io.echofield.swarmkit.setting.Setting;
+import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.Collection;
 import java.util.Collections;
@@ -54,7 +58,7 @@ public record Consent(SortedSet<String> grants) {
    * revoked.
    */
   private static final String MANAGE_GRANTS =
-      "orders,scripts,nearby,repairs=*,logs=*,files=/srv/echofield";
+      "orders,scripts,nearby,carry,repairs=*,logs=*,files=/srv/echofield";
 
   /**
    * Maximum number of missing grants in a node's profile, which must leave room for its actions.
@@ -113,24 +117,26 @@ public record Consent(SortedSet<String> grants) {
   public static Consent of(Settings settings) {
     RemediationSetting own = settings.remediation();
     return of(
-        Map.of(
-                "orders",
-                own.orders().accepted(),
-                "scripts",
-                own.sharing().scripts(),
-                "nearby",
-                settings.features().get(ACCEPTS_NEARBY))
-            ::get,
-        kind ->
-            switch (kind) {
-              case REPAIRS -> own.sharing().repairs();
-              case LOGS -> settings.features().get(TransferModule.LOGS);
-              case FILES ->
-                  settings.features().get(TransferModule.FILES).stream()
-                      .filter(folder -> !folder.equals(UpgradeConsent.FOLDER))
-                      .toList();
-              case UPGRADES -> UpgradeOrder.keys(own.orders().actions());
-            });
+            Map.of(
+                    "orders",
+                    own.orders().accepted(),
+                    "scripts",
+                    own.sharing().scripts(),
+                    "nearby",
+                    settings.features().get(ACCEPTS_NEARBY))
+                ::get,
+            kind ->
+                switch (kind) {
+                  case REPAIRS -> own.sharing().repairs();
+                  case LOGS -> settings.features().get(TransferModule.LOGS);
+                  case FILES ->
+                      settings.features().get(TransferModule.FILES).stream()
+                          .filter(folder -> !folder.equals(UpgradeConsent.FOLDER))
+                          .toList();
+                  case UPGRADES -> UpgradeOrder.keys(own.orders().actions());
+                })
+        .plusCarry(
+            CarrySetting.text(settings.features().get(CarryModule.LIMIT).stream().findFirst()));
   }
 
   /**
@@ -196,22 +202,47 @@ public record Consent(SortedSet<String> grants) {
         if (FLAGS.contains(word)) {
           grants.add(word);
           currentList = Optional.empty();
+        } else if (Carriers.isConsent(word)) {
+          add(grants, carryGrant(word));
+          currentList = Optional.empty();
         } else if (startedList.isPresent() || currentList.isPresent()) {
           ListKind kind = startedList.isPresent() ? startedList.get() : currentList.get();
           String item = startedList.isPresent() ? word.substring(kind.word().length() + 1) : word;
           grants.add(kind.word() + "=" + item(kind, item));
           currentList = Optional.of(kind);
         } else if (word.equals("manage")) {
-          grants.addAll(parse(List.of(MANAGE_GRANTS)).grants);
+          parse(List.of(MANAGE_GRANTS)).grants.forEach(grant -> add(grants, grant));
         } else {
           throw new IllegalArgumentException(
               "cannot accept "
                   + Wording.quote(word)
-                  + "; write manage, orders, scripts, nearby, repairs=SERVICE, logs=SERVICE, files=FOLDER or upgrades=KEY");
+                  + "; write manage, orders, scripts, nearby, carry, repairs=SERVICE, logs=SERVICE, files=FOLDER or upgrades=KEY");
         }
       }
     }
     return new Consent(grants);
+  }
+
+  private static String carryGrant(String word) {
+    if (word.equals(CarrySetting.WORD)) {
+      return word;
+    }
+    long bytes =
+        Decoding.orThrow(
+            CarrySetting.size(word.split("=", 2)[1]),
+            reason -> new IllegalArgumentException("carry " + reason));
+    return CarrySetting.WORD + "=" + ValueReader.sizeText(bytes);
+  }
+
+  /** Adds a grant. A size for {@code carry} replaces the earlier one; the bare word keeps it. */
+  private static void add(SortedSet<String> grants, String grant) {
+    if (grant.equals(CarrySetting.WORD) && grants.stream().anyMatch(Carriers::isConsent)) {
+      return;
+    }
+    if (Carriers.isConsent(grant)) {
+      grants.removeIf(Carriers::isConsent);
+    }
+    grants.add(grant);
   }
 
   private static String item(ListKind kind, String text) {
@@ -235,7 +266,26 @@ public record Consent(SortedSet<String> grants) {
   }
 
   public Consent plus(Consent more) {
-    return of(Stream.concat(grants.stream(), more.grants.stream()));
+    SortedSet<String> all = new TreeSet<>(grants);
+    more.grants.forEach(grant -> add(all, grant));
+    return new Consent(all);
+  }
+
+  /** Adds a valid value of {@code accept.carry}: {@code true}, {@code false} or a size. */
+  public Consent plusCarry(String value) {
+    return switch (value) {
+      case "false" -> this;
+      case "true" -> plus(parse(List.of(CarrySetting.WORD)));
+      default -> plus(parse(List.of(CarrySetting.WORD + "=" + value)));
+    };
+  }
+
+  /** Returns the value of {@code accept.carry}, {@code true} or a size, if that is granted. */
+  public Optional<String> carry() {
+    return grants.stream()
+        .filter(Carriers::isConsent)
+        .findFirst()
+        .map(grant -> grant.equals(CarrySetting.WORD) ? "true" : grant.split("=", 2)[1]);
   }
 
   /**
@@ -272,6 +322,9 @@ public record Consent(SortedSet<String> grants) {
         Stream.of(ListKind.values())
             .filter(kind -> !items(kind).isEmpty())
             .map(kind -> kind.word() + "=" + String.join(",", items(kind)));
-    return Stream.concat(FLAGS.stream().filter(flag -> grants.contains(flag)), lists).toList();
+    Stream<String> single =
+        Stream.concat(
+            FLAGS.stream().filter(grants::contains), grants.stream().filter(Carriers::isConsent));
+    return Stream.concat(single, lists).toList();
   }
 }

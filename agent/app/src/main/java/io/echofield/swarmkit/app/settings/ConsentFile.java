@@ -1,12 +1,14 @@
 package io.echofield.swarmkit.app.settings;
 
 import io.echofield.swarmkit.app.settings.value.Bounds;
+import io.echofield.swarmkit.app.settings.value.CarrySetting;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.Layer;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.feature.carry.parcel.CarryLimit;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.machine.RootFiles;
@@ -103,12 +105,14 @@ public record ConsentFile(Path path, boolean rootOwned) {
         word ->
             FLAGS.stream()
                 .anyMatch(key -> key.name().equals("accept." + word) && isTrue(stored, key));
-    return new Content(Consent.of(flag, kind -> items(stored, kind)), labels);
+    return new Content(
+        Consent.of(flag, kind -> items(stored, kind)).plusCarry(CarrySetting.text(carry(stored))),
+        labels);
   }
 
   /**
-   * Merges this file into the settings of the configuration file. If both define a label, this file
-   * wins.
+   * Merges this file into the settings of the configuration file. If both define a label or a size,
+   * this file wins.
    */
   void addTo(Layer configLayer, List<String> notices) {
     Layer stored = readLayer(notices);
@@ -116,6 +120,10 @@ public record ConsentFile(Path path, boolean rootOwned) {
       if (isTrue(stored, key) && !isTrue(configLayer, key)) {
         configLayer.put(key, stored.get(key));
       }
+    }
+    if (carry(stored).isPresent()
+        && (carry(stored).get().bytes().isPresent() || carry(configLayer).isEmpty())) {
+      configLayer.put(SettingKey.ACCEPT_CARRY, stored.get(SettingKey.ACCEPT_CARRY));
     }
     for (Consent.ListKind kind : Consent.ListKind.values()) {
       SortedSet<String> items = items(configLayer, kind);
@@ -161,6 +169,10 @@ public record ConsentFile(Path path, boolean rootOwned) {
     }
   }
 
+  private static Optional<CarryLimit> carry(Layer layer) {
+    return layer.orElse(SettingKey.ACCEPT_CARRY, Optional.empty());
+  }
+
   private static boolean isTrue(Layer layer, SettingKey<Boolean> key) {
     return layer.orElse(key, false);
   }
@@ -204,14 +216,14 @@ public record ConsentFile(Path path, boolean rootOwned) {
         accept:
           orders: %s
           scripts: %s
-        %s%slabels: {%s}
+        %s%s%slabels: {%s}
         """
         .formatted(
             consent.grants().contains("orders"),
             consent.grants().contains("scripts"),
-            // Write "nearby" only if it is accepted, because earlier releases warn about unknown
-            // keys.
+            // Write these only if accepted, because earlier releases warn about unknown keys.
             consent.grants().contains("nearby") ? "  nearby: true\n" : "",
+            consent.carry().map(value -> "  carry: " + value + "\n").orElse(""),
             Stream.of(Consent.ListKind.values())
                 .filter(kind -> !consent.items(kind).isEmpty())
                 .map(kind -> "  " + kind.word() + ": " + yamlList(consent.items(kind)) + "\n")

@@ -27,6 +27,7 @@ import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.feature.carry.CarryModule;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.remedy.Action;
@@ -128,7 +129,8 @@ public final class SettingsResolver {
         proxy,
         level,
         withTransfers(features(), config)
-            .with(Consent.ACCEPTS_NEARBY, choices.choose(SettingKey.ACCEPT_NEARBY)));
+            .with(Consent.ACCEPTS_NEARBY, choices.choose(SettingKey.ACCEPT_NEARBY))
+            .with(CarryModule.LIMIT, choices.choose(SettingKey.ACCEPT_CARRY).stream().toList()));
   }
 
   private SettingValues features() {

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The words of {@code --accept}, and what their file adds to a configuration. */
@@ -46,15 +47,45 @@ class ConsentFileTest {
     Consent stored = ConsentFile.inDataDir(folder).read(new ArrayList<>()).consent();
     assertThat(stored.words())
         .containsExactly(
-            "orders", "scripts", "nearby", "repairs=*", "logs=*", "files=/srv/echofield");
+            "orders", "scripts", "nearby", "carry", "repairs=*", "logs=*", "files=/srv/echofield");
     assertThat(Consent.of(load("").settings())).isEqualTo(stored);
     assertThat(stored.minus(List.of("scripts", "repairs")).words())
-        .containsExactly("orders", "nearby", "logs=*", "files=/srv/echofield");
+        .containsExactly("orders", "nearby", "carry", "logs=*", "files=/srv/echofield");
     assertThat(stored.minus(List.of("manage"))).isEqualTo(Consent.NONE);
     assertThat(stored.notGranted(List.of("scripts", "repairs=gpsd", "logs", "upgrades")))
         .containsExactly("repairs=gpsd", "upgrades");
     assertThat(Consent.parse(List.of("repairs=web,manage")).words())
         .containsExactly("repairs=manage,web");
+  }
+
+  @Test
+  void carryHasOneSizeWhichManageKeeps() {
+    Consent sized = Consent.parse(List.of("carry=1GB,carry=1500m,carry"));
+
+    assertThat(sized.words()).containsExactly("carry=1.5GB");
+    assertThat(sized.plus(Consent.parse(List.of("manage"))).carry()).contains("1.5GB");
+    assertThat(sized.plus(Consent.parse(List.of("carry=20MB"))).words())
+        .containsExactly("carry=20MB");
+    assertThat(sized.minus(List.of("carry"))).isEqualTo(Consent.NONE);
+    assertThat(sized.minus(List.of("manage"))).isEqualTo(Consent.NONE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "carry, false, carry",
+    "carry, 5GB, carry=5GB",
+    "carry=1000.5MB, 5GB, carry=1000.5MB",
+    "carry=2TB, true, carry=2TB",
+    "orders, yes, orders carry",
+    "orders, false, orders"
+  })
+  void aStoredSizeWinsOverTheConfiguration(String stored, String configured, String profile)
+      throws IOException {
+    store(List.of(stored));
+
+    Settings settings = load("accept: {carry: " + configured + "}").settings();
+
+    assertThat(String.join(" ", Consent.forProfile(settings).accepts())).isEqualTo(profile);
   }
 
   @Test
@@ -77,6 +108,10 @@ class ConsentFileTest {
         "repairs=a,mail=b",
         "repairs=web*",
         "files=*",
+        "carry=",
+        "carry=20",
+        "carry=19MB",
+        "carry=false",
         "files=maps",
         "files=/srv/../etc",
         "files=/",

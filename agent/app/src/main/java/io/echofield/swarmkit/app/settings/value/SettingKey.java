@@ -18,6 +18,8 @@ import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.alerts.AlertsModule;
+import io.echofield.swarmkit.feature.carry.CarryModule;
+import io.echofield.swarmkit.feature.carry.parcel.CarryLimit;
 import io.echofield.swarmkit.feature.collect.CollectModule;
 import io.echofield.swarmkit.feature.collect.CollectSource;
 import io.echofield.swarmkit.feature.dashboard.DashboardModule;
@@ -103,6 +105,9 @@ public class SettingKey<T> {
   public static final Value<Boolean> ACCEPT_ORDERS = bool(Orders.SETTING, false);
   public static final Value<Boolean> ACCEPT_SCRIPTS = bool("accept.scripts", false);
   public static final Value<Boolean> ACCEPT_NEARBY = bool("accept.nearby", false);
+  public static final Value<Optional<CarryLimit>> ACCEPT_CARRY =
+      withDefault(
+          CarryModule.LIMIT.name(), Optional.empty(), CarrySetting::read, CarrySetting::text);
   public static final Value<RemedyMode> REMEDY_MODE =
       keyword("remediation.mode", RemedyMode.DRY_RUN, RemedyMode::word);
   public static final Value<Long> VERIFY =

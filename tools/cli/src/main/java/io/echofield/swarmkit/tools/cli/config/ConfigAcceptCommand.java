@@ -41,11 +41,14 @@ import picocli.CommandLine.Parameters;
       "Shows or changes what this machine lets operators do, and its labels.",
       "A change applies without a restart. For the installed service it needs sudo.",
       "",
-      "  manage              orders, scripts, nearby, 'repairs=*', 'logs=*' and",
+      "  manage              orders, scripts, nearby, carry, 'repairs=*', 'logs=*' and",
       "                      files=/srv/echofield",
       "  orders              reboot it, and restart the services that it names",
       "  scripts             share scripts and schedules, which never run as root",
       "  nearby              sync with members on its network when the base is down",
+      "  carry               take files to and from members that have no uplink",
+      "  carry=20GB          the same with this much disk space (default: a tenth of",
+      "                      the free space, at most 2GB)",
       "  repairs=nginx,gpsd  shared rules restart these, also in dry-run mode",
       "  'repairs=*'         the same for all long-running services of systemd that",
       "                      root has enabled or started, now or later",
@@ -63,7 +66,7 @@ import picocli.CommandLine.Parameters;
 public final class ConfigAcceptCommand extends Subcommand {
   private static final Pattern RELEVANT_SETTINGS =
       Pattern.compile(
-          "accept\\.(orders|scripts|nearby|repairs|logs|files|upgrades)=|labels\\.|keep=|remediation\\.mode=(off|approve)");
+          "accept\\.(orders|scripts|nearby|carry|repairs|logs|files|upgrades)=|labels\\.|keep=|remediation\\.mode=(off|approve)");
 
   @Parameters(paramLabel = "WHAT", description = "permission to grant")
   private List<String> consentToAdd = new ArrayList<>();
@@ -93,6 +96,14 @@ public final class ConfigAcceptCommand extends Subcommand {
     }
     List<Row> configured = configuredSettings(stored.file());
     Consent applied = content.consent().plus(consentOf(configured));
+    List<String> notices =
+        new ArrayList<>(changes ? removalWarnings(stored, applied) : stored.notices());
+    if (applied.carry().isPresent() && !applied.grants().contains("nearby")) {
+      notices.add(
+          "To meet machines that have no uplink, a carrier also needs: "
+              + (stored.file().rootOwned() ? "sudo " : "")
+              + "echofield config accept nearby");
+    }
     Row document =
         Documents.of("config.accept")
             .with("file", stored.file().path().toString())
@@ -100,7 +111,7 @@ public final class ConfigAcceptCommand extends Subcommand {
             .with("applies", applied.words())
             .with("labels", content.labels())
             .with("configured", configured)
-            .with("notices", changes ? removalWarnings(stored, applied) : stored.notices());
+            .with("notices", notices);
     return print(document.ok(), (doc, colours, now) -> lines(applied, content, doc, colours));
   }
 
@@ -135,11 +146,12 @@ public final class ConfigAcceptCommand extends Subcommand {
     Map<Object, String> values = new HashMap<>();
     configured.forEach(one -> values.put(one.get("setting"), one.get("value").toString()));
     return Consent.of(
-        word -> values.containsKey("accept." + word),
-        kind ->
-            Stream.ofNullable(values.get("accept." + kind.word()))
-                .flatMap(list -> Stream.of(list.split(", ")))
-                .toList());
+            word -> values.containsKey("accept." + word),
+            kind ->
+                Stream.ofNullable(values.get("accept." + kind.word()))
+                    .flatMap(list -> Stream.of(list.split(", ")))
+                    .toList())
+        .plusCarry(values.getOrDefault("accept.carry", "false"));
   }
 
   /**
@@ -176,6 +188,10 @@ public final class ConfigAcceptCommand extends Subcommand {
     table.row("orders", flag.apply("orders"), "reboot, and restart named services");
     table.row("scripts", flag.apply("scripts"), "share scripts and schedules");
     table.row("nearby", flag.apply("nearby"), "reach it through its neighbours");
+    table.row(
+        "carry",
+        consent.carry().map(value -> value.equals("true") ? "yes" : value).orElse("no"),
+        "let it carry files for other machines");
     for (Consent.ListKind kind : Consent.ListKind.values()) {
       List<String> items = consent.items(kind);
       String named =
