@@ -1,15 +1,12 @@
 package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.setting.SettingItem;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
-import java.math.BigDecimal;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reads the settings {@code collect} and {@code collected}. */
 final class CollectSourceReader {
@@ -21,8 +18,6 @@ final class CollectSourceReader {
 
   /** The default quota: half of the disk. */
   static final String HALF = "half";
-
-  private static final Pattern SIZE = Pattern.compile("([0-9]{1,6}(?:\\.[0-9]{1,3})?) *([MGT])B?");
 
   private CollectSourceReader() {}
 
@@ -81,18 +76,9 @@ final class CollectSourceReader {
 
   /** Reads a quota in bytes; empty for {@link #HALF}. */
   static Decoded<Optional<Long>> quota(String text) {
-    Matcher size = SIZE.matcher(text.toUpperCase(Locale.ROOT));
-    if (size.matches()) {
-      int zeros = 6 + 3 * "MGT".indexOf(size.group(2));
-      long bytes = new BigDecimal(size.group(1)).movePointRight(zeros).longValue();
-      if (bytes >= 1_000_000) {
-        return new Decoded.Accepted<>(Optional.of(bytes));
-      }
-    }
     return text.equals(HALF)
         ? new Decoded.Accepted<>(Optional.empty())
-        : ValueReader.refused(
-            "a size of at least 1MB, not " + Wording.quote(text), "write it like 500MB or 20GB");
+        : Decoding.map(ValueReader.size(text, 1), Optional::of);
   }
 
   private static Decoded<String> glob(String text) {
