@@ -3,7 +3,6 @@ package io.echofield.swarmkit.feature.collect;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.feature.Cargo;
-import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Manifest;
 import io.echofield.swarmkit.feature.Parcel;
 import io.echofield.swarmkit.feature.PieceTransport;
@@ -24,12 +23,10 @@ final class CollectCargo implements Cargo {
   /** Maximum size of a report or receipt, which leaves room for a failure of every fixed piece. */
   private static final int STATUS_BYTES_MAX = 160 * FixedPieces.COUNT_MAX;
 
-  private final FeatureContext node;
-  private final CollectFeature collect;
+  private final CollectHost host;
 
-  CollectCargo(FeatureContext node, CollectFeature collect) {
-    this.node = node;
-    this.collect = collect;
+  CollectCargo(CollectHost host) {
+    this.host = host;
   }
 
   static Shipment.Heading heading(Author destination, String source) {
@@ -43,39 +40,27 @@ final class CollectCargo implements Cargo {
 
   @Override
   public List<Shipment> shipments() {
-    return collect.service().map(service -> service.shipments(collect.base())).orElse(List.of());
+    return host.shipments();
   }
 
   @Override
   public void refresh() throws IOException {
-    if (!collect.isReady()) {
+    if (!host.isReady()) {
       throw new IOException("collect is starting");
     }
   }
 
-  private Optional<SourceRunner> source(Parcel parcel) {
-    return collect.service().flatMap(service -> service.runner(parcel.name()));
-  }
-
   private boolean isBase(Author member) {
-    return node.client()
-        .query(core -> core.roster().member(member))
-        .filter(Member::hasAuthority)
-        .isPresent();
+    return host.member(member).filter(Member::hasAuthority).isPresent();
   }
 
-  private ReceiverRunner receiver() throws IOException {
-    return collect
-        .activeService()
-        .flatMap(CollectService::receiver)
-        .orElseThrow(() -> new IOException("collect is starting"));
+  private CollectHost.Receiver receiver() throws IOException {
+    return host.receiver().orElseThrow(() -> new IOException("collect is starting"));
   }
 
   private SourceKey keyOf(Parcel parcel) throws IOException {
     Member station =
-        node.client()
-            .query(core -> core.roster().member(parcel.origin()))
-            .orElseThrow(() -> new IOException("a station was removed"));
+        host.member(parcel.origin()).orElseThrow(() -> new IOException("a station was removed"));
     return new SourceKey(station.name().text(), parcel.name());
   }
 
@@ -83,7 +68,7 @@ final class CollectCargo implements Cargo {
   public List<Parcel> obsolete(List<Parcel> parcels) throws IOException {
     Parcel first = parcels.get(0);
     if (isBase(first.destination())) {
-      Optional<SourceRunner> source = source(first);
+      Optional<CollectHost.Source> source = host.source(first.name());
       return source.isPresent()
           ? source.get().carry(carried -> carried.obsolete(parcels))
           : List.of();
@@ -124,8 +109,8 @@ final class CollectCargo implements Cargo {
                 carried.onReport(key, parcel, note);
                 return true;
               });
-    } else if (note.hasReceipt() && isBase(parcel.origin()) && collect.hasSource(parcel.name())) {
-      return source(parcel)
+    } else if (note.hasReceipt() && isBase(parcel.origin()) && host.hasSource(parcel.name())) {
+      return host.source(parcel.name())
           .orElseThrow(() -> new IOException("collect is starting"))
           .carry(carried -> carried.onReceipt(parcel.origin(), note));
     }

@@ -90,6 +90,6 @@ public final class CollectModule extends FeatureModule {
 
   @ProvidesIntoSet
   Cargo cargo(FeatureContext node, CollectFeature collect) {
-    return new CollectCargo(node, collect);
+    return new CollectCargo(new RunningCollectHost(node, collect));
   }
 }

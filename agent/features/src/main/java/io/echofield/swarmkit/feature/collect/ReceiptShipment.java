@@ -10,10 +10,10 @@ import java.util.Optional;
 
 /** The receipt for a source whose data comes by carriers. */
 final class ReceiptShipment implements Shipment {
-  private final ReceiverRunner runner;
+  private final CollectHost.Receiver runner;
   private final KnownSource source;
 
-  ReceiptShipment(ReceiverRunner runner, KnownSource source) {
+  ReceiptShipment(CollectHost.Receiver runner, KnownSource source) {
     this.runner = runner;
     this.source = source;
   }

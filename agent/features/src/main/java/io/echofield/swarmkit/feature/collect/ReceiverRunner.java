@@ -1,8 +1,5 @@
 package io.echofield.swarmkit.feature.collect;
 
-import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.feature.ProtoBytes;
-import io.echofield.swarmkit.feature.Shipment;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
@@ -21,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs the receiver on the real disk, on a thread of its own. */
-final class ReceiverRunner {
+final class ReceiverRunner implements CollectHost.Receiver {
   private static final Logger LOG = LoggerFactory.getLogger(ReceiverRunner.class);
 
   /** Minimum pause between saves of the registry, and between checks for abandoned downloads. */
@@ -99,7 +96,8 @@ final class ReceiverRunner {
     return thread;
   }
 
-  List<KnownSource> sources() {
+  @Override
+  public List<KnownSource> sources() {
     return registry.all();
   }
 
@@ -116,27 +114,9 @@ final class ReceiverRunner {
     submit(() -> receiver.retainStations(environment.members()));
   }
 
-  /** Runs work for a carrier on the receiver's thread, and waits for it. */
-  <R> R carry(CallQueue.Work<CarriedReceiver, R> call) throws IOException {
+  @Override
+  public <R> R carry(CallQueue.Work<CarriedReceiver, R> call) throws IOException {
     return calls.call(call);
-  }
-
-  List<Shipment> receipts() {
-    return registry.all().stream()
-        .filter(source -> source.getCarried().getAwaitsReceipt())
-        .<Shipment>map(source -> new ReceiptShipment(this, source))
-        .toList();
-  }
-
-  /** Whether a source has reported by a carrier that it needs no receipt. */
-  boolean hasSettled(Author station, String name) {
-    return registry.all().stream()
-        .filter(source -> source.getSource().equals(name))
-        .map(KnownSource::getCarried)
-        .anyMatch(
-            contact ->
-                !contact.getAwaitsReceipt()
-                    && ProtoBytes.bytes(contact.getStation()).equals(station.bytes()));
   }
 
   private void submit(Runnable task) {

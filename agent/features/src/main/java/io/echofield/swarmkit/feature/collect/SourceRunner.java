@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
  * Runs one source on the real disk, on a thread of its own, so that a hung disk does not block
  * other sources.
  */
-final class SourceRunner {
+final class SourceRunner implements CollectHost.Source {
   /** How often an idle source checks that its folder is still the same, and mounted. */
   private static final long CHECK_MILLIS = 60_000;
 
@@ -94,7 +94,8 @@ final class SourceRunner {
         });
   }
 
-  CollectSource source() {
+  @Override
+  public CollectSource source() {
     return source;
   }
 
@@ -109,18 +110,18 @@ final class SourceRunner {
     }
   }
 
-  /** Runs work for a carrier on the source's thread, and waits for it. */
-  <R> R carry(CallQueue.Work<CarriedSource, R> call) throws IOException {
+  @Override
+  public <R> R carry(CallQueue.Work<CarriedSource, R> call) throws IOException {
     return calls.call(call);
   }
 
-  /** Returns a number that changes when there may be more for a carrier. Never blocks. */
-  long revision() {
+  @Override
+  public long revision() {
     return revision;
   }
 
-  /** Returns the state after the latest step. Never blocks. */
-  KnownSource status() {
+  @Override
+  public KnownSource status() {
     return KnownSource.newBuilder()
         .setSource(source.name())
         .setSummary(summary())

@@ -8,10 +8,10 @@ import java.util.Optional;
 
 /** The report and the pieces of one folder, for the base. */
 final class SourceShipment implements Shipment {
-  private final SourceRunner runner;
+  private final CollectHost.Source runner;
   private final Author base;
 
-  SourceShipment(SourceRunner runner, Author base) {
+  SourceShipment(CollectHost.Source runner, Author base) {
     this.runner = runner;
     this.base = base;
   }

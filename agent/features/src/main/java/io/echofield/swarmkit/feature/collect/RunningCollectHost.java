@@ -1,0 +1,49 @@
+package io.echofield.swarmkit.feature.collect;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.Shipment;
+import java.util.List;
+import java.util.Optional;
+
+/** Gives {@link CollectCargo} the roster, sources and receiver of a running node. */
+final class RunningCollectHost implements CollectHost {
+  private final FeatureContext node;
+  private final CollectFeature collect;
+
+  RunningCollectHost(FeatureContext node, CollectFeature collect) {
+    this.node = node;
+    this.collect = collect;
+  }
+
+  @Override
+  public Optional<Member> member(Author author) {
+    return node.client().query(core -> core.roster().member(author));
+  }
+
+  @Override
+  public boolean isReady() {
+    return collect.isReady();
+  }
+
+  @Override
+  public List<Shipment> shipments() {
+    return collect.service().map(service -> service.shipments(collect.base())).orElse(List.of());
+  }
+
+  @Override
+  public boolean hasSource(String name) {
+    return collect.hasSource(name);
+  }
+
+  @Override
+  public Optional<Source> source(String name) {
+    return collect.service().flatMap(service -> service.runner(name));
+  }
+
+  @Override
+  public Optional<Receiver> receiver() {
+    return collect.activeService().flatMap(CollectService::receiver);
+  }
+}
