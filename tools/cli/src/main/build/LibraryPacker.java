@@ -59,7 +59,7 @@ final class LibraryPacker {
 
   public static void main(String[] arguments) throws IOException {
     Path lib = Path.of(arguments[0]);
-    shrinkCollections(jars(lib, "mapdb-*").get(0), jars(lib, "eclipse-collections-*"));
+    shrinkCollections(lib);
     for (Path jar : jars(lib, UNCOMPRESSED)) {
       write(jar, STORED, mapClasses(read(jar), bytes -> toBytes(parse(bytes))));
     }
@@ -76,10 +76,11 @@ final class LibraryPacker {
   }
 
   /**
-   * Reduces Eclipse Collections to what any method of MapDB can reach. That part moves to another
-   * package, so that it does not hide a complete copy that a plugin brings.
+   * Reduces Eclipse Collections to what any method of MapDB or HiveMQ can reach. That part moves to
+   * another package, so that it does not hide a complete copy that a plugin brings.
    */
-  private static void shrinkCollections(Path mapDb, List<Path> jars) throws IOException {
+  private static void shrinkCollections(Path lib) throws IOException {
+    List<Path> jars = jars(lib, "eclipse-collections-*");
     Map<Path, Map<String, byte[]>> contents = new HashMap<>();
     Map<String, byte[]> library = new HashMap<>();
     for (Path jar : jars) {
@@ -87,8 +88,11 @@ final class LibraryPacker {
       library.putAll(contents.get(jar));
     }
     Reachable reachable = new Reachable(library);
-    write(
-        mapDb, STORED, mapClasses(read(mapDb), bytes -> relocate(reachable.addRoot(parse(bytes)))));
+    UnaryOperator<byte[]> asRoot = bytes -> relocate(reachable.addRoot(parse(bytes)));
+    Path mapDb = jars(lib, "mapdb-*").get(0);
+    Path hiveMq = jars(lib.resolve("broker"), "hivemq-community-*").get(0);
+    write(mapDb, STORED, mapClasses(read(mapDb), asRoot));
+    write(hiveMq, DEFLATED, mapClasses(read(hiveMq), asRoot));
     reachable.complete();
     for (Path jar : jars) {
       write(jar, STORED, reachablePart(contents.get(jar), reachable));
@@ -236,7 +240,7 @@ final class LibraryPacker {
           for (MethodNode method : type.methods) {
             if (isCalled(type, method) && methods.add(method)) {
               mapMethodDesc(method.desc);
-              method.accept(new MethodRemapper(new MethodNode(), this));
+              method.accept(new MethodRemapper(null, this));
             }
           }
         }
@@ -251,6 +255,9 @@ final class LibraryPacker {
     }
 
     private boolean isCalled(ClassNode type, MethodNode method) {
+      if (method.name.equals("$deserializeLambda$")) {
+        return false; // It names every lambda of its class, and no root serialises one of them.
+      }
       // The JDK calls methods of enums by reflection.
       return (type.access & Opcodes.ACC_ENUM) != 0
           || calls.contains(call(type.name, method.name, method.desc));

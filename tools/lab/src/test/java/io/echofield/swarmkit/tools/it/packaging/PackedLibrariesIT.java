@@ -8,12 +8,14 @@ import io.echofield.swarmkit.tools.it.harness.InLab;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -71,6 +73,32 @@ class PackedLibrariesIT extends InLab {
           .contains("LICENSE-EDL-1.0.txt", "LICENSE-EPL-1.0.txt")
           .noneMatch(name -> name.matches("(META-INF/services/)?org.eclipse.*"));
     }
+  }
+
+  /** A further user of that library must become a root in {@code LibraryPacker}. */
+  @Test
+  void noOtherJarNeedsTheOriginalEclipseCollections() throws IOException {
+    try (Stream<Path> files = Files.walk(lab.home().resolve("lib"), 2)) {
+      for (Path jar : files.toList()) {
+        // MapDB still has the old names in the metadata for the Kotlin compiler.
+        if (jar.getFileName().toString().matches("(?!mapdb-).*\\.jar")) {
+          assertThat(entriesWith("org/eclipse/collections/", jar)).as("%s", jar).isEmpty();
+        }
+      }
+    }
+  }
+
+  private static List<String> entriesWith(String text, Path jar) throws IOException {
+    List<String> names = new ArrayList<>();
+    try (ZipFile zip = new ZipFile(jar.toFile())) {
+      for (ZipEntry entry : zip.stream().toList()) {
+        byte[] bytes = zip.getInputStream(entry).readAllBytes();
+        if (new String(bytes, StandardCharsets.ISO_8859_1).contains(text)) {
+          names.add(entry.getName());
+        }
+      }
+    }
+    return names;
   }
 
   private static URL testClasses() {
