@@ -1,7 +1,12 @@
 """An agent on a machine of the trial."""
 
+import contextlib
 import json
+import os
+import signal
 import subprocess
+import sys
+import tempfile
 import time
 from collections.abc import Callable
 from pathlib import Path
@@ -26,6 +31,15 @@ def wait_for(what: str, condition: Callable[[], object]) -> float:
     return time.monotonic() - began
 
 
+def trial_folder(stack: contextlib.ExitStack, keep: str | None) -> Path:
+    """Returns the folder for a trial's files, and keeps its agents apart from the user's."""
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+    folder = Path(keep or stack.enter_context(tempfile.TemporaryDirectory())).resolve()
+    (folder / "run").mkdir(mode=0o700, parents=True)
+    os.environ["XDG_RUNTIME_DIR"] = os.environ["XDG_STATE_HOME"] = os.environ["ECHOFIELD_RUN"] = str(folder / "run")
+    return folder
+
+
 class Node:
     def __init__(self, name: str, machine: Machine, launcher: str, folder: Path, settings: str = "") -> None:
         self.name = name
@@ -45,7 +59,7 @@ class Node:
 
     def start(self) -> subprocess.Popen[bytes]:
         agent = self.machine.start(self.data.with_suffix(".log"), self.launcher, "agent", "run", "-c", str(self.config))
-        wait_for(f"the agent of {self.name}", self.links)
+        wait_for(f"the agent of {self.name}", lambda: "links" in self.call("link.list"))
         return agent
 
     def call(self, name: str, **arguments: object) -> Any:

@@ -4,18 +4,15 @@ mosquitto-clients. Exits with 1 if a step fails, or if an idle agent loses its l
 
 import argparse
 import contextlib
-import os
-import signal
 import statistics
 import sys
-import tempfile
 import time
 from collections.abc import Callable
 from multiprocessing.pool import ThreadPool
 from pathlib import Path
 
 from network import Line, Machine, Quality
-from node import Node, TrialError, wait_for
+from node import Node, TrialError, trial_folder, wait_for
 
 BASE_ADDRESS = "192.0.2.1"
 LINKS = {"mqtt": f"mqtts://{BASE_ADDRESS}", "http": f"https://{BASE_ADDRESS}:8480"}
@@ -124,11 +121,8 @@ class Trial:
 
 def main() -> None:
     options = parse_arguments()
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     with contextlib.ExitStack() as stack:
-        folder = Path(options.keep or stack.enter_context(tempfile.TemporaryDirectory())).resolve()
-        (folder / "run").mkdir(mode=0o700, parents=True)
-        os.environ["XDG_RUNTIME_DIR"] = os.environ["XDG_STATE_HOME"] = os.environ["ECHOFIELD_RUN"] = str(folder / "run")
+        folder = trial_folder(stack, options.keep)
         print(f"{options.bits} bit/s, {options.delay:g} s each way, {options.loss:g} % loss", flush=True)
         try:
             sys.exit(0 if Trial(options, folder, stack).run() else 1)
