@@ -24,4 +24,10 @@ public interface Carriers {
 
   /** Returns the carriers that had a shipment of this node when it last saw them. */
   List<Loaded> carrying(Author destination, String shipment);
+
+  /** What this node carries for others, and how much it may. */
+  record Load(List<Parcel> parcels, long limitBytes) {}
+
+  /** Returns this node's load; empty unless it runs and accepts {@code carry}. */
+  Optional<Load> load();
 }

@@ -11,6 +11,8 @@ import java.util.Optional;
  * @param asOf the time of the source's last report, if the numbers may have changed since
  * @param waits why the data does not move, such as {@code no_route}
  * @param problems the codes of its problems
+ * @param carriers the vans and drives to which this node has given data of its own source
+ * @param carried whether the latest news of the source came by a van or drive
  * @param text its state in a few words
  */
 public record SourceRow(
@@ -23,7 +25,9 @@ public record SourceRow(
     Optional<String> asOf,
     Optional<String> waits,
     List<String> problems,
-    String text) {
+    String text,
+    Optional<List<CarrierRow>> carriers,
+    Optional<Boolean> carried) {
   /** Whether nothing waits and nothing is wrong. */
   public boolean isIdle() {
     return problems.isEmpty() && waitingFiles.orElse(0L) == 0;

@@ -19,7 +19,7 @@ const isOpen = ({ status }) => status === 'open' || status === 'running';
 export function show({ overview, data }) {
   const open = data.transfers.filter(isOpen);
   const rows = [...open, ...data.transfers.filter((one) => !isOpen(one))].slice(0, ROWS_MAX);
-  const { sources = [] } = data;
+  const { sources = [], carrying } = data;
   const waiting = sources.reduce((sum, one) => sum + (one.waiting_files || 0), 0);
   return html`<section>
     <div class="head">
@@ -27,6 +27,7 @@ export function show({ overview, data }) {
       <h1 tabindex="-1">${counted(open.length, 'transfer')} under way${waiting > 0 && `, ${counted(waiting, 'file')} to collect`}.</h1>
     </div>
     ${sources.length > 0 && sourceTable(sources, overview)}
+    ${carrying && loadTable(carrying, overview.time)}
     <div>
       ${
         rows.length === 0
@@ -81,6 +82,7 @@ const sourceRow = (source, today) =>
     <td class="when" data-lead="Waiting:">${backlog(source)}</td>
     <td class="wide why">
       ${source.problems.length > 0 && signed('critical', '')} ${source.text}
+      ${loaded(source, today)}
       ${source.as_of && `(as of ${moment(source.as_of, today)})`}
     </td>
     <td class="n when" data-lead="Last arrival:">
@@ -93,10 +95,59 @@ function backlog({ waiting_files: files, waiting_bytes: bytes, oldest_age_s: age
   if (!files) {
     return files === 0 ? 'nothing' : 'unknown';
   }
-  const power = Math.min(UNITS.length - 1, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
-  const size = `${number(bytes / 1000 ** power)}\u00a0${UNITS[power]}`;
-  return `${counted(files, 'file')}, ${size}, for ${short(age)}`;
+  return `${counted(files, 'file')}, ${sizeText(bytes)}, for ${short(age)}`;
 }
+
+/** @param {number} bytes */
+function sizeText(bytes) {
+  const power = Math.min(UNITS.length - 1, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
+  return `${number(bytes / 1000 ** power)}\u00a0${UNITS[power]}`;
+}
+
+/**
+ * @param {any} row a transfer or source of file.list
+ * @param {string} today
+ */
+function loaded({ carriers = [] }, today) {
+  const [{ since = '' } = {}] = carriers;
+  return since && `(loaded ${moment(since, today)})`;
+}
+
+/**
+ * @param {any} carrying what this machine carries for others
+ * @param {string} today
+ */
+function loadTable({ bytes, limit_bytes: limit, items }, today) {
+  const table = html`<table class="rows">
+    <thead>
+      <tr>
+        <th>Carries</th>
+        <th>Size</th>
+        <th>Route</th>
+        <th class="n">Loaded</th>
+      </tr>
+    </thead>
+    <tbody>
+      ${items.slice(0, ROWS_MAX).map((one) => loadRow(one, today))}
+    </tbody>
+  </table>`;
+  return html`<div>
+    <p>This machine carries ${sizeText(bytes)} for others; its limit is ${sizeText(limit)}.</p>
+    ${items.length > 0 && table}
+  </div>`;
+}
+
+/**
+ * @param {any} item a part of this machine's load
+ * @param {string} today
+ */
+const loadRow = (item, today) =>
+  html`<tr>
+    <td class="wide">${item.subject}</td>
+    <td class="when">${sizeText(item.bytes)}</td>
+    <td class="wide why">from ${whole(item.from)} to ${whole(item.to)}</td>
+    <td class="n when" data-lead="Loaded:">${item.since ? moment(item.since, today) : '–'}</td>
+  </tr>`;
 
 /**
  * @param {any} transfer a row of file.list
@@ -108,7 +159,7 @@ const row = (transfer, overview) =>
     <td>
       ${signed(transfer.status === 'expired' ? 'cancelled' : transfer.status, transfer.status)}
     </td>
-    <td class="wide why">${progress(transfer)}</td>
+    <td class="wide why">${progress(transfer)} ${loaded(transfer, overview.time)}</td>
     <td class="for">${VERBS[transfer.action] || 'from'} ${whole(transfer.node)}</td>
     <td class="n">${moment(transfer.created, overview.time)}</td>
   </tr>`;
@@ -116,7 +167,7 @@ const row = (transfer, overview) =>
 /** @param {any} transfer a row of file.list */
 function progress(transfer) {
   if (!isOpen(transfer)) {
-    return unbroken(transfer.reason || '');
+    return transfer.arrived ? 'arrived by van or USB drive' : unbroken(transfer.reason || '');
   }
   const { bytes, size, subject, text } = transfer;
   return html`${

@@ -13,6 +13,7 @@ public enum TaskCode implements Reason.Code {
   TASK_RUNS_ON,
   TASK_GIVEN_UP,
   TASK_DONE,
+  TASK_ARRIVED,
   TASK_REHEARSED,
   TASK_HELPED,
   TASK_HELPED_BRIEFLY,

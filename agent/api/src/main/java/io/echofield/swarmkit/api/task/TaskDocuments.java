@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.ReasonParts;
 import io.echofield.swarmkit.api.record.RecordTypes;
+import io.echofield.swarmkit.api.task.TransferProgress.Journey;
 import io.echofield.swarmkit.core.alert.AlertIndex;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -83,7 +84,7 @@ public final class TaskDocuments {
 
   /** Builds the row of a task. If present, {@code progress} replaces the default explanation. */
   private TaskRow row(TaskView task, Map<String, String> parameters, Optional<String> progress) {
-    Reason reason = reasons.of(task);
+    Reason reason = reasonOf(task);
     ReasonParts parts = ReasonParts.of(reason);
     String why =
         Stream.of(Optional.of(reason), reason.cause("waits"), doubleRun(task))
@@ -93,7 +94,7 @@ public final class TaskDocuments {
     return new TaskRow(
         task.id().toString(),
         task.body().action().text(),
-        ReportedStatus.of(task.status()),
+        status(task, reason),
         task.target().map(names::forJson).orElse("any"),
         task.body().labels(),
         task.holder().map(names::forJson),
@@ -102,7 +103,7 @@ public final class TaskDocuments {
         task.spec().priority(),
         Documents.time(task.create().hlc().wallMillis()),
         Documents.time(task.updated().wallMillis()),
-        task.reason(),
+        reason.is(TaskCode.TASK_ARRIVED) ? "" : task.reason(),
         InternalTasks.isInternal(task)
             ? Optional.of(records.summary(node, task))
             : Optional.empty(),
@@ -121,6 +122,26 @@ public final class TaskDocuments {
         order.blocker(task).map(earlier -> blocker(task, earlier)),
         Optional.empty(),
         parameters);
+  }
+
+  private Reason reasonOf(TaskView task) {
+    if (!transfers.hasArrived(task)) {
+      return reasons.of(task);
+    }
+    return TaskCode.TASK_ARRIVED
+        .reason()
+        .with("task", task.id().key().brief())
+        .with("unaware", task.isSettled() ? "" : task.target().map(names::of).orElse(""));
+  }
+
+  /**
+   * A fetch has succeeded once its data is here, even if it expires on its machine before the
+   * receipt gets there.
+   */
+  private static ReportedStatus status(TaskView task, Reason reason) {
+    return reason.is(TaskCode.TASK_ARRIVED) && task.isSettled()
+        ? ReportedStatus.DONE
+        : ReportedStatus.of(task.status());
   }
 
   private TaskRow.Blocker blocker(TaskView task, TaskView earlier) {
@@ -162,6 +183,17 @@ public final class TaskDocuments {
     return transfers.progress(task, node);
   }
 
+  /** Returns where the data of a transfer is, if no link can serve it. */
+  public Optional<Journey> journey(TaskView task) {
+    return transfers.journey(task, node);
+  }
+
+  private Optional<String> describeTransfer(TaskView task) {
+    return journey(task)
+        .map(way -> row(task).why() + " " + way.sentence())
+        .or(() -> progress(task).map("transfer: "::concat));
+  }
+
   TaskShow show(TaskView task, boolean isArchived) {
     TaskShow.Execution execution =
         new TaskShow.Execution(
@@ -176,7 +208,7 @@ public final class TaskDocuments {
             lease(task).map(TaskWhy.Lease::leaseUntil));
     TaskShow.Details details =
         new TaskShow.Details(
-            row(task, task.spec().parameters(), progress(task).map("transfer: "::concat)),
+            row(task, task.spec().parameters(), describeTransfer(task)),
             Optional.of(execution),
             task.remarks().stream()
                 .filter(remark -> !task.isOutdated(remark))
@@ -201,11 +233,17 @@ public final class TaskDocuments {
 
   /** Answers {@code why.task}. For a repair, the messages of its rule replace those of the task. */
   public TaskWhy explain(TaskView task, boolean isArchived) {
-    Reason reason = reasons.of(task);
+    Reason reason = reasonOf(task);
+    Optional<Journey> journey = journey(task);
     String why =
         MessageCatalog.of(reason)
-            + doubleRun(task).map(MessageCatalog::of).map(" "::concat).orElse("");
-    String next = ReasonParts.nextSteps(reason);
+            + doubleRun(task).map(MessageCatalog::of).map(" "::concat).orElse("")
+            + journey.map(way -> " " + way.sentence()).orElse("");
+    String next =
+        Stream.concat(
+                journey.stream().flatMap(way -> way.nextSteps().stream()),
+                Documents.unlessEmpty(ReasonParts.nextSteps(reason)).stream())
+            .collect(Collectors.joining("; "));
     Optional<RepairTimeline> timeline = RepairTimeline.of(node, task);
     Optional<Reason> rule = timeline.flatMap(repair -> repair.ruleState(nowMillis));
     Optional<String> now =
@@ -215,7 +253,7 @@ public final class TaskDocuments {
             .or(() -> timeline.isPresent() ? ReasonParts.part(reason, "now") : Optional.empty());
     return new TaskWhy(
         task.id().toString(),
-        ReportedStatus.of(task.status()),
+        status(task, reason),
         order.isExpired(task),
         cancellingFlag(task),
         Optional.empty(),

@@ -41,7 +41,7 @@ final class CarryFeature implements Feature {
         Call.of(
             CallSignature.of("sync.inbox", Argument.text("folder")).mutating("watch the folder"),
             sync::addInbox),
-        Call.of(CallSignature.of("sync.inboxes"), sync::inboxes),
+        Call.of(CallSignature.of("sync.inboxes", Argument.flag("continued")), sync::inboxes),
         bundleCall(
             CallSignature.of(
                 "sync.maker",

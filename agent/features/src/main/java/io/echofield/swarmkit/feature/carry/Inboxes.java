@@ -22,6 +22,7 @@ public final class Inboxes {
   private final ParcelFeature parcels;
   private final MediaInUse mediaInUse = new MediaInUse();
   private final List<InboxLink> links = new CopyOnWriteArrayList<>();
+  private volatile Map<InboxLink, CompletableFuture<Void>> latestPolls = Map.of();
 
   /** Creates an instance with no inboxes. */
   Inboxes(FeatureContext node, CarryKeys keys, CarryCalls carryCalls, ParcelFeature parcels) {
@@ -45,6 +46,19 @@ public final class Inboxes {
   public void poll() {
     Map<InboxLink, CompletableFuture<Void>> polls = new LinkedHashMap<>();
     links.forEach(link -> polls.put(link, link.pollNow()));
+    latestPolls = polls;
+    await(polls);
+  }
+
+  /**
+   * Waits once more for the latest {@link #poll}. A new one might never end in time on a slow
+   * drive.
+   */
+  void awaitLatestPoll() {
+    await(latestPolls);
+  }
+
+  private static void await(Map<InboxLink, CompletableFuture<Void>> polls) {
     CompletableFuture<Void> all =
         CompletableFuture.allOf(polls.values().toArray(CompletableFuture[]::new));
     CompletableFuture<Void> unused =

@@ -97,8 +97,12 @@ final class SyncCalls {
    * Returns the inboxes, and whether their media have all entries of this node. A stopped node has
    * no links, so its stored folders are listed.
    */
-  Map<String, Object> inboxes(Arguments unused) {
-    inboxes.poll();
+  Map<String, Object> inboxes(Arguments arguments) {
+    if (arguments.flag("continued")) {
+      inboxes.awaitLatestPoll();
+    } else {
+      inboxes.poll();
+    }
     ApiAnswer links = node.api().call("link.list", Map.of());
     if (links.isError()) {
       throw new CallRefusal(links.exit(), links.text("error"), "");

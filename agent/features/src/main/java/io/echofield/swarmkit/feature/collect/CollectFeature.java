@@ -133,6 +133,13 @@ final class CollectFeature implements Feature {
     return carryTarget;
   }
 
+  /** Returns the carriers that have data of one of this node's sources. */
+  List<Carriers.Loaded> carriersOf(String source) {
+    return base()
+        .map(base -> carriers.carrying(base, CollectCargo.heading(base, source).name()))
+        .orElse(List.of());
+  }
+
   /** Whether each configured source has been started. */
   boolean isReady() {
     return service

@@ -86,10 +86,12 @@ final class CollectReporter implements Feature, ExecutionHook {
             .query(
                 core -> core.roster().member(core.self()).filter(Member::hasAuthority).isPresent());
     if (!node.isLive()) {
-      return SourceList.of(savedStatus(isBase), List.of());
+      return SourceList.of(savedStatus(isBase), List.of(), collect::carriersOf);
     }
     return SourceList.of(
-        status(), isBase ? node.client().query(CollectReporter::members) : List.of());
+        status(),
+        isBase ? node.client().query(CollectReporter::members) : List.of(),
+        collect::carriersOf);
   }
 
   private static List<PeerView> members(SwarmNode core) {

@@ -6,6 +6,8 @@ import io.echofield.swarmkit.core.health.CollectReading;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.text.NaturalOrder;
+import io.echofield.swarmkit.feature.CarrierRow;
+import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.SourceRow;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.KnownSource;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,7 +45,10 @@ final class SourceList {
    * @param stations the peers that send to this node. Their readings also show the problems of
    *     sources that cannot report.
    */
-  static List<SourceRow> of(CollectStatus status, List<PeerView> stations) {
+  static List<SourceRow> of(
+      CollectStatus status,
+      List<PeerView> stations,
+      Function<String, List<Carriers.Loaded>> carriersOfOwn) {
     Set<String> present = new HashSet<>(Set.of(status.self()));
     Map<List<String>, KnownSource> sources = new HashMap<>();
     Map<List<String>, Set<CollectReading>> problems = new HashMap<>();
@@ -70,13 +76,25 @@ final class SourceList {
     sources.forEach(
         (key, source) ->
             rows.add(
-                row(status, source, problems.get(key), present.contains(source.getStation()))));
+                row(
+                    status,
+                    source,
+                    problems.get(key),
+                    present.contains(source.getStation()) && !source.hasCarried(),
+                    source.getStation().equals(status.self())
+                            && source.getSummary().getWaitingFiles() > 0
+                        ? CarrierRow.of(carriersOfOwn.apply(source.getSource()))
+                        : Optional.empty())));
     rows.sort(ORDER);
     return rows;
   }
 
   private static SourceRow row(
-      CollectStatus status, KnownSource source, Set<CollectReading> problems, boolean present) {
+      CollectStatus status,
+      KnownSource source,
+      Set<CollectReading> problems,
+      boolean present,
+      Optional<List<CarrierRow>> carriers) {
     Optional<SourceSummary> summary =
         source.hasSummary() ? Optional.of(source.getSummary()) : Optional.empty();
     CollectHold hold = SourceProblems.hold(source);
@@ -87,7 +105,7 @@ final class SourceList {
     String obstacles =
         Stream.concat(
                 problems.stream().map(CollectReading::text),
-                Documents.unlessEmpty(SourceProblems.text(hold)).stream())
+                Documents.unlessEmpty(holdText(source, carriers)).stream())
             .distinct()
             .collect(Collectors.joining(", "));
     return new SourceRow(
@@ -108,7 +126,21 @@ final class SourceList {
                         .code()
                         .word())
             .toList(),
-        obstacles.isEmpty() ? progress(source, present) : obstacles);
+        obstacles.isEmpty() ? progress(source, present) : obstacles,
+        carriers,
+        Documents.unlessFalse(source.hasCarried()));
+  }
+
+  /** The lack of a link is no obstacle to a source that carriers serve. */
+  private static String holdText(KnownSource source, Optional<List<CarrierRow>> carriers) {
+    CollectHold hold = SourceProblems.hold(source);
+    return switch (hold) {
+      case NO_ROUTE, NO_ANSWER, METERED, BUDGET, NOT_HELD, UNRECOGNIZED ->
+          carriers
+              .map(CarrierRow::places)
+              .orElse(source.hasCarried() ? "" : SourceProblems.text(hold));
+      case QUOTA_REACHED, RECEIVER_FULL, RECEIVER_FAILED -> SourceProblems.text(hold);
+    };
   }
 
   private static String progress(KnownSource source, boolean present) {
@@ -116,6 +148,8 @@ final class SourceList {
       return "stopped";
     } else if (source.getSummary().getWaitingFiles() == 0) {
       return "up to date";
+    } else if (source.hasCarried()) {
+      return "waits for a carrier";
     }
     return present ? "sending" : "not connected";
   }

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskShow.Machine;
 import io.echofield.swarmkit.api.task.TaskWhy;
+import io.echofield.swarmkit.api.task.TransferProgress.Journey;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -251,6 +252,7 @@ final class GroupDocuments {
         shown
             .task()
             .next()
+            .or(this::carryStep)
             .orElse(isDone ? "nothing" : "echofield task show " + group.key().brief());
     return new TaskWhy.OfGroup(
         row.id(),
@@ -262,6 +264,41 @@ final class GroupDocuments {
         next,
         isDone,
         shown.archived());
+  }
+
+  /** Returns how to move the first file that neither a link nor a carrier takes. */
+  private Optional<String> carryStep() {
+    List<String> steps = new ArrayList<>();
+    client.forEachSlice(
+        roll.openMembers(),
+        (node, slice) -> {
+          if (steps.isEmpty()) {
+            TaskDocuments documents = tasks.documentsOf(node);
+            slice.stream()
+                .flatMap(member -> journey(node, documents, member).stream())
+                .map(Journey::nextSteps)
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .ifPresent(steps::addAll);
+          }
+        });
+    return steps.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "echofield task show " + group.key().brief() + "; " + String.join("; ", steps));
+  }
+
+  /**
+   * Returns where a machine's file or package is. Of several, one without a carrier matters most.
+   */
+  private Optional<Journey> journey(SwarmNode node, TaskDocuments documents, GroupMember member) {
+    if (isHalted || !member.state().isOpen()) {
+      return Optional.empty();
+    }
+    return Stream.concat(
+            group.task(node, member.index()).stream(), group.openInputs(node, member.index()))
+        .flatMap(task -> documents.journey(task).stream())
+        .min(Comparator.comparing(way -> way.place().isPresent()));
   }
 
   private String nextStep(List<Machine> machines) {
@@ -352,7 +389,12 @@ final class GroupDocuments {
         put.map(open -> open.id().toString()),
         taskRow.map(TaskRow::code),
         task.flatMap(found -> durationSeconds(node, found, member)),
-        progress.orElse(text),
+        progress.orElseGet(
+            () ->
+                journey(node, documents, member)
+                    .flatMap(Journey::place)
+                    .map(place -> "data " + place + (text.isEmpty() ? "" : "; " + text))
+                    .orElse(text)),
         result);
   }
 

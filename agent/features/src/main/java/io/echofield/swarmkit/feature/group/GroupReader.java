@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Computes the state of one group from the ledger, in small steps. Later reads recompute only what
@@ -343,5 +344,15 @@ final class GroupReader {
                     isInput(put, index)
                         && !put.id().equals(input.id())
                         && path.equals(put.spec().parameters().get("path")));
+  }
+
+  /**
+   * Returns the unfinished transfers of input from this node to the machine. Confined to the driver
+   * thread.
+   */
+  Stream<TaskView> openInputs(SwarmNode node, int index) {
+    return needsInput()
+        ? node.transfers().stream().filter(put -> isInput(put, index))
+        : Stream.empty();
   }
 }

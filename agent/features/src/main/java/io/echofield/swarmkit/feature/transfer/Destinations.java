@@ -95,6 +95,6 @@ final class Destinations {
             });
     // Keep a complete file even after a cancel: the task still succeeds if its machine had already
     // finished it.
-    spool.drop(id, file -> task.isEmpty() || file.equals(spool.fetchedPath(task.get())));
+    spool.drop(id, task);
   }
 }

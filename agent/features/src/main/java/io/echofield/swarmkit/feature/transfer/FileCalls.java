@@ -44,10 +44,12 @@ final class FileCalls {
 
   private final FeatureContext node;
   private final TransferParts parts;
+  private final TransferList list;
 
-  FileCalls(FeatureContext node, TransferParts parts) {
+  FileCalls(FeatureContext node, TransferParts parts, TransferList list) {
     this.node = node;
     this.parts = parts;
+    this.list = list;
   }
 
   FileUpload upload(Arguments arguments) throws IOException {
@@ -193,7 +195,7 @@ final class FileCalls {
                     transfer
                         .flatMap(one -> one.mode(summary))
                         .map(bits -> Texts.format("%03o", bits)),
-                    transfer.map(one -> new TransferList(node, parts).row(one, core))));
+                    transfer.map(one -> list.row(one, core))));
   }
 
   private boolean isReachable(Optional<Author> machine, SwarmNode core) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.transfer;
 
+import io.echofield.swarmkit.core.node.PeerAbilities;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +14,11 @@ public record FileCheck(
     List<Machine> machines,
     Optional<String> leavesOutSelf,
     Optional<String> same,
-    Optional<String> notice) {
+    Optional<String> notice,
+    Optional<Via> via) {
+  /** The van that a put names; {@code carries} is empty if its consent is unknown. */
+  public record Via(String node, Optional<Boolean> carries) {}
+
   /**
    * One machine of the transfer.
    *
@@ -26,7 +31,11 @@ public record FileCheck(
       Optional<Boolean> earlierRelease,
       Optional<String> version,
       Optional<List<String>> acceptsOnly,
-      TransferRoute way) {}
+      TransferRoute way) {
+    public boolean mayTakeCarriedFiles() {
+      return PeerAbilities.mayTakeCarriedFiles(version.orElse(""));
+    }
+  }
 
   /** Returns the names of all machines. */
   public List<String> names() {

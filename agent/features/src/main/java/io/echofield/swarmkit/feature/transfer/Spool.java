@@ -4,7 +4,9 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.order.CommandInput;
+import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.Manifest;
 import io.echofield.swarmkit.feature.OpenFolder;
 import io.echofield.swarmkit.machine.FolderListing;
@@ -19,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -79,8 +80,8 @@ final class Spool {
   }
 
   /**
-   * Records that a carrier has brought a file, with its {@link TransferTexts#summary}. The task
-   * ends only after the next journey, and the operator may take the file before.
+   * Records that a carrier has brought a file or text, with its {@link TransferTexts#summary}. The
+   * task ends only after the next journey, and the operator may take the file before.
    */
   void recordArrival(Transfer fetch, String summary) throws IOException {
     PrivateText.write(arrivalPath(fetch), summary);
@@ -90,6 +91,27 @@ final class Spool {
     return Files.exists(arrivalPath(fetch))
         ? Optional.of(Files.readString(arrivalPath(fetch)))
         : Optional.empty();
+  }
+
+  /** Returns when a carrier brought a fetch whose machine has not completed the task. */
+  Optional<Long> arrivalMillis(Transfer fetch) {
+    return mayAwaitReceipt(fetch)
+        ? Optional.of(arrivalPath(fetch).toFile().lastModified()).filter(millis -> millis > 0)
+        : Optional.empty();
+  }
+
+  /**
+   * Whether a file records an arrival that the ledger does not show, because the task is open or
+   * has expired.
+   */
+  private boolean isOnlyProofOfArrival(Path file, Transfer fetch) {
+    return mayAwaitReceipt(fetch) && file.equals(arrivalPath(fetch));
+  }
+
+  private static boolean mayAwaitReceipt(Transfer transfer) {
+    TaskStatus status = transfer.task().status();
+    return transfer.kind() != TransferKind.PUT
+        && (status == TaskStatus.RUNNING || status == TaskStatus.FAILED);
   }
 
   private Path arrivalPath(Transfer fetch) {
@@ -214,12 +236,14 @@ final class Spool {
   }
 
   /** Deletes the files of a task, except a fetched file that its operator may still collect. */
-  void drop(TaskId task, Predicate<Path> awaited) throws IOException {
+  void drop(TaskId task, Optional<Transfer> known) throws IOException {
     for (Path file : FolderListing.orEmpty(folder)) {
       String name = file.getFileName().toString();
+      boolean awaited = known.isEmpty() || file.equals(fetchedPath(known.get()));
       if (name.startsWith(task.toString())
+          && known.filter(fetch -> isOnlyProofOfArrival(file, fetch)).isEmpty()
           && !(name.matches(FETCHED_NAME_PATTERN)
-              && awaited.test(file)
+              && awaited
               && !isOlder(file, FETCHED_RETENTION_MILLIS))) {
         Files.deleteIfExists(file);
       }

@@ -193,6 +193,9 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
 
   /** Describes what is transferred, for display. */
   String subject() {
+    if (isInput()) {
+      return "the input of a command";
+    }
     return switch (kind) {
       case LOGS -> "log of " + parameter(LOG);
       case OUTPUT -> "output of " + Utf8.clip(parameter(TASK), 8);

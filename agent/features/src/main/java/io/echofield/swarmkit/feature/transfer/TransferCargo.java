@@ -114,11 +114,11 @@ final class TransferCargo implements Cargo {
 
   private static Shipment.Heading heading(Transfer transfer, Author destination) {
     String via = transfer.parameter(Transfer.VIA);
-    String title = transfer.isInput() ? "the input of a command" : transfer.subject();
+
     return new Shipment.Heading(
         destination,
         nameOf(transfer),
-        title,
+        transfer.subject(),
         Optional.of(transfer.task()),
         NodeId.isLegal(via) ? via : "");
   }
@@ -171,13 +171,15 @@ final class TransferCargo implements Cargo {
 
   /** Returns the transfer of a parcel from the ledger, which may be ahead of the runner. */
   private Optional<Transfer> transferOf(Parcel parcel) {
+    return node.client().query(core -> transferOf(parcel, core));
+  }
+
+  static Optional<Transfer> transferOf(Parcel parcel, SwarmNode core) {
     if (!parcel.name().matches("[0-9a-f]{32}\\.[0-9]+")) {
       return Optional.empty();
     }
     TaskKey key = new TaskId(Bytes.ofHex(parcel.name().substring(0, 2 * TaskId.BYTES))).key();
-    return node.client()
-        .query(core -> core.ledger().task(key))
-        .flatMap(task -> Transfer.ofTaskOrInput(task, self));
+    return core.ledger().task(key).flatMap(task -> Transfer.ofTaskOrInput(task, core.self()));
   }
 
   private boolean isOver(Transfer transfer) {
@@ -343,8 +345,7 @@ final class TransferCargo implements Cargo {
     receivedBytes.put(
         nameOf(transfer), download.end().isPresent() ? Long.MAX_VALUE : download.writtenBytes());
     if (download.end().filter(Download.End::done).isPresent()
-        && transfer.kind() == TransferKind.GET
-        && !transfer.isText()) {
+        && transfer.kind() != TransferKind.PUT) {
       spool.recordArrival(transfer, TransferTexts.summary(range.getSize(), range.getAttributes()));
     }
   }

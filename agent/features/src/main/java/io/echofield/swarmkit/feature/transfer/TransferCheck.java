@@ -9,12 +9,16 @@ import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.sync.Hop;
+import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Hops;
+import io.echofield.swarmkit.setting.Wording;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -72,14 +76,38 @@ final class TransferCheck {
             .filter(one -> one.kind().action().text().equals(arguments.text("action")))
             .filter(one -> one.task().spec().parameters().equals(parameters))
             .filter(one -> !one.isExpired(System.currentTimeMillis()))
-            .map(one -> one.task().id().toString())
-            .findFirst();
+            .max(Comparator.comparingLong(one -> parts.spool().arrivalMillis(one).orElse(0L)))
+            .map(one -> one.task().id().toString());
     boolean leavesOutSelf = machines.size() < matched.machines().size();
     return new FileCheck(
         rows,
         leavesOutSelf ? Optional.of(node.name().text()) : Optional.empty(),
         same,
-        matched.notice().flatMap(Documents::unlessEmpty));
+        matched.notice().flatMap(Documents::unlessEmpty),
+        Optional.ofNullable(parameters.get(Transfer.VIA)).map(name -> via(name, machines, core)));
+  }
+
+  private static FileCheck.Via via(String name, List<Author> machines, SwarmNode core) {
+    Member van =
+        core.roster().members().stream()
+            .filter(member -> member.name().text().equalsIgnoreCase(name))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new CallRefusal(
+                        Exit.USAGE,
+                        "--via: " + Wording.quote(name) + " is not a member",
+                        "echofield swarm members lists them"));
+    if (van.author().equals(core.self()) || machines.equals(List.of(van.author()))) {
+      throw new CallRefusal(
+          Exit.USAGE,
+          "--via names the sender or the receiver",
+          "name the machine that travels between them");
+    }
+    return new FileCheck.Via(
+        van.name().text(),
+        CarryAdvice.acceptedWords(van.author(), core)
+            .map(words -> words.stream().anyMatch(Carriers::isConsent)));
   }
 
   /** Returns a machine's accepted folders if it is certain that none of them contains the path. */

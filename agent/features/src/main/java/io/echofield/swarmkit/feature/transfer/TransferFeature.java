@@ -239,20 +239,31 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
                 CallSignature.of("task.live", id, Argument.text("watcher"), offset).forReaders(),
                 given -> parts().watches().poll(given, this::subscribe))
             .asShortRunning(),
-        Call.ofRecord(
-                CallSignature.of("file.list").forReaders(),
-                given -> new FileList(new TransferList(node, parts()).all(), sourceRows.get()))
+        Call.ofRecord(CallSignature.of("file.list").forReaders(), given -> fileList())
             .asShortRunning());
   }
 
   private FileCalls fileCalls() {
-    return new FileCalls(node, parts());
+    return new FileCalls(node, parts(), list(parts()));
+  }
+
+  private TransferList list(TransferParts made) {
+    return new TransferList(node, made, carriers.get());
+  }
+
+  private FileList fileList() {
+    return new FileList(
+        list(parts()).all(),
+        sourceRows.get(),
+        carriers.get().load().map(load -> VanLoad.of(load, node.client())));
   }
 
   @Override
   public Optional<Record> extraFields(Record answer) {
     boolean any =
-        answer instanceof Overview && partsIfCreated().filter(TransferParts::hasTasks).isPresent();
+        answer instanceof Overview
+            && (partsIfCreated().filter(TransferParts::hasTasks).isPresent()
+                || carriers.get().load().filter(load -> !load.parcels().isEmpty()).isPresent());
     return any ? Optional.of(new InUse(true)) : Optional.empty();
   }
 
@@ -261,7 +272,23 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
 
   @Override
   public Optional<String> progress(TaskView task, SwarmNode core) {
-    return partsIfCreated().flatMap(made -> new TransferList(node, made).progress(task, core));
+    return partsIfCreated().flatMap(made -> list(made).progress(task, core));
+  }
+
+  @Override
+  public Optional<Journey> journey(TaskView task, SwarmNode core) {
+    return partsIfCreated()
+        .flatMap(
+            made ->
+                Transfer.ofTaskOrInput(task, core.self())
+                    .flatMap(transfer -> list(made).journey(transfer, core)));
+  }
+
+  @Override
+  public boolean hasArrived(TaskView task) {
+    return Transfer.of(task)
+        .flatMap(fetch -> new Spool(node.dataDir()).arrivalMillis(fetch))
+        .isPresent();
   }
 
   private synchronized Optional<TransferParts> partsIfCreated() {

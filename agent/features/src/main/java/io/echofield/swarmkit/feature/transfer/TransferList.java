@@ -3,13 +3,18 @@ package io.echofield.swarmkit.feature.transfer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.task.ReportedStatus;
+import io.echofield.swarmkit.api.task.TransferProgress.Journey;
+import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.feature.CarrierRow;
+import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.transfer.TransferRow.Obstacle;
 import io.echofield.swarmkit.wire.TransferMessage.Refusal;
@@ -26,10 +31,12 @@ final class TransferList {
 
   private final FeatureContext node;
   private final TransferParts parts;
+  private final Carriers carriers;
 
-  TransferList(FeatureContext node, TransferParts parts) {
+  TransferList(FeatureContext node, TransferParts parts, Carriers carriers) {
     this.node = node;
     this.parts = parts;
+    this.carriers = carriers;
   }
 
   /** Returns the transfers, the newest first. */
@@ -60,7 +67,8 @@ final class TransferList {
   private TransferRow row(Transfer transfer, SwarmNode core, int step) {
     TaskView task = transfer.task();
     boolean expired = !task.isSettled() && core.isExpired(task, System.currentTimeMillis());
-    boolean open = !task.isSettled() && !expired;
+    Optional<Long> arrived = parts.spool().arrivalMillis(transfer);
+    boolean open = !task.isSettled() && !expired && arrived.isEmpty();
     Optional<ProgressBoard.Progress> progress =
         parts.board().of(transfer.key()).filter(known -> open && known.size() > 0);
     Optional<Long> size =
@@ -75,7 +83,15 @@ final class TransferList {
         bytes.isPresent() && size.orElse(0L) > 0
             ? 100 * bytes.get() / size.get() / step * step + " %"
             : "";
-    String text = statusText(status, waits, percent, step == 1 ? secondsLeft : Optional.empty());
+    Optional<List<CarrierRow>> loaded = open ? carriersOf(transfer, core) : Optional.empty();
+    Optional<String> obstacle =
+        waits.map(
+            why ->
+                loaded.map(CarrierRow::places).orElseGet(() -> obstacleText(why, transfer, core)));
+    String text =
+        arrived.isPresent()
+            ? "arrived"
+            : statusText(status, obstacle, percent, step == 1 ? secondsLeft : Optional.empty());
     boolean replaced = task.result().filter(TransferTexts::isReplaced).isPresent();
     return new TransferRow(
         task.id().toString(),
@@ -85,19 +101,53 @@ final class TransferList {
         core.nameOf(transfer.target()),
         core.nameOf(task.creator()),
         Documents.time(task.create().hlc().wallMillis()),
-        status,
-        Documents.unlessEmpty(task.reason()),
+        arrived.isPresent() ? ReportedStatus.DONE : status,
+        arrived.isPresent() ? Optional.empty() : Documents.unlessEmpty(task.reason()),
         size,
         bytes,
         secondsLeft,
         waits,
-        replaced ? "replaced" : text);
+        replaced ? "replaced" : text,
+        loaded,
+        arrived.map(Documents::time));
+  }
+
+  private Optional<List<CarrierRow>> carriersOf(Transfer transfer, SwarmNode core) {
+    return transfer.source().equals(core.self())
+        ? CarrierRow.of(carriers.carrying(transfer.reader(), TransferCargo.nameOf(transfer)))
+        : Optional.empty();
+  }
+
+  private static Author otherEnd(Transfer transfer, SwarmNode core) {
+    return transfer.target().equals(core.self()) ? transfer.task().creator() : transfer.target();
+  }
+
+  /** Returns where the data of an open transfer of this node is, if no link can serve it. */
+  Optional<Journey> journey(Transfer transfer, SwarmNode core) {
+    boolean sends = transfer.source().equals(core.self());
+    if ((!sends && !transfer.reader().equals(core.self()))
+        || (transfer.isInput() && transfer.task().isTaken())
+        || core.roster().member(otherEnd(transfer, core)).isEmpty()) {
+      return Optional.empty();
+    }
+    TransferRow row = row(transfer, core);
+    boolean hasNoLink = row.isHeldBy(Obstacle.AWAY) || row.isHeldBy(Obstacle.NARROW);
+    if (row.waits().isEmpty()
+        || (!hasNoLink && row.carriers().isEmpty() && transfer.parameter(Transfer.VIA).isEmpty())) {
+      return Optional.empty();
+    }
+    CarryAdvice advice =
+        CarryAdvice.of(
+            otherEnd(transfer, core), sends ? transfer.parameter(Transfer.VIA) : "", core);
+    return Optional.of(
+        row.carriers()
+            .map(advice::loaded)
+            .orElseGet(() -> sends ? advice.notLoaded(transfer.isPutToPath()) : advice.awaited()));
   }
 
   /** Returns why a transfer cannot make progress. */
   private Optional<Obstacle> waitReason(Transfer transfer, SwarmNode core) {
-    Author other =
-        transfer.target().equals(core.self()) ? transfer.task().creator() : transfer.target();
+    Author other = otherEnd(transfer, core);
     TransferRoute way = TransferCheck.route(other, core, parts.router());
     if (way == TransferRoute.AWAY) {
       return Optional.of(Obstacle.AWAY);
@@ -131,18 +181,32 @@ final class TransferList {
     };
   }
 
+  private static String obstacleText(Obstacle obstacle, Transfer transfer, SwarmNode core) {
+    Author other = otherEnd(transfer, core);
+    boolean mayBeCarried =
+        PeerAbilities.mayTakeCarriedFiles(new PeerAbilities(core, other).version());
+    String via = transfer.parameter(Transfer.VIA);
+    if (mayBeCarried && !via.isEmpty() && obstacle != Obstacle.GONE) {
+      return "waits for " + via;
+    }
+    boolean isStation = core.board().peer(other).map(Peer::hasCarriedReport).orElse(true);
+    return switch (obstacle) {
+      case AWAY -> mayBeCarried && isStation ? "waits for a link or carrier" : "away";
+      case NARROW -> "waits for a broker or HTTP link" + (mayBeCarried ? " or a carrier" : "");
+      case METERED -> "waits for a link that is not metered";
+      case BUDGET -> "waits for a link with enough data budget";
+      case GONE, UNKNOWN -> obstacle.name().toLowerCase(Locale.ROOT);
+    };
+  }
+
   /** Returns the state in a few words. */
   private static String statusText(
-      ReportedStatus status, Optional<Obstacle> waits, String percent, Optional<Long> secondsLeft) {
-    if (waits.isPresent()) {
-      String why =
-          switch (waits.get()) {
-            case NARROW -> "waits for a broker or HTTP link";
-            case METERED -> "waits for a link that is not metered";
-            case BUDGET -> "waits for a link with enough data budget";
-            case AWAY, GONE, UNKNOWN -> waits.get().name().toLowerCase(Locale.ROOT);
-          };
-      return percent.isEmpty() ? why : why + " (" + percent + ")";
+      ReportedStatus status,
+      Optional<String> obstacle,
+      String percent,
+      Optional<Long> secondsLeft) {
+    if (obstacle.isPresent()) {
+      return obstacle.get() + (percent.isEmpty() ? "" : " (" + percent + ")");
     } else if (percent.isEmpty()) {
       return status == ReportedStatus.OPEN ? "waiting" : status.word();
     }
@@ -160,7 +224,9 @@ final class TransferList {
         .filter(one -> one.isRunning() && one.task().id().equals(task.id()))
         .filter(one -> !one.isInput() || delaysCommand(one, core))
         .findFirst()
-        .map(transfer -> row(transfer, core, 10).text());
+        .map(transfer -> row(transfer, core, 10))
+        .filter(row -> row.arrived().isEmpty())
+        .map(TransferRow::text);
   }
 
   /**

@@ -2,6 +2,8 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.feature.CarrierRow;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,6 +12,9 @@ import java.util.Optional;
  * @param subject the path of a file, or a description of a text
  * @param file the hash of the file that a put sends
  * @param bytes the number of bytes received, while the transfer is open
+ * @param carriers the vans and drives to which this node has given the data
+ * @param arrived when a carrier brought the data. The status is then {@code done}, although the
+ *     task ends only after the next journey
  * @param text a short description of the transfer's state
  */
 public record TransferRow(
@@ -26,7 +31,9 @@ public record TransferRow(
     Optional<Long> bytes,
     Optional<Long> secondsLeft,
     Optional<Obstacle> waits,
-    String text) {
+    String text,
+    Optional<List<CarrierRow>> carriers,
+    Optional<String> arrived) {
   /**
    * Why an open transfer makes no progress. The constant names appear in JSON and must not change.
    */

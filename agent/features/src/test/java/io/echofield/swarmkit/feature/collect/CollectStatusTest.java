@@ -7,7 +7,9 @@ import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.health.CollectReading;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.SourceRow;
+import io.echofield.swarmkit.wire.collect.CarriedContact;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.SourceFault;
@@ -113,9 +115,30 @@ class CollectStatusTest {
     List<SourceRow> rows =
         SourceList.of(
             base(NOW + HOUR, report("s-10"), report("s-9"), report("z", SourceFault.Kind.LATE)),
-            List.of());
+            List.of(),
+            name -> List.of());
     assertThat(rows).extracting(SourceRow::node).containsExactly("z", "s-9", "s-10");
     assertThat(rows.get(1).oldestAgeS()).contains(3_660L);
     assertThat(rows.get(1).asOf()).contains(Documents.time(NOW));
+  }
+
+  @Test
+  void aCarriedSourceWaitsForItsCarrierAndNotForALink() {
+    KnownSource.Builder carried =
+        report("a").setHold(CollectHold.NO_ROUTE).setCarried(CarriedContact.getDefaultInstance());
+    SourceRow row = SourceList.of(base(NOW, carried), List.of(), name -> List.of()).get(0);
+    assertThat(row.text()).isEqualTo("waits for a carrier");
+    assertThat(row.asOf()).contains(Documents.time(NOW));
+  }
+
+  @Test
+  void aStationNamesTheCarriersOfItsSource() {
+    List<Carriers.Loaded> carriers =
+        List.of(
+            new Carriers.Loaded(Optional.empty(), NOW, false),
+            new Carriers.Loaded(Optional.of("van-1"), NOW, true));
+    assertThat(SourceList.of(station(false, 1), List.of(), name -> carriers))
+        .extracting(SourceRow::text)
+        .containsExactly("on van-1 and partly on a USB drive");
   }
 }

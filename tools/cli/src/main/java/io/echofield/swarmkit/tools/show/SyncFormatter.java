@@ -117,11 +117,17 @@ public final class SyncFormatter {
           inbox.has("owed") ? inbox.number("owed") : "-",
           inbox.text("address"));
       String name = inbox.text("name") + ": ";
-      String done = "the drive has everything from this node; you can unmount it";
+      String done =
+          inbox.text("reason").isEmpty()
+              ? "the drive has everything from this node; you can unmount it"
+              : "the drive has all that fits; you can unmount it";
       below
           .addIf(state.equals("up"), name + done)
           .addIf(!inbox.text("reason").isEmpty(), name + inbox.join("; ", "reason", "next"));
     }
+    below.addIf(
+        inboxes.stream().anyMatch(inbox -> inbox.text("state").equals("connecting")),
+        "To wait for it: echofield sync inbox --wait");
     return new Lines().addAll(table.lines()).addSection(below.toList()).fit(colours);
   }
 }

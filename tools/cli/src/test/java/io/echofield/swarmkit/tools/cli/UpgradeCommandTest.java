@@ -235,4 +235,20 @@ class UpgradeCommandTest {
         .extracting(task -> task.get("expires_s").toString())
         .containsExactly("7776000", "7776000", "3600", "3600");
   }
+
+  @Test
+  void onlyThePutsNameTheVanAndItSparesAMeteredLink() throws IOException {
+    agent.answers(
+        "file.check",
+        """
+        {"machines":[{"node":"van-1","way":"metered"}],"via":{"node":"van-3","carries":false}}
+        """);
+    agent.answers("task.check", "{\"nodes\":[\"van-1\"]}");
+
+    assertThat(agent.run("upgrade", main, "--on", "van-1", "--via", "van-3", "--no-wait")).isZero();
+
+    assertThat(added.get(0).toString()).contains("via=van-3").doesNotContain("paid");
+    assertThat(added.get(1).toString()).doesNotContain("via");
+    assertThat(agent.err()).contains("van-3 does not carry files").doesNotContain("This costs");
+  }
 }

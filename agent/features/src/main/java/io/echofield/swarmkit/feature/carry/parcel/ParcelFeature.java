@@ -174,6 +174,20 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
     return loadRecords().of(destination, shipment);
   }
 
+  @Override
+  public Optional<Load> load() {
+    if (!running || limit.isEmpty()) {
+      return Optional.empty();
+    }
+    List<SignedParcel> parcels = van.map(VanRunner::parcels).orElse(List.of());
+    long freeBytes =
+        node.dataDir().toFile().getUsableSpace()
+            + parcels.stream().mapToLong(SignedParcel::diskBytes).sum();
+    return Optional.of(
+        new Load(
+            parcels.stream().map(SignedParcel::parcel).toList(), limit.get().bytesFor(freeBytes)));
+  }
+
   /** Begins the stop of a drive; empty in an open swarm, which has no transfers. */
   public Optional<CarrierStop> stopOf(ParcelDrive drive) {
     if (node.swarmTitle().isEmpty()) {

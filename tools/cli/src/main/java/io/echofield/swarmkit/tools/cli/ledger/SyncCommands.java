@@ -5,12 +5,19 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.ProgressDisplay;
 import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.ProgressLine;
 import io.echofield.swarmkit.tools.show.SyncFormatter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Commands that exchange entries now or through removable disks. */
@@ -32,11 +39,11 @@ public final class SyncCommands {
   }
 
   @Command(
-      customSynopsis = "echofield sync inbox [DIR] [-o json|jsonl]",
+      customSynopsis = "echofield sync inbox [DIR | --wait] [-o json|jsonl]",
       description = {
         "Syncs through removable disks that are mounted at a folder.",
         "While one is mounted, the agent imports what other nodes left there and adds the entries",
-        "that it lacks. An empty new disk is used without confirmation. Nothing is written",
+        "and files that it lacks, as far as they fit. An empty new disk is used without confirmation. Nothing is written",
         "while no disk is mounted. Without DIR, the command lists these folders and says when you",
         "can unplug a disk."
       },
@@ -46,10 +53,11 @@ public final class SyncCommands {
               + "%nis still needed or unusable, or if no agent runs.%n%nExamples%n",
       footer = {
         "  echofield sync inbox /media/usb",
-        "  echofield sync inbox && umount /media/usb",
+        "  echofield sync inbox --wait && umount /media/usb",
         "  echofield link remove usb"
       })
   public static final class Inbox extends Subcommand {
+    private static final long POLL_MILLIS = 200;
 
     @Parameters(
         paramLabel = "DIR",
@@ -57,14 +65,23 @@ public final class SyncCommands {
         description = "the folder where disks are mounted")
     private Path folder;
 
+    @Option(names = "--wait", description = "wait until the mounted disks are read and written")
+    private boolean waits;
+
     @Override
     public Integer call() {
       if (folder == null) {
         try (AgentCalls agent = globals.agent()) {
-          ApiAnswer answer = agent.call("sync.inboxes", Map.of());
+          ApiAnswer answer = waits ? awaitDrives(agent) : agent.call("sync.inboxes", Map.of());
           int exit = print(answer, "links", SyncFormatter::inboxes);
           return exit == Exit.OK && !canUnplugAll(answer) ? Exit.DEGRADED : exit;
         }
+      }
+      if (waits) {
+        throw new Failure(
+            Exit.USAGE,
+            "--wait takes no folder",
+            "add the folder first, then run: echofield sync inbox --wait");
       }
       Path mountPoint = folder.toAbsolutePath().normalize();
       if (globals.isDryRun()) {
@@ -85,6 +102,38 @@ public final class SyncCommands {
       return answer.rows("links").stream()
           .map(link -> String.valueOf(link.get("state")))
           .allMatch(state -> state.equals("up") || state.equals("away"));
+    }
+
+    private ApiAnswer awaitDrives(AgentCalls agent) {
+      long startNanos = System.nanoTime();
+      ApiAnswer answer = agent.call("sync.inboxes", Map.of());
+      try (ProgressLine line = ProgressDisplay.line(globals)) {
+        for (List<String> busy = linksIn("connecting", answer);
+            !busy.isEmpty();
+            busy = linksIn("connecting", answer)) {
+          line.showElapsed(
+              "copying; do not remove the drive",
+              TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
+          Thread.sleep(POLL_MILLIS);
+          answer = agent.call("sync.inboxes", Map.of("continued", true));
+          if (linksIn("away", answer).stream().anyMatch(busy::contains)) {
+            throw new Failure(
+                Exit.DEGRADED,
+                "the drive was removed too early",
+                "mount it again; the copy then continues");
+          }
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt(); // The last answer says that the drive is still needed.
+      }
+      return answer;
+    }
+
+    private static List<String> linksIn(String state, ApiAnswer answer) {
+      return AnswerFields.of(answer).docs("links").stream()
+          .filter(link -> link.text("state").equals(state))
+          .map(link -> link.text("name"))
+          .toList();
     }
   }
 }

@@ -127,7 +127,8 @@ public final class RunCommand extends AddingCommand {
           detached
               ? print(
                   answer, (doc, colours, now) -> TaskFormatter.formatAdded(doc.as(TaskAdded.class)))
-              : new RunReport(globals, agent, added.as(TaskAdded.class).id().orElse("")).awaitEnd();
+              : new RunReport(globals, agent, added.as(TaskAdded.class).id().orElse(""), false)
+                  .awaitEnd();
       if (!isInputSettled) {
         // Check again: a slow program may have written input in the meantime.
         boolean unused = RunInput.warnIfIgnored(globals);

@@ -20,6 +20,7 @@ import io.echofield.swarmkit.remedy.host.OneLine;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Lists;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -50,11 +51,14 @@ final class RunOutput {
   /** Whether the machine seemed away when its output was requested. */
   private boolean wasAway;
 
+  /** Whether the request stays open, so that a van or drive can bring the output. */
+  private boolean awaitsCarrier;
+
   /** The reason why the output cannot be transferred, if any. */
   private Obstacle blockReason = Obstacle.UNKNOWN;
 
   /** Asks the machine for the output of a task that has ended, if that is needed. */
-  RunOutput(Globals globals, TaskWait taskWait, TaskRow task) {
+  RunOutput(Globals globals, TaskWait taskWait, TaskRow task, boolean keepsRequest) {
     this.silence = new SilenceReport(globals, () -> {});
     this.taskWait = taskWait;
     this.task = task;
@@ -64,7 +68,7 @@ final class RunOutput {
       latestOutput = queryOutput(task.id());
     }
     if (!latestOutput.stored() && latestOutput.text().startsWith(OneLine.TRUNCATION_MARKER)) {
-      requestTransfer(globals.isYes());
+      requestTransfer(globals.isYes(), keepsRequest);
     }
   }
 
@@ -72,7 +76,7 @@ final class RunOutput {
     return exitCode().isPresent() && latestOutput.text().isEmpty();
   }
 
-  private void requestTransfer(boolean costAccepted) {
+  private void requestTransfer(boolean costAccepted, boolean keepsRequest) {
     Row fetch =
         new Row()
             .with("action", TransferKind.OUTPUT.action().text())
@@ -82,10 +86,15 @@ final class RunOutput {
                 new Row()
                     .with(Transfer.TASK, task.id())
                     .withNonEmpty(Transfer.PAID, costAccepted ? "true" : ""));
-    TransferRoute way =
-        taskWait.query("file.check", fetch).as(FileCheck.class).machines().get(0).way();
+    FileCheck checked = taskWait.query("file.check", fetch).as(FileCheck.class);
+    FileCheck.Machine machine = checked.machines().get(0);
+    TransferRoute way = machine.way();
     wasAway = way == TransferRoute.AWAY;
-    if (way == TransferRoute.NARROW) {
+    awaitsCarrier =
+        keepsRequest && machine.mayTakeCarriedFiles() && (wasAway || way == TransferRoute.NARROW);
+    if (awaitsCarrier && checked.same().isPresent()) {
+      transferId = checked.same();
+    } else if (way == TransferRoute.NARROW && !awaitsCarrier) {
       blockReason = Obstacle.NARROW;
     } else {
       transferId =
@@ -111,7 +120,10 @@ final class RunOutput {
   private boolean checkProgress(TaskOutput fetched) {
     Optional<Obstacle> waitReason = fetched.transfer().flatMap(TransferRow::waits);
     boolean isAway = waitReason.equals(Optional.of(Obstacle.AWAY));
-    boolean mayReturn = isAway && System.nanoTime() - startNanos < RECONNECT_NANOS_MAX;
+    boolean mayReturn =
+        isAway
+            && !(awaitsCarrier && hasEndedLongAgo())
+            && System.nanoTime() - startNanos < RECONNECT_NANOS_MAX;
     boolean isProgressing = fetched.isOpenTransfer() && (waitReason.isEmpty() || mayReturn);
     // Report no change for a machine that seemed offline at first: its return was already
     // announced.
@@ -119,6 +131,10 @@ final class RunOutput {
       silence.update(latestOutput.node().orElse(""), !isAway);
     }
     return isProgressing;
+  }
+
+  private boolean hasEndedLongAgo() {
+    return Instant.parse(task.updated()).plusNanos(RECONNECT_NANOS_MAX).isBefore(Instant.now());
   }
 
   /** Waits for the transfer while it can make progress, and cancels it otherwise. */
@@ -131,7 +147,7 @@ final class RunOutput {
     blockReason = fetched.transfer().flatMap(TransferRow::waits).orElse(Obstacle.UNKNOWN);
     if (fetched.stored() && !TransferTexts.isNotKept(fetched.text())) {
       latestOutput = fetched;
-    } else if (fetched.isOpenTransfer()) {
+    } else if (fetched.isOpenTransfer() && !awaitsCarrier) {
       AnswerFields unused =
           taskWait.query("task.cancel", Map.of("id", id, "reason", "nobody waits for it"));
     }
@@ -173,12 +189,17 @@ final class RunOutput {
 
   private String whyIncomplete() {
     String fetch = "echofield task output " + Lists.shortId(task.id());
+    if (awaitsCarrier
+        && !latestOutput.stored()
+        && (blockReason == Obstacle.AWAY || blockReason == Obstacle.NARROW)) {
+      return "the rest comes by the next link, van or USB drive; then run: " + fetch;
+    }
     return latestOutput.stored()
         ? "it exceeds 1 MB, so the middle was omitted; write it to a file, and use echofield"
             + " file get"
         : switch (blockReason) {
           case NARROW ->
-              "a radio, folder or USB drive carries only its end; over a broker or HTTP link: "
+              "a radio, folder or USB drive has brought only its end; to ask for the rest: "
                   + fetch;
           case METERED -> "the link is metered; to fetch it anyway: " + fetch + " --yes";
           default -> "the machine has not sent it; try: " + fetch;

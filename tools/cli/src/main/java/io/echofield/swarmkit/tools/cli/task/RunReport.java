@@ -62,7 +62,11 @@ public final class RunReport {
 
   private long pipeLastOpenNanos = System.nanoTime();
 
-  RunReport(Globals globals, AgentCalls agent, String id) {
+  /** Whether a request for output stays open if its machine is out of reach. */
+  private final boolean keepsRequests;
+
+  RunReport(Globals globals, AgentCalls agent, String id, boolean keepsRequests) {
+    this.keepsRequests = keepsRequests;
     this.globals = globals;
     this.id = id;
     this.taskWait = new TaskWait(globals, agent, id);
@@ -77,7 +81,7 @@ public final class RunReport {
         .filter(
             task ->
                 RemoteCommands.isRemoteCommand(new ActionName(task.action()), task.parameters()))
-        .map(task -> new RunReport(globals, agent, task.id()).awaitEnd());
+        .map(task -> new RunReport(globals, agent, task.id(), true).awaitEnd());
   }
 
   /** Prints output until the command ends, and returns the exit code. */
@@ -154,7 +158,8 @@ public final class RunReport {
   }
 
   private int finishTask(TaskRow task) {
-    RunOutcome result = printRest("", new RunOutput(globals, taskWait, task).result());
+    RunOutcome result =
+        printRest("", new RunOutput(globals, taskWait, task, keepsRequests).result());
     resultByNode.put(result.node(), result);
     if (globals.format() == Format.TABLE && !isSuccess(result)) {
       result
@@ -179,7 +184,7 @@ public final class RunReport {
           && !GroupProgress.isOpen(one)) {
         TaskRow task =
             taskWait.query("task.show", Map.of("id", one.id().get())).as(TaskShow.class).row();
-        pendingOutputByNode.put(one.node(), new RunOutput(globals, taskWait, task));
+        pendingOutputByNode.put(one.node(), new RunOutput(globals, taskWait, task, keepsRequests));
       }
     }
     for (String node : List.copyOf(pendingOutputByNode.keySet())) {

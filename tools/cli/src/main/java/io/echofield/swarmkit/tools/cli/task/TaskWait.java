@@ -237,8 +237,12 @@ public final class TaskWait {
     return switch (task.status()) {
       case DONE, CANCELLED -> !task.isCancelling();
       case FAILED -> !task.code().equals(TaskCode.TASK_RETRIES.word());
-      default -> task.isExpired() || task.blocked().isPresent();
+      default -> task.isExpired() || task.blocked().isPresent() || hasArrived(task);
     };
+  }
+
+  private static boolean hasArrived(TaskRow task) {
+    return task.code().equals(TaskCode.TASK_ARRIVED.word());
   }
 
   /** Returns the task or group as it is now. */
@@ -287,7 +291,7 @@ public final class TaskWait {
   private int print(ApiAnswer answer) {
     TaskRow task = read(answer).row();
     List<String> result = result(read(answer).task().remarks());
-    boolean done = task.status() == ReportedStatus.DONE;
+    boolean done = task.status() == ReportedStatus.DONE || hasArrived(task);
     ApiAnswer shown = new ApiAnswer(done ? Exit.OK : Exit.FAILED, answer.document());
     int exit = AnswerPrinter.print(globals, shown, "", (doc, colours, now) -> result);
     if (result.stream().limit(1).anyMatch(line -> line.startsWith(OneLine.TRUNCATION_MARKER))) {
@@ -296,6 +300,9 @@ public final class TaskWait {
     }
     if (!done) {
       globals.terminal().err().println("echofield: " + Table.printable(task.why()));
+      printNextStep();
+    } else if (hasArrived(task)) {
+      HintPrinter.print(globals, List.of(task.why()));
       printNextStep();
     }
     return exit;

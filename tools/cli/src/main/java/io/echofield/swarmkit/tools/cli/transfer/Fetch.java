@@ -33,12 +33,15 @@ import io.echofield.swarmkit.tools.cli.task.TaskWait;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.ProgressLine;
+import io.echofield.swarmkit.tools.show.TimeText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -73,6 +76,9 @@ final class Fetch implements AutoCloseable {
   boolean isTreeFetch;
 
   private boolean foundFolder;
+
+  /** The checked machines whose version gives no files to a van or drive. */
+  private final Set<String> earlierReleases = new HashSet<>();
 
   Fetch(Globals globals, TransferOptions options) {
     this.globals = globals;
@@ -110,10 +116,15 @@ final class Fetch implements AutoCloseable {
 
   /** Returns the answer of {@code file.check}. */
   FileCheck check(TransferKind kind, String nodes, Map<String, String> given) {
-    return call(
-            "file.check",
-            Map.of("action", kind.action().text(), "on", nodes, "params", parameters(given)))
-        .as(FileCheck.class);
+    FileCheck checked =
+        call(
+                "file.check",
+                Map.of("action", kind.action().text(), "on", nodes, "params", parameters(given)))
+            .as(FileCheck.class);
+    checked.machines().stream()
+        .filter(one -> !one.mayTakeCarriedFiles())
+        .forEach(one -> earlierReleases.add(one.node()));
+    return checked;
   }
 
   /**
@@ -123,10 +134,14 @@ final class Fetch implements AutoCloseable {
   String add(TransferKind kind, String node, Map<String, String> given, FileCheck checked) {
     return checked.same().isPresent() && options.allowsReuse()
         ? checked.same().get()
-        : call("task.add", options.taskArguments(kind, node, parameters(given)))
-            .as(TaskAdded.class)
-            .id()
-            .orElse("");
+        : addNew(kind, node, given);
+  }
+
+  String addNew(TransferKind kind, String node, Map<String, String> given) {
+    return call("task.add", options.taskArguments(kind, node, parameters(given)))
+        .as(TaskAdded.class)
+        .id()
+        .orElse("");
   }
 
   private Map<String, String> parameters(Map<String, String> given) {
@@ -155,6 +170,7 @@ final class Fetch implements AutoCloseable {
     TaskOutput output = follow(id);
     if (ownsTask) {
       foundFolder = cancelIfFolder(output);
+      output.transfer().filter(one -> one.arrived().isPresent()).ifPresent(this::explainArrival);
     }
     return hasArrived(output, ownsTask)
         ? handler.handle(output)
@@ -163,6 +179,14 @@ final class Fetch implements AutoCloseable {
             new ApiAnswer(Exit.DEGRADED, Documents.of("task.output", output)),
             "",
             (doc, colours, now) -> List.of());
+  }
+
+  private void explainArrival(TransferRow transfer) {
+    hint(
+        "A van or USB drive brought this for the request of "
+            + TimeText.exact(transfer.created())
+            + ". To ask again, first run: echofield task cancel "
+            + transfer.id().substring(0, SHORT_ID_DIGITS));
   }
 
   /** Whether the last {@link #run} failed because its path is a folder. */
@@ -191,7 +215,7 @@ final class Fetch implements AutoCloseable {
       }
       output
           .transfer()
-          .filter(transfer -> transfer.status().isDoneOrFailed())
+          .filter(transfer -> transfer.status().isDoneOrFailed() && transfer.arrived().isEmpty())
           .ifPresent(transfer -> silence.update(transfer.node(), true));
     }
     return output;
@@ -289,13 +313,15 @@ final class Fetch implements AutoCloseable {
       hint(node + " has not listed " + transfer.subject() + " yet.");
       return;
     }
+    String byCarrier =
+        earlierReleases.contains(node) ? "." : ", or with the next van or USB drive.";
     hint(
         switch (transfer.waits().orElse(Obstacle.UNKNOWN)) {
-          case AWAY -> node + " is away; it will send this when it returns.";
+          case AWAY -> node + " is away; it will send this when it returns" + byCarrier;
           case NARROW ->
               node
-                  + " is reachable only by radio, folder or USB drive, which carry no logs"
-                  + " or files. The task waits for a broker or HTTP link.";
+                  + " is reachable only by radio, folder or USB drive; it will send this over a broker or HTTP link"
+                  + byCarrier;
           default -> "The transfer " + transfer.text() + ".";
         });
     hint("Later: " + collectCommand(transfer));

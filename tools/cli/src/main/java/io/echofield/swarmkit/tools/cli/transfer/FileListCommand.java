@@ -48,6 +48,7 @@ import picocli.CommandLine.Parameters;
       "Lists transfers, or the files in a folder of another machine.",
       "Without arguments, it shows sent and fetched files, and pending log requests.",
       "For each source of collect, it shows what waits, why, and the last arrival.",
+      "It names the vans and USB drives that have the data. A van also lists its load.",
       "The sender and the receiver show a transfer's progress. JSON output includes every"
           + " transfer.",
       "With NODE, it shows the folders that its owner accepts; with PATH, the contents of"
@@ -135,22 +136,43 @@ public final class FileListCommand extends Subcommand {
   }
 
   private static List<String> lines(FileList answer, Colours colours, Instant now) {
-    if (answer.sources().isEmpty()) {
-      return transfers(answer, colours);
+    List<String> lines = new ArrayList<>(sourcesAndTransfers(answer, colours, now));
+    answer
+        .carrying()
+        .ifPresent(
+            load -> {
+              if (!lines.isEmpty()) {
+                lines.add("");
+              }
+              lines.addAll(CarrierTexts.load(load, colours, now));
+            });
+    return lines;
+  }
+
+  private static List<String> sourcesAndTransfers(FileList answer, Colours colours, Instant now) {
+    if (answer.sources().isEmpty()
+        && answer.carrying().filter(load -> !load.items().isEmpty()).isEmpty()) {
+      return transfers(answer, colours, now);
     }
-    List<String> lines = new ArrayList<>(SourceTable.lines(answer.sources(), colours, now));
+    List<String> lines =
+        new ArrayList<>(
+            answer.sources().isEmpty()
+                ? List.of()
+                : SourceTable.lines(answer.sources(), colours, now));
     if (answer.transfers().stream().anyMatch(FileListCommand::isShown)) {
-      lines.add("");
-      lines.addAll(transfers(answer, colours));
+      if (!lines.isEmpty()) {
+        lines.add("");
+      }
+      lines.addAll(transfers(answer, colours, now));
     }
     return lines;
   }
 
   private static boolean isShown(TransferRow transfer) {
-    return transfer.subject().startsWith("/") || isOpen(transfer);
+    return transfer.subject().startsWith("/") || isOpen(transfer) || transfer.arrived().isPresent();
   }
 
-  private static List<String> transfers(FileList answer, Colours colours) {
+  private static List<String> transfers(FileList answer, Colours colours, Instant now) {
     // For each file, the newest task of each machine.
     Map<List<String>, SortedMap<String, TransferRow>> files = new LinkedHashMap<>();
     for (TransferRow one : answer.transfers()) {
@@ -163,7 +185,7 @@ public final class FileListCommand extends Subcommand {
       }
     }
     Table table = new Table(colours, "FILE", "SIZE", "", "MACHINES");
-    List<String> failures = new ArrayList<>();
+    List<String> notes = new ArrayList<>();
     files.values().stream()
         .map(Map::values)
         .sorted(Comparator.comparing(tasks -> tasks.stream().noneMatch(FileListCommand::isOpen)))
@@ -176,14 +198,18 @@ public final class FileListCommand extends Subcommand {
                   name,
                   first.size().map(Texts::size).orElse("-"),
                   first.file().isPresent() ? "to" : "from",
-                  formatStates(tasks));
+                  formatStates(tasks, now));
               tasks.stream()
                   .filter(one -> one.status() == ReportedStatus.FAILED)
                   .limit(1)
-                  .forEach(one -> failures.addAll(failureLines(name, one)));
+                  .forEach(one -> notes.addAll(failureLines(name, one)));
             });
+    answer.transfers().stream()
+        .filter(one -> one.arrived().isPresent())
+        .limit(FILES_MAX)
+        .forEach(one -> notes.addAll(arrivalLines(one)));
     List<String> rows = table.linesOr("no files; to send one, see: echofield file put --help");
-    return Stream.concat(rows.stream(), failures.stream()).toList();
+    return Stream.concat(rows.stream(), notes.stream()).toList();
   }
 
   private static List<String> failureLines(String name, TransferRow task) {
@@ -193,14 +219,29 @@ public final class FileListCommand extends Subcommand {
     return Stream.concat(Stream.of(""), Paragraph.lines(line).stream()).toList();
   }
 
+  private static List<String> arrivalLines(TransferRow fetch) {
+    return Paragraph.lines(
+        "%s from %s: echofield task output %s%s"
+            .formatted(
+                AcceptedFolders.nameOf(fetch.subject()),
+                fetch.node(),
+                fetch.id().substring(0, 8),
+                fetch.fetchesFile() ? " --to FILE" : ""));
+  }
+
   private static boolean isOpen(TransferRow transfer) {
     return transfer.status().isUnfinished();
   }
 
-  private static String formatStates(Collection<TransferRow> tasks) {
+  private static String formatStates(Collection<TransferRow> tasks, Instant now) {
     if (tasks.size() <= NAMES_MAX) {
       return tasks.stream()
-          .map(one -> one.node() + " " + one.text())
+          .map(
+              one ->
+                  one.node()
+                      + " "
+                      + one.text()
+                      + (one.waits().isPresent() ? CarrierTexts.age(one.carriers(), now) : ""))
           .collect(Collectors.joining(", "));
     }
     Map<String, Long> counts =

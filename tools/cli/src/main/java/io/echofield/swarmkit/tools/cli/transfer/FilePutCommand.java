@@ -61,7 +61,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     customSynopsis = {
       "echofield file put FILE... --to FOLDER (--on NODE | --all)",
-      "                        [--label KEY=VALUE]... [--as NAME] [--wait]"
+      "                        [--label KEY=VALUE]... [--as NAME] [--via VAN] [--wait]"
     },
     description = {
       "Sends files of up to 4 GiB to a folder on other machines.",
@@ -70,7 +70,8 @@ import picocli.CommandLine.Parameters;
       "  sudo echofield config accept files=/srv/maps",
       "Missing folders below it are created. A replaced file keeps its mode, and a new one",
       "is no more readable than its source.",
-      "More than 100 kB on a metered link requires --yes."
+      "More than 100 kB on a metered link requires --yes.",
+      "A van or USB drive takes the file to a machine that has no link."
     },
     footerHeading =
         "%nWith --wait, exit code 1 unless it is done; 2 if only offline machines"
@@ -105,6 +106,7 @@ public final class FilePutCommand extends Subcommand {
   private String name;
 
   @Mixin private MachineOptions machines;
+  @Mixin private ViaOption via;
   @Mixin private TransferOptions options;
 
   private List<Path> files;
@@ -129,7 +131,12 @@ public final class FilePutCommand extends Subcommand {
     }
     try (AgentCalls agent = globals.agent(REQUIREMENT)) {
       FileCheck checked =
-          check(globals, agent, machines.addTo(request("file.check")), remotePathOf(files.get(0)));
+          check(
+              globals,
+              agent,
+              machines.addTo(request("file.check")),
+              remotePathOf(files.get(0)),
+              via);
       List<String> names = checked.names();
       warnOfEarlierReleases(checked);
       warnOfMissingConsent(checked);
@@ -140,14 +147,9 @@ public final class FilePutCommand extends Subcommand {
             "send " + Texts.size(bytes) + " to each of " + DryRun.formatCount(names),
             names);
       }
-      boolean costAccepted = confirmCost(globals, checked.names(TransferRoute.METERED), bytes);
-      List<String> narrow = checked.names(TransferRoute.NARROW);
-      if (!narrow.isEmpty()) {
-        hint(
-            ("%s can be reached only by radio, folder or USB drive, which carry no files. The"
-                    + " file waits for a broker or HTTP link.")
-                .formatted(MessageCatalog.joinNames(narrow)));
-      }
+      boolean costAccepted =
+          confirmCost(globals, via.costly(globals, checked.names(TransferRoute.METERED)), bytes);
+      explainNarrowLinks(checked);
       List<Put> added =
           files.stream().map(file -> add(agent, checked, file, costAccepted)).toList();
       return options.shouldWait() ? await(agent, added) : print(added, names);
@@ -155,11 +157,30 @@ public final class FilePutCommand extends Subcommand {
   }
 
   /** Checks a put, and returns its target machines with the route to each. */
-  public static FileCheck check(Globals globals, AgentCalls agent, AgentRequest call, String path) {
+  public static FileCheck check(
+      Globals globals, AgentCalls agent, AgentRequest call, String path, ViaOption via) {
     AgentRequest put = call.with("action", TransferKind.PUT.action().text());
-    AnswerFields checked = put.with("params", Map.of(Transfer.PATH, path)).sendChecked(agent);
+    Map<String, String> parameters = new TreeMap<>(via.parameters());
+    parameters.put(Transfer.PATH, path);
+    AnswerFields checked = put.with("params", parameters).sendChecked(agent);
     HintPrinter.notice(globals, checked);
-    return checked.as(FileCheck.class);
+    FileCheck found = checked.as(FileCheck.class);
+    via.warnOfObstacles(globals, found);
+    return found;
+  }
+
+  private void explainNarrowLinks(FileCheck checked) {
+    List<FileCheck.Machine> narrow =
+        checked.machines().stream().filter(one -> one.way() == TransferRoute.NARROW).toList();
+    if (!narrow.isEmpty()) {
+      hint(
+          "No broker or HTTP link leads to "
+              + MessageCatalog.joinNames(checked.names(TransferRoute.NARROW))
+              + ". The file waits for one, or for a van or USB drive"
+              + (narrow.stream().allMatch(FileCheck.Machine::mayTakeCarriedFiles)
+                  ? "."
+                  : ", which needs version 0.3.0 there."));
+    }
   }
 
   private long checkedSize(Path file) {
@@ -315,6 +336,7 @@ public final class FilePutCommand extends Subcommand {
 
   private Put add(AgentCalls agent, FileCheck checked, Path file, boolean costAccepted) {
     Map<String, String> parameters = upload(globals, agent, file, remotePathOf(file), costAccepted);
+    parameters.putAll(via.parameters());
     parameters.put(Transfer.MODIFIED, Long.toString(file.toFile().lastModified()));
     if (mayNameFile()) {
       parameters.put(Transfer.OR_FILE, "true");

@@ -30,6 +30,7 @@ final class SourceTable {
             source.oldestAgeS().map(seconds -> Spans.approximate(1_000 * seconds)).orElse("-"),
             source.lastArrival().map(time -> ago(time, now)).orElse("-"),
             source.text()
+                + CarrierTexts.age(source.carriers(), now)
                 + source.asOf().map(time -> " (as of " + ago(time, now) + ")").orElse(""));
       }
     }

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.feature.transfer.FolderContents;
 import io.echofield.swarmkit.feature.transfer.TaskOutput;
 import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.feature.transfer.TransferRoute;
+import io.echofield.swarmkit.feature.transfer.TransferRow;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -93,6 +94,11 @@ final class TreeFetch {
   private int unchangedCount;
   private long skippedCount;
 
+  /** The folders whose listings a van or drive has brought. */
+  private final List<Item> carriedListings = new ArrayList<>();
+
+  private boolean hasAddedTasks;
+
   /** The path to use when repeating the command to fetch the rest; empty if it is the same. */
   private Optional<String> pathToContinue = Optional.empty();
 
@@ -150,7 +156,21 @@ final class TreeFetch {
     for (String node : List.copyOf(unmatchedNodes)) {
       reportError(node, path, new Failure(Exit.FAILED, node + ": nothing matches " + path, ""));
     }
+    if (hasAddedTasks && !waitingFiles.isEmpty()) {
+      renewCarriedListings();
+    }
     return print();
+  }
+
+  /**
+   * The tasks of these listings end with the journey that brings the files, and the repeated
+   * command needs both.
+   */
+  private void renewCarriedListings() {
+    for (Item folder : carriedListings) {
+      String unused =
+          fetch.addNew(TransferKind.GET, folder.node(), Map.of(Transfer.FOLDER, folder.path()));
+    }
   }
 
   private Item rootItem(String node, String path, boolean isFolder, boolean hasSeveralNodes) {
@@ -186,6 +206,7 @@ final class TreeFetch {
     Map<String, String> given =
         Map.of(item.patterns().isPresent() ? Transfer.FOLDER : Transfer.PATH, item.path());
     FileCheck checked = fetch.check(TransferKind.GET, item.node(), given);
+    hasAddedTasks |= checked.same().isEmpty();
     activeTransfers.add(
         new ActiveTransfer(item, fetch.add(TransferKind.GET, item.node(), given, checked)));
   }
@@ -207,6 +228,9 @@ final class TreeFetch {
       unmatchedNodes.remove(item.node());
       waitingFiles.add(new Waiting(item.node(), item.path(), task));
     } else if (item.patterns().isPresent()) {
+      if (output.transfer().flatMap(TransferRow::arrived).isPresent()) {
+        carriedListings.add(item);
+      }
       expand(item, FileListCommand.parseListing(output));
     } else {
       LocalFile.Saved file =

@@ -29,6 +29,7 @@ import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.cli.task.TaskWait;
 import io.echofield.swarmkit.tools.cli.transfer.FilePutCommand;
 import io.echofield.swarmkit.tools.cli.transfer.TransferOptions;
+import io.echofield.swarmkit.tools.cli.transfer.ViaOption;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;
@@ -54,7 +55,8 @@ import picocli.CommandLine.Spec;
 @Command(
     customSynopsis = {
       "echofield upgrade FILE... (--on NODE | --all) [--batch N] [--no-wait]",
-      "                       [--label KEY=VALUE]... [--expires TIME] [--after ID]"
+      "                       [--label KEY=VALUE]... [--expires TIME] [--after ID]",
+      "                  [--via VAN]"
     },
     description = {
       "Upgrades EchoField on machines, one at a time and this one last.",
@@ -100,6 +102,7 @@ public final class UpgradeCommand extends Subcommand {
   @Option(names = "--no-wait", description = "return as soon as the roll is stored")
   private boolean returns;
 
+  @Mixin private ViaOption via;
   @Mixin private TransferOptions options;
 
   // The upgrade plan. The fields are filled in this order.
@@ -147,7 +150,11 @@ public final class UpgradeCommand extends Subcommand {
   private List<String> selectMachines(AgentCalls agent) {
     FileCheck found =
         FilePutCommand.check(
-            globals, agent, machines.addTo(request("file.check")), packages.get(0).remotePath());
+            globals,
+            agent,
+            machines.addTo(request("file.check")),
+            packages.get(0).remotePath(),
+            via);
     found.machines().forEach(one -> routeByNode.put(one.node(), one.way()));
     if (found.leavesOutSelf().isPresent()) {
       // Include this machine, so that the order check reports why it is skipped.
@@ -272,7 +279,7 @@ public final class UpgradeCommand extends Subcommand {
    * come first.
    */
   private String startRollout(AgentCalls agent, List<String> names) {
-    List<String> metered = nodesWithRoute(names, TransferRoute.METERED);
+    List<String> metered = via.costly(globals, nodesWithRoute(names, TransferRoute.METERED));
     Stream<SignedPackage> costly =
         packages.stream().filter(one -> !Collections.disjoint(nodesNeeding(one), metered));
     boolean costAccepted =
@@ -280,10 +287,10 @@ public final class UpgradeCommand extends Subcommand {
     List<Row> puts = new ArrayList<>();
     for (SignedPackage one :
         packages.stream().filter(candidate -> !nodesNeeding(candidate).isEmpty()).toList()) {
-      puts.add(
-          putTask(
-              nodesNeeding(one),
-              FilePutCommand.upload(globals, agent, one.file(), one.remotePath(), costAccepted)));
+      Map<String, String> parameters =
+          FilePutCommand.upload(globals, agent, one.file(), one.remotePath(), costAccepted);
+      parameters.putAll(via.parameters());
+      puts.add(putTask(nodesNeeding(one), parameters));
     }
     List<String> ids = puts.stream().map(put -> addTask(agent, put)).toList();
     // The leader waits for all transfers. Depend on the main one, so that an older file is not

@@ -45,6 +45,7 @@ class CarryCommandsTest {
 
   @TempDir private Path stick;
   private List<String> inboxes = List.of();
+  private List<String> laterInboxes = List.of();
 
   private final ScriptedAgent agent =
       new ScriptedAgent() {
@@ -156,6 +157,14 @@ class CarryCommandsTest {
     assertThat(agent.run("sync", "inbox", "-o", "json")).isEqualTo(exit);
   }
 
+  @ParameterizedTest
+  @CsvSource({"up, 0", "down, 2", "away, 2"})
+  void waitingSucceedsOnlyIfTheCopyEnds(String laterState, int exit) {
+    inboxes = List.of("connecting");
+    laterInboxes = List.of(laterState);
+    assertThat(agent.run("sync", "inbox", "--wait")).isEqualTo(exit);
+  }
+
   @Test
   void aReadOnlyDiskIsNotReportedAsFull() {
     SyncExportCommand.requireWritable(stick);
@@ -203,6 +212,9 @@ class CarryCommandsTest {
 
   private ApiAnswer answer(String verb, Map<String, Object> arguments) {
     if (verb.equals("sync.inboxes")) {
+      if (arguments.containsKey("continued")) {
+        inboxes = laterInboxes;
+      }
       return new ApiAnswer(
           Exit.OK,
           Map.of(

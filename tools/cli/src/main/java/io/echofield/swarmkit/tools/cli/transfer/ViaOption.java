@@ -1,0 +1,76 @@
+package io.echofield.swarmkit.tools.cli.transfer;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.feature.transfer.FileCheck;
+import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.feature.transfer.TransferRoute;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.show.Paragraph;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import picocli.CommandLine.Option;
+
+/** The option {@code --via} of commands that put files. */
+public final class ViaOption {
+  @Option(
+      names = "--via",
+      paramLabel = "VAN",
+      description = "let this machine carry the files, even if it has never met their receiver")
+  private String van;
+
+  /** Returns the task parameter, if the option is given. */
+  public Map<String, String> parameters() {
+    return van == null ? Map.of() : Map.of(Transfer.VIA, van.toLowerCase(Locale.ROOT));
+  }
+
+  /**
+   * Returns the metered machines whose cost the user must confirm. A van serves them for free,
+   * unless {@code --yes} allows the link too.
+   */
+  public List<String> costly(Globals globals, List<String> metered) {
+    return van == null || globals.isYes() ? metered : List.of();
+  }
+
+  /**
+   * Warns if the van or a receiver is known to be unable. Either may change before the van leaves.
+   */
+  void warnOfObstacles(Globals globals, FileCheck checked) {
+    if (van == null) {
+      return;
+    }
+    FileCheck.Via via =
+        checked
+            .via()
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        Exit.USAGE,
+                        "this node runs an earlier release without --via",
+                        "upgrade it first"));
+    if (!via.carries().orElse(true)) {
+      HintPrinter.print(
+          globals,
+          Paragraph.lines(
+              "As last reported, "
+                  + via.node()
+                  + " does not carry files. It needs version 0.3.0, and there: sudo echofield config accept carry"));
+    }
+    List<String> earlier =
+        checked.machines().stream()
+            .filter(one -> !one.mayTakeCarriedFiles() && one.way() != TransferRoute.FREE)
+            .map(FileCheck.Machine::node)
+            .toList();
+    if (!earlier.isEmpty()) {
+      HintPrinter.print(
+          globals,
+          Paragraph.lines(
+              "Versions up to 0.2.0 take no files from a van: "
+                  + MessageCatalog.joinNames(earlier)
+                  + "."));
+    }
+  }
+}
