@@ -123,9 +123,18 @@ final class VanClient implements Carrier, AutoCloseable {
       Bytes last = all.isEmpty() ? Bytes.EMPTY : all.get(before - 1).id();
       call(CarryNote.newBuilder().setListAfter(ProtoBytes.proto(last)))
           .getParcelsList()
-          .forEach(stored -> SignedParcel.read(stored).ifPresent(all::add));
+          .forEach(
+              stored ->
+                  SignedParcel.read(stored)
+                      .filter(parcel -> follows(parcel, all))
+                      .ifPresent(all::add));
     }
     return all;
+  }
+
+  /** A van that repeated its parcels would cost thousands of requests and signature checks. */
+  private static boolean follows(SignedParcel parcel, List<SignedParcel> listed) {
+    return listed.isEmpty() || parcel.id().compareTo(listed.get(listed.size() - 1).id()) > 0;
   }
 
   @Override
@@ -168,7 +177,10 @@ final class VanClient implements Carrier, AutoCloseable {
   public Optional<Path> fetch(SignedParcel parcel) throws IOException {
     CarryNote.Builder serve = CarryNote.newBuilder().setServe(ProtoBytes.proto(parcel.id()));
     BlockingQueue<PieceTransport.FetchResult> ended = new LinkedBlockingQueue<>();
-    requireDone(call(serve));
+    if (call(serve).getResult() != VanAnswer.Result.DONE) {
+      // The van has lost this parcel, which must not end the stop.
+      return Optional.empty();
+    }
     StagingException.onFailureOf(() -> PrivateText.ensureFolder(staging));
     PieceTransport.Fetching started =
         transport.fetch(

@@ -30,6 +30,9 @@ final class VanStore {
   /** The part of the limit that data leaves for reports and receipts. */
   private static final int STATUS_SHARE_DIVISOR = 100;
 
+  /** The least room for them, which is enough for a few. */
+  private static final long STATUS_BYTES_MIN = 64 * 1_024;
+
   private final Path folder;
   private final Path arriving;
   private final NavigableMap<Bytes, SignedParcel> byId = new TreeMap<>();
@@ -107,11 +110,15 @@ final class VanStore {
     long left =
         Math.min(
             max
-                - max / STATUS_SHARE_DIVISOR
+                - statusBytes(max)
                 - usedBytes()
                 + reservedBytes.getOrDefault(downloadFolder(origin), 0L),
             free - OpenFolder.reserveBytes(folder.toFile().getTotalSpace()));
     return byId.size() >= Carrier.PARCELS_MAX - Carrier.STATUS_PLACES ? 0 : Math.max(0, left);
+  }
+
+  private static long statusBytes(long limitBytes) {
+    return Math.max(STATUS_BYTES_MIN, limitBytes / STATUS_SHARE_DIVISOR);
   }
 
   private Path downloadFolder(Author origin) {
