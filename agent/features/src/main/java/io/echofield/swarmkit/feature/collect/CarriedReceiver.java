@@ -102,6 +102,10 @@ final class CarriedReceiver {
           PieceReceipt.newBuilder()
               .setPosition(store.inbox(key).position())
               .addAllFailures(store.inbox(key).failures().all());
+      if (source.getHold() == CollectHold.QUOTA_REACHED
+          || source.getHold() == CollectHold.RECEIVER_FULL) {
+        receipt.setHold(source.getHold());
+      }
       return Optional.of(
           ProtoBytes.encode(
               CollectNote.newBuilder()

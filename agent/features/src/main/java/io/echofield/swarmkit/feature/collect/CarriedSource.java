@@ -65,7 +65,7 @@ final class CarriedSource {
   }
 
   Optional<Shipment.Packed> pack(Author base, long start, int bytesMax) throws IOException {
-    if (!sender.hasUsableFolder()) {
+    if (!sender.hasUsableFolder() || stream.isHeldBack(start + 1)) {
       return Optional.empty();
     }
     if (stream.outstanding().isPresent()) {
@@ -110,11 +110,7 @@ final class CarriedSource {
     return parcels.stream()
         .filter(
             parcel ->
-                !parcel.isStatus()
-                    && offerOf(parcel)
-                        .map(PieceFormat::positionOf)
-                        .filter(stream::isFixed)
-                        .isEmpty())
+                !parcel.isStatus() && offerOf(parcel).filter(stream::isWorthCarrying).isEmpty())
         .toList();
   }
 

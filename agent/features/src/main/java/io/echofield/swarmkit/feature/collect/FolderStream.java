@@ -54,6 +54,9 @@ final class FolderStream implements Closeable {
   /** A fixed piece whose content the receiver could not get. */
   private Optional<StreamPosition> unavailable = Optional.empty();
 
+  /** The position at which a whole journey has delivered nothing, for lack of room. */
+  private Optional<StreamPosition> heldAt = Optional.empty();
+
   /**
    * Opens the stream, without touching the source's folder.
    *
@@ -148,6 +151,22 @@ final class FolderStream implements Closeable {
     return fixed.contains(position);
   }
 
+  /**
+   * Whether a piece stays off carriers. While the receiver has no room, they get only the next one,
+   * or this source would keep them full.
+   */
+  boolean isHeldBack(long number) {
+    return heldAt.equals(Optional.of(confirmed())) && number > confirmed().getNumber() + 1;
+  }
+
+  /** Whether a carrier should keep a piece. */
+  boolean isWorthCarrying(PieceOffer offer) {
+    StreamPosition position = PieceFormat.positionOf(offer);
+    boolean waitsInVain =
+        heldAt.isPresent() && unavailable.equals(Optional.of(position)) && !offer.getSkip();
+    return isFixed(position) && !isHeldBack(position.getNumber()) && !waitsInVain;
+  }
+
   /** Returns the piece that follows the confirmed position, if there is one yet. */
   Optional<PlannedPiece> next() throws IOException {
     return fixed.isEmpty() ? outstanding : Optional.of(fixed.get(confirmed().getNumber() + 1));
@@ -237,6 +256,10 @@ final class FolderStream implements Closeable {
     if (note.getSerial() != serial() && !isFixed(note.getReceipt().getPosition())) {
       return false;
     }
+    heldAt =
+        note.getReceipt().getHold() == CollectHold.NOT_HELD
+            ? Optional.empty()
+            : Optional.of(confirmed());
     accept(receiver, note.getReceipt());
     checkpoint.save(changed().setSerial(random.nextLong()));
     return true;
