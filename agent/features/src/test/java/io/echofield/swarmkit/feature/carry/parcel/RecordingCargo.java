@@ -1,0 +1,99 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.Cargo;
+import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.feature.Parcel;
+import io.echofield.swarmkit.feature.Shipment;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A cargo that sends fixed ranges to one member, and records what it gets. */
+public final class RecordingCargo implements Cargo {
+  final List<Bytes> received = new ArrayList<>();
+  private final List<Shipment> shipments = new ArrayList<>();
+  int damaged;
+
+  RecordingCargo(SimulatedMember owner) {
+    owner.cargoes.add(this);
+  }
+
+  /** Lets a member send a status under any name. */
+  public static void sendStatus(SimulatedMember from, Shipment.Heading heading, Bytes status) {
+    new RecordingCargo(from).shipments.add(Shipment.ofStatus(heading, status));
+  }
+
+  static Shipment.Heading heading(SimulatedMember to, String name) {
+    return new Shipment.Heading(to.author(), "test/" + name, name, Optional.empty(), "");
+  }
+
+  /** Returns a text that differs for each number. */
+  static Bytes text(int number, int size) {
+    return Bytes.copyOf(
+        ("SECRET-" + number).repeat(size / 8 + 1).getBytes(StandardCharsets.UTF_8), 0, size);
+  }
+
+  void send(SimulatedMember to, List<Bytes> ranges) {
+    shipments.add(
+        new Shipment() {
+          @Override
+          public Shipment.Heading heading() {
+            return RecordingCargo.heading(to, "pictures");
+          }
+
+          @Override
+          public long revision() {
+            return 0;
+          }
+
+          @Override
+          public long waitingBytes() {
+            return ranges.stream().mapToLong(Bytes::size).sum();
+          }
+
+          @Override
+          public Optional<Shipment.Packed> pack(long start, int bytesMax) throws IOException {
+            return start < ranges.size()
+                ? Optional.of(
+                    Shipment.Packed.of(start, start + 1, Bytes.EMPTY, ranges.get((int) start)))
+                : Optional.empty();
+          }
+        });
+  }
+
+  @Override
+  public String kind() {
+    return "test";
+  }
+
+  @Override
+  public List<Shipment> shipments() {
+    return shipments;
+  }
+
+  @Override
+  public void refresh() {}
+
+  @Override
+  public List<Parcel> obsolete(List<Parcel> parcels) {
+    return List.of();
+  }
+
+  @Override
+  public Need need(Parcel parcel) {
+    return Need.NOW;
+  }
+
+  @Override
+  public boolean unload(Parcel parcel, Manifest.Content content) throws IOException {
+    return received.add(content.read(0, parcel.size()));
+  }
+
+  @Override
+  public void onDamaged(Parcel parcel) {
+    damaged++;
+  }
+}

@@ -1,0 +1,69 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.feature.Cargo;
+import io.echofield.swarmkit.security.Ed25519Signer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** A member with a real key, at which simulated carriers stop. Its name decides its key. */
+public final class SimulatedMember {
+  public final SimulatedRoster roster = new SimulatedRoster();
+  public final Member member;
+  public final List<Cargo> cargoes = new ArrayList<>();
+
+  /** The members that it reaches without a carrier. */
+  public final Set<Author> near = new HashSet<>();
+
+  final Path folder;
+  final ParcelSigner signer;
+
+  /** Creates a member, which is a base if its name begins with that word. */
+  public SimulatedMember(Path parent, String name) {
+    Signer key = Ed25519Signer.generate(new SplittableRandom(name.hashCode()));
+    this.member =
+        new Member(
+            new NodeId(name),
+            key.author(),
+            key.publicKey(),
+            name.startsWith("base") ? List.of(Capability.OPERATOR) : List.of());
+    this.folder = parent.resolve(name);
+    this.signer = new ParcelSigner(SimulatedRoster.SWARM, key);
+    roster.add(member);
+  }
+
+  /** Lets members know each other. */
+  public static void introduce(List<SimulatedMember> all) {
+    all.forEach(one -> all.forEach(other -> one.roster.add(other.member)));
+  }
+
+  public Author author() {
+    return member.author();
+  }
+
+  public String name() {
+    return member.name().text();
+  }
+
+  Path staging() {
+    return folder.resolve("unloading");
+  }
+
+  Depot depot() {
+    return new Depot(
+        signer,
+        roster,
+        cargoes,
+        members -> near,
+        new LoadRecords(folder.resolve("loaded"), () -> 0),
+        van -> {});
+  }
+}

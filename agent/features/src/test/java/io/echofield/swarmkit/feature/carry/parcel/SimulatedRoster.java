@@ -1,0 +1,82 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.wire.KeyPurpose;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** What one machine or drive knows of the swarm's members and frame keys. */
+public final class SimulatedRoster implements SwarmFacts, DriveKeys {
+  static final SwarmId SWARM = new SwarmId(Bytes.copyOf(new byte[SwarmId.BYTES]));
+
+  private final Map<Author, Member> members = new HashMap<>();
+  private final Set<Author> removed = new HashSet<>();
+  private int newestKey;
+
+  public void add(Member member) {
+    members.put(member.author(), member);
+  }
+
+  public void remove(Author member) {
+    members.remove(member);
+    removed.add(member);
+  }
+
+  public void changeKey() {
+    newestKey++;
+  }
+
+  /** Lets both sides learn what the other knows. */
+  public void syncWith(SimulatedRoster other) {
+    learn(other);
+    other.learn(this);
+  }
+
+  private void learn(SimulatedRoster other) {
+    members.putAll(other.members);
+    other.removed.forEach(this::remove);
+    members.keySet().removeAll(removed);
+    newestKey = Math.max(newestKey, other.newestKey);
+  }
+
+  public Author base() {
+    return members.values().stream().filter(Member::hasAuthority).findAny().orElseThrow().author();
+  }
+
+  @Override
+  public Map<Author, Member> members() {
+    return Collections.unmodifiableMap(members);
+  }
+
+  @Override
+  public List<SignedParcel> ended(List<SignedParcel> parcels) {
+    return parcels.stream().filter(parcel -> removed.stream().anyMatch(parcel::concerns)).toList();
+  }
+
+  @Override
+  public Bytes newest() {
+    return key(newestKey);
+  }
+
+  @Override
+  public Optional<Bytes> find(Bytes keyId) {
+    return IntStream.rangeClosed(0, newestKey)
+        .mapToObj(SimulatedRoster::key)
+        .filter(key -> KeyPurpose.idOf(key).equals(keyId))
+        .findAny();
+  }
+
+  private static Bytes key(int number) {
+    return Bytes.copyOf(SwarmHash.sha256().digest(SwarmHash.encodeInt(number).toArray()));
+  }
+}

@@ -1,0 +1,122 @@
+package io.echofield.swarmkit.feature.collect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.feature.carry.parcel.SimulatedMember;
+import io.echofield.swarmkit.machine.FileStep;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** A machine of a {@link CarrySimulation}: a process that can crash, and its disks. */
+abstract class CarryMachine implements CollectHost {
+  final SimulatedMember self;
+  final CarrySimulation sim;
+  boolean running;
+  long session;
+  private final List<SimulatedTree> disks = new ArrayList<>();
+  private int changesUntilCrash = -1;
+  private boolean losesPower;
+
+  private static final class Crash extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  CarryMachine(CarrySimulation sim, String name) {
+    this.sim = sim;
+    this.self = new SimulatedMember(sim.folder, name);
+    self.cargoes.add(new CollectCargo(this));
+  }
+
+  /** Creates all that the process keeps in memory. */
+  abstract void open() throws IOException;
+
+  final SimulatedTree addDisk() {
+    SimulatedTree disk = new SimulatedTree(sim.random);
+    disk.beforeChange =
+        () -> {
+          if (changesUntilCrash-- == 0) {
+            throw new Crash();
+          }
+        };
+    disks.add(disk);
+    return disk;
+  }
+
+  /** Lets the process crash before one of its next changes to a disk; never if that is negative. */
+  final void crashAfter(int changes, boolean powerCut) {
+    changesUntilCrash = changes;
+    losesPower = powerCut;
+  }
+
+  final void stop(boolean powerCut) {
+    sim.log(this + (powerCut ? " loses power" : " stops"));
+    running = false;
+    session++;
+    if (powerCut) {
+      disks.forEach(SimulatedTree::losePower);
+    }
+  }
+
+  final void start() {
+    if (!running) {
+      running = true;
+      run(this::open);
+    }
+  }
+
+  /** Runs work in the process, unless that has stopped. */
+  final void run(FileStep work) {
+    try {
+      if (running) {
+        work.run();
+      }
+    } catch (Crash e) {
+      stop(losesPower);
+    } catch (IOException | UncheckedIOException e) {
+      assertThat(disks).as("a full disk must explain %s", e).anyMatch(disk -> disk.full);
+      stop(false);
+    }
+  }
+
+  final <T, R> R call(Supplier<T> target, CallQueue.Work<T, R> work) throws IOException {
+    List<R> result = new ArrayList<>();
+    run(() -> result.add(work.apply(target.get())));
+    return result.stream().findAny().orElseThrow(() -> new IOException(this + " has stopped"));
+  }
+
+  @Override
+  public Optional<Member> member(Author author) {
+    return Optional.ofNullable(self.roster.members().get(author));
+  }
+
+  @Override
+  public boolean isReady() {
+    return running;
+  }
+
+  @Override
+  public boolean hasSource(String name) {
+    return source(name).isPresent();
+  }
+
+  @Override
+  public Optional<Source> source(String name) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<Receiver> receiver() {
+    return Optional.empty();
+  }
+
+  @Override
+  public String toString() {
+    return self.name();
+  }
+}
