@@ -17,7 +17,9 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.ClockNotes;
+import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.time.HybridTime;
@@ -139,6 +141,36 @@ class TaskReasonsTest {
         .containsEntry("command", "echofield why task " + brief(anywhere))
         .containsEntry("expired", false)
         .doesNotContainKey("blocked");
+  }
+
+  @Test
+  void aTaskWhoseDataHasArrivedDoesNotReadAsFailed() {
+    Spec once = new Spec(1, Spec.PRIORITY_DEFAULT, 0, 1, new TreeMap<>());
+    TaskId id = id(new Command.AddTask(new ActionName("unheard-of"), first.author(), once, false));
+    swarm.run(5_000);
+    TransferProgress arrived =
+        new TransferProgress() {
+          @Override
+          public Optional<String> progress(TaskView task, SwarmNode node) {
+            return Optional.empty();
+          }
+
+          @Override
+          public boolean hasArrived(TaskView task) {
+            return true;
+          }
+        };
+    assertThat(row(first, id)).containsEntry("status", "failed");
+
+    TaskRow shown =
+        new TaskDocuments(
+                first.core(), new AlertIndex(), new RecordTypes(List.of()), arrived, nowMillis())
+            .row(first.task(id).orElseThrow());
+
+    assertThat(JsonRecords.write(shown))
+        .containsEntry("status", "done")
+        .containsEntry("code", "task-arrived")
+        .containsEntry("reason", "");
   }
 
   @Test

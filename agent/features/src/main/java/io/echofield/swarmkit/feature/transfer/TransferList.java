@@ -183,8 +183,10 @@ final class TransferList {
 
   private static String obstacleText(Obstacle obstacle, Transfer transfer, SwarmNode core) {
     Author other = otherEnd(transfer, core);
+    // Only the two ends can know whether a carrier has the data.
     boolean mayBeCarried =
-        PeerAbilities.mayTakeCarriedFiles(new PeerAbilities(core, other).version());
+        List.of(transfer.source(), transfer.reader()).contains(core.self())
+            && PeerAbilities.mayTakeCarriedFiles(new PeerAbilities(core, other).version());
     String via = transfer.parameter(Transfer.VIA);
     if (mayBeCarried && !via.isEmpty() && obstacle != Obstacle.GONE) {
       return "waits for " + via;

@@ -210,12 +210,23 @@ class PagesTest {
                         "connecting", "writing to /media/stick", "do not remove the drive")),
                 PLAIN,
                 NOW))
-        .endsWith("stick: writing to /media/stick; do not remove the drive")
+        .endsWith(
+            "stick: writing to /media/stick; do not remove the drive",
+            "To wait for it: echofield sync inbox --wait")
         .noneMatch(line -> line.contains("unmount"));
     assertThat(SyncFormatter.inboxes(doc(inbox.formatted("up", "b is damaged", "x")), PLAIN, NOW))
         .endsWith(
-            "stick: the drive has everything from this node; you can unmount it",
-            "stick: b is damaged; x");
+            "stick: the drive has all that fits; you can unmount it", "stick: b is damaged; x");
+    assertThat(SyncFormatter.inboxes(doc(inbox.formatted("up", "", "")), PLAIN, NOW))
+        .endsWith("stick: the drive has everything from this node; you can unmount it");
+    String full =
+        inbox.formatted(
+            "up",
+            "the drive has no room for 1.2 GB of /srv/echofield/maps.tar (to station-1)",
+            "deliver the drive and bring it back for the rest, or use a larger one");
+    assertThat(SyncFormatter.inboxes(doc(full), new Colours(false, 80), NOW))
+        .allMatch(line -> line.length() <= 80)
+        .anyMatch(line -> line.contains("no room for 1.2 GB"));
   }
 
   @Test

@@ -100,7 +100,7 @@ public final class ConfigAcceptCommand extends Subcommand {
         new ArrayList<>(changes ? removalWarnings(stored, applied) : stored.notices());
     if (applied.carry().isPresent() && !applied.grants().contains("nearby")) {
       notices.add(
-          "To meet machines that have no uplink, a carrier also needs: "
+          "To meet stations, a carrier also needs: "
               + (stored.file().rootOwned() ? "sudo " : "")
               + "echofield config accept nearby");
     }

@@ -310,7 +310,7 @@ final class Fetch implements AutoCloseable {
           "to fetch it anyway, add --yes");
     }
     if (isTreeFetch && !transfer.fetchesFile()) {
-      hint(node + " has not listed " + transfer.subject() + " yet.");
+      hint(node + " has not sent the " + transfer.subject() + " yet.");
       return;
     }
     String byCarrier =

@@ -204,10 +204,15 @@ public final class FileListCommand extends Subcommand {
                   .limit(1)
                   .forEach(one -> notes.addAll(failureLines(name, one)));
             });
-    answer.transfers().stream()
-        .filter(one -> one.arrived().isPresent())
-        .limit(FILES_MAX)
-        .forEach(one -> notes.addAll(arrivalLines(one)));
+    List<TransferRow> arrived =
+        answer.transfers().stream()
+            .filter(one -> one.arrived().isPresent())
+            .limit(FILES_MAX)
+            .toList();
+    if (!arrived.isEmpty()) {
+      notes.add("");
+      arrived.forEach(one -> notes.addAll(arrivalLines(one)));
+    }
     List<String> rows = table.linesOr("no files; to send one, see: echofield file put --help");
     return Stream.concat(rows.stream(), notes.stream()).toList();
   }
