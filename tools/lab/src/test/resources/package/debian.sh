@@ -29,6 +29,8 @@ groupdel dialout
 mkdir /etc/echofield
 printf 'node_id: station\ndata_dir: /var/lib/echofield/node\n' >/etc/echofield/echo_config.yaml
 dpkg -i "$packages"/echofield_*.deb "$packages"/echofield-broker_*.deb >/tmp/dpkg.log 2>&1 || fail "$(cat /tmp/dpkg.log)"
+bytes=$(stat -L -c %s "$packages"/echofield_*.deb)
+((bytes <= 16000000)) || fail "the package has $bytes bytes"
 [[ -s /var/cache/echofield/classes.jsa ]] || fail 'no class archive'
 scripts=/etc/echofield/actions.d
 [[ $(stat -c '%U %a' $scripts) == 'root 755' ]] || fail 'no folder for scripts'

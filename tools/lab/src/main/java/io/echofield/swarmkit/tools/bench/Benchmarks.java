@@ -36,6 +36,7 @@ public final class Benchmarks {
           new LargeLedger(),
           new ForgettingLedger(),
           new Footprint(),
+          new CommandCost(),
           new BusyNode(),
           new HealthCycle(),
           new Correctness());

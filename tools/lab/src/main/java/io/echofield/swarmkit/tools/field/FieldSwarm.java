@@ -239,6 +239,13 @@ public final class FieldSwarm {
     }
   }
 
+  /** Returns a command of this build, for the only running member. */
+  public RepeatedCommand command(List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of(build.launcher().toString()));
+    command.addAll(arguments);
+    return new RepeatedCommand(command, folder, environment());
+  }
+
   /** Returns an API client for a member's agent; empty if it is not running. */
   public Optional<AgentCalls> calls(String name) {
     return agents.find(Optional.empty(), Optional.of(dataDir(name))).stream()

@@ -32,8 +32,10 @@ public final class MonitAgent implements MeasuredProgram {
       """;
 
   private final FieldProcess process;
+  private final Path file;
 
-  private MonitAgent(FieldProcess process) {
+  private MonitAgent(FieldProcess process, Path file) {
+    this.file = file;
     this.process = process;
   }
 
@@ -45,12 +47,30 @@ public final class MonitAgent implements MeasuredProgram {
   /** Starts Monit, with its files in this folder. */
   public static MonitAgent start(Path folder, int cycleSeconds)
       throws IOException, InterruptedException {
+    return start(folder, CONFIGURATION.formatted(folder, cycleSeconds));
+  }
+
+  private static MonitAgent start(Path folder, String configuration)
+      throws IOException, InterruptedException {
     Path file = folder.resolve("monitrc");
-    Files.writeString(file, CONFIGURATION.formatted(folder, cycleSeconds));
+    Files.writeString(file, configuration);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     List<String> command = List.of(PROGRAM, "-I", "-c", file.toString());
     return new MonitAgent(
-        FieldProcess.start(PROGRAM, command, folder, folder.resolve("monit.out"), Map.of()));
+        FieldProcess.start(PROGRAM, command, folder, folder.resolve("monit.out"), Map.of()), file);
+  }
+
+  /** Starts Monit with the socket that {@link #status} needs. */
+  public static MonitAgent startWithSocket(Path folder, int cycleSeconds)
+      throws IOException, InterruptedException {
+    String socket = "set httpd unixsocket " + folder + "/monit.sock allow bench:bench\n";
+    return start(folder, socket + CONFIGURATION.formatted(folder, cycleSeconds));
+  }
+
+  /** Returns the command {@code monit status}. */
+  public RepeatedCommand status() {
+    return new RepeatedCommand(
+        List.of(PROGRAM, "-c", file.toString(), "status"), file.getParent(), Map.of());
   }
 
   @Override
