@@ -1,0 +1,238 @@
+package io.echofield.swarmkit.tools.it.collect;
+
+import static io.echofield.swarmkit.testing.Waits.await;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.BASE;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.machine.FolderListing;
+import io.echofield.swarmkit.machine.network.FreePort;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Shows;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A station without any link to the base. Its van is switched off on each journey. */
+@Needs.Time
+class CarryIT {
+  private static final String STATION = "station";
+  private static final String VAN = "van";
+  private static final String MARK = "not for the finder";
+
+  @TempDir Path folder;
+  private OrderedFleet fleet;
+  private int stationPort;
+
+  @BeforeEach
+  void startFleet() throws Exception {
+    stationPort = FreePort.find();
+    fleet =
+        new OrderedFleet(folder, 2, "collected: {folder: '" + folder.resolve("collected") + "'}\n");
+    fleet.join(VAN, "accept: {carry: 20MB}\n");
+    fleet.join(
+        STATION,
+        """
+        http: {links: '127.0.0.1:%s'}
+        accept: {files: ['%s']}
+        collect: [{folder: '%s', settle: 1s, delete: 1s}]
+        """
+            .formatted(
+                stationPort,
+                Files.createDirectory(folder.resolve("maps")),
+                Files.createDirectory(folder.resolve("camera"))),
+        "");
+    write("camera/1.jpg", 900_000);
+    write("maps/survey.csv", 200_000);
+    fleet.start(STATION);
+  }
+
+  @AfterEach
+  void stopFleet() {
+    fleet.close();
+  }
+
+  @Test
+  @Gate
+  @Shows({"Y-20", "Y-21", "Y-23", "Y-24", "Y-25", "Y-26", "Y-27"})
+  void aVanCarriesInBothDirectionsAndEndsEmpty() throws Exception {
+    fleet.start(VAN);
+    String put = put("new.tar", 300_000, " --via van");
+    String get = get("maps/survey.csv");
+    await("the van has the put and knows the fetch", TIMEOUT)
+        .until(() -> bytesOnVan() > 300_000 && status(VAN, get).equals("open"));
+
+    driveTo(stationPort);
+    awaitCopy("new.tar", "maps/new.tar");
+    await("the van has both files and the result", TIMEOUT)
+        .until(
+            () ->
+                bytesOnVan() > 1_100_000
+                    && bytesOnVan() < 1_200_000
+                    && status(VAN, put).equals("done"));
+
+    driveTo(fleet.port());
+    awaitCopy("camera/1.jpg", "collected/station/camera/1.jpg");
+    awaitFetched(get, "maps/survey.csv");
+    assertThat(status(BASE, put)).isEqualTo("done");
+    String second = put("second.tar", 100_000, "");
+    await("the van has the put and two receipts", TIMEOUT)
+        .until(
+            () ->
+                parcels(vanFolder()).size() == 3
+                    && bytesOnVan() / 100_000 == 1
+                    && status(VAN, second).equals("open"));
+
+    driveTo(stationPort);
+    awaitCopy("second.tar", "maps/second.tar");
+    await("the picture is deleted", TIMEOUT)
+        .until(() -> Files.notExists(folder.resolve("camera/1.jpg")));
+    await("the van has only the report", TIMEOUT)
+        .until(
+            () ->
+                parcels(vanFolder()).size() == 1
+                    && status(VAN, get).equals("done")
+                    && status(VAN, second).equals("done"));
+
+    driveTo(fleet.port());
+    await("the van is empty", TIMEOUT).until(() -> parcels(vanFolder()).isEmpty());
+  }
+
+  @Test
+  @Shows("Y-22")
+  void aDriveDoesTheSameAcrossAKeyChangeAndShowsItsFinderNothing() throws Exception {
+    for (String machine : List.of(BASE, STATION)) {
+      fleet.type(
+          machine,
+          "sync inbox " + Files.createDirectory(fleet.file(machine, "usb")),
+          Optional.empty());
+    }
+    Files.createDirectory(folder.resolve("drive"));
+    await("the picture has settled and is on the drive", TIMEOUT)
+        .until(
+            () -> {
+              insert(STATION);
+              return parcels(folder.resolve("drive")).size() == 2;
+            });
+    assertThat(fleet.type("swarm remove van --yes").exit()).isZero();
+    String put = put("new.tar", 300_000, "");
+    String cancelled = put("wrong.tar", 300_001, "");
+    String get = get("maps/survey.csv");
+
+    insert(BASE);
+    assertThat(folder.resolve("collected/station/camera/1.jpg"))
+        .hasSameBinaryContentAs(folder.resolve("camera/1.jpg"));
+    fleet.ask("task.cancel", Map.of("id", cancelled));
+    insert(BASE);
+    insert(STATION);
+    assertThat(folder.resolve("maps/new.tar")).hasSameBinaryContentAs(folder.resolve("new.tar"));
+    assertThat(folder.resolve("maps/wrong.tar")).doesNotExist();
+    assertThat(folder.resolve("camera")).isEmptyDirectory();
+
+    insert(BASE);
+    assertThat(status(BASE, put)).isEqualTo("done");
+    awaitFetched(get, "maps/survey.csv");
+    insert(STATION);
+    insert(BASE);
+    assertThat(status(BASE, get)).isEqualTo("done");
+    assertThat(parcels(folder.resolve("drive"))).isEmpty();
+  }
+
+  /** Leaves the drive in a machine only until {@code sync inbox} has succeeded. */
+  private void insert(String machine) throws IOException {
+    Path mounted = Files.move(folder.resolve("drive"), fleet.file(machine, "usb/echofield"));
+    await(machine + " has filled the drive", TIMEOUT)
+        .until(() -> fleet.type(machine, "sync inbox", Optional.empty()).exit() == 0);
+    for (Path parcel : parcels(Files.move(mounted, folder.resolve("drive")))) {
+      assertThat(Files.readString(parcel, StandardCharsets.ISO_8859_1))
+          .doesNotContain(MARK, "camera", "1.jpg");
+    }
+  }
+
+  private void driveTo(int port) throws Exception {
+    fleet.stop(VAN);
+    Path config = fleet.file(VAN, "config.yaml");
+    Files.writeString(
+        config, Files.readString(config).replaceFirst("127.0.0.1:[0-9]+", "127.0.0.1:" + port));
+    fleet.start(VAN);
+  }
+
+  private void write(String path, int bytes) throws IOException {
+    Files.writeString(
+        folder.resolve(path), (MARK + path).repeat(bytes / MARK.length()).substring(0, bytes));
+  }
+
+  private String put(String name, int bytes, String options) throws IOException {
+    write(name, bytes);
+    fleet.type(
+        "file put "
+            + folder.resolve(name)
+            + " --on station --to "
+            + folder.resolve("maps")
+            + options);
+    return transfer("maps/" + name);
+  }
+
+  private String get(String path) {
+    fleet.type("file get station " + folder.resolve(path) + " --to " + folder.resolve("fetched"));
+    return transfer(path);
+  }
+
+  private String transfer(String path) {
+    return fleet.ask("file.list", Map.of()).docs("transfers").stream()
+        .filter(row -> row.text("subject").endsWith(path))
+        .findFirst()
+        .orElseThrow()
+        .text("id");
+  }
+
+  private String status(String machine, String task) {
+    ApiAnswer answer = fleet.agent(machine).api().call("task.show", Map.of("id", task));
+    return answer.isError() ? "unknown" : AnswerPrinter.check(answer).doc("task").text("status");
+  }
+
+  private void awaitCopy(String original, String copy) {
+    await(copy + " has arrived", TIMEOUT).until(() -> Files.exists(folder.resolve(copy)));
+    assertThat(folder.resolve(copy)).hasSameBinaryContentAs(folder.resolve(original));
+  }
+
+  private void awaitFetched(String task, String original) {
+    await("the fetched file can be saved", TIMEOUT)
+        .until(
+            () ->
+                fleet.type("task output " + task + " --to " + folder.resolve("fetched")).exit()
+                    == 0);
+    assertThat(folder.resolve("fetched")).hasSameBinaryContentAs(folder.resolve(original));
+  }
+
+  private Path vanFolder() {
+    return fleet.file(VAN, "data/carry/van");
+  }
+
+  private long bytesOnVan() throws IOException {
+    return parcels(vanFolder()).stream().mapToLong(file -> file.toFile().length()).sum();
+  }
+
+  private static List<Path> parcels(Path carrier) throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (Path subfolder : FolderListing.orEmpty(carrier)) {
+      if (Files.isDirectory(subfolder)) {
+        found.addAll(FolderListing.of(subfolder, "*.parcel"));
+      }
+    }
+    return found;
+  }
+}
