@@ -94,6 +94,11 @@ interface BrokerConnection {
    */
   void publish(SendQueue.Item item, boolean retained, int qos) throws ConnectException;
 
+  /**
+   * Sends another program's message, like {@link #publish}. MQTT 3.1.1 leaves out its properties.
+   */
+  void forward(long itemId, BrokerMessage message, ConnectionLimits limits) throws ConnectException;
+
   boolean isOpen();
 
   /** Sends DISCONNECT, so that the broker does not publish the will, and closes. */
@@ -117,12 +122,41 @@ interface BrokerConnection {
       Optional<char[]> password,
       int keepAliveSeconds,
       boolean ownPings,
-      Optional<Will> will) {
+      Optional<Will> will,
+      SessionMode session) {
+    /** Creates the options of a clean session. */
+    ConnectOptions(
+        String clientId,
+        Optional<String> userName,
+        Optional<char[]> password,
+        int keepAliveSeconds,
+        boolean ownPings,
+        Optional<Will> will) {
+      this(clientId, userName, password, keepAliveSeconds, ownPings, will, SessionMode.CLEAN);
+    }
+
     /** Returns a copy whose keep-alive is at least {@code millis}. */
     ConnectOptions withKeepAliveOfAtLeast(long millis) {
       int seconds = Math.max(keepAliveSeconds, (int) (millis / 1_000));
-      return new ConnectOptions(clientId, userName, password, seconds, ownPings, will);
+      return new ConnectOptions(clientId, userName, password, seconds, ownPings, will, session);
     }
+  }
+
+  /** Whether the broker queues messages while the client is away. */
+  enum SessionMode {
+    CLEAN,
+    /** Resumes the session. The listener must acknowledge each message. */
+    PERSISTENT
+  }
+
+  /** How a subscription treats retained messages. MQTT 3.1.1 has only the first choice. */
+  enum RetainMode {
+    /** The broker sends its stored messages, and only those have the retain flag. */
+    MARK_STORED,
+    /** The broker sends its stored messages, and new ones keep their publisher's flag. */
+    STORED_AND_NEW,
+    /** The broker sends only new messages, with their publisher's flag. */
+    ONLY_NEW
   }
 
   /**
@@ -140,7 +174,11 @@ interface BrokerConnection {
    * @param required whether the link cannot work without this subscription
    * @param qos the maximum QoS of delivered messages, 0 or 1
    */
-  record Filter(String topic, boolean noLocal, boolean required, int qos) {
+  record Filter(String topic, boolean noLocal, boolean required, int qos, RetainMode retain) {
+    Filter(String topic, boolean noLocal, boolean required, int qos) {
+      this(topic, noLocal, required, qos, RetainMode.MARK_STORED);
+    }
+
     /**
      * Creates a QoS 0 subscription; the next digest comparison detects lost messages. QoS 1 would
      * add an acknowledgement per message, which a cluster such as NATS would also replicate.
@@ -153,6 +191,14 @@ interface BrokerConnection {
   /** Receives events from Paho's threads. Never blocks for long and never throws. */
   interface Listener {
     void onMessage(String topic, byte[] payload, boolean retained);
+
+    /**
+     * Receives a message with the action that acknowledges it, which only a persistent session
+     * needs.
+     */
+    default void onMessage(String topic, byte[] payload, boolean retained, Runnable acknowledge) {
+      onMessage(topic, payload, retained);
+    }
 
     /** Reports the broker's answer to a publish. */
     void onPublishAck(long itemId, int reasonCode);

@@ -8,8 +8,14 @@ import java.util.Optional;
 final class ClientIdentity implements ConnectNegotiator.Client {
   private final MqttLinkSettings settings;
   private final String clientId;
+  private final BrokerConnection.SessionMode session;
 
   ClientIdentity(MqttLinkSettings settings, String clientId) {
+    this(settings, clientId, BrokerConnection.SessionMode.CLEAN);
+  }
+
+  ClientIdentity(MqttLinkSettings settings, String clientId, BrokerConnection.SessionMode session) {
+    this.session = session;
     this.settings = settings;
     this.clientId = clientId;
   }
@@ -22,7 +28,8 @@ final class ClientIdentity implements ConnectNegotiator.Client {
         settings.account().map(account -> account.password().get()),
         (int) (settings.times().keepAliveMillis() / 1_000),
         false,
-        Optional.empty());
+        Optional.empty(),
+        session);
   }
 
   @Override

@@ -47,7 +47,8 @@ final class Mqtt3Connection implements BrokerConnection {
       client =
           new MqttAsyncClient(
               Paho.PLACEHOLDER_URI, hello.clientId(), new MemoryPersistence(), pinger);
-      client.setCallback(new Callback(listener, socket));
+      client.setCallback(new Callback(client, listener, socket));
+      client.setManualAcks(hello.session() == SessionMode.PERSISTENT);
       IMqttToken token = client.connect(options(socket, hello));
       PahoThreads.hurryConnector(token::isComplete);
       socket.awaitClientStart();
@@ -62,7 +63,8 @@ final class Mqtt3Connection implements BrokerConnection {
     options.setMqttVersion(MqttConnectOptions.MQTT_VERSION_3_1_1);
     options.setSocketFactory(socket.asFactory());
     options.setAutomaticReconnect(false); // Rule 6: the link reconnects, not Paho.
-    options.setCleanSession(true); // Rule 6: the link keeps unsent messages, not the session.
+    // Rule 6: a link keeps unsent messages itself, not in the session.
+    options.setCleanSession(hello.session() == SessionMode.CLEAN);
     // Rule 2: keep Paho's limit far above the link's own window.
     options.setMaxInflight(PAHO_IN_FLIGHT_MAX);
     options.setKeepAliveInterval(hello.keepAliveSeconds());
@@ -139,6 +141,22 @@ final class Mqtt3Connection implements BrokerConnection {
   }
 
   @Override
+  public void forward(long itemId, BrokerMessage message, ConnectionLimits limits)
+      throws ConnectException {
+    boolean retained = message.retained() && limits.retainAvailable();
+    Ack ack = new Ack(code -> listener.onPublishAck(itemId, code));
+    Paho.run(
+        () ->
+            client.publish(
+                message.topic(),
+                message.payload().toArray(),
+                limits.qosMax(),
+                retained,
+                null,
+                ack));
+  }
+
+  @Override
   public boolean isOpen() {
     return client != null && client.isConnected();
   }
@@ -211,10 +229,12 @@ final class Mqtt3Connection implements BrokerConnection {
 
   /** Forwards Paho's events to the listener, and does nothing else (rule 6). */
   private static final class Callback implements MqttCallback {
+    private final MqttAsyncClient client;
     private final Listener listener;
     private final DialledSocket socket;
 
-    Callback(Listener listener, DialledSocket socket) {
+    Callback(MqttAsyncClient client, Listener listener, DialledSocket socket) {
+      this.client = client;
       this.listener = listener;
       this.socket = socket;
     }
@@ -227,7 +247,13 @@ final class Mqtt3Connection implements BrokerConnection {
 
     @Override
     public void messageArrived(String topic, MqttMessage message) {
-      listener.onMessage(topic, socket.restore(message.getPayload()), message.isRetained());
+      listener.onMessage(
+          topic,
+          socket.restore(message.getPayload()),
+          message.isRetained(),
+          () ->
+              Paho.acknowledge(
+                  () -> client.messageArrivedComplete(message.getId(), message.getQos())));
     }
 
     @Override

@@ -25,6 +25,7 @@ import org.eclipse.paho.mqttv5.common.MqttSubscription;
 import org.eclipse.paho.mqttv5.common.packet.MqttPingReq;
 import org.eclipse.paho.mqttv5.common.packet.MqttProperties;
 import org.eclipse.paho.mqttv5.common.packet.MqttReturnCode;
+import org.eclipse.paho.mqttv5.common.packet.UserProperty;
 
 /** An MQTT 5 connection through Paho. The numbered rules avoid known bugs of that client. */
 final class Mqtt5Connection implements BrokerConnection {
@@ -32,6 +33,11 @@ final class Mqtt5Connection implements BrokerConnection {
   static final long HEALTH_EXPIRY_SECONDS = 86_400;
 
   private static final int RETAIN_HANDLING_ALWAYS = 0;
+  private static final int RETAIN_HANDLING_NEVER = 2;
+  private static final long SESSION_EXPIRY_SECONDS = 30 * 86_400;
+
+  /** Mosquitto would send only 20 messages at a time, and drop more of a burst. */
+  private static final int SESSION_RECEIVE_MAXIMUM = 10_000;
 
   // Null unless the connection is open.
   private MqttAsyncClient client;
@@ -56,7 +62,8 @@ final class Mqtt5Connection implements BrokerConnection {
       client =
           new MqttAsyncClient(
               Paho.PLACEHOLDER_URI, hello.clientId(), new MemoryPersistence(), pinger, null);
-      client.setCallback(new Callback(listener, socket));
+      client.setCallback(new Callback(client, listener, socket));
+      client.setManualAcks(hello.session() == SessionMode.PERSISTENT);
       IMqttToken token = client.connect(options(socket, hello));
       PahoThreads.hurryConnector(token::isComplete);
       socket.awaitClientStart();
@@ -73,7 +80,11 @@ final class Mqtt5Connection implements BrokerConnection {
     options.setAutomaticReconnect(false); // Rule 6: the link reconnects, not Paho.
     // Rule 6: the link keeps unsent messages, not the session. Rule 3: topicAliasMaximum stays
     // unset, or messages arrive with empty topics.
-    options.setCleanStart(true);
+    options.setCleanStart(hello.session() == SessionMode.CLEAN);
+    if (hello.session() == SessionMode.PERSISTENT) {
+      options.setSessionExpiryInterval(SESSION_EXPIRY_SECONDS);
+      options.setReceiveMaximum(SESSION_RECEIVE_MAXIMUM);
+    }
     options.setKeepAliveInterval(hello.keepAliveSeconds());
     hello.userName().ifPresent(options::setUserName);
     hello.password().ifPresent(password -> options.setPassword(utf8(password)));
@@ -132,15 +143,16 @@ final class Mqtt5Connection implements BrokerConnection {
   }
 
   /**
-   * Creates a subscription with retain-as-published off. The retain flag then means "stored by the
-   * broker, may be stale", as in MQTT 3.1.1, and not that the sender asked for it, which the topic
-   * shows anyway.
+   * Creates a subscription. A link has retain-as-published off. The retain flag then means "stored
+   * by the broker, may be stale", as in MQTT 3.1.1, and not that the sender asked for it, which the
+   * topic shows anyway.
    */
   private static MqttSubscription subscription(Filter filter) {
     MqttSubscription subscription = new MqttSubscription(filter.topic(), filter.qos());
     subscription.setNoLocal(filter.noLocal());
-    subscription.setRetainAsPublished(false);
-    subscription.setRetainHandling(RETAIN_HANDLING_ALWAYS);
+    subscription.setRetainAsPublished(filter.retain() != RetainMode.MARK_STORED);
+    subscription.setRetainHandling(
+        filter.retain() == RetainMode.ONLY_NEW ? RETAIN_HANDLING_NEVER : RETAIN_HANDLING_ALWAYS);
     return subscription;
   }
 
@@ -167,6 +179,25 @@ final class Mqtt5Connection implements BrokerConnection {
     }
     Ack ack = new Ack(code -> onPublishAck(item.id(), code));
     Paho.run(() -> client.publish(item.topic(), message, null, ack));
+  }
+
+  @Override
+  public void forward(long itemId, BrokerMessage message, ConnectionLimits limits)
+      throws ConnectException {
+    MqttProperties properties = new MqttProperties();
+    properties.setUserProperties(
+        message.properties().stream()
+            .map(pair -> new UserProperty(pair.getKey(), pair.getValue()))
+            .toList());
+    MqttMessage packet =
+        new MqttMessage(
+            message.payload().toArray(),
+            limits.qosMax(),
+            message.retained() && limits.retainAvailable(),
+            properties);
+    stopTopicAliases();
+    Ack ack = new Ack(code -> listener.onPublishAck(itemId, code));
+    Paho.run(() -> client.publish(message.topic(), packet, null, ack));
   }
 
   private void onPublishAck(long itemId, int code) {
@@ -293,17 +324,25 @@ final class Mqtt5Connection implements BrokerConnection {
 
   /** Forwards Paho's events to the listener, and does nothing else (rule 6). */
   private static final class Callback implements MqttCallback {
+    private final MqttAsyncClient client;
     private final Listener listener;
     private final DialledSocket socket;
 
-    Callback(Listener listener, DialledSocket socket) {
+    Callback(MqttAsyncClient client, Listener listener, DialledSocket socket) {
+      this.client = client;
       this.listener = listener;
       this.socket = socket;
     }
 
     @Override
     public void messageArrived(String topic, MqttMessage message) {
-      listener.onMessage(topic, socket.restore(message.getPayload()), message.isRetained());
+      listener.onMessage(
+          topic,
+          socket.restore(message.getPayload()),
+          message.isRetained(),
+          () ->
+              Paho.acknowledge(
+                  () -> client.messageArrivedComplete(message.getId(), message.getQos())));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.echofield.swarmkit.core.id.Bytes;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -24,7 +26,8 @@ import java.util.concurrent.ThreadLocalRandom;
  * the beginning of a long PUBLISH at QoS 0, and a ticket in place of the rest; {@link #restore}
  * puts the rest back. Paho still keeps the order of messages and limits how many wait.
  *
- * <p>It also replaces the {@link ReasonCodes} that Paho cannot read.
+ * <p>It also replaces the {@link ReasonCodes} that Paho cannot read, and such topics. Otherwise one
+ * queued message would break each connection of a persistent session.
  */
 final class PacketLimiter extends InputStream {
   /**
@@ -64,6 +67,10 @@ final class PacketLimiter extends InputStream {
   // nothing is withheld.
   private byte[] ticket;
   private ByteBuffer remainder;
+
+  // Position in the body, and the end of a topic that must be replaced, or 0.
+  private int bodyPassed;
+  private int illegalTopicEnd;
 
   // Position in a PUBACK or SUBACK, and the length of a SUBACK's properties as far as it is read.
   private int ackPosition;
@@ -127,6 +134,12 @@ final class PacketLimiter extends InputStream {
     }
     int count = input.read(target, offset, Math.min(length, bodyToPass - ticket.length));
     bodyToPass -= Math.max(count, 0);
+    for (int i = Math.max(0, Short.BYTES - bodyPassed);
+        i < Math.min(count, illegalTopicEnd - bodyPassed);
+        i++) {
+      target[offset + i] = '#';
+    }
+    bodyPassed += Math.max(count, 0);
     if (connackBuffer != null) {
       collectConnack(target, offset, count);
     }
@@ -220,6 +233,11 @@ final class PacketLimiter extends InputStream {
     if (passed < announced && (header[0] & 0xf0) >> 4 != PUBLISH) {
       throw new IOException("packet of " + announced + " bytes that is not a PUBLISH");
     }
+    illegalTopicEnd =
+        (header[0] & 0xf0) >> 4 == PUBLISH && passed > Short.BYTES
+            ? findIllegalTopicEnd(passed)
+            : 0;
+    bodyPassed = 0;
     ticket = new byte[passed > 2 * PREFIX_BYTES && beginsPayloadEarly() ? TICKET_BYTES : 0];
     remainder = ByteBuffer.allocate(ticket.length > 0 ? passed - PREFIX_BYTES : 0);
     if (ticket.length > 0) {
@@ -248,6 +266,21 @@ final class PacketLimiter extends InputStream {
           && input.read() == 0
           && input.readNBytes(Math.max(0, input.read())).length > 0
           && input.read() < 0x80;
+    } finally {
+      input.reset();
+    }
+  }
+
+  /** Returns where the topic of the next PUBLISH ends if Paho would refuse it, and otherwise 0. */
+  private int findIllegalTopicEnd(int bodyBytes) throws IOException {
+    input.mark(bodyBytes);
+    try {
+      int length = (input.read() << 8) | input.read();
+      boolean illegal =
+          length > 0
+              && length <= bodyBytes - Short.BYTES
+              && !BrokerMessage.hasLegalCharacters(new String(input.readNBytes(length), UTF_8));
+      return illegal ? Short.BYTES + length : 0;
     } finally {
       input.reset();
     }

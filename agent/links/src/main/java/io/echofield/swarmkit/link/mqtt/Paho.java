@@ -61,6 +61,15 @@ final class Paho {
     }
   }
 
+  /** Acknowledges a message. Any thread may call this, also after the connection has ended. */
+  static void acknowledge(Call complete) {
+    try {
+      run(complete);
+    } catch (ConnectException | RuntimeException e) {
+      // A closed client throws various exceptions. The broker delivers the message again.
+    }
+  }
+
   static ConnectException failure(int reasonCode, Throwable e) {
     return new ConnectException(reasonCode, describe(e), e);
   }

@@ -1,22 +1,17 @@
 package io.echofield.swarmkit.link.mqtt;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.time.Backoff;
-import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.LinkThread;
-import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
 import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.AcceptedConnection;
-import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.RefusedException;
-import io.echofield.swarmkit.machine.Daemons;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -46,22 +41,14 @@ public final class SideConnection implements AutoCloseable {
 
   // Set at construction.
   private final String name;
-  private final MqttLinkSettings settings;
   private final Handler handler;
-  private final RandomGenerator random;
+  private final ConnectionLoop<Inbox> loop;
   private final ConnectNegotiator negotiator;
-  private final Thread thread;
-
-  private final CountDownLatch closing = new CountDownLatch(1);
 
   /** The listener of the latest connection; null before the first. */
   private volatile Inbox inbox;
 
   // Confined to the connection's thread.
-
-  /** The last logged reason for being disconnected; empty once a connection is stable. */
-  private String lastLoggedReason = "";
-
   private long lastItem;
 
   /**
@@ -104,91 +91,34 @@ public final class SideConnection implements AutoCloseable {
   public static SideConnection start(
       MqttLinkSettings settings, String clientId, Handler handler, RandomGenerator random) {
     SideConnection side = new SideConnection(settings, clientId, handler, random);
-    side.thread.start();
+    side.loop.start();
     return side;
   }
 
   private SideConnection(
       MqttLinkSettings settings, String clientId, Handler handler, RandomGenerator random) {
     this.name = settings.name().text();
-    this.settings = settings;
     this.handler = handler;
-    this.random = random;
-    this.negotiator =
-        new ConnectNegotiator(
-            name,
-            settings.broker(),
+    this.loop =
+        new ConnectionLoop<>(
+            settings,
             new ClientIdentity(settings, clientId),
-            new Traffic(),
-            new LineSpeed());
-    String threadName = "side-" + name;
-    this.thread = new Thread(PahoThreads.group(threadName), this::run, threadName);
-    thread.setDaemon(true);
+            random,
+            connection -> new Inbox(),
+            this::serve,
+            handler::onDisconnected);
+    this.negotiator = loop.negotiator();
   }
 
   /** Closes the connection and waits for its thread to end. */
   @Override
   public void close() {
-    closing.countDown();
-    negotiator.abort(); // Do not interrupt the thread, because it may be inside Paho.
-    Inbox last = inbox;
-    if (last != null) {
-      last.wake();
-    }
-    Daemons.awaitEnd(
-        thread, BrokerConnection.DISCONNECT_TIMEOUT_MILLIS + PahoThreads.END_MILLIS_MAX);
-  }
-
-  private void run() {
-    int failures = 0;
-    try {
-      while (!isClosed()) {
-        long begin = LinkThread.monoMillis();
-        String why = attempt();
-        if (!isClosed()) {
-          handler.onDisconnected(why);
-        }
-        if (!why.equals(lastLoggedReason) && !isClosed()) {
-          log.warn("link={} beside=down reason=\"{}\"", name, why);
-          lastLoggedReason = why;
-        }
-        boolean stable = LinkThread.monoMillis() - begin >= MqttLink.STABLE_MILLIS;
-        failures = stable ? 1 : failures + 1;
-        MqttLinkSettings.Times times = settings.times();
-        long pause =
-            Backoff.delayMillis(
-                failures, times.backoffBaseMillis(), times.backoffCapMillis(), random.nextDouble());
-        boolean unused = closing.await(pause, TimeUnit.MILLISECONDS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // only the end of the process interrupts this thread
-    }
-  }
-
-  private boolean isClosed() {
-    return closing.getCount() == 0;
-  }
-
-  /** Connects once and returns why the connection ended, for the log. */
-  private String attempt() throws InterruptedException {
-    try {
-      AcceptedConnection<Inbox> accepted = negotiator.connect(connection -> new Inbox());
-      inbox = accepted.listener();
-      try {
-        return serve(accepted);
-      } catch (ConnectException e) {
-        return MqttFault.ofConnect(e, negotiator.parties()).text();
-      } finally {
-        accepted.connection().disconnect();
-        negotiator.releaseConnection();
-      }
-    } catch (RefusedException e) {
-      return e.fault().text();
-    }
+    loop.close(() -> Optional.ofNullable(inbox).ifPresent(Inbox::wake));
   }
 
   private String serve(AcceptedConnection<Inbox> accepted)
       throws ConnectException, InterruptedException {
+    inbox = accepted.listener();
     ConnectionLimits limits =
         ConnectionLimits.of(accepted.connack(), negotiator.disabledFeatures(), 0);
     List<String> topics = handler.filters();
@@ -204,9 +134,8 @@ public final class SideConnection implements AutoCloseable {
     }
     negotiator.recordSuccess();
     handler.onConnected();
-    long upMillis = LinkThread.monoMillis();
-    long nextPollMillis = upMillis + POLL_MILLIS;
-    while (!isClosed()) {
+    long nextPollMillis = LinkThread.monoMillis() + POLL_MILLIS;
+    while (!loop.isClosed()) {
       if (accepted.listener().endReason != null) {
         return accepted.listener().endReason;
       }
@@ -228,11 +157,7 @@ public final class SideConnection implements AutoCloseable {
         for (Retained message : handler.pollOutgoing()) {
           publish(accepted, message, limits);
         }
-        if (!lastLoggedReason.isEmpty()
-            && LinkThread.monoMillis() - upMillis >= MqttLink.STABLE_MILLIS) {
-          log.info("link={} beside=up broker={}", name, negotiator.parties().address());
-          lastLoggedReason = "";
-        }
+        loop.logIfStable();
         nextPollMillis = LinkThread.monoMillis() + POLL_MILLIS;
       }
     }

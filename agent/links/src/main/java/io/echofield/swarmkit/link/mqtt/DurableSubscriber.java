@@ -1,0 +1,194 @@
+package io.echofield.swarmkit.link.mqtt;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
+import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
+import io.echofield.swarmkit.link.mqtt.BrokerConnection.RetainMode;
+import io.echofield.swarmkit.link.mqtt.BrokerConnection.SessionMode;
+import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.AcceptedConnection;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Subscribes at QoS 1 with a persistent session, so that the broker keeps each message until the
+ * caller has acknowledged it. Thread-safe.
+ */
+public final class DurableSubscriber implements AutoCloseable {
+  /** Maximum number of messages that wait for {@link #poll}. Further ones wait at the broker. */
+  private static final int QUEUE_MESSAGES_MAX = 64;
+
+  private static final long POLL_MILLIS = 1_000;
+
+  private final List<String> filters;
+  private final Runnable onChange;
+  private final ConnectionLoop<Inbox> loop;
+  private final BlockingQueue<Received> queue = new ArrayBlockingQueue<>(QUEUE_MESSAGES_MAX);
+  private final Semaphore wakeUps = new Semaphore(0);
+
+  private volatile List<String> subscribed;
+  private volatile Optional<String> failure = Optional.of("not connected yet");
+
+  /** A message, and the action that lets the broker forget it. */
+  public record Received(BrokerMessage message, Runnable acknowledge) {}
+
+  /**
+   * Starts to connect in the background.
+   *
+   * @param earlierFilters those that this client ID had before. Only the others get the broker's
+   *     retained messages, once
+   * @param onChange called when a message has arrived or {@link #failure} has changed; must not
+   *     block
+   */
+  public static DurableSubscriber start(
+      MqttLinkSettings settings,
+      String clientId,
+      List<String> filters,
+      List<String> earlierFilters,
+      Runnable onChange) {
+    DurableSubscriber subscriber =
+        new DurableSubscriber(settings, clientId, filters, earlierFilters, onChange);
+    subscriber.loop.start();
+    return subscriber;
+  }
+
+  private DurableSubscriber(
+      MqttLinkSettings settings,
+      String clientId,
+      List<String> filters,
+      List<String> earlierFilters,
+      Runnable onChange) {
+    this.filters = List.copyOf(filters);
+    this.subscribed = List.copyOf(earlierFilters);
+    this.onChange = onChange;
+    this.loop =
+        new ConnectionLoop<>(
+            settings,
+            new ClientIdentity(settings, clientId, SessionMode.PERSISTENT),
+            new SecureRandom(),
+            Inbox::new,
+            this::serve,
+            reason -> setFailure(Optional.of(reason)));
+  }
+
+  /** Returns the next message, if one has arrived. */
+  public Optional<Received> poll() {
+    return Optional.ofNullable(queue.poll());
+  }
+
+  /** Returns why the subscription is not active; empty if it is. */
+  public Optional<String> failure() {
+    return failure;
+  }
+
+  private void setFailure(Optional<String> reason) {
+    failure = reason;
+    onChange.run();
+  }
+
+  private String serve(AcceptedConnection<Inbox> accepted)
+      throws ConnectException, InterruptedException {
+
+    Optional<String> refusal = subscribe(accepted.connection());
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    subscribed = filters;
+    loop.negotiator().recordSuccess();
+    setFailure(Optional.empty());
+    while (!loop.isClosed() && accepted.listener().endReason.isEmpty()) {
+      boolean unused = wakeUps.tryAcquire(MqttLink.STABLE_MILLIS, TimeUnit.MILLISECONDS);
+      loop.logIfStable();
+    }
+    return accepted.listener().endReason.orElse("closed");
+  }
+
+  /** Brings the session's filters up to date, and returns the broker's refusal, if any. */
+  private Optional<String> subscribe(BrokerConnection connection) throws ConnectException {
+    List<Integer> codes = connection.subscribe(filters.stream().map(this::filter).toList());
+    for (int i = 0; i < Math.min(codes.size(), filters.size()); i++) {
+      if (codes.get(i) >= BrokerConnection.REASON_REFUSED_MIN) {
+        return Optional.of(
+            MqttFault.ofDeniedSubscription(
+                    filters.get(i), codes.get(i), loop.negotiator().parties())
+                .text());
+      }
+    }
+    List<Filter> removed =
+        subscribed.stream().filter(topic -> !filters.contains(topic)).map(this::filter).toList();
+    if (!removed.isEmpty()) {
+      connection.unsubscribe(removed);
+    }
+    return Optional.empty();
+  }
+
+  private Filter filter(String topic) {
+    return new Filter(
+        topic,
+        false,
+        true,
+        1,
+        subscribed.contains(topic) ? RetainMode.ONLY_NEW : RetainMode.STORED_AND_NEW);
+  }
+
+  @Override
+  public void close() {
+    loop.close(
+        () -> {
+          queue.clear();
+          wakeUps.release();
+        });
+  }
+
+  /** Receives the events of one connection from Paho's threads. */
+  private final class Inbox implements BrokerConnection.Listener {
+
+    /** MQTT 3.1.1 sends the retained messages at each subscription. */
+    private final boolean skipsRetained;
+
+    private volatile Optional<String> endReason = Optional.empty();
+
+    Inbox(BrokerConnection connection) {
+      skipsRetained = connection instanceof Mqtt3Connection && subscribed.containsAll(filters);
+    }
+
+    @Override
+    public void onMessage(String topic, byte[] payload, boolean retained) {
+      onMessage(topic, payload, retained, () -> {});
+    }
+
+    @Override
+    public void onMessage(String topic, byte[] payload, boolean retained, Runnable acknowledge) {
+      if (retained && skipsRetained) {
+        acknowledge.run();
+        return;
+      }
+      Received received =
+          new Received(
+              new BrokerMessage(topic, Bytes.copyOf(payload), retained, List.of()), acknowledge);
+      try {
+        boolean queued = false;
+        while (!queued && !loop.isClosed()) {
+          queued = queue.offer(received, POLL_MILLIS, TimeUnit.MILLISECONDS);
+          onChange.run();
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+
+    @Override
+    public void onPublishAck(long itemId, int reasonCode) {}
+
+    @Override
+    public void onConnectionLost(int reasonCode, String why) {
+      endReason =
+          Optional.of(MqttFault.ofLoss(reasonCode, why, loop.negotiator().parties()).text());
+      wakeUps.release();
+    }
+  }
+}
