@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
 import io.echofield.swarmkit.setting.BrokerAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -15,6 +16,20 @@ public interface MachineBrokers {
    * broker.
    */
   String COLLECTED_ROOT = "collected";
+
+  /** Maximum length of a topic on the embedded broker. */
+  int EMBEDDED_TOPIC_BYTES_MAX = 128;
+
+  /**
+   * Returns the beginnings of the topics on which nodes publish their own and collected messages.
+   */
+  List<String> ownTopicPrefixes();
+
+  /**
+   * Returns the address and login for a separate connection to a link's broker; empty unless that
+   * is an external one.
+   */
+  Optional<MqttLinkSettings> linkSettings(LinkName link);
 
   /** Whether the node is configured to run an embedded broker. */
   boolean hasEmbedded();

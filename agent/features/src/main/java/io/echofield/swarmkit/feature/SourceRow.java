@@ -7,6 +7,8 @@ import java.util.Optional;
  * A source of {@code collect}, as {@code file.list} reports it.
  *
  * @param waitingFiles empty, like the bytes, if this node has no report of the source
+ * @param waitingMessages in place of the files, for a source with topics
+ * @param droppedMessages how many the source has dropped, or the base's broker has refused
  * @param oldestAgeS empty if nothing waits
  * @param asOf the time of the source's last report, if the numbers may have changed since
  * @param waits why the data does not move, such as {@code no_route}
@@ -19,6 +21,8 @@ public record SourceRow(
     String node,
     String source,
     Optional<Long> waitingFiles,
+    Optional<Long> waitingMessages,
+    Optional<Long> droppedMessages,
     Optional<Long> waitingBytes,
     Optional<Long> oldestAgeS,
     Optional<String> lastArrival,
@@ -28,8 +32,13 @@ public record SourceRow(
     String text,
     Optional<List<CarrierRow>> carriers,
     Optional<Boolean> carried) {
+  /** Returns the number of waiting files or messages, if it is known. */
+  public Optional<Long> waiting() {
+    return waitingFiles.or(this::waitingMessages);
+  }
+
   /** Whether nothing waits and nothing is wrong. */
   public boolean isIdle() {
-    return problems.isEmpty() && waitingFiles.orElse(0L) == 0;
+    return problems.isEmpty() && waiting().orElse(0L) == 0;
   }
 }

@@ -91,11 +91,12 @@ const sourceRow = (source, today) =>
   </tr>`;
 
 /** @param {any} source a source of file.list */
-function backlog({ waiting_files: files, waiting_bytes: bytes, oldest_age_s: age }) {
-  if (!files) {
-    return files === 0 ? 'nothing' : 'unknown';
+function backlog({ waiting_files: files, waiting_messages: messages, waiting_bytes: bytes, oldest_age_s: age }) {
+  const count = files ?? messages;
+  if (!count) {
+    return count === 0 ? 'nothing' : 'unknown';
   }
-  return `${counted(files, 'file')}, ${sizeText(bytes)}, for ${short(age)}`;
+  return `${counted(count, messages ? 'message' : 'file')}, ${sizeText(bytes)}, for ${short(age)}`;
 }
 
 /** @param {number} bytes */

@@ -43,6 +43,11 @@ public final class ReadingReasons {
       case UNDELETABLE -> ProblemCode.COLLECT_UNDELETABLE;
       case LATE -> ProblemCode.COLLECT_LATE;
       case SILENT -> ProblemCode.COLLECT_SILENT;
+      case NO_BROKER -> ProblemCode.COLLECT_NO_BROKER;
+      case SPOOL_FULL -> ProblemCode.COLLECT_SPOOL_FULL;
+      case DROPPED -> ProblemCode.COLLECT_DROPPED;
+      case NOT_PUBLISHED -> ProblemCode.COLLECT_NOT_PUBLISHED;
+      case REFUSED -> ProblemCode.COLLECT_REFUSED;
     };
   }
 

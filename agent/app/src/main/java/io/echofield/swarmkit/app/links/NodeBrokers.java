@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.links;
 
 import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.LocalClient;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Provides the agent's logins to its embedded broker and to other brokers on the machine. */
 public final class NodeBrokers implements MachineBrokers {
@@ -58,6 +60,31 @@ public final class NodeBrokers implements MachineBrokers {
         address ->
             MqttLinkSettings.of(name, address.host(), address.port(), settings.topicRoot())
                 .withUser(ACCOUNT, password::toCharArray));
+  }
+
+  @Override
+  public List<String> ownTopicPrefixes() {
+    return Stream.concat(
+            Stream.of(""),
+            mqttLinks().map(link -> link.topicPrefix().isEmpty() ? "" : link.topicPrefix() + "/"))
+        .distinct()
+        .flatMap(
+            prefix -> Stream.of(prefix + settings.topicRoot() + "/", prefix + COLLECTED_ROOT + "/"))
+        .toList();
+  }
+
+  @Override
+  public Optional<MqttLinkSettings> linkSettings(LinkName name) {
+    return mqttLinks()
+        .filter(link -> link.name().equals(name) && !link.swarm() && link.radio().isEmpty())
+        .findFirst()
+        .map(link -> LinkModule.externalClientSettings(link, settings));
+  }
+
+  private Stream<MqttLinkSetting> mqttLinks() {
+    return settings.links().stream()
+        .filter(MqttLinkSetting.class::isInstance)
+        .map(MqttLinkSetting.class::cast);
   }
 
   private MqttLinkSettings external(BrokerAddress broker, LinkName name) {

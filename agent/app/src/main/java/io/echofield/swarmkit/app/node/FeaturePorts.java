@@ -28,7 +28,10 @@ import io.echofield.swarmkit.feature.Timers;
 import io.echofield.swarmkit.feature.alerts.AlertOptions;
 import io.echofield.swarmkit.feature.carry.CarryKeys;
 import io.echofield.swarmkit.feature.carry.InboxStore;
+import io.echofield.swarmkit.feature.collect.CollectModule;
 import io.echofield.swarmkit.feature.collect.CollectSettings;
+import io.echofield.swarmkit.feature.collect.SourceSetting;
+import io.echofield.swarmkit.feature.collect.TopicSource;
 import io.echofield.swarmkit.feature.encryption.EncryptionSwitch;
 import io.echofield.swarmkit.feature.homeassistant.Brokers;
 import io.echofield.swarmkit.feature.pause.PauseTargets;
@@ -143,6 +146,11 @@ final class FeaturePorts extends AbstractModule {
       }
       for (SensorTopic source : MqttSensor.sources(node.settings().checks().named())) {
         files.add(source.broker().flatMap(BrokerAddress::passwordFile));
+      }
+      for (SourceSetting source : node.settings().features().get(CollectModule.SOURCES)) {
+        if (source instanceof TopicSource topics) {
+          files.add(topics.broker().flatMap(BrokerAddress::passwordFile));
+        }
       }
       return files.stream().flatMap(Optional::stream).toList();
     };

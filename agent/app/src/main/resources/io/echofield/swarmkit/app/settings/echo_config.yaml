@@ -110,13 +110,14 @@ accept:
 # Scripts and actions that run at set times, even without a link. See them with: echofield schedule list
 #schedules: [{do: collect-diagnostics, at: "03:00", weekdays: mon-fri}, {do: notify, params: {text: alive}, every: 12h}]
 
-# Folders whose files this machine sends to the base. See: echofield help collect
-#collect: [{name: camera, folder: /srv/echofield/camera, delete: true}]
+# Folders and MQTT topics that this machine sends to the base. See: echofield help collect
+#collect: [{name: camera, folder: /srv/echofield/camera, delete: true}, {topics: [sensors/#]}]
 
 # Where the base stores them, and how much each station may have there: a size such as 20GB, or half of the disk.
 collected:
   folder: /srv/echofield/collected
   quota: half
+  broker: embedded
 
 # Settings of this file that shared settings do not override.
 #keep: [health.checks.memory, remediation.limits]

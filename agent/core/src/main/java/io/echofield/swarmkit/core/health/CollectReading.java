@@ -12,16 +12,21 @@ public enum CollectReading {
   NO_BASE("_no_base", "needs a closed swarm"),
   NOT_MOUNTED("_not_mounted", "is not mounted"),
   NO_FOLDER("_no_folder", "cannot be opened"),
+  NO_BROKER("_no_broker", "cannot reach its broker"),
   HUNG("_disk_hung", "has a hung disk"),
   NOT_RECORDED("_unrecorded", "cannot save its state"),
   RECEIVER_FULL("_dir_full", "has no disk space"),
   RECEIVER_FAILED("_dir_failed", "cannot be written"),
+  NOT_PUBLISHED("_unpublished", "messages cannot be published"),
+  REFUSED("_set_aside", "messages were refused"),
+  DROPPED("_msgs_lost", "has dropped messages"),
+  SPOOL_FULL("_spool_full", "has a nearly full spool"),
   QUOTA("_over_quota", "has reached the quota"),
   UNREADABLE("_unreadable", "has unreadable files"),
   UNSENDABLE("_unsendable", "has files that cannot be sent"),
   UNDELETABLE("_undeletable", "cannot delete files"),
-  LATE("_files_late", "has overdue files"),
-  SILENT("_no_files", "has no new files");
+  LATE("_data_late", "has overdue data"),
+  SILENT("_no_new_data", "has no new data");
 
   /** The name that the receiver's readings have in place of a source's. */
   public static final String RECEIVER = "collected";
@@ -54,7 +59,10 @@ public enum CollectReading {
   }
 
   public boolean isOfReceiver() {
-    return this == RECEIVER_FULL || this == RECEIVER_FAILED;
+    return this == RECEIVER_FULL
+        || this == RECEIVER_FAILED
+        || this == NOT_PUBLISHED
+        || this == REFUSED;
   }
 
   /** Returns the problem as words that follow the name of the source. */

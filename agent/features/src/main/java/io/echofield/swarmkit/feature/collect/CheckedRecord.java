@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.Manifest;
 import io.echofield.swarmkit.feature.ProtoBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,7 +28,13 @@ final class CheckedRecord {
   /** Returns the message at an offset; empty if there is none, or it is damaged. */
   static <T> Optional<T> read(FileTree.Handle file, long offset, int bytesMax, Parser<T> parser)
       throws IOException {
-    long room = Math.min(bytesMax, file.size() - offset) - HEADER_BYTES;
+    return parse(file, offset, Math.min(bytesMax, file.size() - offset), parser);
+  }
+
+  /** Like {@link #read}, for content that has {@code available} bytes from the offset on. */
+  static <T> Optional<T> parse(Manifest.Content file, long offset, long available, Parser<T> parser)
+      throws IOException {
+    long room = available - HEADER_BYTES;
     if (room <= 0) {
       return Optional.empty();
     }

@@ -2,9 +2,11 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.OpenFolder;
 import io.echofield.swarmkit.feature.PieceTransport;
 import io.echofield.swarmkit.feature.TransferServices;
@@ -27,11 +29,17 @@ final class CollectEnvironment implements NoteSender {
   private final TransferServices transfers;
   private final CollectSettings settings;
   private final NoteCodec codec;
+  private final MachineBrokers brokers;
 
   /** A note with a valid signature from a current member. */
   record Verified(Member author, CollectNote note) {}
 
-  CollectEnvironment(FeatureContext node, TransferServices transfers, CollectSettings settings) {
+  CollectEnvironment(
+      FeatureContext node,
+      TransferServices transfers,
+      CollectSettings settings,
+      MachineBrokers brokers) {
+    this.brokers = brokers;
     this.node = node;
     this.transfers = transfers;
     this.settings = settings;
@@ -46,6 +54,24 @@ final class CollectEnvironment implements NoteSender {
   /** Returns the file in which the receiver keeps its {@link SourceRegistry}. */
   Path registryFile() {
     return node.dataDir().resolve(CollectModule.REGISTRY_FILE);
+  }
+
+  /** Returns the folder in which the base records which messages it has published. */
+  Path positionsFolder() {
+    return node.dataDir().resolve("collected-messages");
+  }
+
+  Optional<LinkName> collectedBroker() {
+    return settings.current().get(CollectModule.BROKER);
+  }
+
+  MachineBrokers brokers() {
+    return brokers;
+  }
+
+  /** Returns an MQTT client ID that only this node uses, also after a restart. */
+  String clientId() {
+    return "echofield-" + node.signer().author().bytes().hex();
   }
 
   Path collectedFolder() {

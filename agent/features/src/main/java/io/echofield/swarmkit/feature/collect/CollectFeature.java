@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.PieceTransport;
 import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.setting.SettingValues;
@@ -25,6 +26,7 @@ final class CollectFeature implements Feature {
   private final TransferServices transfers;
   private final CollectSettings settings;
   private final Carriers carriers;
+  private final MachineBrokers brokers;
   private volatile boolean running;
   private volatile Optional<Author> carryTarget = Optional.empty();
   private volatile boolean openSwarm;
@@ -38,7 +40,9 @@ final class CollectFeature implements Feature {
       FeatureContext node,
       TransferServices transfers,
       CollectSettings settings,
-      Carriers carriers) {
+      Carriers carriers,
+      MachineBrokers brokers) {
+    this.brokers = brokers;
     this.carriers = carriers;
     this.node = node;
     this.transfers = transfers;
@@ -60,7 +64,8 @@ final class CollectFeature implements Feature {
     if (running && service.isEmpty()) {
       service =
           Optional.of(
-              new CollectService(new CollectEnvironment(node, transfers, settings), carriers));
+              new CollectService(
+                  new CollectEnvironment(node, transfers, settings, brokers), carriers));
     }
   }
 
@@ -103,7 +108,10 @@ final class CollectFeature implements Feature {
       Optional<BaseContact> contact = contact(core);
       carryTarget =
           contact.map(BaseContact::author).or(() -> core.roster().base().map(Member::author));
-      service.get().update(new CollectService.Situation(values, rosterItems, isBase, contact));
+      boolean near = contact.filter(base -> transfers.isNear(base.author(), core)).isPresent();
+      service
+          .get()
+          .update(new CollectService.Situation(values, rosterItems, isBase, contact, near));
     }
   }
 
@@ -136,7 +144,12 @@ final class CollectFeature implements Feature {
   /** Returns the carriers that have data of one of this node's sources. */
   List<Carriers.Loaded> carriersOf(String source) {
     return base()
-        .map(base -> carriers.carrying(base, CollectCargo.heading(base, source).name()))
+        .map(
+            base ->
+                hasSource(source, TopicSource.class)
+                    ? MessageCargo.heading(base, source)
+                    : CollectCargo.heading(base, source))
+        .map(heading -> carriers.carrying(heading.destination(), heading.name()))
         .orElse(List.of());
   }
 
@@ -147,9 +160,9 @@ final class CollectFeature implements Feature {
         .orElse(settings.current().get(CollectModule.SOURCES).isEmpty());
   }
 
-  boolean hasSource(String name) {
+  boolean hasSource(String name, Class<? extends SourceSetting> kind) {
     return settings.current().get(CollectModule.SOURCES).stream()
-        .anyMatch(source -> source.name().equals(name));
+        .anyMatch(source -> kind.isInstance(source) && source.name().equals(name));
   }
 
   /** Returns the service, and starts it if necessary; empty if the node is stopped. */

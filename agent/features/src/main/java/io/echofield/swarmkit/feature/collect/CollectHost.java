@@ -34,7 +34,9 @@ interface CollectHost {
 
     default List<Shipment> receipts() {
       return sources().stream()
-          .filter(source -> source.getCarried().getAwaitsReceipt())
+          .filter(
+              source ->
+                  source.getCarried().getAwaitsReceipt() && !source.getSummary().hasMessages())
           .<Shipment>map(source -> new ReceiptShipment(this, source))
           .toList();
     }

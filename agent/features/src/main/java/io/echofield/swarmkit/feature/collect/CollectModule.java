@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect;
 
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.feature.Cargo;
@@ -10,22 +11,23 @@ import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.setting.Setting;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
-/** Sends the files that appear in a station's folders to the base. */
+/** Sends a station's files and MQTT messages to the base. */
 public final class CollectModule extends FeatureModule {
   /** The configured sources: local sources first, then those from shared settings. */
-  public static final Setting.Structured<CollectSource> SOURCES =
+  public static final Setting.Structured<SourceSetting> SOURCES =
       new Setting.Structured<>(
           "collect",
           CollectSource.COUNT_MAX,
           CollectSourceReader::read,
-          CollectSource::name,
-          CollectSource::text);
+          SourceSetting::name,
+          SourceSetting::text);
 
   /** The folder in which the base stores collected files. */
   public static final Setting<String> FOLDER =
@@ -39,13 +41,23 @@ public final class CollectModule extends FeatureModule {
           CollectSourceReader::quota,
           bytes -> bytes.map(Texts::size).orElse(CollectSourceReader.HALF));
 
+  /**
+   * The link on whose broker the base publishes collected messages; empty for the embedded broker.
+   */
+  public static final Setting<Optional<LinkName>> BROKER =
+      new Setting.Single<>(
+          "collected.broker",
+          Optional.empty(),
+          CollectSourceReader::broker,
+          link -> link.map(LinkName::text).orElse(CollectSourceReader.EMBEDDED));
+
   // Names of the sources' state folder and the receiver's registry file in the data folder.
   static final String STATE_FOLDER = "collect";
   static final String REGISTRY_FILE = "collected-sources";
 
   @Override
   public List<Setting<?>> settings() {
-    return List.of(SOURCES, FOLDER, QUOTA);
+    return List.of(SOURCES, FOLDER, QUOTA, BROKER);
   }
 
   @Provides
@@ -54,8 +66,9 @@ public final class CollectModule extends FeatureModule {
       FeatureContext node,
       TransferServices transfers,
       CollectSettings settings,
-      Carriers carriers) {
-    return new CollectFeature(node, transfers, settings, carriers);
+      Carriers carriers,
+      MachineBrokers brokers) {
+    return new CollectFeature(node, transfers, settings, carriers, brokers);
   }
 
   @ProvidesIntoSet
@@ -86,6 +99,11 @@ public final class CollectModule extends FeatureModule {
   @ProvidesIntoSet
   AfterCommitHook followNode(CollectFeature collect) {
     return AfterCommitHook.of((node, now) -> collect.follow(node));
+  }
+
+  @ProvidesIntoSet
+  Cargo messageCargo(FeatureContext node, CollectFeature collect) {
+    return new MessageCargo(new RunningCollectHost(node, collect), collect);
   }
 
   @ProvidesIntoSet

@@ -68,8 +68,8 @@ final class CollectReporter implements Feature, ExecutionHook {
 
   /** Returns what a stopped node knows from its settings and its disk. */
   private CollectStatus savedStatus(boolean isBase) {
-    Map<CollectSource, KnownSource> own = new LinkedHashMap<>();
-    for (CollectSource source : settings.current().get(CollectModule.SOURCES)) {
+    Map<SourceSetting, KnownSource> own = new LinkedHashMap<>();
+    for (SourceSetting source : settings.current().get(CollectModule.SOURCES)) {
       own.put(source, KnownSource.newBuilder().setSource(source.name()).build());
     }
     List<KnownSource> received =

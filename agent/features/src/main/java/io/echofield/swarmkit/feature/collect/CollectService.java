@@ -30,7 +30,7 @@ final class CollectService implements AutoCloseable {
   private final Carriers carriers;
   private final OnDemandTimer timer = new OnDemandTimer("collect", this::run);
   private final Queue<SignedNote> notes = new LinkedBlockingQueue<>(NOTES_MAX);
-  private final Map<String, SourceRunner> runnerByName = new ConcurrentSkipListMap<>();
+  private final Map<String, RunningSource> runnerByName = new ConcurrentSkipListMap<>();
   private final SourceLog log = new SourceLog();
   private volatile Optional<ReceiverRunner> receiver = Optional.empty();
   private volatile Optional<Situation> situation = Optional.empty();
@@ -44,13 +44,21 @@ final class CollectService implements AutoCloseable {
   @GuardedBy("this")
   private boolean closed;
 
+  @GuardedBy("this")
+  private Optional<PublisherRunner> publisher = Optional.empty();
+
   /**
    * The node state that determines which sources run, and whether the receiver runs.
    *
    * @param base the contact with the base; empty while the base is unreachable
+   * @param isBaseNear whether the whole route to the base is neither metered nor slow
    */
   record Situation(
-      SettingValues settings, int rosterItems, boolean isBase, Optional<BaseContact> base) {}
+      SettingValues settings,
+      int rosterItems,
+      boolean isBase,
+      Optional<BaseContact> base,
+      boolean isBaseNear) {}
 
   private record SignedNote(Author author, Bytes bytes) {}
 
@@ -79,8 +87,8 @@ final class CollectService implements AutoCloseable {
   }
 
   /** Returns the state of each source of this node, in the order of their names. Never blocks. */
-  Map<CollectSource, KnownSource> ownSources() {
-    Map<CollectSource, KnownSource> states = new LinkedHashMap<>();
+  Map<SourceSetting, KnownSource> ownSources() {
+    Map<SourceSetting, KnownSource> states = new LinkedHashMap<>();
     runnerByName.values().forEach(runner -> states.put(runner.source(), runner.status()));
     return states;
   }
@@ -90,8 +98,23 @@ final class CollectService implements AutoCloseable {
     return receiver.map(ReceiverRunner::sources).orElse(List.of());
   }
 
-  Optional<SourceRunner> runner(String source) {
-    return Optional.ofNullable(runnerByName.get(source));
+  <T> Optional<T> runner(String source, Class<T> kind) {
+    return Optional.ofNullable(runnerByName.get(source)).filter(kind::isInstance).map(kind::cast);
+  }
+
+  <T> List<T> runners(Class<T> kind) {
+    return runnerByName.values().stream().filter(kind::isInstance).map(kind::cast).toList();
+  }
+
+  /**
+   * Returns the publisher of messages, and starts it if necessary; empty unless the receiver runs.
+   */
+  synchronized Optional<PublisherRunner> publisher() {
+    if (publisher.isEmpty() && !closed) {
+      publisher = receiver.map(owner -> new PublisherRunner(environment, owner));
+      publisher.ifPresent(runner -> runner.thread().start());
+    }
+    return publisher;
   }
 
   Optional<ReceiverRunner> receiver() {
@@ -102,7 +125,8 @@ final class CollectService implements AutoCloseable {
   List<Shipment> shipments(Optional<Author> base) {
     List<Shipment> all = new ArrayList<>();
     if (base.isPresent()) {
-      runnerByName.values().forEach(runner -> all.add(new SourceShipment(runner, base.get())));
+      runners(SourceRunner.class)
+          .forEach(runner -> all.add(new SourceShipment(runner, base.get())));
       all.addAll(retired.shipments(base.get()));
     }
     receiver.ifPresent(runner -> all.addAll(runner.receipts()));
@@ -124,7 +148,7 @@ final class CollectService implements AutoCloseable {
     }
     if (!now.equals(applied)) {
       boolean sourcesReady = adaptSources(now.get().settings().get(CollectModule.SOURCES));
-      boolean receiverReady = adaptReceiver(now.get().isBase());
+      boolean receiverReady = adaptReceiver(now.get().isBase()) && stopOutdatedPublisher();
       applied = sourcesReady && receiverReady ? now : Optional.empty();
       if (applied.isEmpty()) {
         timer.schedule(WorkerThread.RETRY_MILLIS);
@@ -150,17 +174,20 @@ final class CollectService implements AutoCloseable {
    * Starts and stops sources to match the settings. Returns false while a changed source's old
    * thread is still running, which delays its replacement.
    */
-  private boolean adaptSources(List<CollectSource> wanted) {
+  private boolean adaptSources(List<SourceSetting> wanted) {
     runnerByName
         .values()
         .removeIf(
             runner ->
                 (!wanted.contains(runner.source()) || runner.thread().isStopping())
                     && runner.thread().stop());
-    for (CollectSource source : wanted) {
+    for (SourceSetting source : wanted) {
       if (!runnerByName.containsKey(source.name())) {
-        SourceRunner runner =
-            new SourceRunner(source, environment, () -> situation.flatMap(Situation::base));
+        RunningSource runner =
+            source instanceof TopicSource topics
+                ? new TopicRunner(topics, environment, () -> situation.orElseThrow())
+                : new SourceRunner(
+                    (CollectSource) source, environment, () -> situation.flatMap(Situation::base));
         runnerByName.put(source.name(), runner);
         runner.thread().start();
       }
@@ -193,12 +220,28 @@ final class CollectService implements AutoCloseable {
     return true;
   }
 
+  /**
+   * Stops a publisher whose settings have changed. Returns false while its thread is still running.
+   */
+  @GuardedBy("this")
+  private boolean stopOutdatedPublisher() {
+    if (publisher.isPresent() && !publisher.get().isCurrent(environment.collectedBroker())) {
+      if (!publisher.get().thread().stop()) {
+        return false;
+      }
+      publisher = Optional.empty();
+    }
+    return true;
+  }
+
   @GuardedBy("this")
   private void dispatch(CollectEnvironment.Verified verified) throws IOException {
     CollectNote note = verified.note();
-    if (note.hasReport()) {
+    if (note.getReport().getSummary().hasMessages()) {
+      publisher().ifPresent(runner -> runner.onReport(verified));
+    } else if (note.hasReport()) {
       receiver.ifPresent(runner -> runner.onReport(verified));
-    } else if (note.hasReceipt() && verified.author().hasAuthority()) {
+    } else if (verified.author().hasAuthority()) {
       Optional.ofNullable(runnerByName.get(note.getSource()))
           .ifPresent(runner -> runner.onReceipt(verified));
       retired.onReceipt(note);
@@ -211,6 +254,7 @@ final class CollectService implements AutoCloseable {
     synchronized (this) {
       closed = true;
       runnerByName.values().forEach(runner -> runner.thread().stop());
+      publisher.ifPresent(runner -> runner.thread().stop());
       receiver.ifPresent(runner -> runner.thread().stop());
     }
   }

@@ -25,7 +25,8 @@ public record CollectSource(
     long maxWaitMillis,
     Optional<Long> expectMillis,
     boolean metered,
-    boolean shared) {
+    boolean shared)
+    implements SourceSetting {
   /** Maximum number of sources on one machine. */
   public static final int COUNT_MAX = 16;
 
@@ -40,7 +41,7 @@ public record CollectSource(
     return name.length() <= NAME_CHARACTERS_MAX && name.matches("[a-z][a-z0-9-]*");
   }
 
-  /** Returns a copy that needs the owner's consent. */
+  @Override
   public CollectSource asShared() {
     return new CollectSource(
         name, folder, only, settleMillis, deleteMillis, maxWaitMillis, expectMillis, metered, true);
@@ -51,7 +52,7 @@ public record CollectSource(
     return (folder + "/").startsWith(other + "/");
   }
 
-  /** Returns the item as {@code config show} prints it. */
+  @Override
   public String text() {
     List<String> parts = new ArrayList<>(List.of(folder));
     if (!only.isEmpty()) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.Decoding;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.setting.SettingItem;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
@@ -19,12 +20,21 @@ final class CollectSourceReader {
   /** The default quota: half of the disk. */
   static final String HALF = "half";
 
+  /** The default of {@code collected.broker}. */
+  static final String EMBEDDED = "embedded";
+
   private CollectSourceReader() {}
 
-  static Optional<CollectSource> read(SettingItem item, List<CollectSource> earlier) {
+  static Optional<SourceSetting> read(SettingItem item, List<SourceSetting> earlier) {
+    return item.has("topics") ? TopicSourceReader.read(item) : readFolder(item);
+  }
+
+  private static Optional<SourceSetting> readFolder(SettingItem item) {
     Optional<String> folder =
         item.required(
-            "folder", CollectSourceReader::folder, "write it like folder: /srv/echofield/camera");
+            "folder",
+            CollectSourceReader::folder,
+            "write it like folder: /srv/echofield/camera, or topics: [sensors/#]");
     Optional<String> name = item.value("name", CollectSourceReader::name);
     if (!item.has("name") && folder.isPresent()) {
       name = folder.map(TreePaths::name).filter(CollectSource::isLegalName);
@@ -38,7 +48,7 @@ final class CollectSourceReader {
             .orElse(SETTLE_MILLIS_DEFAULT);
     Optional<Long> delete =
         item.value("delete", CollectSourceReader::deleteDelay).orElse(Optional.empty());
-    long maxWait = item.value("max_wait", CollectSourceReader::duration).orElse(DAY_MILLIS);
+    long maxWait = maxWait(item);
     Optional<Long> expect = item.value("expect", CollectSourceReader::duration);
     boolean metered = item.value("metered", ValueReader::flag).orElse(false);
     if (folder.isEmpty() || name.isEmpty()) {
@@ -49,7 +59,22 @@ final class CollectSourceReader {
             name.get(), folder.get(), only, settle, delete, maxWait, expect, metered, false));
   }
 
-  private static Decoded<String> name(String text) {
+  static long maxWait(SettingItem item) {
+    return item.value("max_wait", CollectSourceReader::duration).orElse(DAY_MILLIS);
+  }
+
+  /** Reads the name of a link; empty for {@link #EMBEDDED}. */
+  static Decoded<Optional<LinkName>> broker(String text) {
+    try {
+      return new Decoded.Accepted<>(
+          text.equals(EMBEDDED) ? Optional.empty() : Optional.of(new LinkName(text)));
+    } catch (IllegalArgumentException e) {
+      return ValueReader.refused(
+          "embedded or the name of a link", "add the broker under links, and write its name here");
+    }
+  }
+
+  static Decoded<String> name(String text) {
     return CollectSource.isLegalName(text)
         ? new Decoded.Accepted<>(text)
         : ValueReader.refused(
@@ -89,7 +114,7 @@ final class CollectSourceReader {
             "write it like \"*.jpg\"");
   }
 
-  private static Decoded<Long> duration(String text) {
+  static Decoded<Long> duration(String text) {
     return ValueReader.duration(text, SECOND_MILLIS, YEAR_MILLIS);
   }
 

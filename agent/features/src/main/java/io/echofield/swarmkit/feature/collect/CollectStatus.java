@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 record CollectStatus(
     String self,
     boolean openSwarm,
-    Map<CollectSource, KnownSource> own,
+    Map<SourceSetting, KnownSource> own,
     List<KnownSource> received,
     long nowMillis) {
   /** Half of a health report stays free for other readings. */
@@ -39,7 +39,9 @@ record CollectStatus(
           CollectHold.RECEIVER_FULL,
           CollectReading.RECEIVER_FULL,
           CollectHold.RECEIVER_FAILED,
-          CollectReading.RECEIVER_FAILED);
+          CollectReading.RECEIVER_FAILED,
+          CollectHold.NOT_PUBLISHED,
+          CollectReading.NOT_PUBLISHED);
 
   /** Returns each source once, although a base may also report to itself. */
   List<KnownSource> sources() {
@@ -72,6 +74,12 @@ record CollectStatus(
       if (RECEIVER_READINGS.containsKey(source.getHold())
           && Math.abs(nowMillis - source.getReported()) < REFUSAL_VALID_MILLIS) {
         found.put(RECEIVER_READINGS.get(source.getHold()), source.getHoldDetail());
+      }
+      if (source.getRefusedMessages() > 0
+          && Math.abs(nowMillis - source.getLastRefusal()) < REFUSAL_VALID_MILLIS) {
+        found.put(
+            CollectReading.REFUSED,
+            source.getRefusedMessages() + " of " + source.getStation() + "/" + source.getSource());
       }
     }
     return found;
@@ -123,7 +131,10 @@ record CollectStatus(
         : reason;
   }
 
-  private static Reason withFolder(Reason reason, CollectSource source) {
+  private static Reason withFolder(Reason reason, SourceSetting setting) {
+    if (!(setting instanceof CollectSource source)) {
+      return reason;
+    }
     String folder = ShellWord.of(source.folder());
     return reason
         .with("folder", folder)

@@ -48,6 +48,7 @@ final class NoteCodec {
 
   private static boolean isValid(CollectNote note) {
     return CollectSource.isLegalName(note.getSource())
+        && (!note.getReport().hasBatch() || MessageBatch.isValid(note.getReport().getBatch()))
         && (!note.getReport().hasOffer() || isValid(note.getReport().getOffer()));
   }
 

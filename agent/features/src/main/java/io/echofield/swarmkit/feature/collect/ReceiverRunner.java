@@ -88,6 +88,10 @@ final class ReceiverRunner implements CollectHost.Receiver {
     return RealFileTree.create(folder);
   }
 
+  SourceRegistry registry() {
+    return registry;
+  }
+
   Path folder() {
     return folder;
   }

@@ -34,12 +34,12 @@ final class RunningCollectHost implements CollectHost {
 
   @Override
   public boolean hasSource(String name) {
-    return collect.hasSource(name);
+    return collect.hasSource(name, CollectSource.class);
   }
 
   @Override
   public Optional<Source> source(String name) {
-    return collect.service().flatMap(service -> service.runner(name));
+    return collect.service().flatMap(service -> service.runner(name, SourceRunner.class));
   }
 
   @Override

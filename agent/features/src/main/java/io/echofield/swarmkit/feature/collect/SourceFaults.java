@@ -3,7 +3,10 @@ package io.echofield.swarmkit.feature.collect;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.wire.collect.SourceFault;
+import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Creates the faults that a source reports. */
 final class SourceFaults {
@@ -18,6 +21,26 @@ final class SourceFaults {
         .setAmount(amount)
         .setDetail(printable(detail))
         .build();
+  }
+
+  static SourceFault notRecorded(FileTree state, IOException error) {
+    return of(SourceFault.Kind.NOT_RECORDED, 1, detail(state.locate("").toString(), error));
+  }
+
+  /** Returns the faults of a source that has passed {@code max_wait} or {@code expect}. */
+  static List<SourceFault> overdue(SourceSetting source, long waitedMillis, long silentMillis) {
+    List<SourceFault> faults = new ArrayList<>();
+    if (waitedMillis > source.maxWaitMillis()) {
+      faults.add(of(SourceFault.Kind.LATE, waitedMillis / 1_000, ""));
+    }
+    if (silentMillis > source.expectMillis().orElse(Long.MAX_VALUE)) {
+      faults.add(of(SourceFault.Kind.SILENT, silentMillis / 1_000, ""));
+    }
+    return faults;
+  }
+
+  static List<SourceFault.Kind> kinds(SourceSummary summary) {
+    return summary.getFaultsList().stream().map(SourceFault::getKind).toList();
   }
 
   /** Returns a path with the system's error message, unless that names the path already. */

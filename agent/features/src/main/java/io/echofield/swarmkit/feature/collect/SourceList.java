@@ -108,10 +108,13 @@ final class SourceList {
                 Documents.unlessEmpty(holdText(source, carriers)).stream())
             .distinct()
             .collect(Collectors.joining(", "));
+    Optional<SourceSummary> ofMessages = summary.filter(SourceSummary::hasMessages);
     return new SourceRow(
         source.getStation(),
         source.getSource(),
-        summary.map(SourceSummary::getWaitingFiles),
+        summary.filter(known -> !known.hasMessages()).map(SourceSummary::getWaitingFiles),
+        ofMessages.map(SourceSummary::getWaitingFiles),
+        ofMessages.map(known -> known.getMessages().getDropped() + source.getRefusedMessages()),
         summary.map(SourceSummary::getWaitingBytes),
         status.oldestAgeSeconds(source),
         Documents.knownTime(source.getLastArrival()),
@@ -139,7 +142,8 @@ final class SourceList {
           carriers
               .map(CarrierRow::places)
               .orElse(source.hasCarried() ? "" : SourceProblems.text(hold));
-      case QUOTA_REACHED, RECEIVER_FULL, RECEIVER_FAILED -> SourceProblems.text(hold);
+      case QUOTA_REACHED, RECEIVER_FULL, RECEIVER_FAILED, NOT_PUBLISHED ->
+          SourceProblems.text(hold);
     };
   }
 

@@ -3,7 +3,9 @@ package io.echofield.swarmkit.feature.collect;
 import io.echofield.swarmkit.api.node.MetricFamilies;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /** Writes the backlog of each source for Prometheus. Has no side effects. */
 final class SourceMetrics {
@@ -11,11 +13,24 @@ final class SourceMetrics {
 
   static String of(CollectStatus status) {
     List<KnownSource> sources = status.sources().stream().filter(KnownSource::hasSummary).toList();
+    Map<Boolean, List<KnownSource>> byHasMessages =
+        sources.stream()
+            .collect(Collectors.partitioningBy(source -> source.getSummary().hasMessages()));
     return family(
             "waiting_files",
             "Files of a source that have not arrived.",
-            sources,
+            byHasMessages.get(false),
             source -> source.getSummary().getWaitingFiles())
+        + family(
+            "waiting_messages",
+            "Messages of a source that have not arrived.",
+            byHasMessages.get(true),
+            source -> source.getSummary().getWaitingFiles())
+        + family(
+            "dropped_messages",
+            "Messages that a source has dropped, or the base's broker has refused.",
+            byHasMessages.get(true),
+            source -> source.getSummary().getMessages().getDropped() + source.getRefusedMessages())
         + family(
             "waiting_bytes",
             "Bytes of a source that have not arrived.",

@@ -54,6 +54,9 @@ final class SourceProblems {
       case HUNG -> Optional.of(CollectReading.HUNG);
       case LATE -> Optional.of(CollectReading.LATE);
       case SILENT -> Optional.of(CollectReading.SILENT);
+      case NO_BROKER -> Optional.of(CollectReading.NO_BROKER);
+      case SPOOL_FULL -> Optional.of(CollectReading.SPOOL_FULL);
+      case DROPPED -> Optional.of(CollectReading.DROPPED);
       case OTHER, UNRECOGNIZED -> Optional.empty();
     };
   }
@@ -69,6 +72,7 @@ final class SourceProblems {
       case QUOTA_REACHED -> CollectReading.QUOTA.text();
       case RECEIVER_FULL -> "the base's disk is full";
       case RECEIVER_FAILED -> "the base cannot store files";
+      case NOT_PUBLISHED -> "the base cannot publish messages";
     };
   }
 }

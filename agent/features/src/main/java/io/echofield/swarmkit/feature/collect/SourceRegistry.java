@@ -127,11 +127,7 @@ final class SourceRegistry {
           .setWaitingFiles(
               bytes == 0 ? 0 : Math.max(1, summary.getWaitingFiles() - piece.getFiles()));
       if (bytes == 0) {
-        List<SourceFault> faults =
-            summary.getFaultsList().stream()
-                .filter(fault -> fault.getKind() != SourceFault.Kind.LATE)
-                .toList();
-        summary.clearHold().clearFaults().addAllFaults(faults);
+        clearDelay(summary);
       }
     }
     put(known.build());
@@ -147,6 +143,45 @@ final class SourceRegistry {
         known
             .setArrivedFiles(known.getArrivedFiles() + files)
             .setArrivedBytes(known.getArrivedBytes() + PieceFormat.contentBytes(piece))
+            .build());
+  }
+
+  /**
+   * Takes the messages before {@code end} off the reported backlog; {@code arrived} is false if
+   * they came before.
+   */
+  synchronized void recordPublished(SourceKey key, long end, boolean arrived) {
+    KnownSource.Builder known = edit(key.station(), key.source()).clearHold().clearHoldDetail();
+    if (arrived) {
+      known.setLastArrival(wallClock.getAsLong());
+    }
+    SourceSummary.Builder summary = known.getSummaryBuilder();
+    long left = Math.max(0, summary.getMessagesBuilder().getEnd() - end);
+    if (left < summary.getWaitingFiles()) {
+      summary
+          .setWaitingBytes(summary.getWaitingBytes() / summary.getWaitingFiles() * left)
+          .setWaitingFiles(left);
+    }
+    if (left == 0) {
+      clearDelay(summary);
+    }
+    put(known.build());
+  }
+
+  private static void clearDelay(SourceSummary.Builder summary) {
+    List<SourceFault> faults =
+        summary.getFaultsList().stream()
+            .filter(fault -> fault.getKind() != SourceFault.Kind.LATE)
+            .toList();
+    summary.clearHold().clearFaults().addAllFaults(faults);
+  }
+
+  synchronized void recordRefused(SourceKey key, int messages) {
+    KnownSource.Builder known = edit(key.station(), key.source());
+    put(
+        known
+            .setRefusedMessages(known.getRefusedMessages() + messages)
+            .setLastRefusal(wallClock.getAsLong())
             .build());
   }
 

@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
  * Runs one source on the real disk, on a thread of its own, so that a hung disk does not block
  * other sources.
  */
-final class SourceRunner implements CollectHost.Source {
+final class SourceRunner implements CollectHost.Source, RunningSource {
   /** How often an idle source checks that its folder is still the same, and mounted. */
   private static final long CHECK_MILLIS = 60_000;
 
@@ -99,13 +99,14 @@ final class SourceRunner implements CollectHost.Source {
     return source;
   }
 
-  WorkerThread thread() {
+  @Override
+  public WorkerThread thread() {
     return thread;
   }
 
-  /** Queues a receipt. Never blocks. */
-  void onReceipt(CollectEnvironment.Verified receipt) {
-    if (receipts.offer(receipt)) {
+  @Override
+  public void onReceipt(CollectEnvironment.Verified receipt) {
+    if (receipt.note().hasReceipt() && receipts.offer(receipt)) {
       thread.wake(0);
     }
   }
@@ -275,12 +276,7 @@ final class SourceRunner implements CollectHost.Source {
    * Closes the stream, so that the next step starts from what is on disk. Returns the retry delay.
    */
   private long fail(IOException error) {
-    summary =
-        summaryWith(
-            SourceFaults.of(
-                SourceFault.Kind.NOT_RECORDED,
-                1,
-                SourceFaults.detail(state.locate("").toString(), error)));
+    summary = summaryWith(SourceFaults.notRecorded(state, error));
     close(false);
     calls.failAll(error);
     return WorkerThread.RETRY_MILLIS;

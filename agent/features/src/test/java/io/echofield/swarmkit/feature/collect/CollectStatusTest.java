@@ -41,7 +41,7 @@ class CollectStatusTest {
   }
 
   private static CollectStatus station(boolean openSwarm, int sources, SourceFault.Kind... faults) {
-    Map<CollectSource, KnownSource> own = new LinkedHashMap<>();
+    Map<SourceSetting, KnownSource> own = new LinkedHashMap<>();
     for (int i = 0; i < sources; i++) {
       String name = "the-longest-name-" + (100 + i);
       own.put(

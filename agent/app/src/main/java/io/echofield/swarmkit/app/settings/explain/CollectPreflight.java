@@ -1,10 +1,14 @@
 package io.echofield.swarmkit.app.settings.explain;
 
+import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.feature.collect.CollectModule;
 import io.echofield.swarmkit.feature.collect.CollectSource;
+import io.echofield.swarmkit.feature.collect.SourceSetting;
+import io.echofield.swarmkit.feature.collect.TopicSource;
 import io.echofield.swarmkit.machine.ThisUser;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -20,27 +24,58 @@ public final class CollectPreflight {
 
   /** Passes each warning to {@code warn}, after the key of its setting. */
   static void check(Settings settings, BiConsumer<String, String> warn) {
-    List<CollectSource> sources = settings.features().get(CollectModule.SOURCES);
+    List<SourceSetting> sources = settings.features().get(CollectModule.SOURCES);
     Path swarmKey = new NodeFolders(settings.dataDir()).keys().resolve(SwarmKeyFile.NAME);
     if (!sources.isEmpty() && Files.notExists(swarmKey)) {
       warn.accept(
           CollectModule.SOURCES.key(sources.get(0)),
           "collect sends nothing in an open swarm; join a closed one, or type: echofield swarm create TITLE");
     }
-    for (CollectSource source : sources) {
+    for (SourceSetting source : sources) {
       String key = CollectModule.SOURCES.key(source);
-      folderFault(source).ifPresent(fault -> warn.accept(key, key + ": " + fault));
+      if (source instanceof CollectSource folder) {
+        folderFault(folder).ifPresent(fault -> warn.accept(key, key + ": " + fault));
+      } else if (source instanceof TopicSource topics
+          && topics.broker().isEmpty()
+          && !settings.broker().enabled()) {
+        warn.accept(
+            key,
+            key
+                + ": this machine has no embedded broker; set broker.enabled, or add broker: mqtt://127.0.0.1");
+      }
       overlaps(source, sources).forEach(line -> warn.accept(key, line));
+    }
+    Optional<LinkName> link = settings.features().get(CollectModule.BROKER);
+    if (link.isPresent() && !hasExternalBroker(settings, link.get())) {
+      warn.accept(
+          "collected.broker",
+          "collected.broker: no link "
+              + link.get().text()
+              + " leads to an external MQTT broker; correct the name, or remove the key");
     }
   }
 
+  private static boolean hasExternalBroker(Settings settings, LinkName name) {
+    return settings.links().stream()
+        .anyMatch(
+            link ->
+                link instanceof MqttLinkSetting mqtt
+                    && mqtt.name().equals(name)
+                    && !mqtt.swarm()
+                    && mqtt.radio().isEmpty());
+  }
+
   /** Returns a warning for each other source whose files this one may delete. */
-  public static List<String> overlaps(CollectSource source, List<CollectSource> all) {
-    if (source.deleteMillis().isEmpty()) {
+  public static List<String> overlaps(SourceSetting setting, List<SourceSetting> all) {
+    if (!(setting instanceof CollectSource source) || source.deleteMillis().isEmpty()) {
       return List.of();
     }
     return all.stream()
-        .filter(other -> !other.equals(source) && shareFiles(source, other))
+        .filter(
+            other ->
+                !other.equals(source)
+                    && other instanceof CollectSource folder
+                    && shareFiles(source, folder))
         .map(
             other ->
                 "%s may delete files before %s has sent them; they then arrive only under %s"

@@ -31,7 +31,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.collect.CollectModule;
-import io.echofield.swarmkit.feature.collect.CollectSource;
+import io.echofield.swarmkit.feature.collect.SourceSetting;
 import io.echofield.swarmkit.feature.shared.RolloutRemarks;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.machine.service.ManagedUnits;
@@ -279,7 +279,7 @@ public final class SharedLayers {
     }
   }
 
-  private void source(SourcedValue<CollectSource> given) {
+  private void source(SourcedValue<SourceSetting> given) {
     // Keeping both sections means that the machine takes nothing at all.
     if (sharing.keeps("health") && sharing.keeps(REMEDIATION)) {
       currentRemarks.add(

@@ -17,13 +17,15 @@ import io.echofield.swarmkit.check.host.MqttSensor;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.feature.collect.CollectSource;
+import io.echofield.swarmkit.feature.collect.SourceSetting;
+import io.echofield.swarmkit.feature.collect.TopicSource;
 import io.echofield.swarmkit.feature.schedules.ScheduledAction;
 import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.host.CleanableFolder;
 import io.echofield.swarmkit.remedy.host.ProgramHandler;
+import io.echofield.swarmkit.setting.BrokerAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -72,7 +74,7 @@ public final class SharedReader {
       return layer.orElse(SettingKey.CHECKS_NAMED, List.of());
     }
 
-    public List<SourcedValue<CollectSource>> sources() {
+    public List<SourcedValue<SourceSetting>> sources() {
       return layer.orElse(SettingKey.COLLECT, List.of());
     }
 
@@ -164,6 +166,7 @@ public final class SharedReader {
       MaskedKeys.SINCE_0_3.check(file, content.yaml(), faults);
       NewerKeys.check(file, content.yaml(), faults);
       checkSensors(read.checks(), faults);
+      checkSources(read.sources(), faults);
       read.refuseUnknownActions(existsElsewhere, faults);
       ScriptList.check(scripts, content.scripts(), Origin.file(file), faults);
     }
@@ -204,8 +207,24 @@ public final class SharedReader {
     }
   }
 
+  private static void checkSources(List<SourcedValue<SourceSetting>> sources, Faults faults) {
+    for (SourcedValue<SourceSetting> given : sources) {
+      if (given.value() instanceof TopicSource topics && !isLocal(topics.broker())) {
+        faults.add(
+            given.origin(),
+            topics.name()
+                + ": a shared source needs a broker on loopback; write it into the machine's own file");
+      }
+    }
+  }
+
   static boolean hasLocalBroker(MqttSensor sensor) {
-    return sensor.source().broker().map(broker -> HostPort.isLoopback(broker.host())).orElse(true);
+    return isLocal(sensor.source().broker());
+  }
+
+  /** Whether a broker is the embedded one or on loopback. */
+  static boolean isLocal(Optional<BrokerAddress> broker) {
+    return broker.map(address -> HostPort.isLoopback(address.host())).orElse(true);
   }
 
   private static void readHealth(Section health, Result read) {

@@ -6,6 +6,8 @@ import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.feature.collect.CollectModule;
 import io.echofield.swarmkit.feature.collect.CollectSource;
+import io.echofield.swarmkit.feature.collect.SourceSetting;
+import io.echofield.swarmkit.feature.collect.TopicSource;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +20,7 @@ final class SharedSources {
   private final Settings own;
   private final Map<String, EffectiveSetting> chosen;
   private final UnaryOperator<String> requestConsent;
-  private final Map<String, CollectSource> sourceByName = new LinkedHashMap<>();
+  private final Map<String, SourceSetting> sourceByName = new LinkedHashMap<>();
 
   /**
    * Starts with the machine's own sources.
@@ -37,8 +39,8 @@ final class SharedSources {
   }
 
   /** Adds a source in place of a shared one of the same name, or returns why it is left out. */
-  Optional<String> add(SourcedValue<CollectSource> given) {
-    CollectSource source = given.value().asShared();
+  Optional<String> add(SourcedValue<SourceSetting> given) {
+    SourceSetting source = given.value().asShared();
     String key = CollectModule.SOURCES.key(source);
     Optional<String> refusal = refusal(source);
     if (refusal.isEmpty()) {
@@ -48,18 +50,35 @@ final class SharedSources {
     return refusal.map(why -> key + " is left out: " + why);
   }
 
-  List<CollectSource> all() {
+  List<SourceSetting> all() {
     return List.copyOf(sourceByName.values());
   }
 
-  private Optional<String> refusal(CollectSource source) {
-    CollectSource earlier = sourceByName.get(source.name());
-    String folder = source.folder();
+  private Optional<String> refusal(SourceSetting source) {
+    SourceSetting earlier = sourceByName.get(source.name());
+
     if (earlier != null && !earlier.shared()) {
       return Optional.of("this machine's own file has a source of that name");
     } else if (earlier == null && sourceByName.size() >= CollectSource.COUNT_MAX) {
       return Optional.of("there are too many sources");
-    } else if (Consent.of(own).items(Consent.ListKind.FILES).stream().anyMatch(source::isWithin)) {
+    }
+    return source instanceof TopicSource topics
+        ? topicRefusal(topics)
+        : folderRefusal((CollectSource) source);
+  }
+
+  private Optional<String> topicRefusal(TopicSource source) {
+    if (!SharedReader.isLocal(source.broker())) {
+      return Optional.of("its broker is not on loopback");
+    }
+    return own.remediation().sharing().scripts()
+        ? Optional.empty()
+        : Optional.of(requestConsent.apply("scripts"));
+  }
+
+  private Optional<String> folderRefusal(CollectSource source) {
+    String folder = source.folder();
+    if (Consent.of(own).items(Consent.ListKind.FILES).stream().anyMatch(source::isWithin)) {
       return Optional.empty();
     }
     return Optional.of(

@@ -21,7 +21,7 @@ import io.echofield.swarmkit.feature.alerts.AlertsModule;
 import io.echofield.swarmkit.feature.carry.CarryModule;
 import io.echofield.swarmkit.feature.carry.parcel.CarryLimit;
 import io.echofield.swarmkit.feature.collect.CollectModule;
-import io.echofield.swarmkit.feature.collect.CollectSource;
+import io.echofield.swarmkit.feature.collect.SourceSetting;
 import io.echofield.swarmkit.feature.dashboard.DashboardModule;
 import io.echofield.swarmkit.feature.homeassistant.HomeAssistantModule;
 import io.echofield.swarmkit.feature.schedules.ScheduledAction;
@@ -139,7 +139,7 @@ public class SettingKey<T> {
 
   // shared settings may have these too
   public static final Items<ScheduledAction> SCHEDULES = items(SchedulesModule.SCHEDULES);
-  public static final Items<CollectSource> COLLECT = items(CollectModule.SOURCES);
+  public static final Items<SourceSetting> COLLECT = items(CollectModule.SOURCES);
 
   // Declare the feature settings that are not listed above.
   static {

@@ -20,6 +20,7 @@ import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.feature.collect.CollectModule;
+import io.echofield.swarmkit.feature.collect.CollectSource;
 import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.remedy.Action;
@@ -422,7 +423,7 @@ class SharedLayersTest {
             .settings();
 
     assertThat(settings.features().get(CollectModule.SOURCES))
-        .extracting(source -> source.folder() + " " + source.shared())
+        .extracting(source -> ((CollectSource) source).folder() + " " + source.shared())
         .containsExactly("/own/a false", "/data/new/b true", "/data true");
     assertThat(Consent.forProfile(settings).needs()).containsExactly("files=/data2");
   }

@@ -26,7 +26,7 @@ import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.feature.collect.CollectSource;
+import io.echofield.swarmkit.feature.collect.SourceSetting;
 import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.machine.FileText;
@@ -180,7 +180,7 @@ public final class ConfigCheckCommand extends Subcommand {
     faults.inOrder().forEach(fault -> warnings.add(Table.printable(fault.line())));
     unknownActions.forEach(
         name -> warnings.add(name + " is not shared; each machine needs that action"));
-    List<CollectSource> sources = read.sources().stream().map(SourcedValue::value).toList();
+    List<SourceSetting> sources = read.sources().stream().map(SourcedValue::value).toList();
     sources.forEach(source -> warnings.addAll(CollectPreflight.overlaps(source, sources)));
     Map<String, Object> document = document(file, List.of());
     document.put("notices", warnings);

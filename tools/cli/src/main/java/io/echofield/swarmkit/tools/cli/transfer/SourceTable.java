@@ -25,7 +25,7 @@ final class SourceTable {
         shown++;
         table.row(
             source.node() + "/" + source.source(),
-            source.waitingFiles().map(String::valueOf).orElse("-"),
+            source.waiting().map(String::valueOf).orElse("-"),
             source.waitingBytes().filter(bytes -> bytes > 0).map(Texts::size).orElse("-"),
             source.oldestAgeS().map(seconds -> Spans.approximate(1_000 * seconds)).orElse("-"),
             source.lastArrival().map(time -> ago(time, now)).orElse("-"),

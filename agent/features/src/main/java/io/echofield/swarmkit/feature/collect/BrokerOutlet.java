@@ -1,0 +1,116 @@
+package io.echofield.swarmkit.feature.collect;
+
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.feature.MachineBrokers;
+import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.link.mqtt.BrokerMessage;
+import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
+import io.echofield.swarmkit.link.mqtt.OrderedPublisher;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The real {@link MessageOutlet}: the embedded broker, or that of the link in {@code
+ * collected.broker}. It connects at its first use. Not thread-safe.
+ */
+final class BrokerOutlet implements MessageOutlet, AutoCloseable {
+  private static final long START_MILLIS_MAX = 120_000;
+
+  private final CollectEnvironment environment;
+  private final Optional<LinkName> link;
+  private final CompletableFuture<MqttLinkSettings> embedded;
+  private final long startMillis = LinkThread.monoMillis();
+  private Optional<OrderedPublisher> publisher = Optional.empty();
+  private String prefix = "";
+
+  BrokerOutlet(CollectEnvironment environment, Optional<LinkName> link) {
+    this.environment = environment;
+    this.link = link;
+    this.embedded =
+        environment.brokers().clientSettings(Optional.empty(), new LinkName("collected"));
+  }
+
+  @Override
+  public boolean isStarting() {
+    return link.isEmpty()
+        && environment.brokers().hasEmbedded()
+        && !embedded.isDone()
+        && LinkThread.monoMillis() - startMillis < START_MILLIS_MAX;
+  }
+
+  private MqttLinkSettings settings() throws IOException {
+    if (link.isPresent()) {
+      return environment
+          .brokers()
+          .linkSettings(link.get())
+          .orElseThrow(
+              () ->
+                  new IOException(
+                      "it has no link " + link.get().text() + " to an external MQTT broker"));
+    } else if (!embedded.isDone()) {
+      throw new IOException(
+          environment.brokers().hasEmbedded()
+              ? "the embedded broker has not started"
+              : "it has no embedded broker, and collected.broker names no link");
+    }
+    return embedded.join();
+  }
+
+  private OrderedPublisher publisher() throws IOException {
+    if (publisher.isEmpty()) {
+      MqttLinkSettings settings = settings();
+      prefix = settings.naming().topicPrefix();
+      publisher =
+          Optional.of(
+              OrderedPublisher.start(
+                  settings,
+                  environment.clientId(),
+                  link.isEmpty() ? MachineBrokers.EMBEDDED_TOPIC_BYTES_MAX : Integer.MAX_VALUE));
+    }
+    return publisher.get();
+  }
+
+  @Override
+  public void requireConnection() throws IOException {
+    try {
+      Optional<String> failure = publisher().failure();
+      if (failure.isPresent()) {
+        throw new IOException(failure.get());
+      }
+    } catch (InterruptedException e) {
+      throw stopping();
+    }
+  }
+
+  @Override
+  public OrderedPublisher.Progress publish(List<BrokerMessage> messages) throws IOException {
+    OrderedPublisher open = publisher();
+    try {
+      return open.publish(
+          prefix.isEmpty() ? messages : messages.stream().map(this::withPrefix).toList());
+    } catch (InterruptedException e) {
+      throw stopping();
+    }
+  }
+
+  private BrokerMessage withPrefix(BrokerMessage message) {
+    return new BrokerMessage(
+        prefix + "/" + message.topic(),
+        message.payload(),
+        message.retained(),
+        message.properties());
+  }
+
+  private static CancellationException stopping() {
+    Thread.currentThread().interrupt();
+    return new CancellationException("the node is stopping");
+  }
+
+  @Override
+  public void close() {
+    publisher.ifPresent(OrderedPublisher::close);
+  }
+}
