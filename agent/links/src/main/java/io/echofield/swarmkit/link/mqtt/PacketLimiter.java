@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -276,10 +277,11 @@ final class PacketLimiter extends InputStream {
     input.mark(bodyBytes);
     try {
       int length = (input.read() << 8) | input.read();
+      byte[] bytes = input.readNBytes(length > 0 && length <= bodyBytes - Short.BYTES ? length : 0);
+      String topic = new String(bytes, UTF_8);
+      // Malformed UTF-8 is the broker's error, and may end the connection.
       boolean illegal =
-          length > 0
-              && length <= bodyBytes - Short.BYTES
-              && !BrokerMessage.hasLegalCharacters(new String(input.readNBytes(length), UTF_8));
+          !BrokerMessage.hasLegalCharacters(topic) && Arrays.equals(bytes, topic.getBytes(UTF_8));
       return illegal ? Short.BYTES + length : 0;
     } finally {
       input.reset();
