@@ -83,14 +83,36 @@ public final class PeerHoldings {
     if (item == null) {
       return 0;
     }
-    Confirmation confirmation = confirmationByLog.get(own.log());
-    if (confirmation == null
-        || confirmation.ownCount() != own.count()
-        || !confirmation.item().equals(item)) {
-      confirmation = new Confirmation(item, own.count(), computeConfirmedSeq(own, item, ledger));
-      confirmationByLog.put(own.log(), confirmation);
+    Confirmation last = confirmationByLog.get(own.log());
+    boolean isCurrent = last != null && last.ownCount() == own.count();
+    if (isCurrent && last.item().equals(item)) {
+      return last.confirmedSeq();
     }
-    return confirmation.confirmedSeq();
+    boolean continues =
+        isCurrent && last.confirmedSeq() > 0 && continues(last.item(), item, own, ledger);
+    long seq = continues ? item.maxSeq() : computeConfirmedSeq(own, item, ledger);
+    confirmationByLog.put(own.log(), new Confirmation(item, own.count(), seq));
+    return seq;
+  }
+
+  /**
+   * Returns whether a head equals a confirmed one plus the entries between the two; false if the
+   * end of the log is nearer. A slow peer reports many heads while it catches up, and this saves
+   * reading the rest of the log for each.
+   */
+  private static boolean continues(
+      Message.Heads.Item confirmed, Message.Heads.Item item, LogState own, Ledger ledger) {
+    long progress = item.maxSeq() - confirmed.maxSeq();
+    if (progress <= 0 || progress >= own.maxSeq() - item.maxSeq()) {
+      return false;
+    }
+    List<StoredEntry> between =
+        ledger.reader().log(own.log(), confirmed.maxSeq() + 1, item.maxSeq(), LAG_ENTRIES_MAX);
+    IdSum sum = confirmed.sum();
+    for (StoredEntry stored : between) {
+      sum = sum.plus(stored.entry().id());
+    }
+    return confirmed.count() + between.size() == item.count() && sum.equals(item.sum());
   }
 
   private static long computeConfirmedSeq(LogState own, Message.Heads.Item item, Ledger ledger) {

@@ -35,6 +35,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -132,6 +133,32 @@ class BoundedAnswersTest {
     IdSum two = one.plus(entries.get(1).id());
     holdings.recordHeads(heads(new Message.Heads.Item(LOG, 2, 2, two, 0)), ledger);
     assertThat(holdings.holds(first, ledger)).isTrue();
+  }
+
+  @Test
+  @Shows("X-2")
+  void earlierHeadsDoNotChangeWhatAHeadConfirms() {
+    Ledger ledger = LinkSessions.alone().context.ledger();
+    List<Entry> entries = entries(20);
+    entries.forEach(ledger::merge);
+    List<StoredEntry> stored = ledger.reader().log(LOG, 1, 20, 20);
+    PeerHoldings holdings = new PeerHoldings();
+    SplittableRandom random = new SplittableRandom(1);
+    for (int i = 0; i < 300; i++) {
+      int maxSeq = random.nextInt(2, 21);
+      List<Entry> held = new ArrayList<>(entries.subList(0, maxSeq));
+      boolean differs = random.nextInt(3) == 0;
+      if (differs) {
+        held.set(random.nextBoolean() ? 0 : maxSeq - 2, entries.get(19));
+      }
+      IdSum sum = IdSum.ZERO;
+      for (Entry entry : held) {
+        sum = sum.plus(entry.id());
+      }
+      holdings.recordHeads(heads(new Message.Heads.Item(LOG, maxSeq, maxSeq, sum, 0)), ledger);
+      assertThat(stored.stream().filter(entry -> holdings.holds(entry, ledger)))
+          .hasSize(differs ? 0 : maxSeq);
+    }
   }
 
   @Test
