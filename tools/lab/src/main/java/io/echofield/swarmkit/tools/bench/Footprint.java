@@ -129,8 +129,9 @@ final class Footprint implements Benchmark {
       // restored backup.
       List<Meter> vanDisk = diskMeters(own.resolve(VANS.get(0)));
       List<Meter> baseDisk = diskMeters(own.resolve(TutorialSwarm.BASE));
-      // An earlier build may not support the "nearby" consent.
-      List<String> consent = build.side().equals(Trial.OURS) ? List.of("nearby") : List.of();
+      // The tutorial's "manage" includes both, but 0.2.0 does not know "carry".
+      List<String> consent =
+          build.side().equals(Trial.OURS) ? List.of("nearby", "carry") : List.of("nearby");
       TutorialSwarm swarm = TutorialSwarm.create(own, build, VANS, consent);
       List<Meter> brokerDisk = diskMeters(swarm.dataDir(TutorialSwarm.BASE).resolve("broker"));
       FieldNode base = register(swarm.startBase());

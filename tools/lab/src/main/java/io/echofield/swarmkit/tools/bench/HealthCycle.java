@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.bench;
 
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
+import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.FieldNode;
 import io.echofield.swarmkit.tools.field.FieldSwarm;
 import io.echofield.swarmkit.tools.field.MeasuredProgram;
@@ -16,6 +17,7 @@ import io.echofield.swarmkit.tools.measure.Series;
 import io.echofield.swarmkit.tools.measure.Trial;
 import io.echofield.swarmkit.tools.measure.Values;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +36,7 @@ final class HealthCycle implements Benchmark {
   private static final BenchParameter CYCLES =
       new BenchParameter("cycles", "number of health cycles to measure", 30, 5, 3_600);
 
-  /** Number of warm-up cycles, after which the code is compiled. */
+  /** Number of warm-up cycles. Java compiles much of the code only after hundreds more. */
   private static final int WARM_CYCLES = 60;
 
   @Override
@@ -55,11 +57,15 @@ final class HealthCycle implements Benchmark {
   @Override
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
     int cycles = values.getInt(CYCLES);
-    FieldNode node =
-        FieldSwarm.create(folder, List.of("a")).start("a", List.of("--health-interval", "1s"));
     List<Trial> trials = new ArrayList<>();
-    List<AutoCloseable> helpers = new ArrayList<>(List.of(node));
-    trials.add(new Trial(WORKLOAD, Trial.OURS, unused -> measure(node, cycles)));
+    List<AutoCloseable> helpers = new ArrayList<>();
+    for (Build build : Build.all()) {
+      FieldSwarm swarm =
+          FieldSwarm.create(Files.createTempDirectory(folder, "swarm"), List.of("a"));
+      FieldNode node = swarm.withBuild(build).start("a", List.of("--health-interval", "1s"));
+      helpers.add(node);
+      trials.add(new Trial(WORKLOAD, build.side(), unused -> measure(node, cycles)));
+    }
     Series ours = new Series(WORKLOAD, Trial.OURS, CPU);
     List<BenchTarget> targets = new ArrayList<>(List.of(BenchTarget.absolute(GOAL_MILLIS, ours)));
     boolean withMonit = MonitAgent.isInstalled();

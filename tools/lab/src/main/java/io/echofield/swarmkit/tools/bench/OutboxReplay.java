@@ -46,6 +46,9 @@ final class OutboxReplay implements Benchmark {
   /** Size of one entry, as reported by the outbox. */
   static final Metric ENTRY = new Metric("one entry", "bytes", LOWER);
 
+  private static final Metric SENDER_CPU = new Metric("CPU time of the sender", "s", LOWER);
+  private static final Metric RECEIVER_CPU = new Metric("CPU time of the receiver", "s", LOWER);
+
   private static final String REPLAY = "replay";
   private static final String BRIDGE = "mosquitto bridge";
   private static final String TOPIC = "tasks/";
@@ -115,6 +118,8 @@ final class OutboxReplay implements Benchmark {
           IntStream.range(0, entries).mapToObj(i -> "check pump " + i).toList());
       AnswerFields pending = a.call("outbox.show", Map.of());
       double connected = heal(proxy);
+      long senderNanos = a.cpuNanos();
+      long receiverNanos = b.cpuNanos();
       double replayed =
           Wait.until(
               "the peer has all entries",
@@ -123,7 +128,9 @@ final class OutboxReplay implements Benchmark {
       return List.of(
           new Measurement(REPLAY_TIME, replayed),
           new Measurement(HEAL_TIME, connected + replayed),
-          new Measurement(ENTRY, (double) pending.number("bytes") / pending.number("pending")));
+          new Measurement(ENTRY, (double) pending.number("bytes") / pending.number("pending")),
+          new Measurement(SENDER_CPU, (a.cpuNanos() - senderNanos) / 1e9),
+          new Measurement(RECEIVER_CPU, (b.cpuNanos() - receiverNanos) / 1e9));
     }
   }
 

@@ -78,11 +78,9 @@ final class ThrottledJoin {
       try (share;
           FieldNode joiner = swarm.start(joinerName, flags(broker))) {
         List<Measurement> measurements = watch(holder, joiner);
-        if (build.side().equals(Trial.OURS)) {
-          List<String> lines = holder.log();
-          measurements.add(new Measurement(STEP, longestStep(lines.subList(before, lines.size()))));
-          measurements.add(new Measurement(JOINER_STEP, longestStep(joiner.log())));
-        }
+        List<String> lines = holder.log();
+        measurements.add(new Measurement(STEP, longestStep(lines.subList(before, lines.size()))));
+        measurements.add(new Measurement(JOINER_STEP, longestStep(joiner.log())));
         return measurements;
       }
     }
