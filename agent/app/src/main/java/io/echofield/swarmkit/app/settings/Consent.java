@@ -324,7 +324,8 @@ public record Consent(SortedSet<String> grants) {
             .map(kind -> kind.word() + "=" + String.join(",", items(kind)));
     Stream<String> single =
         Stream.concat(
-            FLAGS.stream().filter(grants::contains), grants.stream().filter(Carriers::isConsent));
+            FLAGS.stream().filter(flag -> grants.contains(flag)),
+            grants.stream().filter(Carriers::isConsent));
     return Stream.concat(single, lists).toList();
   }
 }

@@ -620,10 +620,10 @@ public final class HealthBoard {
     }
   }
 
-  private static boolean hasNewerStamp(Peer update, Peer before) {
-    return update.session() != before.session()
-        ? update.session() > before.session()
-        : update.counter() > before.counter();
+  private static boolean hasNewerStamp(Peer peer, Peer other) {
+    return peer.session() != other.session()
+        ? peer.session() > other.session()
+        : peer.counter() > other.counter();
   }
 
   /** Whether an update has the known stamp but a newer report, which this node missed. */

@@ -142,7 +142,7 @@ class HttpLinkIT extends HttpEnds {
   private static String negotiate(Hub hub, Bytes pin, String... suites) throws IOException {
     try (SSLSocket socket = (SSLSocket) Tls.pinned(pin).socket()) {
       socket.setEnabledCipherSuites(suites);
-      socket.connect(new InetSocketAddress("127.0.0.1", hub.link.port()));
+      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), hub.link.port()));
       return socket.getSession().getCipherSuite();
     }
   }

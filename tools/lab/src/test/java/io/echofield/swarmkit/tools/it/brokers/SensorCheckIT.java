@@ -29,7 +29,7 @@ class SensorCheckIT {
         checks:
           mqtt:
             tank: sensors/tank within 10m
-            cellar: {topic: z/cellar, field: t, within: 1h, critical: above 8, broker: "mqtt://127.0.0.1:%d"}
+            cellar: {topic: z/cellar, field: t, within: 1h, critical: above 8, broker: "mqtt://127.0.0.1:%s"}
       remediation:
         rules: [{when: tank < 10, do: {notify: the tank is low}}]
       """;
