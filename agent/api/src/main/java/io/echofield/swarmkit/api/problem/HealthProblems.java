@@ -444,11 +444,7 @@ final class HealthProblems {
 
   /** Returns the task's creator if this node may not cancel it; otherwise an empty string. */
   private String nodeToCancelOn(StalledTask stalled) {
-    return node.ledger()
-        .task(stalled.task())
-        .filter(task -> !stalled.mayApprove())
-        .map(task -> snapshot.names().of(task.creator()))
-        .orElse("");
+    return stalled.mayApprove() ? "" : snapshot.names().of(stalled.creator());
   }
 
   private static Reason reason(Reason.Code code, StalledTask stalled) {
@@ -468,9 +464,7 @@ final class HealthProblems {
           Responsible.ON_SITE,
           reason(Phrase.APPROVE_THERE, stalled).with("type_on", machine.name()));
     } else if (stalled.kind() != StalledTask.Kind.BLOCKING) {
-      node.ledger()
-          .task(stalled.task())
-          .flatMap(task -> MissingConsent.of(node, task, stalled.reason()))
+      MissingConsent.of(node, stalled)
           .filter(word -> !MissingConsent.isGranted(node, machine.id(), word, stalled.reason()))
           .ifPresent(word -> addConsentAdvice(problem, word, machine));
     }

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.core.text.FailureText.Kind;
@@ -18,12 +19,32 @@ import java.util.Optional;
 
 /** Determines which consent was missing when a machine refused a task. */
 public final class MissingConsent {
+  /** The failures that a missing consent can cause. */
+  private static final List<Kind> REFUSALS =
+      List.of(
+          Kind.NOT_COVERED,
+          Kind.NO_SERVICE,
+          Kind.PARAMETER_NOT_LISTED,
+          Kind.NO_ORDERS,
+          Kind.UNSUPPORTED);
+
   private MissingConsent() {}
+
+  /**
+   * Returns the consent that a stalled task lacks. Each {@code status} asks this for all failed
+   * tasks, so only refused ones are read from the store.
+   */
+  static Optional<String> of(SwarmNode node, StalledTask stalled) {
+    FailureText failure = FailureText.read(failureOf(stalled.repair(), stalled.reason()));
+    if (REFUSALS.stream().noneMatch(failure::is)) {
+      return Optional.empty();
+    }
+    return node.ledger().task(stalled.task()).flatMap(task -> of(node, task, stalled.reason()));
+  }
 
   /** Returns the shell-quoted arguments for {@code config accept} that would allow the task. */
   public static Optional<String> of(SwarmNode node, TaskView task, String storedReason) {
-    String reason =
-        RepairNote.of(task).map(note -> note.outcome(storedReason).text()).orElse(storedReason);
+    String reason = failureOf(RepairNote.of(task), storedReason);
     String service = task.spec().parameters().getOrDefault("service", "SERVICE");
     boolean restarts = task.body().action().text().equals(Orders.RESTART);
     FailureText failure = FailureText.read(reason);
@@ -80,6 +101,10 @@ public final class MissingConsent {
    */
   static Optional<String> forUncoveredService(String reason) {
     return repairsKeyword(FailureText.read(reason).subject(), reason);
+  }
+
+  private static String failureOf(Optional<RepairNote> repair, String storedReason) {
+    return repair.map(note -> note.outcome(storedReason).text()).orElse(storedReason);
   }
 
   private static Optional<String> repairsKeyword(String service, String refusal) {

@@ -145,6 +145,7 @@ public final class BlockingJobs {
             new StalledTask(
                 StalledTask.Kind.BLOCKING,
                 machine,
+                job.creator(),
                 job.id().key(),
                 job.body().action().text(),
                 Optional.empty(),

@@ -29,6 +29,7 @@ import java.util.TreeSet;
 public record StalledTask(
     Kind kind,
     Author machine,
+    Author creator,
     TaskKey task,
     String action,
     Optional<RepairNote> repair,
@@ -179,6 +180,7 @@ public record StalledTask(
     return new StalledTask(
         kind,
         machine,
+        task.creator(),
         task.id().key(),
         action,
         RepairNote.of(task),

@@ -162,6 +162,7 @@ class IncidentTextsTest {
         new StalledTask(
             kind,
             van.id(),
+            van.id(),
             new TaskKey(Bytes.ofHex("2eea1f538aebd1b6")),
             "clean-video",
             Optional.of(new RepairNote("disk low", List.of("clean-video"), "disk_free_pct", "")),
