@@ -267,6 +267,7 @@ final class FolderStream implements Closeable {
 
   /** Applies a verified receipt that has a position and answers the source's latest report. */
   void accept(Author receiver, PieceReceipt receipt) throws IOException {
+    resendAfterLateFailures(receipt);
     StreamPosition position = receipt.getPosition();
     if (outstanding.map(PieceFormat::positionOf).equals(Optional.of(position))) {
       if (fixed.isEmpty()
@@ -310,7 +311,7 @@ final class FolderStream implements Closeable {
             .setSerial(random.nextLong());
     for (long number = first; number <= last; number++) {
       for (PieceFailure failure : PieceFailures.of(receipt, number)) {
-        requeueMissed(number, failure, next);
+        requeueMissed(number, failure, next.setLastFailure(number));
       }
     }
     tracker.sync();
@@ -323,6 +324,21 @@ final class FolderStream implements Closeable {
       }
     }
     fixed.releaseThrough(last);
+  }
+
+  /**
+   * Sends files again if a confirmed piece has failed since. A restored receiver can catch up from
+   * a late carrier, so its position does not show the restore.
+   */
+  private void resendAfterLateFailures(PieceReceipt receipt) throws IOException {
+    for (PieceFailure failure : receipt.getFailuresList()) {
+      if (checkpoint.get().getLastFailure() < failure.getLast()
+          && failure.getLast() <= confirmed().getNumber()) {
+        tracker.rewindTo(failure.getFirst() - 1);
+        checkpoint.save(changed().setLastFailure(confirmed().getNumber()));
+        scanner.requestScan();
+      }
+    }
   }
 
   private void requeueMissed(long number, PieceFailure failure, SourceCheckpoint.Builder next)
@@ -436,6 +452,7 @@ final class FolderStream implements Closeable {
             .setReceiver(receiverId)
             .clearUnfinished()
             .clearConfirmed()
+            .setLastFailure(position.getNumber())
             .setSerial(random.nextLong()));
     fixed.releaseThrough(Long.MAX_VALUE);
     tracker.setConfirmedPiece(position.getNumber());

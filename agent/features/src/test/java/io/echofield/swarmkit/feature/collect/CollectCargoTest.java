@@ -189,6 +189,22 @@ class CollectCargoTest {
   }
 
   @Test
+  void aConfirmedPieceThatARestoredBaseSkipsIsSentAgain() throws IOException {
+    CarryStation keeper = sim.stations.get(2);
+    keeper.write("a", sim.randomBytes(100));
+    keeper.write("b", sim.randomBytes(100));
+    sim.drive(van, keeper, sim.base);
+    keeper.remove("b");
+    sim.drive(otherVan, keeper);
+    sim.drive(van, keeper);
+    sim.base.collected.erase();
+    sim.drive(otherVan, sim.base);
+    keeper.write("c", sim.randomBytes(100));
+    sim.drive(van, keeper, sim.base, keeper, sim.base, keeper, sim.base);
+    assertThat(audit.unfinished(keeper)).isEmpty();
+  }
+
+  @Test
   void failuresThatDoNotFitIntoOneNoteAreAllSentAgain() throws IOException {
     int pieces = 300;
     for (int i = 0; i < pieces; i++) {
