@@ -194,7 +194,10 @@ final class TransferCargo implements Cargo {
     if (transfer.isEmpty() || replacedPuts().contains(transfer.get().key())) {
       return parcels;
     }
-    long confirmed = confirmedBytes.getOrDefault(nameOf(transfer.get()), 0L);
+    long confirmed =
+        TransferShipment.usableBytes(
+            confirmedBytes.getOrDefault(nameOf(transfer.get()), 0L),
+            offers.preparedSource(transfer.get().key()));
     // A log or a growing file differs when it is prepared again after a restart.
     Optional<ByteString> prepared =
         offers.preparedSource(transfer.get().key()).map(source -> ProtoBytes.proto(source.id()));

@@ -55,7 +55,19 @@ final class TransferShipment implements Shipment {
     if (transfer.kind() != TransferKind.PUT && offers.isPreparing(transfer.key())) {
       throw new IOException("preparing " + transfer.subject());
     }
-    return confirmedBytes;
+    return usableBytes(confirmedBytes, offers.preparedSource(transfer.key()));
+  }
+
+  /**
+   * Returns 0 if the reader's progress lies beyond the end of the file, which has shrunk before it
+   * was prepared again.
+   */
+  static long usableBytes(long confirmedBytes, Optional<Offers.Source> prepared) {
+    boolean hasShrunk =
+        confirmedBytes != Long.MAX_VALUE
+            && prepared.isPresent()
+            && confirmedBytes > prepared.get().manifest().size();
+    return hasShrunk ? 0 : confirmedBytes;
   }
 
   @Override

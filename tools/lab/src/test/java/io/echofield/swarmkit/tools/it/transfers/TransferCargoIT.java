@@ -1,0 +1,171 @@
+package io.echofield.swarmkit.tools.it.transfers;
+
+import static io.echofield.swarmkit.testing.Waits.await;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.BASE;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Transfers on drives that come late, or bring only a part. They need a real ledger. */
+@Needs.Time
+class TransferCargoIT {
+  private static final String STATION = "station";
+
+  /** A little more than one parcel holds. */
+  private static final int LARGE_BYTES = 8_500_000;
+
+  @TempDir Path folder;
+  private OrderedFleet fleet;
+  private Path maps;
+  private Path drive;
+
+  @BeforeEach
+  void startFleet() throws Exception {
+    fleet = new OrderedFleet(folder, 1, "");
+    maps = Files.createDirectory(folder.resolve("maps"));
+    drive = Files.createDirectory(folder.resolve("drive"));
+    fleet.join(STATION, "accept: {files: ['" + maps + "']}\n", "");
+    fleet.start(STATION);
+    for (String machine : List.of(BASE, STATION)) {
+      fleet.type(
+          machine,
+          "sync inbox " + Files.createDirectory(fleet.file(machine, "usb")),
+          Optional.empty());
+    }
+    carry(drive, STATION, BASE);
+  }
+
+  @AfterEach
+  void stopFleet() {
+    fleet.close();
+  }
+
+  @Test
+  void aLateDriveStoresNeitherACancelledNorAReplacedPut() throws Exception {
+    String cancelled = put("wrong.tar", 5_000);
+    String replaced = put("maps.tar", 6_000);
+    Path late = Files.createDirectory(folder.resolve("late"));
+    carry(late, BASE);
+    assertThat(parcels(late)).hasSize(2);
+    fleet.ask("task.cancel", Map.of("id", cancelled));
+    String last = put("maps.tar", 7_000);
+    carry(drive, BASE);
+    assertThat(parcels(drive)).hasSize(1);
+
+    Files.delete(parcels(drive).get(0));
+    carry(drive, STATION);
+    carry(late, STATION);
+    assertThat(maps).isEmptyDirectory();
+    assertThat(parcels(late)).isEmpty();
+
+    carry(drive, BASE, STATION, BASE);
+    assertThat(maps.resolve("maps.tar")).hasSameBinaryContentAs(folder.resolve("maps.tar"));
+    assertThat(List.of(status(replaced), status(last))).containsOnly("done");
+    assertThat(parcels(drive)).isEmpty();
+  }
+
+  @Test
+  void aPutArrivesInPartsOverSeveralJourneysAndRestarts() throws Exception {
+    String put = put("maps.tar", LARGE_BYTES);
+    carry(drive, BASE);
+    dropLastParcel();
+    carry(drive, STATION);
+    assertThat(maps.resolve("maps.tar")).doesNotExist();
+
+    restartAll();
+    carry(drive, BASE);
+    assertThat(parcels(drive)).as("only the rest travels again").hasSize(1);
+    carry(drive, STATION, BASE);
+    assertThat(maps.resolve("maps.tar")).hasSameBinaryContentAs(folder.resolve("maps.tar"));
+    assertThat(status(put)).isEqualTo("done");
+    assertThat(parcels(drive)).isEmpty();
+  }
+
+  @Test
+  void aFetchedFileThatIsRewrittenBetweenJourneysLeavesNoMixture() throws Exception {
+    Path survey = write(maps.resolve("survey.csv"), LARGE_BYTES);
+    Path fetched = folder.resolve("fetched");
+    fleet.type("file get station " + survey + " --to " + fetched);
+    String get = fleet.ask("file.list", Map.of()).docs("transfers").get(0).text("id");
+    carry(drive, BASE, STATION);
+    dropLastParcel();
+    carry(drive, BASE);
+
+    write(survey, 300_000);
+    restartAll();
+    carry(drive, STATION, BASE, STATION, BASE);
+    assertThat(status(get)).isEqualTo("done");
+    assertThat(fleet.type("task output " + get + " --to " + fetched).exit()).isZero();
+    assertThat(fetched).hasSameBinaryContentAs(survey);
+    assertThat(parcels(drive)).isEmpty();
+  }
+
+  /** Leaves the drive as if it had had room for only the first of two parcels. */
+  private void dropLastParcel() throws IOException {
+    assertThat(parcels(drive)).hasSize(2);
+    Files.delete(
+        Collections.min(parcels(drive), Comparator.comparingLong(file -> file.toFile().length())));
+  }
+
+  private void restartAll() throws Exception {
+    for (String machine : List.of(BASE, STATION)) {
+      fleet.stop(machine);
+      fleet.start(machine);
+    }
+  }
+
+  private void carry(Path carried, String... route) throws IOException {
+    for (String machine : route) {
+      Path mounted = Files.move(carried, fleet.file(machine, "usb/echofield"));
+      await(machine + " has filled the drive", TIMEOUT)
+          .until(() -> fleet.type(machine, "sync inbox", Optional.empty()).exit() == 0);
+      Files.move(mounted, carried);
+      await(machine + " has noticed that the drive is gone", TIMEOUT)
+          .until(
+              () -> fleet.type(machine, "sync inbox", Optional.empty()).out().contains(" away "));
+    }
+  }
+
+  @CanIgnoreReturnValue
+  private static Path write(Path file, int bytes) throws IOException {
+    byte[] content = new byte[bytes];
+    new SplittableRandom(bytes).nextBytes(content);
+    return Files.write(file, content);
+  }
+
+  private String put(String name, int bytes) throws IOException {
+    fleet.type("file put " + write(folder.resolve(name), bytes) + " --on station --to " + maps);
+    return fleet.ask("file.list", Map.of()).docs("transfers").stream()
+        .filter(row -> row.number("size") == bytes)
+        .findAny()
+        .orElseThrow()
+        .text("id");
+  }
+
+  private String status(String task) {
+    return fleet.ask("task.show", Map.of("id", task)).doc("task").text("status");
+  }
+
+  private static List<Path> parcels(Path carried) throws IOException {
+    try (Stream<Path> files = Files.walk(carried)) {
+      return files.filter(file -> file.toString().endsWith(".parcel")).toList();
+    }
+  }
+}
