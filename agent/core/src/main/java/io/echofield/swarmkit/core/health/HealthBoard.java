@@ -256,7 +256,22 @@ public final class HealthBoard {
       KnownPeer there = now.via().isPresent() ? now.withoutSuspicion() : now;
       put(there.withRoute(Optional.of(via), true).withLastSeen(lastSeen));
     }
+    if (fromFeed && !same && now != null && now.viaFeed() && (suspect || update.isShutDown())) {
+      stopTrackingViaFeed(now);
+    }
     return after;
+  }
+
+  /**
+   * Lets a peer time out unless there is news of it. If a feed calls a peer gone on outdated
+   * evidence, the peer may be alive, but the feed's later messages do not confirm that.
+   */
+  private void stopTrackingViaFeed(KnownPeer known) {
+    Peer peer = known.peer();
+    put(known.withRoute(Optional.empty(), false));
+    intervalByLivePeer.put(
+        peer.author(),
+        new BeaconInterval(peer.lastSeenWallMillis(), false, reportIntervalMillis()));
   }
 
   /**

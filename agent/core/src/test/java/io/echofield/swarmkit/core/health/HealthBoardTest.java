@@ -71,6 +71,28 @@ class HealthBoardTest {
     assertThat(view(3, T + 3).state()).isEqualTo(PeerState.OK);
   }
 
+  @ParameterizedTest(name = "session {0}, {1}")
+  @CsvSource({"5, OK, true", "4, OK, true", "4, OFFLINE, false"})
+  @Shows("X-49")
+  void aFeedThatLostAPeerLongAgoDoesNotKeepItAlive(long session, HealthState state, boolean lost) {
+    long seen = T + MAX_AGE;
+    Peer latest = running(seen, 1);
+    board.offer(latest);
+    board.trackViaFeed(author(1));
+    Peer outdated = peer(1, session, 0, T, Optional.of(report(state)));
+
+    board.offerRelayed(outdated, author(2), lost, true, seen);
+    long timeout = seen + MAX_AGE;
+    board.onFeedAlive(timeout);
+
+    assertThat(view(1, timeout).state()).isEqualTo(PeerState.OK);
+    assertThat(view(1, timeout + 1).state()).isEqualTo(PeerState.SILENT);
+
+    board.offerRelayed(latest, author(2), false, true, timeout + 2);
+    board.onFeedAlive(timeout + MAX_AGE);
+    assertThat(view(1, timeout + MAX_AGE).state()).isEqualTo(PeerState.OK);
+  }
+
   @Test
   void aPeerThatStartsAgainHasNotLeftEvenBeforeItsFirstReport() {
     offer(1, 1, 1, T, HealthState.OFFLINE);

@@ -234,6 +234,12 @@ class ScenarioCampaignTest {
     assertThat(AlertSchedule.run(seed).violations()).isEmpty();
   }
 
+  @Test
+  @Needs.Time
+  void aFeedThatLostAMachineLongAgoCausesNoAllClear() {
+    assertThat(AlertSchedule.run(910_160).violations()).isEmpty();
+  }
+
   static LongStream meteredSeeds() {
     return LongStream.of(56, 71, 84, 88, 282, 315, 509, 511, 928, 2119)
         .limit(Sizes.of("alarm.metered", 1, 10));

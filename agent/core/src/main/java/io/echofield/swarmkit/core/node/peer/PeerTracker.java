@@ -175,7 +175,7 @@ public final class PeerTracker {
       boolean viaFeed) {
     if (retained && node.board.isForgotten(relayed.author())) {
       return;
-    } else if (relayed.suspect()
+    } else if ((relayed.suspect() || (viaFeed && relayed.goodbye()))
         && isOld(member, beacon.stamp())
         && isOld(relayed.author(), relayed.stamp())) {
       return; // A later beacon overtook this one, and a feed does not repeat that a node is back.
@@ -222,7 +222,14 @@ public final class PeerTracker {
   }
 
   private boolean isOld(Author author, Message.Stamp stamp) {
-    return node.board.peer(author).filter(now -> now.counter() > stamp.counter()).isPresent();
+    return node.board
+        .peer(author)
+        .filter(
+            now ->
+                now.session() == stamp.session()
+                    ? now.counter() > stamp.counter()
+                    : now.session() > stamp.session())
+        .isPresent();
   }
 
   private String name(Author author, String reported) {
