@@ -57,6 +57,7 @@ final class BrokerInternals {
   static BrokerInternals of(EmbeddedHiveMQ broker) throws BrokerException {
     try {
       Injector parts = injector(broker);
+      StoreSyncPeriod.apply(parts);
       Field store = ClientQueueXodusLocalPersistence.class.getDeclaredField("payloadPersistence");
       store.setAccessible(true);
       Object queues = parts.getInstance(ClientQueueLocalPersistence.class);
