@@ -76,6 +76,13 @@ final class AgentPair implements AutoCloseable {
     }
   }
 
+  /** Kills both agents at once, and starts them again. */
+  void killBoth() throws IOException, InterruptedException {
+    van.kill();
+    kill(false);
+    startVan();
+  }
+
   boolean isDone(String id) throws IOException {
     TaskRow task = base.call("task.show", Map.of("id", id)).as(TaskShow.class).row();
     if (task.status() == ReportedStatus.FAILED) {

@@ -27,6 +27,7 @@ public final class Benchmarks {
           new OutboxReplay(),
           new FileTransfer(),
           new FileCollection(),
+          new SensorOutage(),
           new DetectKill(),
           new JoinTime(),
           new Cluster(),

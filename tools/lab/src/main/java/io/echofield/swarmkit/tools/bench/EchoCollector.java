@@ -38,7 +38,8 @@ final class EchoCollector implements Collector {
     }
   }
 
-  private static void set(Path configuration, String key, String value) throws IOException {
+  /** Replaces a top-level key of a configuration file. */
+  static void set(Path configuration, String key, String value) throws IOException {
     List<String> lines = new ArrayList<>(Files.readAllLines(configuration));
     lines.removeIf(line -> line.startsWith(key + ":"));
     lines.add(key + ": " + value);

@@ -82,13 +82,19 @@ public final class FieldBroker implements MeasuredProgram {
 
   private static FieldBroker mosquitto(Path folder, String extraConfig)
       throws IOException, InterruptedException {
+    return mosquitto(folder, FreePort.find(), extraConfig);
+  }
+
+  /** Starts mosquitto on this port, with further lines of configuration. */
+  public static FieldBroker mosquitto(Path folder, int port, String extraConfig)
+      throws IOException, InterruptedException {
     Path program =
         mosquitto()
             .orElseThrow(
                 () ->
                     new IOException(
                         "mosquitto is not installed; on Debian: apt-get install mosquitto"));
-    int port = FreePort.find();
+
     Path config = folder.resolve("mosquitto-" + port + ".conf");
     // Keep mosquitto's defaults, except for an unlimited message queue, which the baseline needs.
     Files.writeString(
@@ -172,6 +178,16 @@ public final class FieldBroker implements MeasuredProgram {
   @Override
   public long residentBytes() throws IOException {
     return process.residentBytes();
+  }
+
+  /** Returns how many bytes its process has written to disks. */
+  public long writtenBytes() throws IOException {
+    return process.writtenBytes();
+  }
+
+  /** Kills the broker with SIGKILL. */
+  public void kill() {
+    process.kill();
   }
 
   /** Peak resident memory in bytes. */

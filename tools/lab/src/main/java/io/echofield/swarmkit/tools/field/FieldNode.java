@@ -251,6 +251,11 @@ public final class FieldNode implements MeasuredProgram {
     return process.pid();
   }
 
+  /** Returns how many bytes its process has written to disks. */
+  public long writtenBytes() throws IOException {
+    return process.writtenBytes();
+  }
+
   /** Kills the agent with SIGKILL, so that it writes nothing more. */
   public void kill() {
     calls.close();

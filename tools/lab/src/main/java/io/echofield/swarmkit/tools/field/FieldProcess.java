@@ -162,6 +162,15 @@ final class FieldProcess implements AutoCloseable {
     return bytes;
   }
 
+  /** Returns how many bytes the program has caused to be written to disks. */
+  long writtenBytes() throws IOException {
+    String key = "write_bytes: ";
+    return Files.readAllLines(Path.of("/proc", Long.toString(pid), "io")).stream()
+        .filter(line -> line.startsWith(key))
+        .mapToLong(line -> Long.parseLong(line.substring(key.length())))
+        .sum();
+  }
+
   /** Peak resident memory in bytes. */
   long peakResidentBytes() throws IOException {
     return status(pid, "HWM");

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.field;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.echofield.swarmkit.core.id.Bytes;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -10,6 +11,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.function.IntFunction;
 
 /**
  * A minimal MQTT 3.1.1 client: publishes and receives at QoS 0, which costs the fewest bytes and
@@ -44,8 +46,12 @@ public final class PlainMqtt implements AutoCloseable {
         new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES));
   }
 
-  /** A received message with its length, and whether the broker had retained it. */
-  public record Message(String topic, int payloadBytes, boolean retained) {}
+  /** A received message, and whether the broker had retained it. */
+  public record Message(String topic, Bytes payload, boolean retained) {
+    public int payloadBytes() {
+      return payload.size();
+    }
+  }
 
   /** Connects to a port of this machine, without a user name. */
   public static PlainMqtt connect(int port, String clientId) throws IOException {
@@ -96,14 +102,23 @@ public final class PlainMqtt implements AutoCloseable {
    */
   public void publishAcknowledged(String topic, int count, int payloadBytes) throws IOException {
     byte[] content = new byte[payloadBytes];
+    publishAcknowledged(count, i -> topic + i, i -> content);
+  }
+
+  /**
+   * Like {@link #publishAcknowledged(String, int, int)}, with any topic and payload for each
+   * number.
+   */
+  public void publishAcknowledged(
+      int count, IntFunction<String> topics, IntFunction<byte[]> payloads) throws IOException {
     for (int first = 0; first < count; first += UNCONFIRMED_MAX) {
       int end = Math.min(count, first + UNCONFIRMED_MAX);
       for (int i = first; i < end; i++) {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         DataOutputStream fields = new DataOutputStream(body);
-        fields.writeUTF(topic + i);
+        fields.writeUTF(topics.apply(i));
         fields.writeShort(i - first + 1);
-        fields.write(content);
+        fields.write(payloads.apply(i));
         writePacket(PUBLISH | QOS_1, body.toByteArray());
       }
       out.flush();
@@ -142,8 +157,8 @@ public final class PlainMqtt implements AutoCloseable {
     int length = readLength();
     String topic = in.readUTF();
     int payload = length - 2 - topic.getBytes(UTF_8).length;
-    in.skipNBytes(payload);
-    return new Message(topic, payload, (first & RETAIN) != 0);
+
+    return new Message(topic, Bytes.copyOf(in.readNBytes(payload)), (first & RETAIN) != 0);
   }
 
   /** Whether part of a message has arrived. */

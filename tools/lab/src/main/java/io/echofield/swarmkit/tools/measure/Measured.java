@@ -74,7 +74,7 @@ public record Measured(
     row.put("median", numbers.median());
     row.put("min", numbers.min());
     row.put("max", numbers.max());
-    if (!series.equals(ours) && samples.containsKey(ours)) {
+    if (!series.equals(ours) && samples.containsKey(ours) && numbers.median() != 0) {
       row.put("ours_ratio", samples.get(ours).dividedBy(numbers).median());
     }
     row.put("values", numbers.values());
