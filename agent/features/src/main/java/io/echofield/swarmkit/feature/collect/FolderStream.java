@@ -11,7 +11,6 @@ import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
 import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
-import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.Closeable;
@@ -511,14 +510,7 @@ final class FolderStream implements Closeable {
             .setOldestAgeSeconds(waitedMillis / 1_000)
             .addAllFaults(tracker.faults());
     scanner.fault().ifPresent(summary::addFaults);
-    if (waitedMillis > source.maxWaitMillis()) {
-      summary.addFaults(SourceFaults.of(SourceFault.Kind.LATE, waitedMillis / 1_000, ""));
-    }
-    long silentMillis = now - producedMillis();
-    if (silentMillis > source.expectMillis().orElse(Long.MAX_VALUE)) {
-      summary.addFaults(SourceFaults.of(SourceFault.Kind.SILENT, silentMillis / 1_000, ""));
-    }
-    return summary;
+    return summary.addAllFaults(SourceFaults.overdue(source, waitedMillis, now - producedMillis()));
   }
 
   @Override

@@ -12,7 +12,6 @@ import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -207,7 +206,7 @@ final class StreamSender implements AutoCloseable {
     SourceSummary summary = summary();
     if (hasNews
         || summary.getHold() != reported.getHold()
-        || !faultKinds(summary).equals(faultKinds(reported))) {
+        || !SourceFaults.kinds(summary).equals(SourceFaults.kinds(reported))) {
       return reportedMillis;
     }
     boolean stale = summary.getWaitingFiles() != reported.getWaitingFiles();
@@ -220,10 +219,6 @@ final class StreamSender implements AutoCloseable {
     long delete = folderFault.isPresent() ? Long.MAX_VALUE : stream.nextDeleteMillis();
 
     return Math.min(refresh, delete);
-  }
-
-  private static List<SourceFault.Kind> faultKinds(SourceSummary summary) {
-    return summary.getFaultsList().stream().map(SourceFault::getKind).toList();
   }
 
   private void startExchange(BaseContact contact, Optional<PlannedPiece> piece) {
