@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Seeded;
+import io.echofield.swarmkit.testing.Shows;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ class MessageCrashTest {
   @Seeded(count = 200)
   @Needs.Time
   @Gate
+  @Shows("Y-17")
   void syncedMessagesArriveInOrderAndRepeatOnlyIfTheBaseFails(long seed) {
     MessageSimulation world = new MessageSimulation(seed, 100_000_000);
     boolean baseFails = seed % 2 == 0;

@@ -73,6 +73,8 @@ class SharedLayersTest {
         "accept: {shared_programs: true} | 1",
         "keep: [health] | 1",
         "collected: {quota: 1GB} | 1",
+        "collect: [{topics: [a], broker: 'mqtt://10.0.0.1'}] | 11",
+        "collect: [{topics: [a/#, a/b]}] | 20",
         "sync_path: /srv | 1",
         "helth: {interval: 1m} | 1",
         "remediation: {mode: auto} | 15",
@@ -426,6 +428,15 @@ class SharedLayersTest {
         .extracting(source -> ((CollectSource) source).folder() + " " + source.shared())
         .containsExactly("/own/a false", "/data/new/b true", "/data true");
     assertThat(Consent.forProfile(settings).needs()).containsExactly("files=/data2");
+  }
+
+  @Test
+  void sharedTopicsNeedTheConsentToScripts() throws IOException {
+    Settings settings =
+        over("accept: {files: [/data]}", "collect: [{topics: [sensors/#]}]").settings();
+
+    assertThat(settings.features().get(CollectModule.SOURCES)).isEmpty();
+    assertThat(Consent.forProfile(settings).needs()).containsExactly("scripts");
   }
 
   @ParameterizedTest

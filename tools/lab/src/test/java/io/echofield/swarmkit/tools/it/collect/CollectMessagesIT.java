@@ -1,0 +1,235 @@
+package io.echofield.swarmkit.tools.it.collect;
+
+import static io.echofield.swarmkit.testing.Waits.await;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.BASE;
+import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.feature.SourceRow;
+import io.echofield.swarmkit.feature.transfer.FileList;
+import io.echofield.swarmkit.link.mqtt.BrokerMessage;
+import io.echofield.swarmkit.link.mqtt.DurableSubscriber;
+import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
+import io.echofield.swarmkit.machine.network.FreePort;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Shows;
+import io.echofield.swarmkit.testing.Waits;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.field.FieldBroker;
+import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The messages of a station's sensors on their way to a subscriber on the base. */
+@Needs.Mosquitto
+class CollectMessagesIT {
+  private static final String STATION = "station";
+  private static final String VAN = "van";
+
+  @TempDir Path folder;
+  private FieldBroker sensors;
+  private FieldBroker hub;
+  private OrderedFleet fleet;
+  private DurableSubscriber reader;
+  private final List<String> arrived = new ArrayList<>();
+
+  @BeforeEach
+  void startBase() throws Exception {
+    sensors = FieldBroker.mosquitto(folder);
+    hub = FieldBroker.mosquitto(folder, FreePort.find(), "max_packet_size 55000\n");
+    reader =
+        DurableSubscriber.start(
+            MqttLinkSettings.of(new LinkName("reader"), "127.0.0.1", hub.port(), "swarm"),
+            "reader",
+            List.of("collected/#"),
+            List.of(),
+            () -> {});
+    fleet =
+        new OrderedFleet(
+            folder,
+            2,
+            "links: [%s]\ncollected: {broker: hub, folder: '%s'}\n"
+                .formatted(hubLink(), folder.resolve("collected")));
+    await().until(() -> reader.failure().isEmpty());
+    publish("sensors/door", "open", "-r");
+  }
+
+  @AfterEach
+  void stopAll() {
+    reader.close();
+    fleet.close();
+    hub.close();
+    sensors.close();
+  }
+
+  private String hubLink() {
+    return "{name: hub, mqtt: 'mqtt://127.0.0.1:" + hub.port() + "'}";
+  }
+
+  private String source() {
+    return "collect: [{name: sensors, topics: ['#'], broker: 'mqtt://127.0.0.1:"
+        + sensors.port()
+        + "'}]\n";
+  }
+
+  private void publish(String topic, String payload, String... options)
+      throws IOException, InterruptedException {
+    Process sensor =
+        new ProcessBuilder(
+                Stream.concat(
+                        Stream.of(
+                            "mosquitto_pub",
+                            "-p",
+                            "" + sensors.port(),
+                            "-q",
+                            "1",
+                            "-t",
+                            topic,
+                            "-m",
+                            payload),
+                        Stream.of(options))
+                    .toList())
+            .start();
+    assertThat(Waits.awaitExit(sensor, TIMEOUT)).isTrue();
+    assertThat(sensor.exitValue()).isZero();
+  }
+
+  /** Waits until exactly these messages have arrived since the last call. */
+  private void awaitMessages(String... expected) {
+    await(TIMEOUT)
+        .until(
+            () -> {
+              reader.poll().ifPresent(this::record);
+              return arrived.size() >= expected.length;
+            });
+    assertThat(arrived).containsExactly(expected);
+    arrived.clear();
+  }
+
+  private void record(DurableSubscriber.Received received) {
+    BrokerMessage message = received.message();
+    arrived.add(
+        message.topic().replace("collected/station/sensors/", "")
+            + " "
+            + new String(message.payload().toArray(), UTF_8)
+            + (message.retained() ? " retained" : ""));
+    received.acknowledge().run();
+  }
+
+  private AnswerFields ask(String machine, String call) {
+    return AnswerPrinter.check(fleet.agent(machine).api().call(call, Map.of()));
+  }
+
+  private void awaitRow(String machine, Predicate<SourceRow> condition) {
+    await(TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(ask(machine, "file.list").as(FileList.class).sources())
+                    .anyMatch(condition));
+  }
+
+  private void awaitWaiting(long messages) {
+    awaitRow(STATION, row -> row.waitingMessages().equals(Optional.of(messages)));
+  }
+
+  @Test
+  @Gate
+  @Shows({"Y-15", "Y-16", "Y-18"})
+  void aSharedSourceSurvivesRestartsOfBothEndsAndReportsWhatItCannotDeliver() throws Exception {
+    fleet.join(STATION, "accept: {scripts: true}\n", hubLink());
+    fleet.awaitAll();
+    Path shared = Files.writeString(folder.resolve("shared.yaml"), source());
+    assertThat(fleet.type("config share " + shared + " --on station --yes").exit()).isZero();
+    awaitMessages("door open retained");
+    awaitWaiting(0);
+
+    fleet.stop(BASE);
+    String large = new BigInteger(40_000, new Random(1)).toString(36);
+    publish("sensors/tank", large);
+    publish("swarm/health/other", "{}");
+    publish("collected/other/tank", "0");
+    awaitWaiting(1);
+    fleet.stop(STATION);
+    publish("sensors/photo", "x".repeat(60_001));
+    publish("sensors/photo", "x".repeat(60_000));
+    publish("sensors/door", "shut", "-r");
+    fleet.start(STATION);
+    fleet.start(BASE);
+
+    awaitMessages("tank " + large, "door shut retained");
+    awaitRow(BASE, row -> row.droppedMessages().equals(Optional.of(2L)));
+    await(TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(ask(BASE, "metrics").text("text"))
+                    .contains(
+                        "code=\"collect-dropped\"",
+                        "code=\"collect-refused\"",
+                        "echofield_collect_waiting_messages{machine=\"station\",source=\"sensors\"} 0"));
+  }
+
+  @Test
+  @Shows("Y-19")
+  void aVanAndADriveCarryOverlappingBatchesAndBringBackReceipts() throws Exception {
+    int stationPort = FreePort.find();
+    fleet.join(VAN, "accept: {carry: 20MB}\n");
+    fleet.join(STATION, "http: {links: '127.0.0.1:" + stationPort + "'}\n" + source(), "");
+    fleet.start(STATION);
+    for (String machine : List.of(BASE, STATION)) {
+      fleet.type(
+          machine,
+          "sync inbox " + Files.createDirectory(fleet.file(machine, "usb")),
+          Optional.empty());
+    }
+    Files.createDirectory(folder.resolve("drive"));
+    fleet.start(VAN);
+    fleet.awaitReachable(VAN, true);
+    awaitWaiting(1);
+
+    fleet.stop(VAN);
+    startVanAt(stationPort);
+    awaitRow(STATION, row -> row.carriers().isPresent());
+    fleet.stop(VAN);
+    publish("sensors/tank", "42");
+    awaitWaiting(2);
+    insert(STATION);
+    startVanAt(fleet.port());
+    awaitMessages("door open retained");
+    insert(BASE);
+    awaitMessages("tank 42");
+    awaitRow(BASE, SourceRow::isIdle);
+
+    insert(STATION);
+    awaitWaiting(0);
+  }
+
+  private void startVanAt(int port) throws Exception {
+    Path config = fleet.file(VAN, "config.yaml");
+    Files.writeString(
+        config, Files.readString(config).replaceFirst("127.0.0.1:[0-9]+", "127.0.0.1:" + port));
+    fleet.start(VAN);
+  }
+
+  private void insert(String machine) throws IOException {
+    Path mounted = Files.move(folder.resolve("drive"), fleet.file(machine, "usb/echofield"));
+    await(TIMEOUT).until(() -> fleet.type(machine, "sync inbox", Optional.empty()).exit() == 0);
+    Files.move(mounted, folder.resolve("drive"));
+  }
+}
