@@ -36,7 +36,10 @@ public interface GroupHook {
     return Optional.empty();
   }
 
-  /** Whether a machine is reachable, but only over links that cannot deliver the input. */
+  /**
+   * Whether a machine is reachable, but only through a van or over links that cannot deliver the
+   * input.
+   */
   default boolean lacksLinkForInput(SwarmNode core, Author machine) {
     return false;
   }

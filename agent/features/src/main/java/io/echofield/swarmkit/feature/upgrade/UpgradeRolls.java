@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature.upgrade;
 
-import com.google.inject.Stage;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -8,6 +7,7 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.GroupHook;
 import io.echofield.swarmkit.feature.Hops;
@@ -46,6 +46,20 @@ final class UpgradeRolls implements GroupHook {
 
   @Override
   public boolean lacksLinkForInput(SwarmNode core, Author machine) {
+    return isBehindVan(core, machine) || hasOnlyNarrowRoute(core, machine);
+  }
+
+  /** Whether a machine is heard only through a van, which may already have left it. */
+  private static boolean isBehindVan(SwarmNode core, Author machine) {
+    return PeerAbilities.mayTakeCarriedFiles(new PeerAbilities(core, machine).version())
+        && Hops.reportCarrier(machine, core)
+            .flatMap(core::profile)
+            .flatMap(profile -> profile.consent())
+            .filter(consent -> consent.accepts().stream().anyMatch(Carriers::isConsent))
+            .isPresent();
+  }
+
+  private boolean hasOnlyNarrowRoute(SwarmNode core, Author machine) {
     return Hops.firstHop(machine, core, member -> core.hopTo(member, link -> true)).isPresent()
         && Hops.firstHop(machine, core, member -> core.hopTo(member, this::carriesFiles)).isEmpty();
   }
