@@ -52,6 +52,8 @@ final class GroupDocuments {
   /** Time allowed for an agent restart on a machine that was reachable when the group was added. */
   private static final long RESTART_GRACE_MILLIS = 120_000;
 
+  private static final int CARRIER_SENTENCES_MAX = 3;
+
   private final NodeClient client;
   private final TaskCalls tasks;
   private final GroupReader group;
@@ -257,13 +259,33 @@ final class GroupDocuments {
     return new TaskWhy.OfGroup(
         row.id(),
         row.status(),
-        row.why(),
+        row.why() + carrierSentences(),
         row.code(),
         row.cancelling(),
         Documents.unlessFalse(row.isWaitingGroup()),
         next,
         isDone,
         shown.archived());
+  }
+
+  /** Says which carriers have the data of the first few machines; empty if none has any. */
+  private String carrierSentences() {
+    List<String> sentences = new ArrayList<>();
+    client.forEachSlice(
+        roll.openMembers(),
+        (node, slice) -> {
+          TaskDocuments documents = tasks.documentsOf(node);
+          for (GroupMember member : slice) {
+            if (sentences.size() < CARRIER_SENTENCES_MAX) {
+              String name = node.nameOf(member.machine());
+              journey(node, documents, member)
+                  .flatMap(Journey::place)
+                  .ifPresent(
+                      place -> sentences.add(" The data for " + name + " is " + place + "."));
+            }
+          }
+        });
+    return String.join("", sentences);
   }
 
   /** Returns how to move the first file that neither a link nor a carrier takes. */
@@ -372,9 +394,9 @@ final class GroupDocuments {
           case RECEIVING ->
               put.map(
                       open ->
-                          "for its "
+                          "its "
                               + inputName()
-                              + "; see: echofield why task "
+                              + " has not arrived yet; see: echofield why task "
                               + open.id().key().brief())
                   .orElseGet(() -> describeWaiting(node, member, taskRow, described));
           case WAITING -> describeWaiting(node, member, taskRow, described);

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -347,12 +348,19 @@ final class GroupReader {
   }
 
   /**
-   * Returns the unfinished transfers of input from this node to the machine. Confined to the driver
-   * thread.
+   * Returns the unfinished transfers of input from this node to the machine. Of several to one
+   * path, only the newest matters. Confined to the driver thread.
    */
   Stream<TaskView> openInputs(SwarmNode node, int index) {
-    return needsInput()
-        ? node.transfers().stream().filter(put -> isInput(put, index))
-        : Stream.empty();
+    if (!needsInput()) {
+      return Stream.empty();
+    }
+    Map<String, TaskView> newestByPath = new TreeMap<>();
+    node.transfers().stream()
+        .filter(put -> isInput(put, index))
+        .sorted(Comparator.comparing((TaskView put) -> put.create().hlc()))
+        .forEachOrdered(
+            put -> newestByPath.put(put.spec().parameters().getOrDefault("path", ""), put));
+    return newestByPath.values().stream();
   }
 }

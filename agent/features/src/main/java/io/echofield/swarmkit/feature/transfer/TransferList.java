@@ -85,9 +85,9 @@ final class TransferList {
             : "";
     Optional<List<CarrierRow>> loaded = open ? carriersOf(transfer, core) : Optional.empty();
     Optional<String> obstacle =
-        waits.map(
-            why ->
-                loaded.map(CarrierRow::places).orElseGet(() -> obstacleText(why, transfer, core)));
+        loaded
+            .map(CarrierRow::places)
+            .or(() -> waits.map(why -> obstacleText(why, transfer, core)));
     String text =
         arrived.isPresent()
             ? "arrived"
@@ -122,7 +122,10 @@ final class TransferList {
     return transfer.target().equals(core.self()) ? transfer.task().creator() : transfer.target();
   }
 
-  /** Returns where the data of an open transfer of this node is, if no link can serve it. */
+  /**
+   * Returns where the data of an open transfer of this node is, if a carrier has it or no link can
+   * serve it.
+   */
   Optional<Journey> journey(Transfer transfer, SwarmNode core) {
     boolean sends = transfer.source().equals(core.self());
     if ((!sends && !transfer.reader().equals(core.self()))
@@ -132,8 +135,8 @@ final class TransferList {
     }
     TransferRow row = row(transfer, core);
     boolean hasNoLink = row.isHeldBy(Obstacle.AWAY) || row.isHeldBy(Obstacle.NARROW);
-    if (row.waits().isEmpty()
-        || (!hasNoLink && row.carriers().isEmpty() && transfer.parameter(Transfer.VIA).isEmpty())) {
+    boolean waitsForVan = row.waits().isPresent() && !transfer.parameter(Transfer.VIA).isEmpty();
+    if (!hasNoLink && !waitsForVan && row.carriers().isEmpty()) {
       return Optional.empty();
     }
     CarryAdvice advice =

@@ -241,12 +241,7 @@ public final class FileListCommand extends Subcommand {
   private static String formatStates(Collection<TransferRow> tasks, Instant now) {
     if (tasks.size() <= NAMES_MAX) {
       return tasks.stream()
-          .map(
-              one ->
-                  one.node()
-                      + " "
-                      + one.text()
-                      + (one.waits().isPresent() ? CarrierTexts.age(one.carriers(), now) : ""))
+          .map(one -> one.node() + " " + one.text() + CarrierTexts.age(one.carriers(), now))
           .collect(Collectors.joining(", "));
     }
     Map<String, Long> counts =

@@ -121,7 +121,7 @@ class UpgradeRollIT {
     assertThat(status(alone)).isEqualTo("open");
     assertThat(machines(roll)).noneMatch(one -> one.has("id"));
     assertThat(machines(roll).get(0).text("text"))
-        .isEqualTo("for its package; see: echofield why task " + put);
+        .isEqualTo("its package has not arrived yet; see: echofield why task " + put);
 
     fleet.ask("task.approve", Map.of("id", roll));
     fleet.ask("task.cancel", Map.of("id", put));
