@@ -31,6 +31,9 @@ public record BrokerAccess(
   /** The reason that the broker sends when it refuses a former member. */
   public static final String REMOVED = "this machine was removed from the swarm";
 
+  /** The name of the agent's own tool account. No user-created account can have it. */
+  public static final String AGENT_ACCOUNT = "-agent";
+
   /** Creates an access table without former members. */
   public BrokerAccess(
       Bytes accountKey,

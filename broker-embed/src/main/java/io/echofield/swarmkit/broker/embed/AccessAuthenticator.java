@@ -31,10 +31,12 @@ final class AccessAuthenticator implements SimpleAuthenticator {
 
   private final AccessPolicy policy;
   private final Logins logins;
+  private final StoreSyncPeriod syncPeriod;
 
-  AccessAuthenticator(AccessPolicy policy, Logins logins) {
+  AccessAuthenticator(AccessPolicy policy, Logins logins, StoreSyncPeriod syncPeriod) {
     this.policy = policy;
     this.logins = logins;
+    this.syncPeriod = syncPeriod;
   }
 
   /** Returns the account of a connection; empty if none was admitted. */
@@ -53,6 +55,7 @@ final class AccessAuthenticator implements SimpleAuthenticator {
       ConnectionAttributeStore attributes = connection.getConnectionAttributeStore();
       attributes.putAsString(ACCOUNT_ATTRIBUTE, admitted.account().text());
       logins.put(input.getConnectPacket().getClientId(), admitted.account());
+      syncPeriod.onLogin(admitted.account(), input.getConnectPacket().getCleanStart());
       // Deny by default, in case the broker does not call the authorizer.
       output.getDefaultPermissions().setDefaultBehaviour(DefaultAuthorizationBehaviour.DENY);
       // The broker checks the will against these default permissions only. The access policy has

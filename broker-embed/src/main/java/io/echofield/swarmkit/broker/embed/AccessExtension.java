@@ -22,6 +22,7 @@ final class AccessExtension implements ExtensionMain {
   private final PacketRelay relay;
   private final Logins logins = new Logins();
   private final ListenerProbe probe = new ListenerProbe();
+  private final StoreSyncPeriod syncPeriod = new StoreSyncPeriod();
 
   // These fields are set in extensionStart, with admin last. They are cached because Services is a
   // process-wide static that a second broker overwrites.
@@ -50,6 +51,10 @@ final class AccessExtension implements ExtensionMain {
     return probe;
   }
 
+  StoreSyncPeriod syncPeriod() {
+    return syncPeriod;
+  }
+
   /** Removes everything that belongs to removed accounts. Call it only while the broker runs. */
   void evict() {
     eviction.run(() -> internals.retainedMessages().getWithWildcards("#"));
@@ -57,7 +62,7 @@ final class AccessExtension implements ExtensionMain {
 
   @Override
   public void extensionStart(ExtensionStartInput input, ExtensionStartOutput output) {
-    AccessAuthenticator authenticator = new AccessAuthenticator(policy, logins);
+    AccessAuthenticator authenticator = new AccessAuthenticator(policy, logins, syncPeriod);
     AccessAuthorizer authorizer = new AccessAuthorizer(policy);
     ClientIdMarker clientIds = new ClientIdMarker(policy, probe);
     Services.interceptorRegistry().setConnectInboundInterceptorProvider(provider -> clientIds);

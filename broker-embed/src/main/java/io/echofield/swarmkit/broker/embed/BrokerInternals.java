@@ -54,10 +54,11 @@ final class BrokerInternals {
    * Looks up HiveMQ's internal components, and installs {@link QueuedPayloads} in the client queues
    * if the JVM permits.
    */
-  static BrokerInternals of(EmbeddedHiveMQ broker) throws BrokerException {
+  static BrokerInternals of(EmbeddedHiveMQ broker, StoreSyncPeriod syncPeriod)
+      throws BrokerException {
     try {
       Injector parts = injector(broker);
-      StoreSyncPeriod.apply(parts);
+      syncPeriod.whenCollecting(() -> StoreSyncPeriod.lengthen(parts));
       Field store = ClientQueueXodusLocalPersistence.class.getDeclaredField("payloadPersistence");
       store.setAccessible(true);
       Object queues = parts.getInstance(ClientQueueLocalPersistence.class);

@@ -113,7 +113,7 @@ public final class InProcessBroker implements LocalBroker {
     try {
       stepListener.accept("its code and stored messages to load");
       startWithTimeout(broker, requested);
-      BrokerInternals internals = BrokerInternals.of(broker);
+      BrokerInternals internals = BrokerInternals.of(broker, extension.syncPeriod());
       extension.attach(internals);
       stepListener.accept("an answer on its own port");
       BrokerEndpoints endpoints = requested.requireLive(listeners(extension), extension.probe());

@@ -19,9 +19,6 @@ import java.util.stream.Stream;
 
 /** Provides the agent's logins to its embedded broker and to other brokers on the machine. */
 public final class NodeBrokers implements MachineBrokers {
-  /** No user-created account can have this name. */
-  private static final String ACCOUNT = "-agent";
-
   private final Settings settings;
   private final BrokerSlot slot;
   private final CompletableFuture<HostPort> embedded = new CompletableFuture<>();
@@ -40,7 +37,10 @@ public final class NodeBrokers implements MachineBrokers {
         SwarmHash.sha256().digest(slot.agentPassword().getBytes(StandardCharsets.US_ASCII));
     return new LocalClient(
         new BrokerAccess.ToolAccount(
-            ACCOUNT, Bytes.copyOf(hash), List.of("#"), List.of(COLLECTED_ROOT + "/#")),
+            BrokerAccess.AGENT_ACCOUNT,
+            Bytes.copyOf(hash),
+            List.of("#"),
+            List.of(COLLECTED_ROOT + "/#")),
         (host, port) -> embedded.complete(new HostPort(host, port)));
   }
 
@@ -59,7 +59,7 @@ public final class NodeBrokers implements MachineBrokers {
     return embedded.thenApply(
         address ->
             MqttLinkSettings.of(name, address.host(), address.port(), settings.topicRoot())
-                .withUser(ACCOUNT, password::toCharArray));
+                .withUser(BrokerAccess.AGENT_ACCOUNT, password::toCharArray));
   }
 
   @Override
