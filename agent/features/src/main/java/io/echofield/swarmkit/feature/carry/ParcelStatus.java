@@ -27,7 +27,7 @@ final class ParcelStatus {
     if (!loaded.notFitting().isEmpty()) {
       adviceByRemark.put(
           "the drive has no room for " + names(loaded.notFitting()),
-          "deliver the drive and bring it back for the rest, or use a larger one");
+          "free space on the drive, or deliver it and bring it back for the rest");
     }
     if (unloaded.keptBytes() > 0) {
       adviceByRemark.put(

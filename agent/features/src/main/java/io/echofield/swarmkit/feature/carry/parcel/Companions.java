@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /**
  * Tells a meeting from an outage. Members that shared the base's link with this node, and have lost
  * the base together with it, are its companions: neither gets home sooner than the other, so they
- * carry nothing for each other. Not thread-safe.
+ * take nothing home for each other. Not thread-safe.
  */
 final class Companions {
   /** After an outage this long, somebody may well drive one of the machines to the base. */

@@ -40,6 +40,9 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
   private static final long LOOK_MILLIS_MIN = 250;
   private static final long LOOK_MILLIS_PER_MEMBER = 10;
 
+  /** On its only link, a node may hear others this long before the base. That is no meeting. */
+  private static final long BASE_DELAY_MILLIS = 10_000;
+
   private final FeatureContext node;
   private final TransferServices transfers;
   private final Supplier<Set<Cargo>> cargoes;
@@ -62,6 +65,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
   private Optional<VanPlace> reportedPlace = Optional.empty();
   private long nextLookMillis = Long.MIN_VALUE;
   private long arrivals;
+  private long meetingMillis = Long.MAX_VALUE;
 
   /** {@code limit} is empty unless the machine accepts {@code carry}. */
   public ParcelFeature(
@@ -113,16 +117,21 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
             + LOOK_MILLIS_MIN
             + LOOK_MILLIS_PER_MEMBER * core.roster().members().size();
     look(core);
-    return Long.MAX_VALUE;
+    return van.isEmpty() ? Math.max(nextLookMillis, meetingMillis) : Long.MAX_VALUE;
   }
 
   private void look(SwarmNode core) {
     tracker = tracker.or(() -> Optional.of(new PlaceTracker(transfers)));
     if (tracker.get().checkHome(core, core.now().monoMillis()) && van.isEmpty()) {
+      meetingMillis = Long.MAX_VALUE;
       return;
     }
     VanPlace place = tracker.get().place(core, core.now().monoMillis());
-    if (!place.strangers().isEmpty()) {
+    long now = core.now().monoMillis();
+    long delay = node.driver().links().size() > 1 ? 0 : BASE_DELAY_MILLIS;
+    meetingMillis =
+        place.near().members().isEmpty() ? Long.MAX_VALUE : Math.min(meetingMillis, now + delay);
+    if (now >= meetingMillis) {
       startVan();
     }
     if (van.isPresent() && !reportedPlace.equals(Optional.of(place))) {

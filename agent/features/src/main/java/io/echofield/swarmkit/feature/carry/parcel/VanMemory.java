@@ -49,9 +49,12 @@ final class VanMemory {
     nearSinceByMember.keySet().retainAll(next.near().members());
     next.near().members().forEach(member -> nearSinceByMember.putIfAbsent(member, nowMillis));
     next.residents().forEach(member -> met.remove(key(member)));
-    next.strangers().forEach(member -> met.add(key(member)));
+
     if (next.near().atHome()) {
       declined.clear();
+    } else {
+      // Companions count too: the van may have brought a new station to its site.
+      next.near().members().forEach(member -> met.add(key(member)));
     }
     save(saved.toBuilder());
   }

@@ -62,6 +62,16 @@ class VanMemoryTest {
   }
 
   @Test
+  void itCarriesOutwardsToACompanionThatItHasLeftAtItsSite() {
+    memory.moveTo(
+        new VanPlace(new NearMembers(Map.of(STATION.author(), 1L), false), Set.of(), Set.of()), 0);
+    assertThat(memory.carries(STATION.author(), BASE, "")).isFalse();
+
+    memory.moveTo(new VanPlace(HOME, Set.of(), Set.of()), 0);
+    assertThat(memory.carries(BASE.author(), STATION, "")).isTrue();
+  }
+
+  @Test
   void itForgetsAMemberThatHasMovedToTheBase() {
     meet(STATION);
     memory.moveTo(new VanPlace(HOME, Set.of(), Set.of(STATION.author())), 0);
