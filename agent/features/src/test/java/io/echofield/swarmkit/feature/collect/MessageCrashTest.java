@@ -42,7 +42,8 @@ class MessageCrashTest {
       couriers.get(0).visitBase(10_000);
     }
 
-    assertThat(world.published.stream().distinct().filter(world.owed::containsKey).toList())
+    assertThat(
+            world.published.stream().distinct().filter(one -> world.owed.containsKey(one)).toList())
         .isEqualTo(List.copyOf(world.owed.keySet()));
     if (!baseFails) {
       assertThat(new HashSet<>(world.published)).hasSameSizeAs(world.published);
