@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect;
 
+import io.echofield.swarmkit.feature.StateFile;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
@@ -8,7 +9,6 @@ import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -72,11 +72,7 @@ final class ReceiverRunner implements CollectHost.Receiver {
 
   /** Returns the saved registry, or an empty one if it is missing or damaged. */
   static KnownSources load(Path file) {
-    try {
-      return KnownSources.parseFrom(Files.readAllBytes(file));
-    } catch (IOException e) {
-      return KnownSources.getDefaultInstance();
-    }
+    return StateFile.read(file, KnownSources.parser()).orElse(KnownSources.getDefaultInstance());
   }
 
   private RealFileTree.Root openFolder() throws IOException {

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.feature.StateFile;
 import io.echofield.swarmkit.wire.carry.LoadedShipment;
 import io.echofield.swarmkit.wire.carry.LoadedShipments;
 import java.nio.file.Path;

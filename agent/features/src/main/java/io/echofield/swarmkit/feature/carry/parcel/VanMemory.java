@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.feature.StateFile;
 import io.echofield.swarmkit.wire.carry.VanState;
 import java.nio.file.Path;
 import java.util.HashMap;

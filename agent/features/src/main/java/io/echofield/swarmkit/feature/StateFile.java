@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.feature.carry.parcel;
+package io.echofield.swarmkit.feature;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
@@ -13,15 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and writes a small message whose loss only delays parcels, so that errors are not worth
- * stopping for.
+ * Reads and writes a small message whose loss costs no data, so that errors are not worth stopping
+ * for.
  */
-final class StateFile {
+public final class StateFile {
   private static final Logger LOG = LoggerFactory.getLogger(StateFile.class);
 
   private StateFile() {}
 
-  static <T> Optional<T> read(Path file, Parser<T> parser) {
+  public static <T> Optional<T> read(Path file, Parser<T> parser) {
     try {
       return Optional.of(parser.parseFrom(Files.readAllBytes(file)));
     } catch (IOException e) {
@@ -29,7 +29,7 @@ final class StateFile {
     }
   }
 
-  static void write(Path file, MessageLite message) {
+  public static void write(Path file, MessageLite message) {
     try {
       PrivateText.ensureFolder(file.getParent());
       try (AtomicFile draft = AtomicFile.beside(file)) {
