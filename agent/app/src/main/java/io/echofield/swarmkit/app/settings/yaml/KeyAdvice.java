@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.app.settings.yaml;
 
 import io.echofield.swarmkit.app.settings.value.SettingKey;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.ArrayList;
 import java.util.List;
@@ -179,6 +181,19 @@ final class KeyAdvice {
                 + places.stream()
                     .map(name -> "`" + name + "`")
                     .collect(Collectors.joining(" or ")));
+  }
+
+  /**
+   * Returns advice for a word after {@code broker}, which is both a section and a key of {@code
+   * collected}; otherwise "".
+   */
+  static String namesakeAdvice(String section, Yaml value) {
+    boolean namesLink =
+        section.equals("broker")
+            && value instanceof Yaml.Scalar word
+            && word.text().matches("[a-z][a-z0-9-]*")
+            && ValueReader.flag(word.text()) instanceof Decoded.Rejected<Boolean>;
+    return namesLink ? "; it belongs below `collected` if it names a link" : "";
   }
 
   private static String name(String path) {

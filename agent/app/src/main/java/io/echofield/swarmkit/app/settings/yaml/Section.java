@@ -138,7 +138,11 @@ public final class Section {
       return Optional.of(new Section(name + ".", nested, faults));
     }
     reportError(
-        value.at(), name + ": must be a mapping, not " + KeyAdvice.describeNonMapping(value));
+        value.at(),
+        name
+            + ": must be a mapping, not "
+            + KeyAdvice.describeNonMapping(value)
+            + KeyAdvice.namesakeAdvice(name, value));
     return Optional.empty();
   }
 

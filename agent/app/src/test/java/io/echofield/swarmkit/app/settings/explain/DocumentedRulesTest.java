@@ -31,6 +31,7 @@ class DocumentedRulesTest {
       """
       service: {web: "http://127.0.0.1:8080/", telemetry: running, nginx: running}
           reach: {wan: 1.1.1.1}
+          mqtt: {tank: sensors/tank within 10m, fridge_c: sensors/fridge within 2h}
           plugin: {flow: /usr/lib/nagios/plugins/check_dummy 0}\
       """;
 
