@@ -80,6 +80,12 @@ final class TopicSourceReader {
           "an MQTT topic filter of up to 128 bytes, not " + Wording.quote(text),
           "write it like sensors/# or tele/+/SENSOR");
     }
+    // MQTT allows both, but a filter with them would silently collect nothing.
+    if (List.of(text.split("/")).contains("*") || text.contains(", ")) {
+      return ValueReader.refused(
+          "one filter with the wildcards + and #, not " + Wording.quote(text),
+          "write a list like [sensors/#, tele/+/SENSOR]");
+    }
     return text.startsWith(MachineBrokers.COLLECTED_ROOT + "/")
         ? ValueReader.refused(
             "outside collected/, where the base publishes", "name the sensors' own topics")
