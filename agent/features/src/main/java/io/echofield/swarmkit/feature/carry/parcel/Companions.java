@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tells a meeting from an outage. Members that shared the base's link with this node, and have lost
- * the base together with it, are its companions: neither gets home sooner than the other, so they
- * take nothing home for each other. Not thread-safe.
+ * Tells a meeting from an outage. Members that shared the base's link with this node for ten
+ * minutes, and have lost the base together with it, are its companions: neither gets home sooner
+ * than the other, so they take nothing home for each other. Not thread-safe.
  */
 final class Companions {
   /** After an outage this long, somebody may well drive one of the machines to the base. */
@@ -51,9 +51,9 @@ final class Companions {
                         > ABSENCE_MILLIS_MAX);
     sinceByMember.keySet().forEach(member -> missedSinceByMember.putIfAbsent(member, nowMillis));
     missedSinceByMember.keySet().removeAll(near);
-    return near.stream()
-        .filter(member -> !sinceByMember.containsKey(member))
-        .collect(Collectors.toSet());
+    // A machine that was at the base only briefly has probably just been set up for the field.
+    Set<Author> companions = residents();
+    return near.stream().filter(member -> !companions.contains(member)).collect(Collectors.toSet());
   }
 
   Set<Author> residents() {

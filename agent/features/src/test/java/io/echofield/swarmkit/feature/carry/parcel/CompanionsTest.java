@@ -17,6 +17,7 @@ class CompanionsTest {
 
   @BeforeEach
   void hearBase() {
+    companions.onBaseHeard(Set.of(PEER), -10 * MINUTE_MILLIS);
     companions.onBaseHeard(Set.of(PEER), 0);
   }
 
@@ -39,5 +40,14 @@ class CompanionsTest {
   void aResidentHasSharedTheLinkOfTheBaseForTenMinutes() {
     companions.onBaseHeard(Set.of(PEER, STATION), 10 * MINUTE_MILLIS);
     assertThat(companions.residents()).containsExactly(PEER);
+  }
+
+  @Test
+  void aMachineThatWasOnlyBrieflyAtTheBaseIsAStranger() {
+    companions.onBaseHeard(Set.of(PEER, STATION), MINUTE_MILLIS);
+    companions.onBaseHeard(Set.of(PEER, STATION), 10 * MINUTE_MILLIS);
+
+    assertThat(companions.strangersAmong(Set.of(PEER, STATION), 11 * MINUTE_MILLIS))
+        .containsExactly(STATION);
   }
 }
