@@ -158,6 +158,7 @@ final class TopicRunner implements RunningSource {
         ended.get().sender().close();
         try (MessageSpool spool = ended.get().spool()) {
           spool.sync();
+          ended.get().subscription().finish();
         } finally {
           ended.get().subscription().close();
         }

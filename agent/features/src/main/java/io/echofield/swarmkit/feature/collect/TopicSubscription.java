@@ -32,6 +32,9 @@ final class TopicSubscription implements AutoCloseable {
 
   private static final long WRITE_RETRY_MILLIS = 30_000;
 
+  /** Time after a subscription within which a broker sends its retained messages. */
+  private static final long RETAINED_MILLIS = 5_000;
+
   private final TopicSource source;
   private final CollectEnvironment environment;
   private final FileTree tree;
@@ -44,6 +47,8 @@ final class TopicSubscription implements AutoCloseable {
   private OptionalLong downMillis = OptionalLong.empty();
   private Optional<IOException> writeError = Optional.empty();
   private long retryMillis = Long.MIN_VALUE;
+  private long retainedEndMillis = Long.MAX_VALUE;
+  private boolean hasRetained;
 
   TopicSubscription(
       TopicSource source,
@@ -99,7 +104,32 @@ final class TopicSubscription implements AutoCloseable {
   }
 
   private void drain(DurableSubscriber from) throws IOException {
-    if (from.failure().isEmpty() && !savedFilters.equals(source.topics())) {
+    long now = LinkThread.monoMillis();
+    boolean subscribed = from.failure().isEmpty();
+    retainedEndMillis =
+        subscribed ? Math.min(retainedEndMillis, now + RETAINED_MILLIS) : Long.MAX_VALUE;
+    for (int i = 0; i < STEP_MESSAGES_MAX; i++) {
+      Optional<DurableSubscriber.Received> next = from.poll();
+      if (next.isEmpty()) {
+        if (subscribed && (hasRetained || now >= retainedEndMillis)) {
+          saveFilters();
+        }
+        return;
+      }
+      intake.accept(next.get().message(), System.currentTimeMillis());
+      hasRetained |= next.get().message().retained();
+      next.get().acknowledge().run();
+      writeError = Optional.empty();
+    }
+    wake.run();
+  }
+
+  /**
+   * Records that the filters are not new, so that no later session asks for their retained
+   * messages. Those must be in the spool first.
+   */
+  private void saveFilters() throws IOException {
+    if (!savedFilters.equals(source.topics())) {
       try (FileTree.Handle file = tree.openToWrite(FILTERS_FILE, FileTree.PRIVATE)) {
         file.write(
             0,
@@ -108,16 +138,13 @@ final class TopicSubscription implements AutoCloseable {
       }
       savedFilters = source.topics();
     }
-    for (int i = 0; i < STEP_MESSAGES_MAX; i++) {
-      Optional<DurableSubscriber.Received> next = from.poll();
-      if (next.isEmpty()) {
-        return;
-      }
-      intake.accept(next.get().message(), System.currentTimeMillis());
-      next.get().acknowledge().run();
-      writeError = Optional.empty();
+  }
+
+  /** Saves what an interrupted step has left unsaved. */
+  void finish() throws IOException {
+    if (hasRetained) {
+      saveFilters();
     }
-    wake.run();
   }
 
   private Optional<String> brokerFailure(long now) {
