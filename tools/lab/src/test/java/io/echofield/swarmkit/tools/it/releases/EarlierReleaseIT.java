@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Going back to the first release, as docs/upgrade.md says. */
+/** Going back to the first release, as docs/earlier-releases.md says. */
 @Needs.Releases
 class EarlierReleaseIT extends InLab {
   @Test
