@@ -60,10 +60,6 @@ class ManualExamplesTest {
 
   private static final Pattern WRITTEN = Pattern.compile("(?:files|data_dir): \"?(/[\\w./-]+)");
 
-  /** Makes a configuration of the single rule that the README shows. */
-  private static final String BEFORE_A_RULE =
-      "health: {checks: {service: {web: running}}}\nremediation:\n  rules:\n    ";
-
   @TempDir Path folder;
 
   record Example(String page, int number, String yaml) {
@@ -72,7 +68,7 @@ class ManualExamplesTest {
     }
 
     boolean isShared() {
-      return isOnlyShared() || page.equals("docs/healing.md");
+      return isOnlyShared() || page.equals("docs/healing.md") || page.equals("README.md");
     }
 
     @Override
@@ -205,8 +201,7 @@ class ManualExamplesTest {
       List<String> found = new ArrayList<>(find(BLOCK, text));
       found.addAll(find(APPENDED_LINE, text));
       for (int i = 0; i < found.size(); i++) {
-        String yaml = found.get(i);
-        examples.add(new Example(page, i + 1, yaml.startsWith("- ") ? BEFORE_A_RULE + yaml : yaml));
+        examples.add(new Example(page, i + 1, found.get(i)));
       }
     }
     assertThat(examples).hasSizeGreaterThan(20);
