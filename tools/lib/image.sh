@@ -3,7 +3,7 @@
 
 # What jdeps finds in the jars, and what they load by name. java.desktop has java.beans, which the broker needs.
 IMAGE_MODULES=java.base,java.desktop,java.logging,java.management,java.naming,java.net.http,java.security.sasl,java.sql,java.xml
-IMAGE_MODULES+=,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.unsupported
+IMAGE_MODULES+=,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported
 
 # What the launcher and the agent call, and what simple scripts expect.
 IMAGE_PROGRAMS=(sh bash basename cat chmod cp cut date df dirname du echo env false find flock grep gzip head id ln ls mkdir mktemp mv

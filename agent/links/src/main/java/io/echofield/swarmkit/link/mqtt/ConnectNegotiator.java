@@ -51,6 +51,7 @@ final class ConnectNegotiator {
    * @param connack the broker's CONNACK, if it could be parsed
    * @param liveness tells whether the broker still answers
    * @param activity measures for how long the connection is idle
+   * @param flushTcpAck see {@link DialledSocket#flushTcpAck}
    * @param slowLine whether its keep-alive and timeouts are those of a slow link
    */
   record AcceptedConnection<L>(
@@ -59,6 +60,7 @@ final class ConnectNegotiator {
       BrokerLiveness liveness,
       ConnectionActivity activity,
       AnswerTimer timer,
+      Runnable flushTcpAck,
       ConnectOptions options,
       boolean slowLine,
       L listener) {}
@@ -187,6 +189,7 @@ final class ConnectNegotiator {
             socket.liveness(),
             socket.activity(),
             socket.timer(),
+            socket::flushTcpAck,
             options,
             slowLine,
             listener);

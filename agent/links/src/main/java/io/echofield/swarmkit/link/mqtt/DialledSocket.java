@@ -27,6 +27,7 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import jdk.net.ExtendedSocketOptions;
 
 /**
  * A socket that is connected before Paho gets it.
@@ -165,6 +166,18 @@ final class DialledSocket extends Socket {
    */
   void awaitClientStart() {
     Daemons.await(firstWrite, CLIENT_START_MILLIS_MAX);
+  }
+
+  /**
+   * Sends TCP's pending acknowledgement now. A broker with Nagle's algorithm, such as mosquitto,
+   * holds back its next answers until then, and Linux would wait 40 ms.
+   */
+  void flushTcpAck() {
+    try {
+      socket.setOption(ExtendedSocketOptions.TCP_QUICKACK, true);
+    } catch (IOException | UnsupportedOperationException e) {
+      // This only costs time. The reading thread reports a broken connection.
+    }
   }
 
   /** Returns the detector for an unresponsive broker. */

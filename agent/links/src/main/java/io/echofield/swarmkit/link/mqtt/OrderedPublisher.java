@@ -219,6 +219,10 @@ public final class OrderedPublisher implements AutoCloseable {
       } else if (maySend && accepted.connection().canPublish()) {
         inFlight.add(forward(accepted, request.messages.get(next), limits));
       } else {
+        if (next == request.messages.size()) {
+          // No further message will carry TCP's acknowledgement.
+          accepted.flushTcpAck().run();
+        }
         sleep(maySend ? 1 : BrokerConnection.ANSWER_MILLIS_MAX);
       }
     }
