@@ -12,6 +12,7 @@ import io.echofield.swarmkit.app.ToolSetting;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.links.BrokerCheck;
 import io.echofield.swarmkit.app.links.BrokerHost;
+import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
@@ -49,11 +50,19 @@ final class BrokerCalls {
     List<String> write = arguments.list("write");
     String password = node.admissions().toolAccounts().add(name, read, write);
     node.broker().ifPresent(BrokerHost::refreshAccess);
-    return Documents.of("broker.account.add")
-        .with("name", name)
-        .with("password", password)
-        .with("read", read)
-        .with("write", write);
+    Row answer =
+        Documents.of("broker.account.add")
+            .with("name", name)
+            .with("password", password)
+            .with("read", read)
+            .with("write", write);
+    BrokerSetting broker = node.settings().broker();
+    // broker.certificate has the address of a listener with TLS.
+    return broker.tls().isPresent()
+        ? answer
+        : answer
+            .with("plain_host", LinkModule.connectableHost(broker.plain().host()))
+            .with("plain_port", broker.plain().port());
   }
 
   Map<String, Object> listAccounts(Arguments unused) {

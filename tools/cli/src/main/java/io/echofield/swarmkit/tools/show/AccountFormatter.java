@@ -22,16 +22,31 @@ public final class AccountFormatter {
             .add("user      " + name, "password  " + answer.text("password"))
             .add("reads     " + filters(read), "writes    " + filters(answer.texts("write")))
             .add("", "The password will not be shown again.");
-    if (broker.texts("addresses").isEmpty() || broker.number("port") == 0) {
+    String address;
+    if (answer.has("plain_port")) {
+      if (answer.number("plain_port") == 0) {
+        return lines
+            .add("The broker's port changes at each start. Set broker.port: 1883, and restart.")
+            .toList();
+      }
+      lines.add("Try it on this machine:", "");
+      address = answer.fill(" -h {plain_host} -p {plain_port}");
+    } else if (broker.texts("addresses").isEmpty() || broker.number("port") == 0) {
       return lines.toList();
+    } else {
+      lines.add("Try it:", "", "echofield broker certificate " + CERTIFICATE_FILE);
+      address =
+          " -h "
+              + host(broker.texts("addresses"))
+              + " -p "
+              + broker.number("port")
+              + " --cafile "
+              + CERTIFICATE_FILE;
     }
     String tool = read.isEmpty() ? "mosquitto_pub" : "mosquitto_sub";
     String topic = read.isEmpty() ? topic(answer.texts("write").get(0)) : read.get(0);
-    String addressOptions =
-        " -h " + host(broker.texts("addresses")) + " -p " + broker.number("port");
     return lines
-        .add("Try it:", "", "echofield broker certificate " + CERTIFICATE_FILE)
-        .add(tool + addressOptions + " --cafile " + CERTIFICATE_FILE + " \\")
+        .add(tool + address + " \\")
         .add("  -u " + ShellWord.of(name) + " -P " + answer.text("password") + " \\")
         .add("  -t " + ShellWord.of(topic) + (read.isEmpty() ? " -m hello" : " -v"))
         .toList();

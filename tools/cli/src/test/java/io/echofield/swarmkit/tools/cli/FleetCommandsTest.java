@@ -338,6 +338,25 @@ class FleetCommandsTest {
   }
 
   @Test
+  void addNamesThePortOfABrokerWithoutTls() throws IOException {
+    String answer =
+        """
+        {"schema":"x","name":"tank","password":"ABC","read":[],"write":["sensors/#"],
+         "plain_host":"127.0.0.1","plain_port":1883}
+        """;
+    String[] add = {"broker", "account", "add", "tank", "--write", "sensors/#"};
+    // The dashboard may have a certificate, with another port.
+    agent.answers("broker.certificate", CERTIFICATE);
+    agent.answers("broker.account.add", answer);
+    assertThat(agent.run(add)).isZero();
+    assertThat(agent.out()).contains("mosquitto_pub -h 127.0.0.1 -p 1883 \\\n");
+
+    agent.answers("broker.account.add", answer.replace("1883", "0"));
+    assertThat(agent.run(add)).isZero();
+    assertThat(agent.out()).contains("Set broker.port: 1883");
+  }
+
+  @Test
   void aCertificateReplacesOnlyAnotherCertificate() throws IOException {
     agent.answers("broker.certificate", CERTIFICATE);
     assertThat(agent.run("broker", "certificate")).isZero();
