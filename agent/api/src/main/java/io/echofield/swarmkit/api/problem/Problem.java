@@ -9,12 +9,13 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A problem of one or more machines. {@link Problems} creates and populates it; afterwards it is
@@ -207,14 +208,24 @@ public final class Problem {
     return reason.code().word() + "/" + machines.get(0).commandName() + "/" + subject();
   }
 
+  /**
+   * Returns the further sentences. A detail that is a problem itself is followed by its own next
+   * step.
+   */
+  private String explanation() {
+    List<String> sentences = new ArrayList<>(List.of(MessageCatalog.of(reason, "why")));
+    Set<Reason.Code> advised = new HashSet<>(Set.of(reason.code()));
+    for (Reason detail : details) {
+      sentences.add(MessageCatalog.of(detail));
+      if (detail.code() instanceof ProblemCode && advised.add(detail.code())) {
+        sentences.add(MessageCatalog.of(detail, "next"));
+      }
+    }
+    return sentences.stream().filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
+  }
+
   /** Returns this problem as an element of the JSON list {@code problems}. */
   ProblemRow row(String id, long nowMillis) {
-    String why =
-        Stream.concat(
-                Stream.of(MessageCatalog.of(reason, "why")),
-                details.stream().map(MessageCatalog::of))
-            .filter(text -> !text.isEmpty())
-            .collect(Collectors.joining(" "));
     boolean heals =
         responsible == Responsible.NOBODY
             && ((ProblemKind) reason.code()).responsible() != Responsible.NOBODY;
@@ -232,7 +243,7 @@ public final class Problem {
         MessageCatalog.fields(reason),
         details.stream().map(detail -> detail.code().word()).toList(),
         MessageCatalog.of(reason),
-        Documents.unlessEmpty(why.strip()),
+        Documents.unlessEmpty(explanation()),
         step.flatMap(one -> ReasonParts.part(one, "next")),
         step.flatMap(one -> ReasonParts.part(one, MessageCatalog.COMMAND)),
         step.flatMap(one -> Documents.unlessEmpty(one.text("type_on"))),

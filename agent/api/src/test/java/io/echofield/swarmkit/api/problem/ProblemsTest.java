@@ -281,7 +281,7 @@ class ProblemsTest {
     run(3);
     assertThat(rows().get(0))
         .containsEntry("what", name(van) + " has 2.1 % of its disk left.")
-        .containsEntry("why", name(van) + " is at 96 °C.")
+        .containsEntry("why", name(van) + " is at 96 °C. Check its fan, or switch it off.")
         .containsEntry(
             "next",
             "Delete files that are no longer needed there. To delete files of root or other"
