@@ -4,10 +4,8 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.mqtt.DurableSubscriber;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
-import io.echofield.swarmkit.wire.collect.SessionFilters;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -21,9 +19,6 @@ import java.util.concurrent.Future;
  * a delay of seconds.
  */
 final class TopicSubscription implements AutoCloseable {
-  private static final String FILTERS_FILE = "filters";
-  private static final int FILTERS_BYTES_MAX = 4_096;
-
   /** Maximum number of messages in one step, so that a flood does not hold up sending. */
   private static final int STEP_MESSAGES_MAX = 1_000;
 
@@ -32,23 +27,18 @@ final class TopicSubscription implements AutoCloseable {
 
   private static final long WRITE_RETRY_MILLIS = 30_000;
 
-  /** Time after a subscription within which a broker sends its retained messages. */
-  private static final long RETAINED_MILLIS = 5_000;
-
   private final TopicSource source;
   private final CollectEnvironment environment;
   private final FileTree tree;
   private final MessageIntake intake;
+  private final KnownFilters filters;
   private final Runnable wake;
   private final CompletableFuture<MqttLinkSettings> broker;
 
   private Optional<DurableSubscriber> subscriber = Optional.empty();
-  private List<String> savedFilters;
   private OptionalLong downMillis = OptionalLong.empty();
   private Optional<IOException> writeError = Optional.empty();
   private long retryMillis = Long.MIN_VALUE;
-  private long retainedEndMillis = Long.MAX_VALUE;
-  private boolean hasRetained;
 
   TopicSubscription(
       TopicSource source,
@@ -62,12 +52,7 @@ final class TopicSubscription implements AutoCloseable {
     this.tree = tree;
     this.wake = wake;
     this.intake = new MessageIntake(spool, environment.brokers().ownTopicPrefixes());
-    try (FileTree.Handle file = tree.openToWrite(FILTERS_FILE, FileTree.PRIVATE)) {
-      savedFilters =
-          CheckedRecord.read(file, 0, FILTERS_BYTES_MAX, SessionFilters.parser())
-              .orElse(SessionFilters.getDefaultInstance())
-              .getFiltersList();
-    }
+    this.filters = new KnownFilters(tree, source.topics());
     this.broker = environment.brokers().clientSettings(source.broker(), new LinkName("collect"));
     Future<?> unused = broker.thenRun(wake);
   }
@@ -82,7 +67,7 @@ final class TopicSubscription implements AutoCloseable {
                   broker.join(),
                   environment.clientId() + "-" + source.name(),
                   source.topics(),
-                  savedFilters,
+                  filters.saved(),
                   wake));
     }
     try {
@@ -105,46 +90,24 @@ final class TopicSubscription implements AutoCloseable {
 
   private void drain(DurableSubscriber from) throws IOException {
     long now = LinkThread.monoMillis();
-    boolean subscribed = from.failure().isEmpty();
-    retainedEndMillis =
-        subscribed ? Math.min(retainedEndMillis, now + RETAINED_MILLIS) : Long.MAX_VALUE;
+    filters.setSubscribed(from.failure().isEmpty(), now);
     for (int i = 0; i < STEP_MESSAGES_MAX; i++) {
       Optional<DurableSubscriber.Received> next = from.poll();
       if (next.isEmpty()) {
-        if (subscribed && (hasRetained || now >= retainedEndMillis)) {
-          saveFilters();
-        }
+        filters.onDrained(now);
         return;
       }
       intake.accept(next.get().message(), System.currentTimeMillis());
-      hasRetained |= next.get().message().retained();
+      filters.onSpooled(next.get().message().retained());
       next.get().acknowledge().run();
       writeError = Optional.empty();
     }
     wake.run();
   }
 
-  /**
-   * Records that the filters are not new, so that no later session asks for their retained
-   * messages. Those must be in the spool first.
-   */
-  private void saveFilters() throws IOException {
-    if (!savedFilters.equals(source.topics())) {
-      try (FileTree.Handle file = tree.openToWrite(FILTERS_FILE, FileTree.PRIVATE)) {
-        file.write(
-            0,
-            CheckedRecord.encode(
-                SessionFilters.newBuilder().addAllFilters(source.topics()).build()));
-      }
-      savedFilters = source.topics();
-    }
-  }
-
   /** Saves what an interrupted step has left unsaved. */
   void finish() throws IOException {
-    if (hasRetained) {
-      saveFilters();
-    }
+    filters.finish();
   }
 
   private Optional<String> brokerFailure(long now) {
