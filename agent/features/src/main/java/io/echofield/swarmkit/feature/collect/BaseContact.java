@@ -15,6 +15,10 @@ record BaseContact(Author author, long session, TransferServices.PacketRoute rou
   private static final long PAUSE_MILLIS_MAX = 600_000;
   private static final long COSTLY_PAUSE_MILLIS_MIN = 30_000;
   private static final long COSTLY_PAUSE_MILLIS_MAX = 3_600_000;
+  private static final long ANSWER_MILLIS_MAX = 120_000;
+
+  /** At 2,400 bit/s one piece takes two minutes, and a station's sources take turns. */
+  private static final long SLOW_ANSWER_MILLIS_MAX = 900_000;
 
   /** Whether the route to the base is metered or slow. */
   boolean isCostly() {
@@ -27,5 +31,10 @@ record BaseContact(Author author, long session, TransferServices.PacketRoute rou
     return isCostly() || hold == CollectHold.METERED || hold == CollectHold.BUDGET
         ? Math.max(COSTLY_PAUSE_MILLIS_MIN, Math.min(COSTLY_PAUSE_MILLIS_MAX, waitedMillis))
         : Math.max(PAUSE_MILLIS_MIN, Math.min(PAUSE_MILLIS_MAX, waitedMillis / 4));
+  }
+
+  /** Returns the time without progress after which the base is shown as not answering. */
+  long answerMillisMax() {
+    return route.slow() ? SLOW_ANSWER_MILLIS_MAX : ANSWER_MILLIS_MAX;
   }
 }

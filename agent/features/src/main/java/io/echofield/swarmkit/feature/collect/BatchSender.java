@@ -33,7 +33,6 @@ final class BatchSender implements AutoCloseable {
   private static final long COSTLY_GATHER_MILLIS = 60_000;
   private static final int SLOW_BATCH_BYTES = 32 * 1_024;
   private static final long REFRESH_MILLIS = 6 * 3_600_000;
-  private static final long NO_ANSWER_MILLIS = 120_000;
 
   private final TopicSource source;
   private final MessageSpool spool;
@@ -239,7 +238,9 @@ final class BatchSender implements AutoCloseable {
       return CollectHold.METERED;
     }
     boolean silent =
-        exchange.filter(one -> spool.now() - one.startMillis() > NO_ANSWER_MILLIS).isPresent();
+        exchange
+            .filter(one -> spool.now() - one.startMillis() > base.get().answerMillisMax())
+            .isPresent();
     return refusal == CollectHold.NOT_HELD && silent ? CollectHold.NO_ANSWER : refusal;
   }
 

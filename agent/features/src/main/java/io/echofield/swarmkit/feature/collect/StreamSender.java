@@ -34,8 +34,6 @@ final class StreamSender implements AutoCloseable {
   /** Interval at which an idle source checks the receiver's position. */
   private static final long IDLE_REPORT_MILLIS = 6 * 3_600_000;
 
-  private static final long NO_ANSWER_MILLIS = 120_000;
-
   private final CollectSource source;
   private final FolderStream stream;
   private final PieceTransport transport;
@@ -301,7 +299,9 @@ final class StreamSender implements AutoCloseable {
     }
     CollectHold hold = exchange.map(one -> one.hold).orElse(CollectHold.NOT_HELD);
     boolean silent =
-        exchange.filter(one -> stream.now() - one.progressMillis > NO_ANSWER_MILLIS).isPresent();
+        exchange
+            .filter(one -> stream.now() - one.progressMillis > base.get().answerMillisMax())
+            .isPresent();
     return hold == CollectHold.NOT_HELD && silent ? CollectHold.NO_ANSWER : hold;
   }
 

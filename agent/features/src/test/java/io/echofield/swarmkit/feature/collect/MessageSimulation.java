@@ -53,6 +53,7 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
   boolean linkUp = true;
   boolean brokerUp = true;
   boolean metered;
+  boolean slow;
   boolean lossy;
   long longestDelayMillis;
   MessageSpool spool;
@@ -244,8 +245,9 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
   private void stepStation() throws IOException {
     BaseContact contact =
         new BaseContact(
-            BASE, base.session, new TransferServices.PacketRoute(Optional.empty(), metered, false));
-    sender.update(linkUp ? Optional.of(contact) : Optional.empty(), !metered, Optional.empty());
+            BASE, base.session, new TransferServices.PacketRoute(Optional.empty(), metered, slow));
+    sender.update(
+        linkUp ? Optional.of(contact) : Optional.empty(), !metered && !slow, Optional.empty());
     dueMillis = now + Math.min(sender.step(), spool.syncIfDue());
     syncedMillis = now - MessageSpool.SYNC_MILLIS;
   }
@@ -290,7 +292,7 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
     for (int copies = lossy ? random.nextInt(3) : 1; copies > 0 && linkUp; copies--) {
       events.add(
           new Scheduled(
-              now + 50 + (lossy ? random.nextInt(1 << random.nextInt(16)) : 0),
+              now + (slow ? 60_000 : 50) + (lossy ? random.nextInt(1 << random.nextInt(16)) : 0),
               () -> addressee.run(delivery)));
     }
   }

@@ -97,6 +97,18 @@ class MessageSpoolTest {
   }
 
   @Test
+  void aBatchThatTakesMinutesOnASlowLineIsNotShownAsUnanswered() throws IOException {
+    world.slow = true;
+    world.produce(1, 30_000);
+    world.run(150_000);
+    assertThat(world.sender.summary().getWaitingFiles()).isOne();
+    assertThat(world.sender.summary().getHold()).isEqualTo(CollectHold.NOT_HELD);
+
+    world.run(60_000);
+    assertThat(world.sender.summary().getWaitingFiles()).isZero();
+  }
+
+  @Test
   void messagesWaitForAFreeLinkAndForTheBasesBroker() throws IOException {
     world.metered = true;
     world.brokerUp = false;
