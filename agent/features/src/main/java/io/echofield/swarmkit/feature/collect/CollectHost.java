@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.feature.Parcel;
 import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.feature.Shipment;
 import io.echofield.swarmkit.wire.collect.KnownSource;
@@ -9,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The node as {@link CollectCargo} sees it. Thread-safe. */
+/** The node as a {@link SourceCargo} sees it. Thread-safe. */
 interface CollectHost {
   /** A running source. */
   interface Source {
@@ -37,7 +38,12 @@ interface CollectHost {
           .filter(
               source ->
                   source.getCarried().getAwaitsReceipt() && !source.getSummary().hasMessages())
-          .<Shipment>map(source -> new ReceiptShipment(this, source))
+          .<Shipment>map(
+              source ->
+                  new ReceiptShipment(
+                      source,
+                      CollectCargo::heading,
+                      () -> carry(carried -> carried.receipt(source))))
           .toList();
     }
 
@@ -54,6 +60,21 @@ interface CollectHost {
   }
 
   Optional<Member> member(Author author);
+
+  /** Whether a member has the authority key. After a takeover, two may have it. */
+  default boolean isBase(Author author) {
+    return member(author).filter(Member::hasAuthority).isPresent();
+  }
+
+  /** Returns the base to which this node sends its data; empty while the node is starting. */
+  Optional<Author> currentBase();
+
+  /** Returns the source that has sent a parcel. */
+  default SourceKey keyOf(Parcel parcel) throws IOException {
+    Member station =
+        member(parcel.origin()).orElseThrow(() -> new IOException("a station was removed"));
+    return new SourceKey(station.name().text(), parcel.name());
+  }
 
   /** Whether {@link #shipments} is complete. */
   boolean isReady();

@@ -7,20 +7,28 @@ import io.echofield.swarmkit.feature.Shipment;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** The receipt for a source whose data comes by carriers. */
 final class ReceiptShipment implements Shipment {
-  private final CollectHost.Receiver runner;
   private final KnownSource source;
+  private final BiFunction<Author, String, Heading> headings;
+  private final Issuer issuer;
 
-  ReceiptShipment(CollectHost.Receiver runner, KnownSource source) {
-    this.runner = runner;
+  /** Makes the receipt; empty while the disk cannot be read. */
+  interface Issuer {
+    Optional<Bytes> issue() throws IOException;
+  }
+
+  ReceiptShipment(KnownSource source, BiFunction<Author, String, Heading> headings, Issuer issuer) {
     this.source = source;
+    this.headings = headings;
+    this.issuer = issuer;
   }
 
   @Override
   public Heading heading() {
-    return CollectCargo.heading(
+    return headings.apply(
         new Author(ProtoBytes.bytes(source.getCarried().getStation())), source.getSource());
   }
 
@@ -31,6 +39,6 @@ final class ReceiptShipment implements Shipment {
 
   @Override
   public Optional<Bytes> status() throws IOException {
-    return runner.carry(receiver -> receiver.receipt(source));
+    return issuer.issue();
   }
 }

@@ -23,6 +23,11 @@ final class RunningCollectHost implements CollectHost {
   }
 
   @Override
+  public Optional<Author> currentBase() {
+    return collect.base();
+  }
+
+  @Override
   public boolean isReady() {
     return collect.isReady();
   }

@@ -96,6 +96,12 @@ abstract class CarryMachine implements CollectHost {
   }
 
   @Override
+  public Optional<Author> currentBase() {
+    Author newest = sim.base.self.author();
+    return Optional.of(isBase(newest) ? newest : self.roster.base());
+  }
+
+  @Override
   public boolean isReady() {
     return running;
   }

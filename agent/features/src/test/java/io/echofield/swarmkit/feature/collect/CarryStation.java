@@ -71,7 +71,7 @@ final class CarryStation extends CarryMachine implements CollectHost.Source {
 
   @Override
   public List<Shipment> shipments() {
-    return List.of(new SourceShipment(this, self.roster.base()));
+    return List.of(new SourceShipment(this, currentBase().orElseThrow()));
   }
 
   @Override

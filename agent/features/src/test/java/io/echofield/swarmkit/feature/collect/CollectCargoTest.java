@@ -88,6 +88,22 @@ class CollectCargoTest {
   }
 
   @Test
+  void aReceiptOfALostBaseThatIsStillAMemberDeletesNothing() throws IOException {
+    station.write("a", sim.randomBytes(100));
+    sim.drive(van, station, sim.base);
+    sim.base = new CarryBase(sim, "base-2");
+    van.roster().syncWith(sim.base.self.roster);
+
+    sim.drive(van, station);
+    assertThat(station.folder.files()).containsOnlyKeys("a");
+
+    // For the new base the file settles again, and a simulated stop takes no time.
+    sim.drive(van, station, sim.base, station);
+    assertThat(audit.copies()).containsExactly(station.pathAtBase("a"));
+    assertThat(station.folder.files()).isEmpty();
+  }
+
+  @Test
   void aReplayedReceiptNeitherDeletesNorRewinds() throws IOException {
     station.write("a", sim.randomBytes(100));
     sim.drive(van, station, sim.base);
