@@ -170,7 +170,8 @@ final class HealthTopicsAreTrue extends Checker {
   }
 
   private boolean agrees(Topic topic, String listed, List<VirtualNode> writers) {
-    if (exemptTopics.stream().anyMatch(other -> other.node().equals(topic.node()))) {
+    // Compare names, because a duplicate node shares the topic of its original.
+    if (exemptTopics.stream().anyMatch(other -> other.node().id().equals(topic.node().id()))) {
       return true;
     }
     Optional<HealthDocument> document = document(topic);
