@@ -125,6 +125,8 @@ public final class SeedRunner {
   private SeedResult runSeed(long seed, Listener listener) {
     Scenario scenario = scenarios.apply(seed);
     SimRun.Result result = runner.run(scenario);
+    // Report the seed first, because shortening a failure takes minutes.
+    listener.onSeedFinished(seed, result.passed());
     Optional<Scenario> shortest = Optional.empty();
     if (!result.passed()) {
       String invariant = result.violations().get(0).invariant();
@@ -133,7 +135,7 @@ public final class SeedRunner {
         shortest = Optional.of(new Shrinker(runner, SHRINK_RUNS_MAX).shrink(scenario, invariant));
       }
     }
-    listener.onSeedFinished(seed, result.passed());
+
     return new SeedResult(seed, result, shortest);
   }
 
