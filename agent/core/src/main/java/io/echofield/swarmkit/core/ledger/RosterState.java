@@ -206,7 +206,8 @@ public final class RosterState implements Roster {
 
   /**
    * Returns the number of roster items signed by the authority, including those not yet applied.
-   * The roster changes only when this number increases.
+   * The roster changes only when this number increases. Watch it instead of {@link #version}, which
+   * may stay the same after a takeover from an old recovery file.
    */
   public int itemCount() {
     return itemCount;

@@ -118,7 +118,8 @@ final class FloorService implements AutoCloseable {
   private void answerPoll() {
     List<Object> now =
         client.query(
-            core -> List.of(KeepPoll.of(core).questions(), core.epoch(), core.roster().version()));
+            core ->
+                List.of(KeepPoll.of(core).questions(), core.epoch(), core.roster().itemCount()));
     if (!now.equals(lastPollInputs)) {
       client
           .query(core -> KeepPoll.of(core).dueAnswer())

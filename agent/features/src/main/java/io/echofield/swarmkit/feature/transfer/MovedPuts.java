@@ -43,7 +43,7 @@ final class MovedPuts implements Feature {
   private final OnDemandTimer timer = new OnDemandTimer("moved-puts", this::run);
 
   // Confined to the driver thread.
-  private long rosterVersion = -1;
+  private int rosterItems = -1;
 
   MovedPuts(FeatureContext node) {
     this.node = node;
@@ -51,8 +51,8 @@ final class MovedPuts implements Feature {
 
   /** Schedules a run if the roster has changed. Call after each commit, on the driver thread. */
   void onCommit(SwarmNode core) {
-    if (rosterVersion != core.roster().version()) {
-      rosterVersion = core.roster().version();
+    if (rosterItems != core.roster().itemCount()) {
+      rosterItems = core.roster().itemCount();
       if (node.isLive() && Files.exists(node.dataDir().resolve(Spool.FOLDER))) {
         timer.schedule(0);
       }

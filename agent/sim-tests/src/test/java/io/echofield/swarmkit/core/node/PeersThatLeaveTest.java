@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
@@ -91,6 +92,18 @@ class PeersThatLeaveTest {
     x.start();
     swarm.run(MINUTE);
     assertThat(labels(a)).hasSize(1);
+  }
+
+  @Test
+  void aMemberFromASecondAuthorityIsExpectedAlthoughTheVersionStays() {
+    VirtualSwarm swarm = VirtualSwarm.ofOneCell(1, 1);
+    VirtualNode base = swarm.node(0);
+    for (String name : List.of("invited-here", "invited-there")) {
+      base.importEntries(swarm.parts().roster(2, List.of(ToyKeys.of(name)), 0));
+      swarm.run(MINUTE);
+    }
+    assertThat(base.core().roster().version()).isEqualTo(2);
+    assertThat(labels(base)).hasSize(2);
   }
 
   private static List<String> labels(VirtualNode node) {

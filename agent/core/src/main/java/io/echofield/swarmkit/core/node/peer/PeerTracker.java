@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.time.ClockStep;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -35,7 +36,7 @@ public final class PeerTracker {
   private final Predicate<LinkName> isRadio;
   private final Map<Author, Long> lastWriteMonoByPeer = new TreeMap<>();
   private int rosterItems;
-  private long rosterVersion;
+  private List<Member> members = List.of();
   private SortedSet<Author> revoked = new TreeSet<>();
 
   /** Creates a tracker. {@code isRadio} tests whether a link is a radio. */
@@ -50,26 +51,26 @@ public final class PeerTracker {
       return;
     }
     rosterItems = node.roster.itemCount();
-    if (rosterVersion != node.roster.version() || !revoked.equals(node.roster.revoked().keySet())) {
+    if (!members.equals(node.roster.members()) || !revoked.equals(node.roster.revoked().keySet())) {
       dropRemoved();
     }
   }
 
   /** Drops the peers that the current roster removed, and expects its members. */
   public void dropRemoved() {
-    rosterVersion = node.roster.version();
+    members = node.roster.members();
     revoked = new TreeSet<>(node.roster.revoked().keySet());
     SortedSet<String> names = new TreeSet<>();
     revoked.forEach(
         author ->
             node.roster.formerMember(author).ifPresent(former -> names.add(former.name().text())));
-    node.roster.members().forEach(member -> names.remove(member.name().text()));
+    members.forEach(member -> names.remove(member.name().text()));
     for (Author author : node.board.remove(revoked, names)) {
       lastWriteMonoByPeer.remove(author);
       node.out.forget(new Write.ForgetPeer(author));
     }
     SortedMap<Author, EnrolledMember> others = new TreeMap<>();
-    for (Member member : node.roster.members()) {
+    for (Member member : members) {
       if (!member.author().equals(node.self)) {
         long since = node.roster.memberSinceMillis(member.author());
         others.put(member.author(), new EnrolledMember(member.name().text(), since));
