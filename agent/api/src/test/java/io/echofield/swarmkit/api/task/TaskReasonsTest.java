@@ -364,6 +364,20 @@ class TaskReasonsTest {
   }
 
   @Test
+  void aFailedTaskCannotBeRunAgainAfterItsExpiry() {
+    swarm.run(5_000);
+    long expirySeconds = (nowMillis() + MINUTE - HybridTime.BASE_MILLIS) / 1_000;
+    Spec once = new Spec(1, Spec.PRIORITY_DEFAULT, expirySeconds, 1, new TreeMap<>());
+    TaskId task = id(new Command.AddTask(new ActionName("broken"), second.author(), once, false));
+    swarm.run(2 * MINUTE);
+    for (Command again :
+        List.of(new Command.RetryTask(task.key()), new Command.ReopenTask(task.key()))) {
+      assertThat(first.command(again)).get().isInstanceOf(Reply.Refused.class);
+      assertThat(reason(first, task, TaskCode.TASK_GIVEN_UP)).containsKey("cause");
+    }
+  }
+
+  @Test
   void aTaskThatWillBeTriedAgainSaysWhatItWaitsFor() {
     swarm.run(5_000);
     second.remedyMillis = MINUTE;

@@ -158,7 +158,7 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result retryTask(Command.RetryTask retry) {
-    return writePrivilegedStep(retry.task(), "retry", TaskSteps::retry, this::explainNoRetry);
+    return writeRerun(retry.task(), "retry", TaskSteps::retry, this::explainNoRetry);
   }
 
   private String explainNoRetry(TaskView task) {
@@ -186,7 +186,7 @@ final class CommandHandler implements Command.Visitor {
           Reply.Refused.Kind.NOT_LEGAL,
           "this task only carries shared settings; to change them: echofield config share");
     }
-    return writePrivilegedStep(
+    return writeRerun(
         reopen.task(),
         "reopen",
         TaskSteps::reopen,
@@ -196,6 +196,27 @@ final class CommandHandler implements Command.Visitor {
                 : "the task is "
                     + task.status().word()
                     + "; only a task that is done, cancelled or permanently failed can be reopened");
+  }
+
+  /** Writes a step that runs an ended task again, unless no node would start it any more. */
+  private Reply.Result writeRerun(
+      TaskKey key,
+      String verb,
+      Function<TaskView, Optional<? extends Body>> step,
+      Function<TaskView, String> explanation) {
+    // Only the creator's clock decides about the expiry.
+    boolean expired =
+        node.ledger
+            .task(key)
+            .filter(task -> task.isSettled() && task.creator().equals(node.self))
+            .filter(task -> task.spec().isExpired(node.now.wallMillis()))
+            .isPresent();
+    if (expired) {
+      return new Reply.Refused(
+          Reply.Refused.Kind.NOT_LEGAL,
+          "the task has expired, so no node would start it; add it again");
+    }
+    return writePrivilegedStep(key, verb, step, explanation);
   }
 
   @Override
