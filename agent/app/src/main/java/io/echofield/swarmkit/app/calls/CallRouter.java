@@ -20,6 +20,7 @@ import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
+import io.echofield.swarmkit.core.id.OwnLinks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +49,8 @@ public final class CallRouter implements DeclaredCalls {
                     new AgentReload(agent)::reload)
                 .withDryRun("check"),
             OwnCalls.of(
-                CallSignature.of("link.remove", text("name")).mutating("remove the link"),
+                CallSignature.of("link.remove", text("name"), flag("close_broker"))
+                    .mutating("remove the link"),
                 this::removeLink),
             OwnCalls.of(CallSignature.of("config.show", flag("effective")), this::showConfig)
                 .asShortRunning());
@@ -168,11 +170,18 @@ public final class CallRouter implements DeclaredCalls {
     return ConfigDocument.of(loaded, agent.node().sharedTexts(), arguments.flag("effective"));
   }
 
-  /** Removes a link that {@code join} has stored. */
+  /** Removes a link that {@code join} has stored, or the broker that {@code swarm create} has. */
   private Map<String, Object> removeLink(Arguments arguments) throws AgentException {
     String name = arguments.text("name");
     NodeFolders folders = new NodeFolders(agent.configured().dataDir());
-    StoredSettings rest = StoredSettings.read(folders).withoutLink(agent.configured(), name);
+    StoredSettings stored = StoredSettings.read(folders);
+    boolean closesBroker =
+        arguments.flag("close_broker")
+            && name.equals(OwnLinks.LOCAL.text())
+            && stored.broker().isPresent()
+            && !agent.configured().broker().enabled();
+    StoredSettings rest =
+        closesBroker ? stored.withoutBroker() : stored.withoutLink(agent.configured(), name);
     agent.change(
         agent.node(),
         () -> {

@@ -80,8 +80,8 @@ public record StoredSettings(
   private static final String INBOXES = "inboxes";
   private static final String FILE_HEADER =
       """
-      # Kept by `echofield swarm create`, `join` and `sync inbox`. They hold beside the configuration.
-      # A line may be deleted while the agent does not run: without "broker" no other machine gets in.
+      # Written by `echofield swarm create`, `join` and `sync inbox`, in addition to the configuration.
+      # Use `echofield link remove` instead of editing this file.
       """;
 
   public StoredSettings {
@@ -205,6 +205,11 @@ public record StoredSettings(
 
   public StoredSettings withBroker(HostPort address) {
     return new StoredSettings(name, topicRoot, cell, Optional.of(address), links, inboxes);
+  }
+
+  /** Returns a copy without the broker that {@code swarm create} opened to other machines. */
+  public StoredSettings withoutBroker() {
+    return new StoredSettings(name, topicRoot, cell, Optional.empty(), links, inboxes);
   }
 
   public StoredSettings withTopics(String root, String region) {
@@ -335,8 +340,8 @@ public record StoredSettings(
               .formatted(link),
           configured.broker().enabled()
               ? "to remove it, disable the broker; echofield config show lists where it is set"
-              : "to remove that broker, stop the node and delete the line \"broker\" in "
-                  + new NodeFolders(configured.dataDir()).storedSettings());
+              : "to close that broker, which disconnects the members that use it:"
+                  + " echofield link remove local --yes");
     }
     if (target.isEmpty()) {
       throw new AgentException(Exit.USAGE, "there is no link " + link, "see: echofield link list");

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli.link;
 
+import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.LinkFormatter;
@@ -54,7 +55,8 @@ public final class LinkCommands {
       customSynopsis = "echofield link remove NAME [-o json]",
       description = {
         "Removes a link that \"join\" has saved, for example to a lost machine.",
-        "To remove a link of the configuration file, delete it there."
+        "To remove a link of the configuration file, delete it there. With --yes, removing the",
+        "link \"local\" closes the broker that \"swarm create\" has started."
       },
       footer = "  echofield link remove base")
   public static final class Remove extends Subcommand {
@@ -65,6 +67,7 @@ public final class LinkCommands {
     public Integer call() {
       return request("link.remove")
           .with("name", name)
+          .withIf(globals.isYes() && name.equals(OwnLinks.LOCAL.text()), "close_broker", true)
           .require(AgentRequirement.RESTART)
           .withDryRunText("remove the link " + name)
           .print((doc, colours, now) -> List.of("the link " + doc.text("name") + " was removed"));
