@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,9 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Parsing, output and exit codes of commands, with a scripted agent. */
 class CommandParsingTest {
+  /** Aliases and variants of other commands. They work, but the overview leaves them out. */
+  private static final Set<String> UNLISTED = Set.of("keys init", "why peer", "ledger heads");
+
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
   private final List<String> asked = new ArrayList<>();
@@ -67,7 +71,12 @@ class CommandParsingTest {
     assertThat(out()).containsPattern("\nExamples\n  .*echofield |Not installed here");
     assertThat(run("help", "all")).isZero();
     assertThat(out().lines()).allMatch(line -> line.length() <= 80);
-    assertThat(out()).containsPattern("(?m)^ +" + command.replace(" ", "[^\\n]* ") + "\\b");
+    String row = "(?m)^ +" + command.replace(" ", "[^\\n]* ") + "\\b";
+    if (UNLISTED.contains(command)) {
+      assertThat(out()).doesNotContainPattern(row);
+    } else {
+      assertThat(out()).containsPattern(row);
+    }
   }
 
   @ParameterizedTest
