@@ -134,7 +134,7 @@ public final class SecretText {
       throw new Failure(
           Exit.USAGE,
           "no code was given",
-          "run echofield swarm invite on a member, and paste its output here");
+          "run echofield swarm invite on the base, and paste its output here");
     }
     return new Secret(code);
   }

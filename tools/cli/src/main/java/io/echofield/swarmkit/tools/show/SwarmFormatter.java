@@ -87,7 +87,7 @@ public final class SwarmFormatter {
         Texts.format(
             "It keeps its newest %,d finished tasks, and archives older ones here.",
             answer.keep().orElse(0L)),
-        "Once it has forgotten some, earlier versions of EchoField cannot join.");
+        "Once it has forgotten some, release 0.1.0 cannot join.");
     answer.brokerStart().broker().flatMap(SwarmFormatter::endpoint).ifPresent(lines::add);
     lines.addIf(
         answer.brokerStart().brokerProblem().isPresent(),
@@ -165,9 +165,7 @@ public final class SwarmFormatter {
             "and delete it afterwards. On the new machine, without any network:",
             "  " + command,
             "If it is lost: echofield swarm remove " + answer.node())
-        .addIf(
-            answer.encrypted(),
-            "The swarm is encrypted, so earlier versions of EchoField refuse the file.")
+        .addIf(answer.encrypted(), "The swarm is encrypted, so release 0.1.0 refuses the file.")
         .addAll(missingRoster(answer.node(), roster))
         .toList();
   }

@@ -42,6 +42,7 @@ public final class ShareCommands {
       },
       description = {
         "Shares a file's checks, rules, scripts and schedules with a closed swarm.",
+        "The file may also name folders and topics to collect: see \"help collect\".",
         "Machines apply them without a restart; offline machines do so when they return.",
         "The file replaces what was shared for the same machines. Only for operators.",
         "\"scripts: [update-maps]\" names files next to it, up to 60 kB in total. Scripts and",

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
     },
     description = {
       "Makes this machine a member of a closed swarm, with an invitation.",
-      "Run \"swarm invite\" on a member to get the code. Without CODE, the command asks for it",
+      "Run \"swarm invite\" on the base to get the code. Without CODE, the command asks for it",
       "or reads standard input. Keep the code secret until it is used. The node keeps its open",
       "tasks, and remembers its link to the swarm. If the node is a member already, it only",
       "gets another link. A file from \"swarm invite --offline\" needs no network; if the file",

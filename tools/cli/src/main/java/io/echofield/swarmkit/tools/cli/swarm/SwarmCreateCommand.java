@@ -54,7 +54,7 @@ public final class SwarmCreateCommand extends Subcommand {
       names = "--encrypt",
       negatable = true,
       description =
-          "only members can read tasks and files, and earlier versions cannot join (default: ask at a terminal, else no)")
+          "only members can read tasks and files, and release 0.1.0 cannot join (default: ask at a terminal, else no)")
   private Boolean encrypt;
 
   @Option(
