@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.feature.Manifest;
 import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.store.Crc;
 import io.echofield.swarmkit.wire.KeyPurpose;
 import io.echofield.swarmkit.wire.carry.StoredParcel;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 
 /** The layout of a parcel's file, as {@code carry.proto} defines it. */
 final class ParcelFile {
@@ -36,9 +36,8 @@ final class ParcelFile {
   record Trailer(Bytes stored, Bytes keyId) {
     Bytes encode() {
       Bytes covered = stored.concat(keyId).concat(SwarmHash.encodeInt(stored.size()));
-      CRC32C crc = new CRC32C();
-      crc.update(covered.toArray());
-      return covered.concat(SwarmHash.encodeInt(crc.getValue()));
+      int crc = Crc.of(covered.toArray(), 0, covered.size());
+      return covered.concat(SwarmHash.encodeInt(Integer.toUnsignedLong(crc)));
     }
   }
 

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
-import io.echofield.swarmkit.store.mapdb.checksum.Crc;
+import io.echofield.swarmkit.store.Crc;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

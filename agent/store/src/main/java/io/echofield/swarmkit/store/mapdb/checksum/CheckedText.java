@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.store.mapdb.checksum;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.store.Crc;
 import java.nio.charset.StandardCharsets;
 
 /** Small text files whose last line is a checksum of the lines before it. */

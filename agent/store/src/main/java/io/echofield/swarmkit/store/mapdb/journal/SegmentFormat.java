@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.store.mapdb.journal;
 
+import io.echofield.swarmkit.store.Crc;
 import io.echofield.swarmkit.store.NodeStore;
-import io.echofield.swarmkit.store.mapdb.checksum.Crc;
 import io.echofield.swarmkit.store.mapdb.checksum.FlippedBit;
 import java.nio.ByteBuffer;
 import java.util.function.BooleanSupplier;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.store.mapdb.run;
 
+import io.echofield.swarmkit.store.Crc;
 import io.echofield.swarmkit.store.mapdb.checksum.CheckedText;
-import io.echofield.swarmkit.store.mapdb.checksum.Crc;
 import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.store.mapdb.run;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.store.mapdb.checksum.Crc;
+import io.echofield.swarmkit.store.Crc;
 import io.echofield.swarmkit.store.mapdb.checksum.FlippedBit;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
 import io.echofield.swarmkit.store.mapdb.disk.DiskFile;

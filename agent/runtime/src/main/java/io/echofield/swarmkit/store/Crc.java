@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.store.mapdb.checksum;
+package io.echofield.swarmkit.store;
 
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
