@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature;
 
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
@@ -39,17 +38,5 @@ public final class Hops {
       next = state.isReachable() ? view.get().via() : Optional.empty();
     }
     return Optional.empty();
-  }
-
-  /**
-   * Returns the member that relayed the target's latest report, if that is marked as carried
-   * (N-12). A route through this member is uncertain: the report looks the same whether it is still
-   * beside the target or has just left.
-   */
-  public static Optional<Author> reportCarrier(Author target, SwarmNode node) {
-    return node.board()
-        .view(target, node.now().wallMillis())
-        .filter(view -> view.peer().filter(Peer::hasCarriedReport).isPresent())
-        .flatMap(PeerView::via);
   }
 }

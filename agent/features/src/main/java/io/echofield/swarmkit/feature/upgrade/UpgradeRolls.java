@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.feature.upgrade;
 
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -49,10 +51,16 @@ final class UpgradeRolls implements GroupHook {
     return isBehindVan(core, machine) || hasOnlyNarrowRoute(core, machine);
   }
 
-  /** Whether a machine is heard only through a van, which may already have left it. */
-  private static boolean isBehindVan(SwarmNode core, Author machine) {
+  /**
+   * Whether a machine is heard only through a van (N-12). The van may leave it at any moment, so
+   * the order must not wait for the packages to arrive.
+   */
+  static boolean isBehindVan(SwarmNode core, Author machine) {
     return PeerAbilities.mayTakeCarriedFiles(new PeerAbilities(core, machine).version())
-        && Hops.reportCarrier(machine, core)
+        && core.board()
+            .view(machine, core.now().wallMillis())
+            .filter(view -> view.peer().filter(Peer::hasCarriedReport).isPresent())
+            .flatMap(PeerView::via)
             .flatMap(core::profile)
             .flatMap(profile -> profile.consent())
             .filter(consent -> consent.accepts().stream().anyMatch(Carriers::isConsent))

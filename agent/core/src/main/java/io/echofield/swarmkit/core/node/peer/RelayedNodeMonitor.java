@@ -248,7 +248,7 @@ public final class RelayedNodeMonitor {
     return needsRelay(link, last, peer, now)
         && (last == null
             || last.reporter() == Reporter.ITSELF // Its peers on that link consider it lost.
-            || !last.status().equals(PeerStatus.of(peer, board.isLost(peer, now.wallMillis()))));
+            || !last.status().equals(PeerStatus.of(peer, isLost(peer, now))));
   }
 
   /** Returns the reports for a beacon that is sent on this link now. */
@@ -271,7 +271,7 @@ public final class RelayedNodeMonitor {
     due.sort(Comparator.comparing(peer -> lastReportMono(audience, peer)));
     List<Message.Beacon.RelayedReport> relayed = new ArrayList<>();
     for (Peer peer : due.subList(0, Math.min(audience.reportsMax(), due.size()))) {
-      boolean suspect = board.isLost(peer, now.wallMillis());
+      boolean suspect = isLost(peer, now);
       PeerStatus status = PeerStatus.of(peer, suspect);
       audience
           .reports()
@@ -309,7 +309,27 @@ public final class RelayedNodeMonitor {
         || (newer == 0
             && last.reporter() != Reporter.ITSELF
             && !last.status().suspect()
-            && board.isLost(peer, now.wallMillis()));
+            && isLost(peer, now));
+  }
+
+  /**
+   * Whether to report a peer as lost. A carrier that drives away sees no connection break, and the
+   * peer's report stays valid for minutes. Readers must not route through the carrier for that
+   * long.
+   */
+  private boolean isLost(Peer peer, Now now) {
+    return board.isLost(peer, now.wallMillis())
+        || (alwaysRelays(peer.author()) && !peer.isShutDown() && isLeftBehind(peer.author(), now));
+  }
+
+  /** Whether the member from which a peer's latest report came is no longer on any link. */
+  private boolean isLeftBehind(Author peer, Now now) {
+    return board
+        .view(peer, now.wallMillis())
+        .filter(view -> !view.viaFeed())
+        .map(view -> view.via().orElse(peer))
+        .filter(sender -> !engine.reachability().isReachable(sender, now.monoMillis()))
+        .isPresent();
   }
 
   private static long lastReportMono(Audience audience, Peer peer) {
