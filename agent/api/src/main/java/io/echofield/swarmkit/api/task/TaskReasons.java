@@ -317,9 +317,19 @@ final class TaskReasons {
       return TaskCode.TARGET_NO_LINK.reason();
     }
     Optional<PeerView> view = node.board().view(target, nowMillis);
+    boolean isCarried = view.filter(PeerView::isCarried).isPresent();
     return explainAbsence(view, TaskCode.TARGET_UNSEEN, TaskCode.TARGET_ABSENT)
+        .map(absent -> isCarried ? withCarrier(task, absent) : absent)
         .or(() -> view.flatMap(peer -> explainDeferral(task, peer)))
         .orElseGet(() -> withJobAhead(task, TaskCode.TARGET_NOT_STARTED.reason()));
+  }
+
+  /** Adds that a task needs a carrier, and its expiry, which may come before the next visit. */
+  private static Reason withCarrier(TaskView task, Reason absent) {
+    Reason carried = absent.with("carried", "yes");
+    return task.spec().notAfterSeconds() == 0
+        ? carried
+        : carried.with("expires", Documents.time(task.spec().expiresMillis()));
   }
 
   /**

@@ -232,6 +232,22 @@ class TaskReasonsTest {
     reason(first, task, TaskCode.TARGET_REMOVED);
   }
 
+  @Test
+  void aTaskForAStationSaysThatItNeedsACarrierAndWhenItExpires() {
+    swarm.run(5_000);
+    second.sendShutdownNotice();
+    swarm.run(5_000);
+    TaskId task = addFor(second, 3_600);
+    assertThat(reason(first, task, TaskCode.TARGET_ABSENT))
+        .doesNotContainKeys("carried", "expires");
+
+    var board = first.core().board();
+    assertThat(board.offer(board.peer(second.author()).orElseThrow().withCarriedReport()))
+        .isPresent();
+
+    assertThat(reason(first, task, TaskCode.TARGET_ABSENT)).containsKeys("carried", "expires");
+  }
+
   /** Keeps the second node from starting further tasks, as its real gate would. */
   private void occupySecond() {
     second.remedyMillis = 600 * MINUTE;
