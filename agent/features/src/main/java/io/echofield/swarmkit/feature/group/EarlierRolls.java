@@ -31,7 +31,8 @@ final class EarlierRolls {
 
   /**
    * Returns the rolls that the new plan replaces: those waiting only for absent machines that the
-   * plan also covers. Otherwise nightly rolls would pile up while a machine is away.
+   * plan also covers. Otherwise nightly rolls would pile up while a machine is away. A failed roll
+   * with an input file is replaced too, because a retry cannot bring a corrected file.
    *
    * @throws CallRefusal if such a roll is running or stopped, because two rolls together would
    *     exceed the batch size
@@ -54,6 +55,10 @@ final class EarlierRolls {
           && other.notes().cancelReason().isEmpty()
           && !Collections.disjoint(machines, other.plan().machines())) {
         Roll roll = other.read();
+        if (other.needsInput() && roll.mayBeRedoneBy(machines)) {
+          replaced.add(other);
+          continue;
+        }
         boolean ranOut = hasOnlyExpired(other, roll);
         if (!ranOut) {
           requireIdle(other, roll);

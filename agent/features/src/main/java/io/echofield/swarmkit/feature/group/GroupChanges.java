@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.task.TaskChanged;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.order.TransferKind;
@@ -46,6 +47,15 @@ final class GroupChanges {
         "the group is "
             + (group.notes().cancelReason().isPresent() ? "cancelled" : "done")
             + " already");
+  }
+
+  /**
+   * Cancels the group in favour of a later one. Its failures remain visible, but no longer need
+   * attention.
+   */
+  TaskChanged replaceBy(TaskKey successor) {
+    writer.dismiss(group, roll.membersIn(GroupMember.State.FAILED));
+    return cancel(ReplacedRoll.reason(successor));
   }
 
   TaskChanged retry(RollTexts texts) {

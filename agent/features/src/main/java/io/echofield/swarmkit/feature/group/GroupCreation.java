@@ -100,16 +100,19 @@ final class GroupCreation {
     }
     TaskKey head = plan.write(request, client::write).key();
     for (GroupReader roll : replaced) {
-      TaskChanged unused =
-          runner.runBetweenSteps(
-              () -> new GroupChanges(client, roll).cancel("replaced by " + head.brief()));
       notices.add(replacementNotice(roll));
+      TaskChanged unused =
+          runner.runBetweenSteps(() -> new GroupChanges(client, roll).replaceBy(head));
     }
     return GroupReader.of(client, hooks, head).orElseThrow();
   }
 
   private static String replacementNotice(GroupReader roll) {
-    return "this replaces the roll " + roll.key().brief() + ", which waited for absent machines";
+    return "this replaces the roll "
+        + roll.key().brief()
+        + (roll.notes().stopReason().isPresent()
+            ? ", which had stopped"
+            : ", which waited for absent machines");
   }
 
   private Optional<GroupReader> find(String request) {

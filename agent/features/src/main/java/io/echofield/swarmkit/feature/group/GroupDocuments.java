@@ -112,7 +112,9 @@ final class GroupDocuments {
         || roll.isBatchInProgress()) {
       return ReportedStatus.RUNNING;
     } else if (group.notes().cancelReason().isPresent() && !roll.isDone()) {
-      return ReportedStatus.CANCELLED;
+      return replacementAfterFailure().isPresent()
+          ? ReportedStatus.FAILED
+          : ReportedStatus.CANCELLED;
     } else if (group.notes().stopReason().isPresent()
         || !roll.membersIn(State.FAILED, State.EXPIRED, State.BLOCKED, State.CONTRADICTED)
             .isEmpty()) {
@@ -121,6 +123,13 @@ final class GroupDocuments {
       return ReportedStatus.OPEN;
     }
     return roll.isDone() ? ReportedStatus.DONE : ReportedStatus.CANCELLED;
+  }
+
+  /** Returns the reason that names the successor, if the roll had failed when it was replaced. */
+  private Optional<String> replacementAfterFailure() {
+    return roll.membersIn(State.FAILED).isEmpty()
+        ? Optional.empty()
+        : group.notes().cancelReason().filter(ReplacedRoll::isReason);
   }
 
   private boolean mayBeRestarting() {
@@ -177,7 +186,11 @@ final class GroupDocuments {
           + " silent.";
     }
     Optional<String> stop = isHalted ? group.notes().stopReason() : Optional.empty();
-    return counts + "." + stop.map(cause -> " The roll stopped: " + cause + ".").orElse("");
+    return counts
+        + "."
+        + stop.map(cause -> " The roll stopped: " + cause + ".")
+            .or(() -> replacementAfterFailure().map(reason -> " The roll was " + reason + "."))
+            .orElse("");
   }
 
   /** Returns the group's row in {@code task.list}. */

@@ -289,7 +289,7 @@ final class GroupReader {
       case EXPIRED -> State.EXPIRED;
       case REMOVED, TARGET_REMOVED -> State.REMOVED;
       case BLOCKED -> plan.after().isPresent() ? State.BLOCKED : State.CANCELLED;
-      default -> State.CANCELLED;
+      default -> ReplacedRoll.isFailureReason(reason) ? State.FAILED : State.CANCELLED;
     };
   }
 

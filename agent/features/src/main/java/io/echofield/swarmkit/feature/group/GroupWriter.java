@@ -5,7 +5,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.record.PartChain;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.event.Command;
@@ -68,33 +68,49 @@ final class GroupWriter {
         group,
         machines,
         task -> TaskSteps.cancel(task, reason).isPresent(),
-        key -> new Command.CancelTask(key, reason));
+        task -> new Command.CancelTask(task.id().key(), reason));
+  }
+
+  /** Cancels the failed tasks of a replaced roll, with a reason that preserves each failure. */
+  void dismiss(GroupReader group, List<GroupMember> failed) {
+    int unused =
+        change(
+            group,
+            failed,
+            task -> task.status() == TaskStatus.FAILED,
+            task ->
+                new Command.CancelTask(task.id().key(), ReplacedRoll.failureReason(task.reason())));
   }
 
   /** Gives the failed tasks one more attempt, and returns their number. */
   int retry(GroupReader group, List<GroupMember> machines) {
     return change(
-        group, machines, task -> TaskSteps.retry(task).isPresent(), Command.RetryTask::new);
+        group,
+        machines,
+        task -> TaskSteps.retry(task).isPresent(),
+        task -> new Command.RetryTask(task.id().key()));
   }
 
   /** Approves the tasks that have not ended, and returns their number. */
   int approve(GroupReader group, List<GroupMember> machines) {
     return change(
-        group, machines, task -> TaskSteps.approve(task).isPresent(), Command.ApproveTask::new);
+        group,
+        machines,
+        task -> TaskSteps.approve(task).isPresent(),
+        task -> new Command.ApproveTask(task.id().key()));
   }
 
   private int change(
       GroupReader group,
       List<GroupMember> machines,
       Predicate<TaskView> isLegal,
-      Function<TaskKey, Command> command) {
+      Function<TaskView, Command> command) {
     List<TaskView> tasks = new ArrayList<>();
     client.forEachSlice(
         machines,
         (node, slice) -> slice.forEach(one -> group.task(node, one.index()).ifPresent(tasks::add)));
     tasks.addAll(replacementTasks(group, machines));
-    List<Command> commands =
-        tasks.stream().filter(isLegal).map(task -> command.apply(task.id().key())).toList();
+    List<Command> commands = tasks.stream().filter(isLegal).map(command).toList();
     int changed = 0;
     for (ApiAnswer answer : client.commands(commands, "task")) {
       // FAILED means that the task has ended in the meantime, so it is skipped.

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.group;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
 import io.echofield.swarmkit.feature.group.GroupMember.State;
 import java.util.List;
@@ -109,6 +110,19 @@ record Roll(int batch, int reachableCount, List<GroupMember> members, Set<Intege
    */
   private boolean awaitsPackages(GroupMember member) {
     return member.state() == State.RECEIVING && member.index() < reachableCount;
+  }
+
+  /**
+   * Whether the roll has failed, and a new roll for these machines can take over all that is left.
+   * No machine may still be running its task or rolling back.
+   */
+  boolean mayBeRedoneBy(Set<Author> machines) {
+    List<GroupMember> failed = membersIn(State.FAILED, State.BLOCKED);
+    return !failed.isEmpty()
+        && !isBatchInProgress()
+        && missingMembers().isEmpty()
+        && Stream.concat(failed.stream(), openMembers().stream())
+            .allMatch(member -> machines.contains(member.machine()));
   }
 
   /** Whether a machine is receiving its input now. */

@@ -115,4 +115,21 @@ class RollTest {
     assertThat(List.of("done running", "done failed", "done due:away", "done unconfirmed"))
         .noneMatch(machines -> roll(1, 2, machines).isComplete());
   }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "failed due done, true",
+    "blocked waiting:carried, true",
+    "failed:carried due:carried, true",
+    "failed running, false",
+    "failed running:away, false",
+    "failed due due, false",
+    "done done failed, false",
+    "done due, false"
+  })
+  void aRollForTheFirstTwoMachinesTakesOverOnlyAnIdleFailure(String machines, boolean expected) {
+    Roll roll = roll(2, 2, machines);
+    Set<Author> firstTwo = Set.of(roll.members().get(0).machine(), roll.members().get(1).machine());
+    assertThat(roll.mayBeRedoneBy(firstTwo)).isEqualTo(expected);
+  }
 }
