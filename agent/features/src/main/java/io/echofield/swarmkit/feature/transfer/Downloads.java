@@ -39,12 +39,21 @@ final class Downloads {
   private final Function<Author, Optional<NextHop>> nextHops;
   private final Consumer<Download> changed;
 
-  private Map<TaskKey, Download> all = Map.of();
+  private Map<Key, Download> all = Map.of();
   private final Set<Download> open = new HashSet<>();
   private final Map<Optional<Link>, RequestWindow.Limit> links = new HashMap<>();
 
   /** The sources in round-robin order, starting with the next one to be served. */
   private final Map<Author, Source> sources = new LinkedHashMap<>();
+
+  /**
+   * Identifies a download. Its ID alone is not enough, because two vans may bring the same piece.
+   */
+  record Key(Author source, TaskKey id) {
+    static Key of(Download download) {
+      return new Key(download.source(), download.key());
+    }
+  }
 
   private record Source(Author author, RequestWindow window, List<Download> queue) {}
 
@@ -54,24 +63,24 @@ final class Downloads {
     this.changed = changed;
   }
 
-  Optional<Download> of(TaskKey task) {
-    return Optional.ofNullable(all.get(task));
+  Optional<Download> of(Author source, TaskKey id) {
+    return Optional.ofNullable(all.get(new Key(source, id)));
   }
 
   /** Replaces the set of downloads. Closes and returns the downloads that were removed. */
   List<Download> keep(List<Download> downloads, long nowMillis) {
-    Map<TaskKey, Download> before = new HashMap<>(all);
+    Map<Key, Download> before = new HashMap<>(all);
     all = new HashMap<>();
     sources.values().forEach(source -> source.queue().clear());
     Map<String, List<TaskDownload>> puts = new HashMap<>();
     for (Download download : downloads) {
-      all.put(download.key(), download);
+      all.put(Key.of(download), download);
       Source source =
           sources.computeIfAbsent(
               download.source(),
               author -> new Source(author, new RequestWindow(), new ArrayList<>()));
       boolean retries = download instanceof PieceDownload piece && piece.pollRetry();
-      if (!before.remove(download.key(), download) || retries) {
+      if (!before.remove(Key.of(download), download) || retries) {
         source.window().markActive(nowMillis);
       }
       if (download instanceof TaskDownload task) {
@@ -139,10 +148,11 @@ final class Downloads {
     boolean waits = false;
     for (Source source : List.copyOf(sources.values())) {
       for (RequestWindow.SentRequest lost : source.window().expire(nowMillis)) {
-        if (all.get(lost.task).losses() == 0) {
+        Download download = all.get(new Key(source.author(), lost.task));
+        if (download.losses() == 0) {
           source.window().resetBackoff(nowMillis);
         }
-        all.get(lost.task).onLoss(lost.round);
+        download.onLoss(lost.round);
       }
       source.queue().removeIf(one -> one.end().isPresent());
       Optional<NextHop> nextHop =

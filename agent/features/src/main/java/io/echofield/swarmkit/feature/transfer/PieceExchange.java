@@ -98,7 +98,7 @@ final class PieceExchange implements PieceTransport {
       @Override
       public void retry() {
         download.requestRetry();
-        runner.wake();
+        runner.wakePieces();
       }
 
       @Override

@@ -16,6 +16,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -61,6 +64,9 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
    */
   public static final String VIA = "via";
 
+  /** Parameter for the version of a package, whose path has none. Only for display. */
+  public static final String VERSION = "version";
+
   /** Up to this size a transfer uses metered links without the operator's confirmation. */
   public static final long UNCONFIRMED_BYTES_MAX = 100_000;
 
@@ -77,6 +83,29 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
 
   static Optional<Transfer> of(TaskView task) {
     return TransferKind.of(task).map(kind -> new Transfer(task, kind));
+  }
+
+  /**
+   * Returns the puts for which the same sender has a later one to the same path, each with the
+   * latest. A put that waits for another task replaces none.
+   */
+  static Map<TaskKey, Transfer> replacements(List<Transfer> open) {
+    List<Transfer> newestFirst =
+        open.stream()
+            .filter(Transfer::isPutToPath)
+            .sorted(Comparator.comparing((Transfer one) -> one.task().create().hlc()).reversed())
+            .toList();
+    Map<List<Object>, Transfer> latestByPlace = new HashMap<>();
+    Map<TaskKey, Transfer> replacements = new HashMap<>();
+    for (Transfer put : newestFirst) {
+      List<Object> place = List.of(put.source(), put.target(), put.parameter(PATH));
+      if (latestByPlace.containsKey(place)) {
+        replacements.put(put.key(), latestByPlace.get(place));
+      } else if (put.task().prerequisite().isEmpty()) {
+        latestByPlace.put(place, put);
+      }
+    }
+    return replacements;
   }
 
   boolean isInput() {

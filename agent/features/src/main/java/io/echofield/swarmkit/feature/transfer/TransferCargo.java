@@ -24,8 +24,6 @@ import io.echofield.swarmkit.wire.carry.TransferRange;
 import io.echofield.swarmkit.wire.carry.TransferStatus;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,36 +135,15 @@ final class TransferCargo implements Cargo {
                     .map(bytes -> TransferStatus.newBuilder().setReceivedBytes(bytes).build()));
   }
 
+  /** Returns the puts that are not carried unless a later one to the same path fails. */
   private Set<TaskKey> replacedPuts() {
     List<Transfer> open = runner.allowedTransfers();
     Replaced known = lastReplaced;
     if (!known.among().equals(open)) {
-      known = new Replaced(open, replacedPuts(open));
+      known = new Replaced(open, Transfer.replacements(open).keySet());
       lastReplaced = known;
     }
     return known.puts();
-  }
-
-  /**
-   * Returns the puts for which the same sender has a later one to the same path. They are not
-   * carried unless that fails.
-   */
-  private static Set<TaskKey> replacedPuts(List<Transfer> open) {
-    Set<List<Object>> taken = new HashSet<>();
-    Set<TaskKey> replaced = new HashSet<>();
-    for (Transfer put :
-        open.stream()
-            .filter(Transfer::isPutToPath)
-            .sorted(Comparator.comparing((Transfer one) -> one.task().create().hlc()).reversed())
-            .toList()) {
-      List<Object> place = List.of(put.source(), put.target(), put.parameter(Transfer.PATH));
-      if (taken.contains(place)) {
-        replaced.add(put.key());
-      } else if (put.task().prerequisite().isEmpty()) {
-        taken.add(place);
-      }
-    }
-    return replaced;
   }
 
   /** Returns the transfer of a parcel from the ledger, which may be ahead of the runner. */

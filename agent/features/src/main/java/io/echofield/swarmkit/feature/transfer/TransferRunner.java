@@ -29,8 +29,6 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,7 +89,8 @@ final class TransferRunner implements AutoCloseable {
   private volatile boolean sawTransfers;
   private volatile Runnable changeListener = () -> {};
   private volatile List<Transfer> allowedTransfers = List.of();
-  private final Map<TaskKey, Receipt> receiptByTask = new ConcurrentHashMap<>();
+  private final AtomicBoolean piecesChanged = new AtomicBoolean();
+  private final Map<TaskKey, Finished> finishedByTask = new ConcurrentHashMap<>();
   private final Map<Path, PieceDownload> pieceByFolder = new ConcurrentHashMap<>();
 
   // Guarded by this.
@@ -99,7 +98,10 @@ final class TransferRunner implements AutoCloseable {
   private final StoredPuts storedPuts;
   private final PendingEnds pendingEnds = new PendingEnds(this::write);
   private final IdentityHashMap<TaskView, ExecutionGate.Verdict> verdicts = new IdentityHashMap<>();
-  private final Map<TaskKey, Integer> receiptCountByTask = new HashMap<>();
+  private List<TaskDownload> taskDownloads = List.of();
+
+  /** Whether a piece waits for the end of an identical download. */
+  private boolean hasDuplicatePiece;
 
   @GuardedBy("this")
   private Set<Bytes> lastNeededFiles = Set.of();
@@ -118,6 +120,14 @@ final class TransferRunner implements AutoCloseable {
 
   @GuardedBy("this")
   private boolean closed;
+
+  /**
+   * A download that has ended, while its task is still open.
+   *
+   * @param receipt empty for a put
+   * @param evaluations the number of evaluations in a row that could have sent the receipt
+   */
+  private record Finished(Optional<Receipt> receipt, int evaluations) {}
 
   TransferRunner(
       FeatureContext node,
@@ -153,13 +163,19 @@ final class TransferRunner implements AutoCloseable {
    */
   void addPiece(Path folder, PieceDownload download) {
     pieceByFolder.put(folder, download);
-    wake();
+    wakePieces();
   }
 
   void removePiece(Path folder, PieceDownload download) {
     if (pieceByFolder.remove(folder, download)) {
-      wake();
+      wakePieces();
     }
+  }
+
+  /** Signals a change to the pieces, which needs no pass over the open transfers. */
+  void wakePieces() {
+    piecesChanged.set(true);
+    timer.schedule(0);
   }
 
   void wake() {
@@ -191,7 +207,7 @@ final class TransferRunner implements AutoCloseable {
 
   /** Returns the receipt of a fetch that has ended here, while its task is still open. */
   Optional<Receipt> receiptOf(TaskKey fetch) {
-    return Optional.ofNullable(receiptByTask.get(fetch));
+    return Optional.ofNullable(finishedByTask.get(fetch)).flatMap(Finished::receipt);
   }
 
   /** Does all due work on the calling thread, and writes the ends of tasks without delay. */
@@ -213,7 +229,8 @@ final class TransferRunner implements AutoCloseable {
   synchronized <T> Optional<T> withDownload(Transfer transfer, DownloadStep<T> step)
       throws IOException {
     Optional<TaskDownload> download =
-        taskDownload(transfer.key()).filter(one -> one.transfer().attempt() == transfer.attempt());
+        taskDownload(transfer.source(), transfer.key())
+            .filter(one -> one.transfer().attempt() == transfer.attempt());
     if (download.isEmpty()) {
       return Optional.empty();
     }
@@ -254,6 +271,9 @@ final class TransferRunner implements AutoCloseable {
       hasChanges |= evaluate();
       nextChangePassMillis = LinkThread.monoMillis() + openTransfers.size() / TRANSFERS_PER_MILLI;
     }
+    if (piecesChanged.get()) {
+      hasChanges |= updateDownloads();
+    }
     for (int left = inbox.size(); left > 0; left--) {
       TransferMessage message = inbox.remove();
       inboxCapacity.release(bytes(message));
@@ -291,14 +311,13 @@ final class TransferRunner implements AutoCloseable {
       }
       if (transfer.reader().equals(self) && (!transfer.isInput() || isAwaited(transfer))) {
         reading.add(
-            taskDownload(transfer.key())
+            taskDownload(transfer.source(), transfer.key())
                 .filter(old -> old.transfer().attempt() == transfer.attempt())
                 .orElseGet(() -> newDownload(transfer)));
       }
     }
-    List<Download> stopped = downloads.keep(withPieces(reading), LinkThread.monoMillis());
-    stopped.forEach(one -> receiptCountByTask.remove(one.key()));
-    stopped.forEach(one -> receiptByTask.remove(one.key()));
+    taskDownloads = reading;
+    boolean hasStopped = updateDownloads();
     if (!allowed.equals(allowedTransfers)) {
       allowedTransfers = allowed;
       changeListener.run();
@@ -311,7 +330,7 @@ final class TransferRunner implements AutoCloseable {
     boolean mustEnd = all.stream().anyMatch(this::endsHere);
     nextEvaluationMillis =
         runs || mustEnd ? LinkThread.monoMillis() + EVALUATE_INTERVAL_MILLIS : Long.MAX_VALUE;
-    return !stopped.isEmpty();
+    return hasStopped;
   }
 
   /** Whether a transfer is running, and this node must end its task. */
@@ -332,16 +351,11 @@ final class TransferRunner implements AutoCloseable {
    * (Y-7).
    */
   private void cancelReplacedPuts(List<Transfer> all) {
-    Map<List<Object>, Transfer> last = new HashMap<>();
-    List<Transfer> newestFirst =
-        all.stream()
-            .filter(one -> one.isPutToPath() && one.source().equals(self))
-            .sorted(Comparator.comparing((Transfer one) -> one.task().create().hlc()).reversed())
-            .toList();
-    for (Transfer put : newestFirst) {
-      Transfer later = last.putIfAbsent(List.of(put.target(), put.parameter(Transfer.PATH)), put);
+    Map<TaskKey, Transfer> replacements = Transfer.replacements(all);
+    for (Transfer put : all) {
+      Transfer later = replacements.get(put.key());
       if (later != null
-          && later.task().body().after().isEmpty()
+          && put.source().equals(self)
           && !later.file().equals(put.file())
           && node.client().query(core -> new PeerAbilities(core, put.target()).isFirstRelease())) {
         String reason = TransferTexts.replacedBy(later.key().brief());
@@ -418,22 +432,34 @@ final class TransferRunner implements AutoCloseable {
     }
   }
 
-  /**
-   * Combines the piece downloads with the task downloads. IDs may collide, because the source
-   * chooses a piece's ID.
-   */
-  private List<Download> withPieces(List<TaskDownload> ofTasks) {
-    Map<TaskKey, Download> byKey = new LinkedHashMap<>();
-    ofTasks.forEach(download -> byKey.put(download.key(), download));
-    // Two vans may bring the same piece, and a finished download stays registered.
-    pieceByFolder.values().stream()
-        .sorted(Comparator.comparing(download -> download.end().isPresent()))
-        .forEach(download -> byKey.putIfAbsent(download.key(), download));
-    return List.copyOf(byKey.values());
+  /** Schedules the downloads of tasks and pieces. Returns whether that of a task was stopped. */
+  private boolean updateDownloads() {
+    piecesChanged.set(false);
+    hasDuplicatePiece = false;
+    Map<Downloads.Key, Download> byKey = new LinkedHashMap<>();
+    taskDownloads.forEach(download -> byKey.put(Downloads.Key.of(download), download));
+    for (PieceDownload piece : pieceByFolder.values()) {
+      Download same = byKey.putIfAbsent(Downloads.Key.of(piece), piece);
+      hasDuplicatePiece |= same != null;
+      // A finished piece stays registered, so that the next one inherits its request window.
+      if (same instanceof PieceDownload && same.end().isPresent()) {
+        byKey.put(Downloads.Key.of(piece), piece);
+      }
+    }
+    List<TaskKey> stopped =
+        downloads.keep(List.copyOf(byKey.values()), LinkThread.monoMillis()).stream()
+            .filter(TaskDownload.class::isInstance)
+            .map(Download::key)
+            .toList();
+    stopped.forEach(finishedByTask::remove);
+    return !stopped.isEmpty();
   }
 
-  private Optional<TaskDownload> taskDownload(TaskKey task) {
-    return downloads.of(task).filter(TaskDownload.class::isInstance).map(TaskDownload.class::cast);
+  private Optional<TaskDownload> taskDownload(Author source, TaskKey task) {
+    return downloads
+        .of(source, task)
+        .filter(TaskDownload.class::isInstance)
+        .map(TaskDownload.class::cast);
   }
 
   private TaskDownload newDownload(Transfer transfer) {
@@ -462,15 +488,14 @@ final class TransferRunner implements AutoCloseable {
     TaskKey task = message.task().key();
     if (PieceExchange.concerns(message)) {
       downloads
-          .of(task)
-          .filter(one -> one instanceof PieceDownload && one.source().equals(message.from()))
+          .of(message.from(), task)
+          .filter(PieceDownload.class::isInstance)
           .ifPresent(piece -> downloads.take(piece, message.content(), LinkThread.monoMillis()));
       return;
     }
     Optional<TaskDownload> download =
-        taskDownload(task)
-            .filter(one -> one.transfer().attempt() == message.attempt())
-            .filter(one -> one.transfer().source().equals(message.from()));
+        taskDownload(message.from(), task)
+            .filter(one -> one.transfer().attempt() == message.attempt());
     if (message.content() instanceof Receipt receipt) {
       // Accept a receipt even without a prepared source: the receiver may have got everything from
       // an earlier process.
@@ -508,8 +533,8 @@ final class TransferRunner implements AutoCloseable {
       reportProgress(task);
     } else if (download instanceof PieceDownload piece) {
       piece.reportIfEnded();
-      if (piece.end().isPresent()) {
-        wake();
+      if (hasDuplicatePiece && piece.end().isPresent()) {
+        wakePieces();
       }
     }
   }
@@ -517,7 +542,7 @@ final class TransferRunner implements AutoCloseable {
   private void reportProgress(TaskDownload download) {
     if (download.end().isEmpty()) {
       download.report(board);
-    } else if (!receiptCountByTask.containsKey(download.transfer().key())) {
+    } else if (!finishedByTask.containsKey(download.transfer().key())) {
       finish(download);
     }
   }
@@ -525,21 +550,21 @@ final class TransferRunner implements AutoCloseable {
   /** Reports the end of a download. Repeated at each evaluation until its task has ended. */
   private void finish(TaskDownload download) {
     Transfer transfer = download.transfer();
-    if (!download.end().orElseThrow().done() && !receiptCountByTask.containsKey(transfer.key())) {
+    Finished before = finishedByTask.get(transfer.key());
+    if (!download.end().orElseThrow().done() && before == null) {
       // Delete the files now, because the task may stay open for a long time.
       drop(transfer.task().id(), Optional.of(transfer));
     }
-    if (transfer.kind() != TransferKind.PUT) {
-      receiptByTask.put(transfer.key(), download.receipt());
-    }
+
     if (transfer.kind() == TransferKind.PUT) {
-      receiptCountByTask.put(transfer.key(), 1);
+      finishedByTask.put(transfer.key(), new Finished(Optional.empty(), 0));
       end(transfer, download.end().orElseThrow());
     } else if (router.routeTo(transfer.source()).isEmpty()) {
-      receiptCountByTask.put(transfer.key(), 0);
+      finishedByTask.put(transfer.key(), new Finished(Optional.of(download.receipt()), 0));
     } else {
       // Resend with exponential backoff, because each receipt may cost money.
-      int times = receiptCountByTask.merge(transfer.key(), 1, Integer::sum);
+      int times = before == null ? 1 : before.evaluations() + 1;
+      finishedByTask.put(transfer.key(), new Finished(Optional.of(download.receipt()), times));
       if (Integer.bitCount(times) == 1
           || times % (RECEIPT_MILLIS_MAX / EVALUATE_INTERVAL_MILLIS) == 0) {
         download.sendReceipt();

@@ -79,7 +79,7 @@ class DownloadTest {
   private long queueMillis;
   private long openMax;
 
-  private record Arrival(long millis, TaskKey task, Content content) {}
+  private record Arrival(long millis, Author source, TaskKey task, Content content) {}
 
   @BeforeEach
   void start() throws IOException {
@@ -106,7 +106,7 @@ class DownloadTest {
     requests.merge(task, 1, Integer::sum);
     bytes += OVERHEAD_BYTES;
     if (refused.contains(task)) {
-      line.add(new Arrival(now + roundTripMillis, task, Refusal.BUDGET));
+      line.add(new Arrival(now + roundTripMillis, message.to(), task, Refusal.BUDGET));
     } else if (!ignored.contains(task)) {
       int end = (int) request.offset() + request.length();
       for (int at = (int) request.offset(); at < end; at += request.partBytes()) {
@@ -116,7 +116,9 @@ class DownloadTest {
         queueMillis = Math.max(queueMillis, freeMillis - now);
         if (random.nextInt(100) >= lossPercent) {
           long millis = freeMillis + roundTripMillis + random.nextInt(jitterMillis + 1);
-          line.add(new Arrival(millis, task, new Part(request.round(), at, damage.apply(part))));
+          line.add(
+              new Arrival(
+                  millis, message.to(), task, new Part(request.round(), at, damage.apply(part))));
         }
       }
     }
@@ -148,7 +150,9 @@ class DownloadTest {
       } else {
         Arrival arrival = line.remove();
         now = arrival.millis();
-        downloads.of(arrival.task()).ifPresent(one -> downloads.take(one, arrival.content(), now));
+        downloads
+            .of(arrival.source(), arrival.task())
+            .ifPresent(one -> downloads.take(one, arrival.content(), now));
       }
     }
   }
@@ -310,5 +314,31 @@ class DownloadTest {
     runUntilEnd(put(2, BASE, "a", content));
     assertStored("a", content);
     assertThat(bytes).isLessThan(550_000);
+  }
+
+  @Test
+  void twoSourcesMayUseTheSameId() throws IOException {
+    Bytes content = TestNode.random(1, 5_000);
+    Download first = put(1, new Author(Bytes.ofHex("0000000000a1")), "a", content);
+    Download second = put(1, new Author(Bytes.ofHex("0000000000a2")), "b", content);
+    assertThat(first.key()).isEqualTo(second.key());
+
+    runUntil(running::isEmpty);
+
+    assertThat(maps.resolve("a")).hasBinaryContent(content.toArray());
+    assertThat(maps.resolve("b")).hasBinaryContent(content.toArray());
+  }
+
+  @Test
+  void theLatestPutOfASenderReplacesItsEarlierOnesToThatPath() {
+    Author base = new Author(Bytes.ofHex("0000000000a1"));
+    Bytes file = TestNode.random(1, 32);
+    Transfer earlier = node.put(1, base, maps.resolve("a"), file, 1);
+    Transfer later = node.put(2, base, maps.resolve("a"), file, 1);
+    Transfer elsewhere = node.put(3, base, maps.resolve("b"), file, 1);
+    Transfer foreign = node.put(4, node.signer().author(), maps.resolve("a"), file, 1);
+
+    assertThat(Transfer.replacements(List.of(earlier, later, elsewhere, foreign)))
+        .isEqualTo(Map.of(earlier.key(), later));
   }
 }
