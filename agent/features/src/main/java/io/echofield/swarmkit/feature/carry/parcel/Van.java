@@ -88,7 +88,7 @@ final class Van implements AutoCloseable {
     }
     greetingEndByMember.values().removeIf(end -> end <= nowMillis);
     Set<Author> awaited = new HashSet<>(greetingEndByMember.keySet());
-    store.all().forEach(parcel -> awaited.add(parcel.destination()));
+    awaited.addAll(store.destinations());
     Map<Author, Long> sessions = new HashMap<>(memory.place().near().sessionByMember());
     sessions.keySet().retainAll(awaited);
     invitations.due(sessions, nowMillis).forEach(server::invite);
@@ -111,11 +111,6 @@ final class Van implements AutoCloseable {
     if (!old.isEmpty()) {
       LOG.info("carry=expired parcels={}", old.size());
     }
-  }
-
-  /** Returns the parcels that this node carries. */
-  List<SignedParcel> parcels() {
-    return store.all();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.wire.carry.CarryNote;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -36,7 +37,7 @@ final class VanRunner implements AutoCloseable {
   private final AtomicBoolean ledgerChanged = new AtomicBoolean(true);
   private final AtomicReference<Optional<VanPlace>> newPlace =
       new AtomicReference<>(Optional.empty());
-  private volatile List<SignedParcel> parcels = List.of();
+  private volatile Collection<SignedParcel> parcels = List.of();
 
   @GuardedBy("this")
   private Optional<Van> van = Optional.empty();
@@ -71,9 +72,9 @@ final class VanRunner implements AutoCloseable {
     }
   }
 
-  /** Returns the parcels that this node carried after its latest step. */
+  /** Returns the parcels that this node carries. */
   List<SignedParcel> parcels() {
-    return parcels;
+    return List.copyOf(parcels);
   }
 
   private void offer(Consumer<Van> task) {
@@ -109,7 +110,7 @@ final class VanRunner implements AutoCloseable {
       work.remove().accept(open);
     }
     long next = open.step(LinkThread.monoMillis(), System.currentTimeMillis());
-    parcels = open.parcels();
+
     if (next != Long.MAX_VALUE) {
       timer.schedule(Math.max(0, next - LinkThread.monoMillis()));
     }
@@ -117,6 +118,7 @@ final class VanRunner implements AutoCloseable {
 
   private Van open(Path folder, CarryLimit accepted) throws IOException {
     VanStore store = new VanStore(folder);
+    parcels = store.view();
     VanMemory memory = new VanMemory(folder.resolve("state"), node.name().text());
     SwarmFacts facts = new LedgerFacts(node);
     ParcelSigner signer = new ParcelSigner(node.swarmId(), node.signer());

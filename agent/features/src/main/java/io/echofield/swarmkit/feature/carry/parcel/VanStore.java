@@ -15,12 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * The parcels on a van's own disk. They are not encrypted, because the swarm's key is on the same
@@ -35,7 +37,8 @@ final class VanStore {
 
   private final Path folder;
   private final Path arriving;
-  private final NavigableMap<Bytes, SignedParcel> byId = new TreeMap<>();
+  private final NavigableMap<Bytes, SignedParcel> byId = new ConcurrentSkipListMap<>();
+  private final Map<Author, Integer> countByDestination = new HashMap<>();
 
   /** The space kept for the incomplete download from each origin, by its folder. */
   private final Map<Path, Long> reservedBytes = new HashMap<>();
@@ -76,10 +79,21 @@ final class VanStore {
   private void index(SignedParcel parcel) {
     byId.put(parcel.id(), parcel.withStored(parcel.stored().toBuilder().clearHashes()));
     parcelBytes += parcel.diskBytes();
+    countByDestination.merge(parcel.destination(), 1, Integer::sum);
   }
 
   List<SignedParcel> all() {
     return List.copyOf(byId.values());
+  }
+
+  /** Returns a live view of all parcels, which any thread may read. */
+  Collection<SignedParcel> view() {
+    return Collections.unmodifiableCollection(byId.values());
+  }
+
+  /** Returns the members for which there are parcels. */
+  Set<Author> destinations() {
+    return Set.copyOf(countByDestination.keySet());
   }
 
   Optional<SignedParcel> find(Bytes id) {
@@ -173,6 +187,8 @@ final class VanStore {
     Files.deleteIfExists(ParcelFile.path(folder, parcel));
     if (byId.remove(parcel.id()) != null) {
       parcelBytes -= parcel.diskBytes();
+      countByDestination.computeIfPresent(
+          parcel.destination(), (member, count) -> count > 1 ? count - 1 : null);
     }
   }
 
