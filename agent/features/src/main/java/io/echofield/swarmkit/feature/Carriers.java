@@ -25,8 +25,13 @@ public interface Carriers {
   /** Returns the carriers that had a shipment of this node when it last saw them. */
   List<Loaded> carrying(Author destination, String shipment);
 
-  /** What this node carries for others, and how much it may. */
-  record Load(List<Parcel> parcels, long limitBytes) {}
+  /**
+   * What this node carries for others, and how much it may.
+   *
+   * @param companions the members for which it takes nothing home yet, because they lost the base
+   *     together with it
+   */
+  record Load(List<Parcel> parcels, long limitBytes, List<Author> companions) {}
 
   /** Returns this node's load; empty unless it runs and accepts {@code carry}. */
   Optional<Load> load();

@@ -109,7 +109,8 @@ final class TransferList {
         waits,
         replaced ? "replaced" : text,
         loaded,
-        arrived.map(Documents::time));
+        arrived.map(Documents::time),
+        Documents.unlessEmpty(transfer.parameter(Transfer.VERSION)));
   }
 
   private Optional<List<CarrierRow>> carriersOf(Transfer transfer, SwarmNode core) {
@@ -240,7 +241,7 @@ final class TransferList {
    */
   private boolean delaysCommand(Transfer input, SwarmNode core) {
     return !input.task().isTaken()
-        && !input.isExpired(System.currentTimeMillis())
+        && !core.isExpired(input.task(), System.currentTimeMillis())
         && waitReason(input, core)
             .map(why -> why != Obstacle.AWAY)
             .orElseGet(

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param carriers the vans and drives to which this node has given the data
  * @param arrived when a carrier brought the data. The status is then {@code done}, although the
  *     task ends only after the next journey
+ * @param version the version of the package that an upgrade sends
  * @param text a short description of the transfer's state
  */
 public record TransferRow(
@@ -33,7 +34,8 @@ public record TransferRow(
     Optional<Obstacle> waits,
     String text,
     Optional<List<CarrierRow>> carriers,
-    Optional<String> arrived) {
+    Optional<String> arrived,
+    Optional<String> version) {
   /**
    * Why an open transfer makes no progress. The constant names appear in JSON and must not change.
    */

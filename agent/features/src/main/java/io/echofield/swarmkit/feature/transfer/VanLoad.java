@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.transfer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.Parcel;
 import java.util.ArrayList;
@@ -16,7 +17,8 @@ import java.util.Optional;
  * What this node carries for others, as {@code file.list} reports it. Reports and receipts are left
  * out.
  */
-public record VanLoad(long bytes, long limitBytes, List<Item> items) {
+public record VanLoad(
+    long bytes, long limitBytes, List<Item> items, Optional<List<String>> companions) {
   /** The data of one transfer or source. */
   public record Item(String subject, String from, String to, long bytes, Optional<String> since) {}
 
@@ -36,7 +38,15 @@ public record VanLoad(long bytes, long limitBytes, List<Item> items) {
     client.forEachSlice(
         List.copyOf(shipments.values()),
         (core, slice) -> slice.forEach(parcels -> items.add(item(parcels, core))));
-    return new VanLoad(items.stream().mapToLong(Item::bytes).sum(), load.limitBytes(), items);
+    List<String> companions =
+        client.query(
+            core ->
+                load.companions().stream().map(core::nameOf).sorted(NaturalOrder.NAMES).toList());
+    return new VanLoad(
+        items.stream().mapToLong(Item::bytes).sum(),
+        load.limitBytes(),
+        items,
+        companions.isEmpty() ? Optional.empty() : Optional.of(companions));
   }
 
   private static Item item(List<Parcel> parcels, SwarmNode core) {

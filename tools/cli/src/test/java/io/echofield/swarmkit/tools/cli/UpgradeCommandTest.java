@@ -249,6 +249,10 @@ class UpgradeCommandTest {
 
     assertThat(added.get(0).toString()).contains("via=van-3").doesNotContain("paid");
     assertThat(added.get(1).toString()).doesNotContain("via");
+    assertThat(added.get(0).toString()).contains("version=" + VERSION);
+    assertThat(added)
+        .extracting(task -> task.get("expires_s").toString())
+        .containsExactly("7776000", "7776000");
     assertThat(agent.err()).contains("van-3 does not carry files").doesNotContain("This costs");
   }
 }

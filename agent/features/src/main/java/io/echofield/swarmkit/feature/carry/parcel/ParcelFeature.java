@@ -50,6 +50,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
   private final Optional<CarryLimit> limit;
   private volatile boolean running;
   private volatile Optional<VanRunner> van = Optional.empty();
+  private volatile Optional<VanPlace> reportedPlace = Optional.empty();
 
   @GuardedBy("this")
   private Optional<LoadRecords> records = Optional.empty();
@@ -62,7 +63,6 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
 
   // Confined to the driver thread.
   private Optional<PlaceTracker> tracker = Optional.empty();
-  private Optional<VanPlace> reportedPlace = Optional.empty();
   private long nextLookMillis = Long.MIN_VALUE;
   private long arrivals;
   private long meetingMillis = Long.MAX_VALUE;
@@ -194,7 +194,9 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
             + parcels.stream().mapToLong(SignedParcel::diskBytes).sum();
     return Optional.of(
         new Load(
-            parcels.stream().map(SignedParcel::parcel).toList(), limit.get().bytesFor(freeBytes)));
+            parcels.stream().map(SignedParcel::parcel).toList(),
+            limit.get().bytesFor(freeBytes),
+            reportedPlace.map(VanPlace::companions).orElse(List.of())));
   }
 
   /** Begins the stop of a drive; empty in an open swarm, which has no transfers. */

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.carry.parcel;
 
 import io.echofield.swarmkit.core.id.Author;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -13,4 +14,13 @@ import java.util.Set;
 record VanPlace(NearMembers near, Set<Author> strangers, Set<Author> residents) {
   static final VanPlace NOWHERE =
       new VanPlace(new NearMembers(Map.of(), false), Set.of(), Set.of());
+
+  /**
+   * Returns the near members that have lost the base together with the van; see {@link Companions}.
+   */
+  List<Author> companions() {
+    return near.atHome()
+        ? List.of()
+        : near.members().stream().filter(member -> !strangers.contains(member)).toList();
+  }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,5 +50,15 @@ class CompanionsTest {
 
     assertThat(companions.strangersAmong(Set.of(PEER, STATION), 11 * MINUTE_MILLIS))
         .containsExactly(STATION);
+  }
+
+  @Test
+  void aPlaceNamesItsCompanionsOnlyAwayFromTheBase() {
+    Map<Author, Long> near = Map.of(PEER, 1L, STATION, 1L);
+    Set<Author> strangers = companions.strangersAmong(near.keySet(), MINUTE_MILLIS);
+    assertThat(new VanPlace(new NearMembers(near, false), strangers, Set.of()).companions())
+        .containsExactly(PEER);
+    assertThat(new VanPlace(new NearMembers(near, true), Set.of(), Set.of()).companions())
+        .isEmpty();
   }
 }

@@ -1,10 +1,12 @@
 package io.echofield.swarmkit.tools.cli.transfer;
 
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.CarrierRow;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.VanLoad;
 import io.echofield.swarmkit.tools.show.Colours;
+import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;
 import io.echofield.swarmkit.tools.show.TimeText;
 import java.time.Instant;
@@ -49,6 +51,14 @@ final class CarrierTexts {
             .formatted(
                 load.items().isEmpty() ? "no files" : Texts.size(load.bytes()),
                 Texts.size(load.limitBytes())));
+    load.companions().map(CarrierTexts::companionLines).ifPresent(lines::addAll);
     return lines;
+  }
+
+  private static List<String> companionLines(List<String> names) {
+    return Paragraph.lines(
+        "It lost the base together with "
+            + MessageCatalog.joinNames(names)
+            + ", as in an outage. It takes their data home only after an hour without the base, or after they have been apart for a few minutes.");
   }
 }

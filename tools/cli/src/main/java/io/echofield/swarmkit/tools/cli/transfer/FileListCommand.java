@@ -193,7 +193,9 @@ public final class FileListCommand extends Subcommand {
         .forEach(
             tasks -> {
               TransferRow first = tasks.iterator().next();
-              String name = AcceptedFolders.nameOf(first.subject());
+              String name =
+                  AcceptedFolders.nameOf(first.subject())
+                      + first.version().map(" "::concat).orElse("");
               table.row(
                   name,
                   first.size().map(Texts::size).orElse("-"),

@@ -22,6 +22,10 @@ public final class ViaOption {
       description = "let this machine carry the files, even if it has never met their receiver")
   private String van;
 
+  public boolean isGiven() {
+    return van != null;
+  }
+
   /** Returns the task parameter, if the option is given. */
   public Map<String, String> parameters() {
     return van == null ? Map.of() : Map.of(Transfer.VIA, van.toLowerCase(Locale.ROOT));

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.transfer.FileCheck;
+import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.feature.transfer.TransferRoute;
 import io.echofield.swarmkit.feature.upgrade.InstallationList;
 import io.echofield.swarmkit.feature.upgrade.PackageVersions;
@@ -290,6 +291,7 @@ public final class UpgradeCommand extends Subcommand {
       Map<String, String> parameters =
           FilePutCommand.upload(globals, agent, one.file(), one.remotePath(), costAccepted);
       parameters.putAll(via.parameters());
+      parameters.put(Transfer.VERSION, one.version());
       puts.add(putTask(nodesNeeding(one), parameters));
     }
     List<String> ids = puts.stream().map(put -> addTask(agent, put)).toList();
@@ -313,7 +315,7 @@ public final class UpgradeCommand extends Subcommand {
             .reduce(typed, (all, name) -> all + ",!" + name);
     Row task = options.taskArguments(TransferKind.PUT, on, parameters);
     if (!spec.commandLine().getParseResult().hasMatchedOption("--expires")
-        && packagesByNode.keySet().stream().anyMatch(this::mayUseCarrier)) {
+        && (via.isGiven() || packagesByNode.keySet().stream().anyMatch(this::mayUseCarrier))) {
       task.replace("expires_s", CARRIED_EXPIRY.toSeconds());
     }
     return task.with("labels", machines.labels());

@@ -145,6 +145,30 @@ class UpgradeRollIT {
     assertThat(fleet.type("task show " + roll).out()).contains("first wait 20 minutes");
   }
 
+  @Test
+  void theNextRollReplacesAFailedOneWhichStaysFailed() throws Exception {
+    join("van-1", "", HELP + "echofield", "99 is installed");
+    Path script = fleet.file("van-1", "data/actions.d/upgrade");
+    String working = Files.readString(script);
+    Files.writeString(script, working + "exit 3\n");
+    fleet.awaitAll();
+    String first = fleet.add("task add upgrade --on van-* --batch 1");
+    await(TIMEOUT).until(() -> status(first).equals("failed"));
+
+    Files.writeString(script, working);
+    String second = fleet.add("task add upgrade --on van-* --batch 1");
+    fleet.awaitStates(second, "done");
+
+    assertThat(status(first)).isEqualTo("failed");
+    assertThat(fleet.group(first).doc("task").text("why"))
+        .isEqualTo("1 failed. The roll was replaced by " + second.substring(0, 8) + ".");
+    assertThat(machines(first).get(0).text("text")).contains("3");
+    await(TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(fleet.type("status").out()).doesNotContain("has stopped", "task retry"));
+  }
+
   private String status(String id) {
     return fleet.group(id).doc("task").text("status");
   }
@@ -174,6 +198,7 @@ class UpgradeRollIT {
             "config accept upgrades=KEY",
             "The roll stopped");
     assertThat(fleet.ask("file.list", Map.of()).docs("transfers")).hasSize(3);
+    assertThat(fleet.type("file list").out()).contains("echofield.signed " + ORDERED);
 
     String refused = fleet.add("task add upgrade --on van-3 --unchecked");
     await(TIMEOUT).until(() -> status(refused).equals("failed"));
