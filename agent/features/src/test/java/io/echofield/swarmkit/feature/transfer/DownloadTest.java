@@ -320,13 +320,14 @@ class DownloadTest {
   void twoSourcesMayUseTheSameId() throws IOException {
     Bytes content = TestNode.random(1, 5_000);
     Download first = put(1, new Author(Bytes.ofHex("0000000000a1")), "a", content);
-    Download second = put(1, new Author(Bytes.ofHex("0000000000a2")), "b", content);
+    Path other = Files.createDirectory(maps.resolve("other"));
+    Download second = put(1, new Author(Bytes.ofHex("0000000000a2")), "other/b", content);
     assertThat(first.key()).isEqualTo(second.key());
 
     runUntil(running::isEmpty);
 
     assertThat(maps.resolve("a")).hasBinaryContent(content.toArray());
-    assertThat(maps.resolve("b")).hasBinaryContent(content.toArray());
+    assertThat(other.resolve("b")).hasBinaryContent(content.toArray());
   }
 
   @Test
