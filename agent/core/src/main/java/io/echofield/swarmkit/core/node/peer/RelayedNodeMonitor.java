@@ -57,9 +57,13 @@ public final class RelayedNodeMonitor {
    * @param reportsMax the maximum number of relayed reports per beacon
    * @param members the session of each member that has sent a beacon on the link
    * @param reports the last report about each node on the link
+   * @param metBefore the carried members that have sent no beacon elsewhere since the link came up
    */
   private record Audience(
-      int reportsMax, SortedMap<Author, Long> members, SortedMap<Author, LastReport> reports) {}
+      int reportsMax,
+      SortedMap<Author, Long> members,
+      SortedMap<Author, LastReport> reports,
+      SortedSet<Author> metBefore) {}
 
   /**
    * The latest report about a node on a link, whether sent by that node, this node or another
@@ -137,7 +141,13 @@ public final class RelayedNodeMonitor {
   public void linkUp(LinkName link, LinkLimits limits) {
     links.add(link);
     if (limits.farNodes() > 0) {
-      audienceByLink.put(link, new Audience(limits.farNodes(), new TreeMap<>(), new TreeMap<>()));
+      audienceByLink.put(
+          link,
+          new Audience(
+              limits.farNodes(),
+              new TreeMap<>(),
+              new TreeMap<>(),
+              new TreeSet<>(alwaysRelayed.orElseGet(TreeSet::new))));
     }
   }
 
@@ -172,6 +182,12 @@ public final class RelayedNodeMonitor {
    * link, all reports are sent again.
    */
   public void onBeacon(LinkName link, Author sender, Message.Beacon beacon, Now now) {
+    audienceByLink.forEach(
+        (name, other) -> {
+          if (!name.equals(link)) {
+            other.metBefore().remove(sender);
+          }
+        });
     Audience audience = audienceByLink.get(link);
     if (audience != null) {
       Long session = audience.members().put(sender, beacon.stamp().session());
@@ -248,7 +264,7 @@ public final class RelayedNodeMonitor {
     return needsRelay(link, last, peer, now)
         && (last == null
             || last.reporter() == Reporter.ITSELF // Its peers on that link consider it lost.
-            || !last.status().equals(PeerStatus.of(peer, isLost(peer, now))));
+            || !last.status().equals(PeerStatus.of(peer, isLost(link, peer, now))));
   }
 
   /** Returns the reports for a beacon that is sent on this link now. */
@@ -271,7 +287,7 @@ public final class RelayedNodeMonitor {
     due.sort(Comparator.comparing(peer -> lastReportMono(audience, peer)));
     List<Message.Beacon.RelayedReport> relayed = new ArrayList<>();
     for (Peer peer : due.subList(0, Math.min(audience.reportsMax(), due.size()))) {
-      boolean suspect = isLost(peer, now);
+      boolean suspect = isLost(link, peer, now);
       PeerStatus status = PeerStatus.of(peer, suspect);
       audience
           .reports()
@@ -309,7 +325,7 @@ public final class RelayedNodeMonitor {
         || (newer == 0
             && last.reporter() != Reporter.ITSELF
             && !last.status().suspect()
-            && isLost(peer, now));
+            && isLost(link, peer, now));
   }
 
   /**
@@ -317,18 +333,26 @@ public final class RelayedNodeMonitor {
    * peer's report stays valid for minutes. Readers must not route through the carrier for that
    * long.
    */
-  private boolean isLost(Peer peer, Now now) {
+  private boolean isLost(LinkName link, Peer peer, Now now) {
     return board.isLost(peer, now.wallMillis())
-        || (alwaysRelays(peer.author()) && !peer.isShutDown() && isLeftBehind(peer.author(), now));
+        || (alwaysRelays(peer.author())
+            && !peer.isShutDown()
+            && isLeftBehind(link, peer.author(), now));
   }
 
-  /** Whether the member from which a peer's latest report came is no longer on any link. */
-  private boolean isLeftBehind(Author peer, Now now) {
+  /**
+   * Whether the member from which a peer's latest report came is no longer on any link, or was last
+   * heard before this node arrived on the given one.
+   */
+  private boolean isLeftBehind(LinkName link, Author peer, Now now) {
     return board
         .view(peer, now.wallMillis())
         .filter(view -> !view.viaFeed())
         .map(view -> view.via().orElse(peer))
-        .filter(sender -> !engine.reachability().isReachable(sender, now.monoMillis()))
+        .filter(
+            sender ->
+                audienceByLink.get(link).metBefore().contains(sender)
+                    || !engine.reachability().isReachable(sender, now.monoMillis()))
         .isPresent();
   }
 
