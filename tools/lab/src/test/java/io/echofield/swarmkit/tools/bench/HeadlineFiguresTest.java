@@ -13,21 +13,23 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The figures in the README are those that the benchmarks have recorded. */
+/**
+ * The figures in the README and in the table of speeds are those that the benchmarks have recorded.
+ */
 class HeadlineFiguresTest {
-  /** For each row of the README, the beginning of its rows in the record. */
+  /** For each row of these tables, the beginning of its rows in the record. */
   private static final Map<String, String> RECORDED =
       Map.of(
           "RAM of an idle node, MB", "idle node | RAM, MB",
           "RAM with its broker, MB", "idle node with its broker | RAM, MB",
           "idle CPU time, s a minute", "idle node | CPU time, s a minute",
-          "a metered link among 10 nodes, MB a month", "10 agents, metered link | a month, MB",
+          "CPU time of `status`, ms", "status | CPU time with the agent's, ms",
           "all notice a killed agent, s", "kill -9 | shown by all others, s",
           "all notice a dead machine, s", "silent black hole | shown by all others, s",
           "catching up on 10,000 tasks, s", "replay | connected to equal, s");
 
   private static final Path RESULTS = Path.of("bench/RESULTS.md");
-  private static final Path HEADLINES = Path.of("bench/HEADLINES.md");
+  private static final Path EPYC_RESULTS = Path.of("bench/RESULTS-EPYC.md");
 
   private static String section(Path file, String heading) throws IOException {
     return Files.readString(file).split("(?m)^## " + heading + "$", 2)[1].split("(?m)^## ", 2)[0];
@@ -40,7 +42,8 @@ class HeadlineFiguresTest {
   @Test
   void eachFigureAndBaselineIsTheRecordedMedian() throws IOException {
     List<List<String>> rows =
-        section(Path.of("../../README.md"), "Figures")
+        (section(Path.of("../../README.md"), "Figures")
+                + section(Path.of("../../docs/sizing.md"), "Speed"))
             .lines()
             .filter(line -> line.matches("\\| \\w.*"))
             .map(HeadlineFiguresTest::cells)
@@ -49,7 +52,7 @@ class HeadlineFiguresTest {
     assertThat(rows).map(row -> row.get(0)).containsExactlyInAnyOrderElementsOf(RECORDED.keySet());
     for (List<String> row : rows) {
       List<String> recorded =
-          section(HEADLINES, row.get(3).replace("`", ""))
+          section(RESULTS, row.get(3).replace("`", ""))
               .lines()
               .filter(line -> line.startsWith("| " + RECORDED.get(row.get(0)) + " |"))
               .filter(line -> !cells(line).get(2).equals(Build.EARLIER))
@@ -64,11 +67,11 @@ class HeadlineFiguresTest {
   @Test
   void everyBenchmarkIsRecordedOnOneKindOfMachine() throws IOException {
     for (Benchmark benchmark : Benchmarks.ALL) {
-      // The figures of collect come from the machine of the headlines.
-      Path record = benchmark instanceof FileCollection ? HEADLINES : RESULTS;
+      // The figures of collect come from the faster machine.
+      Path record = benchmark instanceof FileCollection ? EPYC_RESULTS : RESULTS;
       assertThat(Files.readAllLines(record)).contains("## " + benchmark.name());
     }
-    for (Path file : List.of(RESULTS, HEADLINES)) {
+    for (Path file : List.of(RESULTS, EPYC_RESULTS)) {
       List<String> lines = Files.readAllLines(file);
       assertThat(lines.stream().filter(line -> line.startsWith("| processors |")).distinct())
           .as("%s", file)
