@@ -165,7 +165,7 @@ final class MessageHandler {
           reporter.onBeacon(sender, beacon.health(), live);
         }
         gateway.onBeacon(event.link(), sender);
-        relayedNodes.onBeacon(event.link(), sender, beacon, node.now);
+        relayedNodes.onBeacon(event.link(), sender, beacon, live, node.now);
         beacon.relayedReports().forEach(other -> onRelayedReport(sender, beacon, other));
         boolean equal = link.onBeacon(sender, beacon, live, node.now.monoMillis());
         event.writer().ifPresent(name -> link.onWriterBeacon(name, beacon, node.now.monoMillis()));

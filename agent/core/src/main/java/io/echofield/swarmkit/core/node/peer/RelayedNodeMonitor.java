@@ -57,7 +57,7 @@ public final class RelayedNodeMonitor {
    * @param reportsMax the maximum number of relayed reports per beacon
    * @param members the session of each member that has sent a beacon on the link
    * @param reports the last report about each node on the link
-   * @param metBefore the carried members that have sent no beacon elsewhere since the link came up
+   * @param metBefore the carried members that have sent no live beacon since the link came up
    */
   private record Audience(
       int reportsMax,
@@ -181,13 +181,10 @@ public final class RelayedNodeMonitor {
    * Handles a member's beacon; call after updating the health board. If the member is new on the
    * link, all reports are sent again.
    */
-  public void onBeacon(LinkName link, Author sender, Message.Beacon beacon, Now now) {
-    audienceByLink.forEach(
-        (name, other) -> {
-          if (!name.equals(link)) {
-            other.metBefore().remove(sender);
-          }
-        });
+  public void onBeacon(LinkName link, Author sender, Message.Beacon beacon, boolean live, Now now) {
+    if (live) {
+      audienceByLink.values().forEach(each -> each.metBefore().remove(sender));
+    }
     Audience audience = audienceByLink.get(link);
     if (audience != null) {
       Long session = audience.members().put(sender, beacon.stamp().session());
