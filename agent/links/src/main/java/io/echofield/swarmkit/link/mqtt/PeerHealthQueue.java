@@ -82,7 +82,8 @@ final class PeerHealthQueue {
 
   @GuardedBy("this")
   private Optional<String> nextTopic(long nowMillis) {
-    return inFlight.isPresent()
+    // An idle link asks twice a second, so avoid the stream then.
+    return inFlight.isPresent() || documentByTopic.isEmpty()
         ? Optional.empty()
         : documentByTopic.keySet().stream()
             .filter(

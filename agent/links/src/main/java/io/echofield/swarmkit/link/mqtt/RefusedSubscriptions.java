@@ -53,6 +53,8 @@ final class RefusedSubscriptions {
 
   /** Returns the newest refusal. */
   synchronized Optional<MqttFault> latestFault() {
-    return faultByFilter.values().stream().reduce((older, newer) -> newer);
+    return faultByFilter.isEmpty()
+        ? Optional.empty()
+        : faultByFilter.values().stream().reduce((older, newer) -> newer);
   }
 }
