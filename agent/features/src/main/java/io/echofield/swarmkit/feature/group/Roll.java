@@ -117,8 +117,9 @@ record Roll(int batch, int reachableCount, List<GroupMember> members, Set<Intege
    * No machine may still be running its task or rolling back.
    */
   boolean mayBeRedoneBy(Set<Author> machines) {
-    List<GroupMember> failed = membersIn(State.FAILED, State.BLOCKED);
+    List<GroupMember> failed = membersIn(State.FAILED, State.CONTRADICTED, State.BLOCKED);
     return !failed.isEmpty()
+        && membersIn(State.RUNNING).isEmpty()
         && !isBatchInProgress()
         && missingMembers().isEmpty()
         && Stream.concat(failed.stream(), openMembers().stream())

@@ -123,6 +123,8 @@ class RollTest {
     "failed:carried due:carried, true",
     "failed running, false",
     "failed running:away, false",
+    "failed running:carried, false",
+    "contradicted due, true",
     "failed due due, false",
     "done done failed, false",
     "done due, false"
