@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
 /**
  * Connects {@code collect} to the node. The {@link CollectService} and its classes are loaded only
@@ -90,10 +91,12 @@ final class CollectFeature implements Feature {
     // A takeover from an old recovery file adds a base without raising the roster's version.
     if (rosterItems != core.roster().itemCount()) {
       rosterItems = core.roster().itemCount();
+      // The base that took over last comes first, in case a lost one returns.
       bases =
-          core.roster().members().stream()
+          Stream.concat(core.roster().base().stream(), core.roster().members().stream())
               .filter(Member::hasAuthority)
               .map(Member::author)
+              .distinct()
               .toList();
     }
     openSwarm = core.roster().isOpen();
