@@ -79,11 +79,13 @@ final class TransferList {
     Optional<Long> bytes = progress.map(ProgressBoard.Progress::bytes);
     Optional<Long> secondsLeft = progress.flatMap(ProgressBoard.Progress::secondsLeft);
     Optional<Obstacle> waits = open ? waitReason(transfer, core) : Optional.empty();
+    Optional<List<CarrierRow>> loaded = open ? carriersOf(transfer, core) : Optional.empty();
+    // Beside a carrier, the progress over a link would be read as the share that it has loaded.
     String percent =
-        bytes.isPresent() && size.orElse(0L) > 0
+        loaded.isEmpty() && bytes.isPresent() && size.orElse(0L) > 0
             ? 100 * bytes.get() / size.get() / step * step + " %"
             : "";
-    Optional<List<CarrierRow>> loaded = open ? carriersOf(transfer, core) : Optional.empty();
+
     Optional<String> obstacle =
         loaded
             .map(CarrierRow::places)

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.feature.transfer.FolderContents;
 import io.echofield.swarmkit.feature.transfer.TaskOutput;
 import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.feature.transfer.TransferRow;
+import io.echofield.swarmkit.feature.upgrade.PackageVersions;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
@@ -193,9 +194,7 @@ public final class FileListCommand extends Subcommand {
         .forEach(
             tasks -> {
               TransferRow first = tasks.iterator().next();
-              String name =
-                  AcceptedFolders.nameOf(first.subject())
-                      + first.version().map(" "::concat).orElse("");
+              String name = fileName(first);
               table.row(
                   name,
                   first.size().map(Texts::size).orElse("-"),
@@ -217,6 +216,18 @@ public final class FileListCommand extends Subcommand {
     }
     List<String> rows = table.linesOr("no files; to send one, see: echofield file put --help");
     return Stream.concat(rows.stream(), notes.stream()).toList();
+  }
+
+  /**
+   * Returns a file's name, or a package's name with the version that {@code node list} would show.
+   */
+  private static String fileName(TransferRow transfer) {
+    String name = AcceptedFolders.nameOf(transfer.subject());
+    return transfer
+        .version()
+        .map(version -> PackageVersions.programVersion(version).orElse(version))
+        .map(version -> name.replaceFirst("\\.signed$", "") + " " + version)
+        .orElse(name);
   }
 
   private static List<String> failureLines(String name, TransferRow task) {

@@ -198,7 +198,7 @@ class UpgradeRollIT {
             "config accept upgrades=KEY",
             "The roll stopped");
     assertThat(fleet.ask("file.list", Map.of()).docs("transfers")).hasSize(3);
-    assertThat(fleet.type("file list").out()).contains("echofield.signed " + ORDERED);
+    assertThat(fleet.type("file list").out()).contains("echofield 9.0.0+cccccccc ");
 
     String refused = fleet.add("task add upgrade --on van-3 --unchecked");
     await(TIMEOUT).until(() -> status(refused).equals("failed"));
