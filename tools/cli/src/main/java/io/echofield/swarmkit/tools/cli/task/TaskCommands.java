@@ -309,6 +309,10 @@ public final class TaskCommands {
 
     private List<String> lines(TaskChanged answer) {
       boolean isStillRunning = answer.cancelling().orElse(false);
+      if (!isStillRunning && answer.group().filter(group -> group.tasks() == 0).isPresent()) {
+        // A roll has no open task while its packages travel.
+        return List.of("cancelled " + answer.id());
+      }
       Optional<Object> unaware = answer.state().map(state -> state.fields().get("unaware"));
       List<String> lines =
           new ArrayList<>(
