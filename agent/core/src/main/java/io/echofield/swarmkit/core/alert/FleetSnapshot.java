@@ -15,6 +15,12 @@ import java.util.TreeMap;
 
 /** The state of all machines during one poll for alerts. */
 final class FleetSnapshot {
+  /**
+   * How much later another node may date the absence that a shutdown has caused, if it missed the
+   * notice or its clock is ahead.
+   */
+  private static final long SAME_SHUTDOWN_MILLIS = 10 * 60_000;
+
   private final SwarmNode node;
   private final Now now;
   private final SortedMap<Author, PeerView> views;
@@ -188,6 +194,23 @@ final class FleetSnapshot {
     // This time is from the reporter's clock, which may be ahead.
     long since = incident.sinceMillis();
     return incident.kind() == Kind.CRITICAL && lastSeen < since && since <= now.wallMillis();
+  }
+
+  /**
+   * Whether this node's shutdown notice from a machine is outdated, because the reporter of its
+   * absence has heard it long afterwards.
+   */
+  boolean hasRunSinceShutdown(Author machine, Incident incident) {
+    long since = incident.sinceMillis();
+    return incident.kind().isAbsence()
+        && !incident.reporter().equals(node.self())
+        && since <= now.wallMillis()
+        && node.board()
+            .peer(machine)
+            .filter(
+                peer ->
+                    peer.isShutDown() && peer.lastSeenWallMillis() < since - SAME_SHUTDOWN_MILLIS)
+            .isPresent();
   }
 
   private static Optional<Long> shutdownTimeAfter(PeerView view, long sinceMillis) {

@@ -64,7 +64,8 @@ final class OpenIncidents {
           || fleet.awaitsCarrier(machine, each, alertIndex)
           || fleet.appearsRecovered(machine, each.kind(), each.subject())
           || ((fleet.isStillShutDown(machine, each.kind())
-                  || fleet.wasLastSeenBefore(machine, each))
+                  || fleet.wasLastSeenBefore(machine, each)
+                  || fleet.hasRunSinceShutdown(machine, each))
               && !alertIndex.isAbsenceAnnounced(machine))) {
         missing.add(machine);
       }
