@@ -109,7 +109,7 @@ final class FleetLines {
           Paragraph.wrap(problemPrefix(problem, colours, now), indent, what, colours.columns()));
       String next = Table.printable(problem.next().orElse(""));
       if (!next.isEmpty() && problem.known().isEmpty()) {
-        lines.addAll(Paragraph.wrap(indent, indent, next, colours.columns()));
+        lines.addAll(Paragraph.wrapAdvice(indent, indent, next, colours.columns()));
       }
       if (problem.command().isPresent() && problem.known().isEmpty()) {
         // Never wrap the command, because users copy it.

@@ -63,7 +63,7 @@ public final class GroupFormatter {
               + spaces(width - Columns.of(name) + 3)
               + (withIds ? id + "   " : "")
               + colours.state(status)
-              + spaces(STATUS_COLUMNS - status.length() + TIME_COLUMNS - time.length())
+              + spaces(Math.max(1, STATUS_COLUMNS - status.length() + TIME_COLUMNS - time.length()))
               + time
               + "   ";
       String text = Table.printable(one.text());

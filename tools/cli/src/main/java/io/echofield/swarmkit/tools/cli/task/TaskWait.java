@@ -311,7 +311,7 @@ public final class TaskWait {
   void printNextStep() {
     TaskWhy why = AnswerFields.of(query("why.task")).as(TaskWhy.class);
     if (!why.nothingToDo()) {
-      HintPrinter.print(globals, Paragraph.lines("Next: " + why.next() + "."));
+      HintPrinter.print(globals, Paragraph.adviceLines("Next: " + why.next() + "."));
     }
   }
 
