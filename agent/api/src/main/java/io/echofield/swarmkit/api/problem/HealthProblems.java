@@ -437,9 +437,18 @@ final class HealthProblems {
                     ? stalled.group().map(TaskKey::brief).orElse("")
                     : "")
             .with("cancel_on", code == ProblemCode.TASK_FAILED ? nodeToCancelOn(stalled) : "");
-    Problem problem = new Problem(reason, List.of(machine)).startedAt(stalled.sinceMillis());
+    Problem problem = new Problem(reason, List.of(machine));
     addTaskAdvice(problem, stalled, machine);
-    return problem;
+    return failedAtUnknownTime(stalled) ? problem : problem.startedAt(stalled.sinceMillis());
+  }
+
+  /** Whether a failure is dated before its order, because the machine's clock is behind. */
+  private boolean failedAtUnknownTime(StalledTask stalled) {
+    return stalled.kind() == StalledTask.Kind.FAILED
+        && node.ledger()
+            .task(stalled.task())
+            .filter(task -> task.updated().equals(task.specEntry().hlc()))
+            .isPresent();
   }
 
   /** Returns the task's creator if this node may not cancel it; otherwise an empty string. */

@@ -45,6 +45,7 @@ public final class Problems {
       List<PeerView> peers =
           snapshot.peers().stream().filter(view -> !snapshot.node().needsNoReport(view)).toList();
       found.addAll(new HealthProblems(snapshot, detailed).findAll(peers));
+      found.addAll(new CarriedClocks(snapshot).findAll(peers));
       found.addAll(new UntakenTasks(snapshot).findAll());
       found.addAll(new MissingProblems(snapshot).findAll(peers));
     } else {

@@ -493,6 +493,36 @@ class ProblemsTest {
   }
 
   @Test
+  void aFailedUpgradeIsListedUntilALaterOneOfThatMachineSucceeds() {
+    VirtualMachine failing =
+        new VirtualMachine() {
+          @Override
+          public Findings runChecks() {
+            return VirtualMachine.HEALTHY.runChecks();
+          }
+
+          @Override
+          public boolean execute(Job.RunAction job) {
+            return false;
+          }
+        };
+    van.machine = failing;
+    TaskId first = van.add(van, "upgrade", 1).orElseThrow();
+    run(1);
+    base.add(huts.get(0), "upgrade", 1);
+    run(1);
+    assertThat(brief()).containsExactly("task-failed [van] you");
+    van.machine = VirtualMachine.HEALTHY;
+    base.add(van, "upgrade", 1);
+    run(2);
+    assertThat(rows()).isEmpty();
+    van.machine = failing;
+    van.retry(first);
+    run(5);
+    assertThat(brief()).containsExactly("task-failed [van] you");
+  }
+
+  @Test
   void tasksThatFailAlikeOnOneMachineAreOneProblemOfThatMachine() {
     for (int i = 0; i < 3; i++) {
       van.add(van, "broken", 1);
@@ -699,6 +729,75 @@ class ProblemsTest {
         .anyMatch(row -> row.get("details") instanceof List<?> all && all.contains("last-report"));
     assertThat(base.core().board().peer(station.author()).orElseThrow().lastSeenWallMillis())
         .isBetween(left - 5 * MINUTE, left + 1_000);
+  }
+
+  /** The van visits a station, and is switched off for an hour before it returns to the base. */
+  private void visit(VirtualNode station, VirtualCell site, long vanClockLossMinutes) {
+    van.cut(near);
+    van.attach(site);
+    van.heal(site);
+    run(6);
+    van.detach(site);
+    van.crash();
+    swarm.run(60 * MINUTE);
+    van.clock.skewMillis -= vanClockLossMinutes * MINUTE;
+    van.start();
+    van.relayReportsOf(List.of(station.author()));
+    van.heal(near);
+    run(1);
+  }
+
+  private VirtualCell moveAway(VirtualNode station) {
+    VirtualCell site = swarm.cell("site");
+    station.cut(ridge);
+    swarm.run(60 * MINUTE);
+    station.attach(site);
+    station.heal(site);
+    return site;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"172800, false, 120 days behind", "60, true, behind"})
+  void aVanShowsThatAStationsClockIsBehind(long minutes, boolean hasTask, String offset) {
+    // The first roster of a virtual swarm has no date.
+    VirtualNode station = swarm.node("station", ridge);
+    Body.RosterItem.Member member =
+        new Body.RosterItem.Member(
+            station.id(), station.keys().publicKey(), List.of(Capability.R0), List.of(), 0);
+    HybridTime now = HybridTime.ofWall(base.wallMillis());
+    base.importEntries(List.of(swarm.parts().rosterItem(2, 1, member, now)));
+    station.start();
+    run(2);
+    VirtualCell site = moveAway(station);
+    station.clock.skewMillis = -minutes * MINUTE;
+    station.restart();
+    if (hasTask) {
+      base.add(station, "noop");
+    }
+    run(1);
+    visit(station, site, 0);
+    assertThat(brief()).containsOnlyOnce("clock-off [station] on-site");
+    assertThat(rows().toString()).contains(offset);
+    station.clock.skewMillis = 0;
+    visit(station, site, 0);
+    assertThat(brief()).noneMatch(row -> row.startsWith("clock-off"));
+  }
+
+  @Test
+  void anOldReportIsNoWrongClockEvenIfTheVansClockStoodStill() {
+    VirtualNode station = huts.get(0);
+    visit(station, moveAway(station), 60);
+    assertThat(brief()).doesNotContain("clock-off [hut-1] on-site");
+  }
+
+  @Test
+  void aFailureOnAMachineWhoseClockIsBehindHasNoTime() {
+    van.clock.skewMillis = -600 * MINUTE;
+    van.restart();
+    base.add(van, "broken", 1);
+    run(2);
+    assertThat(only()).containsEntry("code", "task-failed");
+    assertThat(only().get("since")).isNull();
   }
 
   @Test

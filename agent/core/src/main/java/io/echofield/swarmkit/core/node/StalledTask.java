@@ -117,6 +117,7 @@ public record StalledTask(
       }
       found.ifPresent(stalled::add);
     }
+    SupersededUpgrades.removeFrom(stalled, node);
     return stalled;
   }
 

@@ -16,10 +16,10 @@ import io.echofield.swarmkit.api.task.TaskWhy;
 import io.echofield.swarmkit.api.task.TransferProgress.Journey;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.ledger.Body;
-import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.AttemptTimes;
 import io.echofield.swarmkit.core.node.Cancelling;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -46,9 +46,6 @@ import java.util.stream.Stream;
  * lists and scripts. Use one instance per response, and not on the driver thread.
  */
 final class GroupDocuments {
-  /** Maximum number of a task's entries that are searched for the start of its last attempt. */
-  private static final int HISTORY_MAX = 64;
-
   /** Time allowed for an agent restart on a machine that was reachable when the group was added. */
   private static final long RESTART_GRACE_MILLIS = 120_000;
 
@@ -560,14 +557,22 @@ final class GroupDocuments {
       return Optional.empty();
     }
     Body running = new Body.Life(task.gen(), task.term(), Phase.RUNNING, "");
-    long end =
+    List<StoredEntry> history =
+        group.entries().history(node, task.id().key(), 0, AttemptTimes.HISTORY_MAX);
+    Optional<Long> end =
         member.state().isOpen()
-            ? nowMillis
-            : group.hook().report(task).map(Entry::hlc).orElse(task.updated()).wallMillis();
-    return group.entries().history(node, task.id().key(), 0, HISTORY_MAX).stream()
+            ? Optional.of(nowMillis)
+            : group
+                .hook()
+                .report(task)
+                .or(() -> AttemptTimes.lastStep(task, history))
+                .map(entry -> entry.hlc().wallMillis());
+    long created = task.create().hlc().wallMillis();
+    return history.stream()
         .map(StoredEntry::entry)
         .filter(entry -> entry.body().equals(running))
         .findFirst()
-        .map(start -> Math.max(0, (end - start.hlc().wallMillis() + 500) / 1_000));
+        .map(entry -> entry.hlc().wallMillis())
+        .flatMap(start -> end.flatMap(until -> AttemptTimes.seconds(created, start, until)));
   }
 }

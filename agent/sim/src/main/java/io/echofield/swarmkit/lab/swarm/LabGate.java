@@ -13,13 +13,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The execution gate of simulated nodes. It knows eight actions, which members may request; in an
+ * The execution gate of simulated nodes. It knows nine actions, which members may request; in an
  * open swarm, only this node may.
  */
 final class LabGate implements ExecutionGate {
   private static final List<String> KNOWN_ACTIONS =
       List.of(
-          "noop", "broken", "wait", "restart", "reboot", "absent", "collect-diagnostics", "notify");
+          "noop",
+          "broken",
+          "wait",
+          "restart",
+          "reboot",
+          "absent",
+          "collect-diagnostics",
+          "notify",
+          "upgrade");
 
   private final boolean requiresApproval;
   private final boolean dryRun;

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  */
 public final class PeerClocks {
   public static final String READING = "clock_off_min";
-  static final long OFFSET_THRESHOLD_MILLIS = 1_800_000;
+  public static final long OFFSET_THRESHOLD_MILLIS = 1_800_000;
 
   /** Maximum age of a clock offset that is still used. */
   private static final long OFFSET_AGE_MILLIS_MAX = 900_000;
