@@ -24,8 +24,9 @@ public final class Distances {
    *
    * @param link the link of the first hop
    * @param next the peer itself, or the gateway that reported it
+   * @param lost whether that gateway has lost the peer, so that the distance is a past one
    */
-  record Route(LinkName link, Author next, Distance distance, long updatedMono) {}
+  record Route(LinkName link, Author next, Distance distance, long updatedMono, boolean lost) {}
 
   private final NodeContext node;
   private final SortedMap<Author, Route> routeByPeer = new TreeMap<>();
@@ -57,7 +58,8 @@ public final class Distances {
     }
     offer(
         sender,
-        new Route(link.name(), sender, hopDistance(link, sender, beacon), node.now.monoMillis()));
+        new Route(
+            link.name(), sender, hopDistance(link, sender, beacon), node.now.monoMillis(), false));
   }
 
   /**
@@ -74,7 +76,9 @@ public final class Distances {
   public void onRelayedReport(
       ClaimLink link, Author gateway, Message.Beacon beacon, Message.Beacon.RelayedReport report) {
     Distance total = hopDistance(link, gateway, beacon).plus(report.distance());
-    offer(report.author(), new Route(link.name(), gateway, total, node.now.monoMillis()));
+    offer(
+        report.author(),
+        new Route(link.name(), gateway, total, node.now.monoMillis(), report.suspect()));
   }
 
   /**
@@ -112,18 +116,25 @@ public final class Distances {
   }
 
   /**
-   * Stores a route if it is shorter than the current one, updates it, or replaces one that no
-   * longer works.
+   * Stores a route if it is better than the current one, updates it, or replaces one that no longer
+   * works.
    */
   private void offer(Author peer, Route route) {
     Route before = routeByPeer.get(peer);
     if (before == null
         ? node.board.peer(peer).isPresent()
-        : route.distance().compareTo(before.distance()) < 0
+        : isBetter(route, before)
             || (route.link().equals(before.link()) && route.next().equals(before.next()))
             || !isUsable(peer, before)) {
       routeByPeer.put(peer, route);
     }
+  }
+
+  /** A van still reports the short distance to a peer that it has left behind. */
+  private static boolean isBetter(Route route, Route other) {
+    return route.lost() == other.lost()
+        ? route.distance().compareTo(other.distance()) < 0
+        : other.lost();
   }
 
   private boolean isUsable(Author peer, Route route) {

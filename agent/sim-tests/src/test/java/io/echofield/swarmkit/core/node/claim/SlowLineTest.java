@@ -110,6 +110,51 @@ class SlowLineTest {
     assertThat(base.core().board().presentPeers(base.wallMillis())).doesNotContain(pump.author());
   }
 
+  @ParameterizedTest(name = "after a journey of {0} s")
+  @ValueSource(ints = {5, 60, 600})
+  @Shows("C-16")
+  @Needs.Time
+  @Gate
+  void aCarrierBetweenItsEndsDoesNotMakeTheLineSeemFast(int seconds) {
+    VirtualNode carrier = swarm.node(broker);
+    VirtualCell site = swarm.cell("site");
+    start();
+    carrier.cutWithWill(broker, 20_000);
+    swarm.run(seconds * 1_000L);
+    for (VirtualNode node : List.of(van, carrier)) {
+      node.attach(site);
+      node.heal(site);
+    }
+    carrier.relayReportsOf(List.of(van.author()));
+    swarm.run(MINUTE);
+    assertThat(van.core().isLocal(base.author())).isFalse();
+    assertThat(carrier.core().isLocal(base.author())).isFalse();
+
+    van.detach(site);
+    carrier.cut(site);
+    swarm.run(seconds * 1_000L);
+    carrier.heal(broker);
+    swarm.run(MINUTE);
+    assertThat(base.core().isLocal(van.author())).isFalse();
+    assertThat(carrier.core().isLocal(base.author())).isTrue();
+  }
+
+  @Test
+  void theLineStaysSlowIfACarrierNoticesLateThatItHasLeftTheBase() {
+    VirtualNode carrier = swarm.node(broker);
+    VirtualCell site = swarm.cell("site");
+    start();
+    for (VirtualNode node : List.of(van, carrier)) {
+      node.attach(site);
+      node.heal(site);
+    }
+    swarm.run(15_000);
+    carrier.cutWithWill(broker, 0);
+    swarm.run(2 * MINUTE);
+
+    assertThat(van.core().isSlowToReach(base.author())).isTrue();
+  }
+
   @Test
   void withoutAFeedTheTailOfAnAbsentNodeStillArrives() {
     start();
