@@ -11,6 +11,7 @@ import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.SourceReport;
+import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -53,7 +54,7 @@ final class CarriedReceiver {
     }
     try {
       if (!store.follows(key, offer.get())) {
-        if (parcel.end() <= store.inbox(key).position().getNumber()) {
+        if (wasStored(key, offer.get())) {
           registry.recordCarriedPiece(key, offer.get());
         }
         return Cargo.Need.NEVER;
@@ -66,6 +67,17 @@ final class CarriedReceiver {
       store.recordError(key, e);
       return Cargo.Need.LATER;
     }
+  }
+
+  /**
+   * Whether a piece has arrived before. A source numbers its pieces from 1 again for a new base, so
+   * a lower number proves nothing while the position is that of a restored folder.
+   */
+  private boolean wasStored(SourceKey key, PieceOffer offer) throws IOException {
+    StreamPosition stored = store.inbox(key).position();
+    StreamPosition offered = PieceFormat.positionOf(offer);
+    return offered.equals(stored)
+        || (offered.getNumber() < stored.getNumber() && registry.hasArrivals(key));
   }
 
   /**

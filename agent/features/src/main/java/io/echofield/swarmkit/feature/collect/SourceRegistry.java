@@ -133,6 +133,11 @@ final class SourceRegistry {
     put(known.build());
   }
 
+  /** Whether this node has stored any data of a source. */
+  synchronized boolean hasArrivals(SourceKey key) {
+    return edit(key.station(), key.source()).getArrivedBytes() > 0;
+  }
+
   synchronized void recordArrival(String station, String source, PieceHeader piece) {
     KnownSource.Builder known = edit(station, source);
     long files = piece.getSegmentsList().stream().filter(PieceFormat::completesFile).count();

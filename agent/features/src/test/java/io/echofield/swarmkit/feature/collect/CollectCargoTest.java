@@ -104,6 +104,29 @@ class CollectCargoTest {
   }
 
   @Test
+  void aNewBaseWithTheOldFolderShowsFilesAsWaitingUntilItHasThem() throws IOException {
+    station.write("a", sim.randomBytes(100));
+    sim.drive(van, station, sim.base, station);
+    station.write("a2", sim.randomBytes(100));
+    sim.drive(van, station, sim.base, station);
+    StreamPosition restored = station.stream.confirmed();
+    sim.replaceBase();
+    SourceInbox inbox = new SourceInbox(sim.base.collected, "station-1", "camera");
+    Path unused =
+        inbox.create(new StationQuota(sim.base.collected, "station-1", Optional::empty, sim::now));
+    inbox.advanceTo(restored);
+    station.write("b", sim.randomBytes(100));
+
+    sim.drive(van, sim.base, station, station, sim.base);
+    assertThat(audit.copies()).isEmpty();
+    assertThat(sim.base.sources().get(0).getSummary().getWaitingFiles()).isEqualTo(1);
+
+    sim.drive(van, station, station, sim.base);
+    assertThat(audit.copies()).containsExactly(station.pathAtBase("b"));
+    assertThat(sim.base.sources().get(0).getSummary().getWaitingFiles()).isZero();
+  }
+
+  @Test
   void aReplayedReceiptNeitherDeletesNorRewinds() throws IOException {
     station.write("a", sim.randomBytes(100));
     sim.drive(van, station, sim.base);
