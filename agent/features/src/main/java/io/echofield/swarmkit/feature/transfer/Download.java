@@ -90,6 +90,10 @@ abstract class Download {
 
   abstract boolean mayUseMeteredLinks();
 
+  boolean avoidsSlowLines() {
+    return false;
+  }
+
   /** Whether this download has lower priority than downloads requested by an operator. */
   abstract boolean isBackground();
 
@@ -364,7 +368,9 @@ abstract class Download {
       // Send the refusal to the source, which shows it to its operator.
       router.send(Optional.of(nextHop), toSource(ownRefusal.get()));
     }
-    return ownRefusal.isPresent() || (refusal.isPresent() && nowMillis < retryMillis);
+    return ownRefusal.isPresent()
+        || (nextHop.slow() && avoidsSlowLines())
+        || (refusal.isPresent() && nowMillis < retryMillis);
   }
 
   /**

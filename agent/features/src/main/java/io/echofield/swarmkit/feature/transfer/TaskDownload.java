@@ -112,6 +112,11 @@ final class TaskDownload extends Download {
   }
 
   @Override
+  boolean avoidsSlowLines() {
+    return transfer.avoidsSlowLines();
+  }
+
+  @Override
   boolean isBackground() {
     return false;
   }

@@ -190,6 +190,13 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
     return parameter(PAID).equals("true");
   }
 
+  /** Whether this is a large put that names a van. It would fill a slow line for hours. */
+  boolean avoidsSlowLines() {
+    return !parameter(VIA).isEmpty()
+        && !allowsMetered()
+        && numberParameter(SIZE, 0, Long.MAX_VALUE) > UNCONFIRMED_BYTES_MAX;
+  }
+
   /** Returns a parameter; empty if it is missing. */
   String parameter(String name) {
     return CommandInput.of(task)

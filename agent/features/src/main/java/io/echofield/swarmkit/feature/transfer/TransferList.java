@@ -157,7 +157,8 @@ final class TransferList {
     TransferRoute way = TransferCheck.route(other, core, parts.router());
     if (way == TransferRoute.AWAY) {
       return Optional.of(Obstacle.AWAY);
-    } else if (way == TransferRoute.NARROW) {
+    } else if (way == TransferRoute.NARROW
+        || (way == TransferRoute.FREE && waitsBesideSlowLine(transfer, other, core))) {
       return Optional.of(Obstacle.NARROW);
     }
     // A receiver on a metered link reports that only once, possibly before this process started.
@@ -176,6 +177,12 @@ final class TransferList {
                 unpaid && way == TransferRoute.METERED
                     ? Optional.of(Obstacle.METERED)
                     : Optional.empty());
+  }
+
+  private static boolean waitsBesideSlowLine(Transfer transfer, Author other, SwarmNode core) {
+    return transfer.avoidsSlowLines()
+        && core.isSlowToReach(other)
+        && PeerAbilities.mayTakeCarriedFiles(new PeerAbilities(core, other).version());
   }
 
   private static Obstacle obstacle(Refusal refusal) {

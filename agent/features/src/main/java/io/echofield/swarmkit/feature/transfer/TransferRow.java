@@ -41,7 +41,7 @@ public record TransferRow(
    */
   public enum Obstacle {
     AWAY,
-    /** No broker or HTTP link leads to the other machine. */
+    /** No broker or HTTP link leads to the other machine, or a put for a van avoids a slow one. */
     NARROW,
     METERED,
     /** A link's budget is too small. */

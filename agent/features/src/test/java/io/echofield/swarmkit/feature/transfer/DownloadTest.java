@@ -68,6 +68,7 @@ class DownloadTest {
   private final Set<TaskKey> refused = new HashSet<>();
   private UnaryOperator<Bytes> damage = bytes -> bytes;
   private int roundTripMillis = 50;
+  private boolean slow;
   private int jitterMillis;
   private int lossPercent;
   private long now;
@@ -91,8 +92,13 @@ class DownloadTest {
     stored = new StoredPuts(node.dataDir());
     router = node.router();
     router.deliverTo(this::answer, message -> {});
-    Optional<TransferRouter.NextHop> nextHop = router.routeTo(node.signer().author());
-    downloads = new Downloads(source -> nextHop.filter(any -> !away.contains(source)), any -> {});
+    downloads = new Downloads(this::routeTo, any -> {});
+  }
+
+  private Optional<TransferRouter.NextHop> routeTo(Author source) {
+    return away.contains(source)
+        ? Optional.empty()
+        : Optional.of(new TransferRouter.NextHop(Optional.empty(), node.name(), slow));
   }
 
   @AfterEach
@@ -126,9 +132,19 @@ class DownloadTest {
 
   @CanIgnoreReturnValue
   private Download put(int number, Author source, String name, Bytes content) throws IOException {
+    return put(number, source, name, content, Map.of());
+  }
+
+  private Download put(
+      int number, Author source, String name, Bytes content, Map<String, String> options)
+      throws IOException {
     Manifest manifest =
         Manifest.of(content.size(), (at, length) -> content.slice((int) at, (int) at + length));
-    Transfer put = node.put(number, source, maps.resolve(name), manifest.id(), content.size());
+    Map<String, String> parameters = new HashMap<>(options);
+    parameters.put(Transfer.PATH, maps.resolve(name).toString());
+    parameters.put(Transfer.FILE, manifest.id().hex());
+    parameters.put(Transfer.SIZE, "" + content.size());
+    Transfer put = node.put(number, source, parameters, TaskStatus.RUNNING);
     streams.put(put.key(), manifest.hashes().concat(content));
     StoredPuts.Stamp stamp = StoredPuts.Stamp.of(put.task().create(), "n" + number);
     Download download = new TaskDownload(put, stamp, router, destinations, stored, offer -> false);
@@ -314,6 +330,20 @@ class DownloadTest {
     runUntilEnd(put(2, BASE, "a", content));
     assertStored("a", content);
     assertThat(bytes).isLessThan(550_000);
+  }
+
+  @Test
+  void aLargePutThatNamesAVanStaysOffASlowLine() throws IOException {
+    slow = true;
+    Map<String, String> via = Map.of(Transfer.VIA, "van-1");
+    Download large = put(1, BASE, "large", TestNode.random(1, 110_000), via);
+    runUntilEnd(put(2, BASE, "small", TestNode.random(2, 1_000), via));
+    runUntilEnd(put(3, BASE, "plain", TestNode.random(3, 120_000)));
+    assertThat(requests).doesNotContainKey(large.key());
+
+    slow = false;
+    runUntilEnd(large);
+    assertStored("large", TestNode.random(1, 110_000));
   }
 
   @Test

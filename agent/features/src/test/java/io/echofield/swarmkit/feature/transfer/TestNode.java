@@ -48,6 +48,10 @@ record TestNode(Path dataDir, Signer signer) implements FeatureContext {
   Transfer put(int number, Author creator, Path path, Bytes file, long size, TaskStatus status) {
     Map<String, String> parameters =
         Map.of(Transfer.PATH, "" + path, Transfer.FILE, file.hex(), Transfer.SIZE, "" + size);
+    return put(number, creator, parameters, status);
+  }
+
+  Transfer put(int number, Author creator, Map<String, String> parameters, TaskStatus status) {
     Spec spec = new Spec(0, Spec.PRIORITY_DEFAULT, 0, 1, new TreeMap<>(parameters));
     Optional<Author> self = Optional.of(signer.author());
     Bytes salt = random(number, Body.Create.SALT_BYTES);
