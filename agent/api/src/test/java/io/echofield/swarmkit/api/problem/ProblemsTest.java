@@ -24,7 +24,10 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.SizedSwarms;
@@ -788,6 +791,17 @@ class ProblemsTest {
     VirtualNode station = huts.get(0);
     visit(station, moveAway(station), 60);
     assertThat(brief()).doesNotContain("clock-off [hut-1] on-site");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "600, 1"})
+  void aFailedCommandIsListedUnlessItIsKnownToHaveEndedQuickly(long minutesBehind, int problems) {
+    van.clock.skewMillis = -minutesBehind * MINUTE;
+    van.restart();
+    Spec command = Spec.of(new TreeMap<>(Map.of(RemoteCommands.COMMAND, "false")));
+    base.command(new Command.AddTask(RemoteCommands.ACTION, van.author(), command, false));
+    run(2);
+    assertThat(brief()).filteredOn(row -> row.startsWith("task-failed")).hasSize(problems);
   }
 
   @Test

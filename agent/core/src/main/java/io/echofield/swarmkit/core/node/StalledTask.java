@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -9,6 +10,7 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.order.GroupTasks;
 import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +107,7 @@ public record StalledTask(
                       task.accepted()
                           && task.isSettled()
                           && !isFetch(task)
-                          && !isInteractiveCommand(task))
+                          && !isInteractiveCommand(node, task))
               .filter(
                   task ->
                       task.updated().wallMillis() >= failedAfterMillis
@@ -130,10 +132,14 @@ public record StalledTask(
   }
 
   /** Whether a remote command finished quickly enough for the user to have seen its exit code. */
-  private static boolean isInteractiveCommand(TaskView task) {
-    return RemoteCommands.isRemoteCommand(task)
-        && task.updated().wallMillis() - task.create().hlc().wallMillis()
-            < INTERACTIVE_COMMAND_MILLIS;
+  private static boolean isInteractiveCommand(SwarmNode node, TaskView task) {
+    if (!RemoteCommands.isRemoteCommand(task)) {
+      return false;
+    }
+    // If the machine's clock is far behind, the command may have ended at any time.
+    HybridTime end = AttemptTimes.lastStep(node, task).map(Entry::hlc).orElse(task.updated());
+    return Math.abs(end.wallMillis() - task.create().hlc().wallMillis())
+        < INTERACTIVE_COMMAND_MILLIS;
   }
 
   /** Describes a task as awaiting approval on this node. */
