@@ -5,7 +5,6 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.feature.Manifest;
 import java.io.IOException;
 import java.security.MessageDigest;
-import java.util.zip.CRC32C;
 
 /** Hashes, compares and copies ranges of files in chunks. A range excludes its end. */
 final class ByteRanges {
@@ -53,12 +52,6 @@ final class ByteRanges {
   /** Returns a view in which the byte at {@code from} appears at the offset {@code to}. */
   static Manifest.Content shifted(Manifest.Content content, long from, long to) {
     return (offset, length) -> content.read(offset - to + from, length);
-  }
-
-  static int checksum(byte[] bytes, int offset, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, offset, length);
-    return (int) crc.getValue();
   }
 
   private static Bytes chunk(Manifest.Content content, long at, long end) throws IOException {

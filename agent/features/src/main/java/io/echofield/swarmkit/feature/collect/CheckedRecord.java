@@ -5,6 +5,7 @@ import com.google.protobuf.Parser;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.feature.Manifest;
 import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.store.Crc;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -20,7 +21,7 @@ final class CheckedRecord {
     return Bytes.copyOf(
         ByteBuffer.allocate(HEADER_BYTES + bytes.length)
             .putInt(bytes.length)
-            .putInt(ByteRanges.checksum(bytes, 0, bytes.length))
+            .putInt(Crc.of(bytes, 0, bytes.length))
             .put(bytes)
             .array());
   }
@@ -44,7 +45,7 @@ final class CheckedRecord {
       return Optional.empty();
     }
     Bytes message = file.read(offset + HEADER_BYTES, length);
-    return header.intAt(Integer.BYTES) == ByteRanges.checksum(message.toArray(), 0, length)
+    return header.intAt(Integer.BYTES) == Crc.of(message.toArray(), 0, length)
         ? ProtoBytes.decode(message, parser)
         : Optional.empty();
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.store.Crc;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -87,7 +88,7 @@ final class FileIndex implements Closeable {
     }
     ByteBuffer bytes = ByteBuffer.allocate(SLOT_BYTES).put(key);
     record.writeTo(bytes);
-    bytes.putInt(CHECKSUM_OFFSET, ByteRanges.checksum(bytes.array(), 0, CHECKSUM_OFFSET));
+    bytes.putInt(CHECKSUM_OFFSET, Crc.of(bytes.array(), 0, CHECKSUM_OFFSET));
     writeSlot(number, slot, Bytes.copyOf(bytes.array()));
     return true;
   }
@@ -201,7 +202,7 @@ final class FileIndex implements Closeable {
 
   private static boolean isUsed(byte[] page, int slot) {
     return ByteBuffer.wrap(page).getInt(slot + CHECKSUM_OFFSET)
-        == ByteRanges.checksum(page, slot, CHECKSUM_OFFSET);
+        == Crc.of(page, slot, slot + CHECKSUM_OFFSET);
   }
 
   private static TrackedFile decode(byte[] page, int slot) {

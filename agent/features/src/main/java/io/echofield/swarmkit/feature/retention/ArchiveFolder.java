@@ -13,6 +13,7 @@ import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.AtomicFile;
+import io.echofield.swarmkit.store.Crc;
 import io.echofield.swarmkit.store.Progress;
 import io.echofield.swarmkit.wire.BundleManifest;
 import io.echofield.swarmkit.wire.BundleReader;
@@ -38,7 +39,6 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import java.util.zip.CRC32C;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -209,9 +209,7 @@ public final class ArchiveFolder implements Archive {
   private static byte[] encode(long[] keys) {
     ByteBuffer all = ByteBuffer.allocate(keys.length * Long.BYTES + Integer.BYTES);
     Arrays.stream(keys).forEach(all::putLong);
-    CRC32C crc = new CRC32C();
-    crc.update(all.array(), 0, all.position());
-    return all.putInt((int) crc.getValue()).array();
+    return all.putInt(Crc.of(all.array(), 0, all.position())).array();
   }
 
   @Override

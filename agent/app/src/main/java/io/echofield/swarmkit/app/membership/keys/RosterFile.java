@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.security.PrivateFiles;
+import io.echofield.swarmkit.store.Crc;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * The roster with which a node starts: {@code roster.bin} in the keys folder, entries signed by the
@@ -98,7 +98,7 @@ public final class RosterFile {
     for (Entry entry : entries) {
       buffer.putInt(entry.canonical().size()).put(entry.canonical().toArray());
     }
-    buffer.putInt(crc(buffer.array(), buffer.position()));
+    buffer.putInt(Crc.of(buffer.array(), 0, buffer.position()));
     return Bytes.copyOf(buffer.array());
   }
 
@@ -107,7 +107,7 @@ public final class RosterFile {
     if (content.length < OVERHEAD_BYTES) {
       throw damagedFileError(file, "too short");
     }
-    if (ByteBuffer.wrap(content).getInt(end) != crc(content, end)) {
+    if (ByteBuffer.wrap(content).getInt(end) != Crc.of(content, 0, end)) {
       throw damagedFileError(file, "its checksum is wrong");
     }
     ByteBuffer buffer = ByteBuffer.wrap(content, 0, end);
@@ -131,12 +131,6 @@ public final class RosterFile {
       throw damagedFileError(file, "expected " + count + " entries but found " + parts.size());
     }
     return parts;
-  }
-
-  private static int crc(byte[] content, int end) {
-    CRC32C crc = new CRC32C();
-    crc.update(content, 0, end);
-    return (int) crc.getValue();
   }
 
   private static KeyException damagedFileError(Path file, String reason) {
