@@ -39,9 +39,11 @@ public final class PackageLocks {
       } catch (InterruptedException e) {
         interruption = e;
       }
-      until = System.nanoTime() + POLL_NANOS;
       boolean installing =
-          until - deadlineNanos < Program.INSTALLATION_NANOS_MAX && pauseCallersIfInstalling(tree);
+          System.nanoTime() - deadlineNanos < Program.INSTALLATION_NANOS_MAX
+              && pauseCallersIfInstalling(tree);
+      // Count from the end of the scan, which may take longer than a round on a busy machine.
+      until = System.nanoTime() + POLL_NANOS;
       // Wait one more round after the installation: the lock may be free because the script is
       // exiting.
       if (!installing && !wasInstalling) {

@@ -43,6 +43,8 @@ class PackageLocksTest {
     Thread thread = Daemons.start("install", run);
     await("it installs").until(() -> Files.exists(folder.resolve("began")));
     thread.interrupt();
+    await("it has found the installation, and waits again")
+        .until(() -> !thread.isInterrupted() && thread.getState() == Thread.State.TIMED_WAITING);
     Files.createFile(folder.resolve("go"));
     return run;
   }
