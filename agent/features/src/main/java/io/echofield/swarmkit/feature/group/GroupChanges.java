@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.order.TransferKind;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -33,7 +34,17 @@ final class GroupChanges {
     }
   }
 
-  TaskChanged cancel(String reason) {
+  /** Cancels the group, and the transfers of the files that its tasks would have needed. */
+  TaskChanged cancelWithInputs(String reason) {
+    // After an earlier end, such transfers belong to a later group.
+    List<GroupMember> waiting =
+        group.notes().cancelReason().isEmpty() ? roll.openMembers() : List.of();
+    TaskChanged answer = cancel(reason);
+    writer.cancelInputs(group, waiting, Utf8.clip(reason, Body.REASON_BYTES_MAX));
+    return answer;
+  }
+
+  private TaskChanged cancel(String reason) {
     String fitting = Utf8.clip(reason, Body.REASON_BYTES_MAX);
     boolean isNew = group.notes().cancelReason().isEmpty() && !roll.isDone();
     if (isNew) {

@@ -148,7 +148,7 @@ final class GroupFeature implements Feature, TaskGroups {
     @Override
     public TaskChanged cancel(String reason) {
       TaskChanged answer =
-          runner.runBetweenSteps(() -> new GroupChanges(client, group).cancel(reason));
+          runner.runBetweenSteps(() -> new GroupChanges(client, group).cancelWithInputs(reason));
       return documents().withCancelProgress(answer);
     }
 

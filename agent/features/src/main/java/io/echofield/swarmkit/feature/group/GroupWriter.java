@@ -71,6 +71,18 @@ final class GroupWriter {
         task -> new Command.CancelTask(task.id().key(), reason));
   }
 
+  /** Cancels the unfinished transfers of input to these machines. */
+  void cancelInputs(GroupReader group, List<GroupMember> machines, String reason) {
+    List<Command> commands = new ArrayList<>();
+    client.forEachSlice(
+        machines,
+        (node, slice) ->
+            slice.stream()
+                .flatMap(one -> group.openInputs(node, one.index()))
+                .forEach(put -> commands.add(new Command.CancelTask(put.id().key(), reason))));
+    int unused = apply(commands);
+  }
+
   /** Cancels the failed tasks of a replaced roll, with a reason that preserves each failure. */
   void dismiss(GroupReader group, List<GroupMember> failed) {
     int unused =
@@ -110,7 +122,11 @@ final class GroupWriter {
         machines,
         (node, slice) -> slice.forEach(one -> group.task(node, one.index()).ifPresent(tasks::add)));
     tasks.addAll(replacementTasks(group, machines));
-    List<Command> commands = tasks.stream().filter(isLegal).map(command).toList();
+    return apply(tasks.stream().filter(isLegal).map(command).toList());
+  }
+
+  /** Returns the number of commands that have changed their task. */
+  private int apply(List<Command> commands) {
     int changed = 0;
     for (ApiAnswer answer : client.commands(commands, "task")) {
       // FAILED means that the task has ended in the meantime, so it is skipped.

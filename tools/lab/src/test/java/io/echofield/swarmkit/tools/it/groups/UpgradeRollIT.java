@@ -130,6 +130,23 @@ class UpgradeRollIT {
   }
 
   @Test
+  void cancellingARollAlsoEndsTheTransferOfItsPackages() throws Exception {
+    join("van-1", "remediation: {mode: approve}\n", RELEASED_HELP, "99 is installed");
+    fleet.awaitAll();
+    Path file = Files.writeString(folder.resolve("echofield.signed"), "package");
+    String put =
+        fleet
+            .type("file put " + file + " --on van-1 --to " + UpgradeConsent.FOLDER)
+            .out()
+            .substring(0, 8);
+    String roll = fleet.add("task add upgrade --on van-* --batch 1");
+
+    assertThat(fleet.type("task cancel " + roll).out()).startsWith("cancelled " + roll);
+
+    assertThat(status(put)).isEqualTo("cancelled");
+  }
+
+  @Test
   void aMachineThatFallsSilentGetsTimeToRollBack() throws Exception {
     join("van-1", "remediation: {mode: approve}\n", HELP + "echofield", "99 is installed");
     join("van-2", "", HELP + "echofield", "99 is installed"); // keeps the base's link up
