@@ -44,41 +44,41 @@
     <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
 
     <!-- libraries -->
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <guice.version>6.0.0</guice.version>
     <paho.version>1.2.5</paho.version>
     <jmdns.version>3.6.5</jmdns.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <mapdb.version>3.1.0</mapdb.version>
-    <lz4.version>1.14.1</lz4.version>
+    <lz4.version>1.17.1</lz4.version>
     <kotlin.version>1.9.25</kotlin.version>
     <jetbrains-annotations.version>13.0</jetbrains-annotations.version>
     <eclipse-collections.version>10.4.0</eclipse-collections.version>
     <guava.version>33.8.0-jre</guava.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <jackson.version>2.22.4</jackson.version>
-    <netty.version>4.1.141.Final</netty.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.6.8</logback.version>
+    <jackson.version>2.23.1</jackson.version>
+    <netty.version>4.1.142.Final</netty.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.10</logback.version>
     <hivemq.version>2025.5</hivemq.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <jna.version>5.18.1</jna.version>
+    <jna.version>5.19.1</jna.version>
     <picocli.version>4.7.7</picocli.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
 
     <!-- The version that Guava brings. -->
     <error-prone-annotations.version>2.52.0</error-prone-annotations.version>
     <!-- A baseline in benchmarks. -->
-    <sqlite-jdbc.version>3.53.4.0</sqlite-jdbc.version>
+    <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
 
     <!-- tests -->
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <selenium.version>4.53.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <axe.version>4.11.1</axe.version>
 
     <!-- A module in which no test ran is a failure. Modules with integration tests say true for these, too. -->
@@ -102,6 +102,7 @@
     <test.jvm.access/>
     <!-- Lint classes that are noise: no annotation processors, no Java serialization, jars of others. -->
     <lint>-Xlint:all,-processing,-serial,-path,-classfile,-options</lint>
+    <lint.module/>
   </properties>
 
   <dependencyManagement>
@@ -686,7 +687,7 @@
             <configuration>
               <showWarnings>true</showWarnings>
               <compilerArgs combine.children="append">
-                <arg>${lint}</arg>
+                <arg>${lint}${lint.module}</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>

@@ -25,6 +25,8 @@
     <protoc.cpu>${os.arch}</protoc.cpu>
     <protoc.system>linux</protoc.system>
     <protoc.output>${project.build.directory}/generated-sources/protobuf</protoc.output>
+    <!-- The parsers that protoc generates fall through from one case to the next. -->
+    <lint.module>,-fallthrough</lint.module>
   </properties>
 
   <build>
