@@ -204,19 +204,21 @@ final class CommandHandler implements Command.Visitor {
       String verb,
       Function<TaskView, Optional<? extends Body>> step,
       Function<TaskView, String> explanation) {
+    return writePrivilegedStep(
+        key,
+        verb,
+        task -> isTooLateToRerun(task) ? Optional.empty() : step.apply(task),
+        task ->
+            isTooLateToRerun(task)
+                ? "the task has expired, so no node would start it; add it again"
+                : explanation.apply(task));
+  }
+
+  private boolean isTooLateToRerun(TaskView task) {
     // Only the creator's clock decides about the expiry.
-    boolean expired =
-        node.ledger
-            .task(key)
-            .filter(task -> task.isSettled() && task.creator().equals(node.self))
-            .filter(task -> task.spec().isExpired(node.now.wallMillis()))
-            .isPresent();
-    if (expired) {
-      return new Reply.Refused(
-          Reply.Refused.Kind.NOT_LEGAL,
-          "the task has expired, so no node would start it; add it again");
-    }
-    return writePrivilegedStep(key, verb, step, explanation);
+    return task.isSettled()
+        && task.creator().equals(node.self)
+        && task.spec().isExpired(node.now.wallMillis());
   }
 
   @Override
