@@ -20,7 +20,6 @@ import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
-import io.echofield.swarmkit.core.id.OwnLinks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -176,10 +175,7 @@ public final class CallRouter implements DeclaredCalls {
     NodeFolders folders = new NodeFolders(agent.configured().dataDir());
     StoredSettings stored = StoredSettings.read(folders);
     boolean closesBroker =
-        arguments.flag("close_broker")
-            && name.equals(OwnLinks.LOCAL.text())
-            && stored.broker().isPresent()
-            && !agent.configured().broker().enabled();
+        arguments.flag("close_broker") && stored.leadsToStoredBroker(agent.configured(), name);
     StoredSettings rest =
         closesBroker ? stored.withoutBroker() : stored.withoutLink(agent.configured(), name);
     agent.change(

@@ -207,6 +207,13 @@ public record StoredSettings(
     return new StoredSettings(name, topicRoot, cell, Optional.of(address), links, inboxes);
   }
 
+  /** Whether a link leads to a broker that only these settings start, not the configuration. */
+  public boolean leadsToStoredBroker(Settings configured, String link) {
+    return link.equals(OwnLinks.LOCAL.text())
+        && broker.isPresent()
+        && !configured.broker().enabled();
+  }
+
   /** Returns a copy without the broker that {@code swarm create} opened to other machines. */
   public StoredSettings withoutBroker() {
     return new StoredSettings(name, topicRoot, cell, Optional.empty(), links, inboxes);
@@ -338,10 +345,10 @@ public record StoredSettings(
           Exit.USAGE,
           "the link %s leads to this node's own broker, and stays as long as that runs"
               .formatted(link),
-          configured.broker().enabled()
-              ? "to remove it, disable the broker; echofield config show lists where it is set"
-              : "to close that broker, which disconnects the members that use it:"
-                  + " echofield link remove local --yes");
+          leadsToStoredBroker(configured, link)
+              ? "to close that broker, which disconnects the members that use it:"
+                  + " echofield link remove local --yes"
+              : "to remove it, disable the broker; echofield config show lists where it is set");
     }
     if (target.isEmpty()) {
       throw new AgentException(Exit.USAGE, "there is no link " + link, "see: echofield link list");

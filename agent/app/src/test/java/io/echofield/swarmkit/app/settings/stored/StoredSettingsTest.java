@@ -116,6 +116,10 @@ class StoredSettingsTest {
             "the link local leads to this node's own broker, and stays as long as that runs");
     assertThatThrownBy(() -> StoredSettings.NONE.withoutLink(configured(), "local"))
         .hasMessageContaining("there is no link local");
+    assertThat(closed.leadsToStoredBroker(configured(), "local")).isTrue();
+    assertThat(closed.leadsToStoredBroker(configured(), "mine")).isFalse();
+    assertThat(closed.leadsToStoredBroker(closed.applyTo(configured()), "local")).isFalse();
+    assertThat(StoredSettings.NONE.leadsToStoredBroker(configured(), "local")).isFalse();
   }
 
   @Test
