@@ -135,7 +135,8 @@ final class SourceRegistry {
 
   /** Whether this node has stored any data of a source. */
   synchronized boolean hasArrivals(SourceKey key) {
-    return edit(key.station(), key.source()).getArrivedBytes() > 0;
+    KnownSource known = sourceByKey.get(key(key.station(), key.source()));
+    return known != null && known.getArrivedBytes() > 0;
   }
 
   synchronized void recordArrival(String station, String source, PieceHeader piece) {
