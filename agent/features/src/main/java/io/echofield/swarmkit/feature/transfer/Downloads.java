@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Schedules downloads. The sources on a link take turns, and each source's shortest download goes
@@ -98,7 +99,9 @@ final class Downloads {
       open.remove(gone);
       sourceOf(gone).window().forget(gone.key());
     }
-    sources.keySet().retainAll(downloads.stream().map(Download::source).distinct().toList());
+    sources
+        .keySet()
+        .retainAll(downloads.stream().map(Download::source).collect(Collectors.toSet()));
     if (downloads.isEmpty()) {
       links.clear();
     }
