@@ -19,6 +19,7 @@ final class BundleFormat {
 
   private BundleFormat() {}
 
+  // Codecs may not use the ports, so this cannot call store.Crc.
   static int crc(byte[] payload) {
     CRC32C crc = new CRC32C();
     crc.update(payload);
