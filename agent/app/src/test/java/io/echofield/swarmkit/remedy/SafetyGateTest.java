@@ -25,6 +25,8 @@ import io.echofield.swarmkit.core.node.context.ExecutionGate.Refuse;
 import io.echofield.swarmkit.core.node.context.ExecutionGate.Run;
 import io.echofield.swarmkit.core.node.context.ExecutionGate.Verdict;
 import io.echofield.swarmkit.core.node.context.ExecutionGate.Wait;
+import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.fixtures.TestGates;
@@ -43,6 +45,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class SafetyGateTest {
   private static final String FOR_OPERATORS =
@@ -132,6 +135,22 @@ class SafetyGateTest {
         .isEqualTo("refuse: other may not ask for harmless actions");
     assertThat(judge(task("clean-own-temp", OTHER), AUTO)).isEqualTo("run");
     assertThat(judge(task("restart", OTHER), AUTO)).isEqualTo("refuse: " + FOR_OPERATORS);
+  }
+
+  @ParameterizedTest
+  @EnumSource(TransferKind.class)
+  void aRefusedTransferNamesTheCause(TransferKind kind) {
+    TaskView task = task(kind.action().text(), OTHER, Spec.of(Map.of("path", "/srv/a")));
+    assertThat(judge(task, AUTO)).endsWith(".. is not a member");
+    closed.add("base", OTHER, Capability.R2);
+    assertThat(judge(task, AUTO)).startsWith("refuse: only operators");
+    closed.add("base", OTHER, Capability.R2, Capability.OPERATOR);
+    assertThat(judge(task, AUTO)).isEqualTo("run");
+
+    closed.lose(OTHER.author());
+    assertThat(judge(task, AUTO))
+        .startsWith("refuse: it was added by base, which has been removed");
+    assertThat(FailureText.read(judge(task, AUTO)).kind()).isEqualTo(FailureText.Kind.NO_MEMBER);
   }
 
   @Test
@@ -359,6 +378,7 @@ class SafetyGateTest {
   private static final class People implements Roster {
     private final boolean open;
     private final TreeMap<Author, Member> members = new TreeMap<>();
+    private final TreeMap<Author, Member> lost = new TreeMap<>();
 
     People(boolean open) {
       this.open = open;
@@ -368,6 +388,15 @@ class SafetyGateTest {
       Member member =
           new Member(new NodeId(name), key.author(), key.publicKey(), List.of(capabilities));
       members.put(key.author(), member);
+    }
+
+    void lose(Author author) {
+      lost.put(author, members.remove(author));
+    }
+
+    @Override
+    public Optional<Member> lostMember(Author author) {
+      return Optional.ofNullable(lost.get(author));
     }
 
     @Override

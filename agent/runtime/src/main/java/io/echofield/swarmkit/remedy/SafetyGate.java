@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Decides whether this node may run a task now.
@@ -340,15 +339,11 @@ public final class SafetyGate implements ExecutionGate {
       Situation now,
       long wallMillis) {
     TaskView task = asked.task();
-    boolean unauthorised =
-        Stream.of(task.creator(), task.specEntry().author())
-            .anyMatch(
-                author ->
-                    // A lost node cannot be the other end of a transfer.
-                    roster.lostMember(author).isPresent()
-                        || checkPermission(author, RiskClass.R2, self, roster, now).isPresent());
-    if (unauthorised) {
-      return new Refuse("only operators of a closed swarm may ask for logs and files");
+    Optional<String> forbidden =
+        checkTransferPermission(task.creator(), self, roster, now)
+            .or(() -> checkTransferPermission(task.specEntry().author(), self, roster, now));
+    if (forbidden.isPresent()) {
+      return new Refuse(forbidden.get());
     }
     boolean pausesApply = kind == TransferKind.PUT || now.mode() == RemedyMode.OFF;
     return checkExpiry(task, false, wallMillis)
@@ -380,6 +375,20 @@ public final class SafetyGate implements ExecutionGate {
             .waitReason(task, order)
             .map(text -> new Wait(WaitCode.WAIT_MACHINE.reason().with("text", text)))
         : Optional.empty();
+  }
+
+  /** Returns why this author may not request a transfer here. */
+  private static Optional<String> checkTransferPermission(
+      Author author, Author self, Roster roster, Situation now) {
+    Optional<Member> lost = roster.lostMember(author);
+    if (lost.isPresent()) {
+      // Its orders stay valid, but a lost node cannot be the other end of a transfer.
+      return Optional.of(FailureText.removedMember(lost.get().name().text()));
+    }
+    Optional<String> refusal = checkPermission(author, RiskClass.R2, self, roster, now);
+    return refusal.isPresent() && (roster.isOpen() || roster.member(author).isPresent())
+        ? Optional.of("only operators of a closed swarm may ask for logs and files")
+        : refusal;
   }
 
   /** Returns why this author may not request an action of this class here. */

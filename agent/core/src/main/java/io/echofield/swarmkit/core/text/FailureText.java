@@ -113,6 +113,11 @@ public record FailureText(Kind kind, String subject) {
     return "key " + key + ".. is not a member";
   }
 
+  /** Like {@link #noMember}, for an author whose name is still known. */
+  public static String removedMember(String member) {
+    return "it was added by " + member + ", which has been removed and is not a member";
+  }
+
   public static String noOperator(String member, String actions) {
     return member + " is not an operator, and only operators may ask for " + actions;
   }
