@@ -20,6 +20,8 @@ import java.util.TreeMap;
  * @param invited machines that have an invitation to the swarm
  * @param tools accounts of programs that are not nodes
  * @param removed former members; the broker refuses them with {@link #REMOVED}
+ * @param awaitsRoster whether the members are not known yet, so that the broker must keep the
+ *     sessions and retained messages of unlisted nodes
  */
 public record BrokerAccess(
     Bytes accountKey,
@@ -27,7 +29,8 @@ public record BrokerAccess(
     boolean open,
     List<Invited> invited,
     List<ToolAccount> tools,
-    List<Removed> removed) {
+    List<Removed> removed,
+    boolean awaitsRoster) {
   /** The reason that the broker sends when it refuses a former member. */
   public static final String REMOVED = "this machine was removed from the swarm";
 
@@ -42,6 +45,17 @@ public record BrokerAccess(
       List<Invited> invited,
       List<ToolAccount> tools) {
     this(accountKey, members, open, invited, tools, List.of());
+  }
+
+  /** Creates an access table that awaits the roster if a closed swarm has no members. */
+  public BrokerAccess(
+      Bytes accountKey,
+      SortedMap<NodeId, Bytes> members,
+      boolean open,
+      List<Invited> invited,
+      List<ToolAccount> tools,
+      List<Removed> removed) {
+    this(accountKey, members, open, invited, tools, removed, !open && members.isEmpty());
   }
 
   public BrokerAccess {

@@ -46,6 +46,7 @@ final class AccessCodec {
       out.writeUTF(former.node().text());
       writeBytes(out, former.publicKey());
     }
+    out.writeBoolean(access.awaitsRoster());
   }
 
   /** Reads exactly the bytes that {@link #write} wrote. */
@@ -73,7 +74,7 @@ final class AccessCodec {
     for (int left = in.readInt(); left > 0; left--) {
       removed.add(new Removed(new NodeId(in.readUTF()), readBytes(in)));
     }
-    return new BrokerAccess(accountKey, members, open, invited, tools, removed);
+    return new BrokerAccess(accountKey, members, open, invited, tools, removed, in.readBoolean());
   }
 
   private static void writeBytes(DataOutputStream out, Bytes bytes) throws IOException {

@@ -58,10 +58,11 @@ final class AccessTable {
 
   /**
    * Whether the table has membership information. Returns false for a closed swarm whose members
-   * are not known yet. Such a table admits no node, but does not mean that all were removed.
+   * are not known yet. Such a table lists the broker's own node, and does not mean that the others
+   * were removed.
    */
   boolean isMembershipKnown() {
-    return access.open() || !access.members().isEmpty();
+    return !access.awaitsRoster();
   }
 
   /** Returns the tool with this name and password. */

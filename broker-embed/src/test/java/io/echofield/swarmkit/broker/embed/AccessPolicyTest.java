@@ -21,6 +21,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -203,6 +204,27 @@ class AccessPolicyTest {
     AccessTable later = new AccessTable(known, List.of());
     assertThat(later.isValid(guest)).as("it must log in as that member").isFalse();
     assertThat(later.authenticateNode(van, KEY, Origin.TLS)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theDataOfUnlistedNodesIsKeptUntilTheRosterArrives(boolean awaitsRoster) {
+    BrokerAccess access =
+        new BrokerAccess(
+            KEY,
+            new TreeMap<>(Map.of(new NodeId("n1"), KEY)),
+            false,
+            List.of(),
+            List.of(),
+            List.of(),
+            awaitsRoster);
+    policy.replaceTable(new AccessTable(access, List.of()));
+    String other = BrokerAccounts.password(KEY, new NodeId("n2"));
+
+    assertThat(policy.admit(node("n1", "n1", PASSWORD, null))).isInstanceOf(Admitted.class);
+    assertThat(refusal(policy.admit(node("n2", "n2", other, null)))).isEqualTo(Refusal.CREDENTIALS);
+    assertThat(policy.shouldKeepSession("n2")).isEqualTo(awaitsRoster);
+    assertThat(policy.shouldKeepRetained("swarm/health/n2", Set.of())).isEqualTo(awaitsRoster);
   }
 
   @Test

@@ -35,7 +35,8 @@ class ChildProtocolTest {
               new Invited(Optional.of(new NodeId("n3")), Bytes.ofHex("02")),
               new Invited(Optional.empty(), Bytes.ofHex("03"), "this code has expired")),
           List.of(new ToolAccount("home", Bytes.ofHex("04"), List.of("swarm/#", "ü"), List.of())),
-          List.of(new BrokerAccess.Removed(new NodeId("n4"), Bytes.ofHex("05"))));
+          List.of(new BrokerAccess.Removed(new NodeId("n4"), Bytes.ofHex("05"))),
+          true);
 
   private static final BrokerSettings SETTINGS =
       new BrokerSettings(

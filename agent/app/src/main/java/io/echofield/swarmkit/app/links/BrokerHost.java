@@ -20,10 +20,10 @@ import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.LocalClient;
 import io.echofield.swarmkit.broker.TlsListener;
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.RosterState;
-import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.machine.Daemons;
@@ -59,6 +59,7 @@ public final class BrokerHost implements AutoCloseable {
   private static final int POLLS_PER_ADDRESS_CHECK = 60;
 
   // Set at construction.
+  private final NodeId name;
   private final BrokerRunner runner;
   private final NodeDriver driver;
   private final Supplier<Bytes> accountKey;
@@ -85,6 +86,7 @@ public final class BrokerHost implements AutoCloseable {
       throws AgentException {
     NodeFolders folders = new NodeFolders(settings.dataDir());
     BrokerSetting wanted = settings.broker();
+    this.name = settings.nodeId();
     this.driver = driver;
     this.accountKey = accountKey;
     this.invitations = admissions.invitations();
@@ -294,7 +296,8 @@ public final class BrokerHost implements AutoCloseable {
   private BrokerAccess access() {
     long now = System.currentTimeMillis();
     List<BrokerAccess.Invited> invited = new ArrayList<>();
-    RosterSnapshot roster = driver.query(RosterSnapshot::of).join();
+    RosterSnapshot roster =
+        driver.query(node -> RosterSnapshot.of(node.roster(), node.self(), name)).join();
     // A node that was removed from the swarm can no longer admit invited machines.
     String closed = roster.selfRemoved() ? Invitation.EndReason.WITHDRAWN.text() : "";
     for (Invitation each : invitations.allowedToLogIn(now)) {
@@ -310,21 +313,28 @@ public final class BrokerHost implements AutoCloseable {
     List<ToolAccount> accounts = new ArrayList<>(tools.all());
     accounts.addAll(localClientAccounts);
     return new BrokerAccess(
-        accountKey.get(), roster.members(), roster.open(), invited, accounts, roster.removed());
+        accountKey.get(),
+        roster.members(),
+        roster.open(),
+        invited,
+        accounts,
+        roster.removed(),
+        roster.awaitsRoster());
   }
 
   /**
    * A snapshot of the roster data that determines which nodes may log in to the broker.
    *
    * @param selfRemoved whether this node was removed
+   * @param awaitsRoster whether this node has joined, but has not received its admission yet
    */
-  private record RosterSnapshot(
+  record RosterSnapshot(
       SortedMap<NodeId, Bytes> members,
       boolean open,
       List<BrokerAccess.Removed> removed,
-      boolean selfRemoved) {
-    static RosterSnapshot of(SwarmNode node) {
-      RosterState roster = node.roster();
+      boolean selfRemoved,
+      boolean awaitsRoster) {
+    static RosterSnapshot of(RosterState roster, Author self, NodeId ownName) {
       List<BrokerAccess.Removed> removed =
           roster.revoked().keySet().stream()
               .map(roster::formerMember)
@@ -333,8 +343,13 @@ public final class BrokerHost implements AutoCloseable {
               .toList();
       SortedMap<NodeId, Bytes> members = new TreeMap<>();
       roster.members().forEach(member -> members.put(member.name(), member.publicKey()));
-      return new RosterSnapshot(
-          members, roster.isOpen(), removed, roster.revoked().containsKey(node.self()));
+      boolean selfRemoved = roster.revoked().containsKey(self);
+      boolean awaitsRoster = !roster.isOpen() && !selfRemoved && roster.member(self).isEmpty();
+      if (awaitsRoster) {
+        // Over a slow line, the roster arrives long after the broker has started.
+        members.putIfAbsent(ownName, roster.publicKey(self).orElseThrow());
+      }
+      return new RosterSnapshot(members, roster.isOpen(), removed, selfRemoved, awaitsRoster);
     }
   }
 
