@@ -25,13 +25,15 @@ public record FileCheck(
    * @param earlierRelease whether the machine runs the first release; empty if its version is
    *     unknown
    * @param acceptsOnly the folders that the machine accepts, if none of them contains the path
+   * @param slowLine whether the route is known to include a slow line
    */
   public record Machine(
       String node,
       Optional<Boolean> earlierRelease,
       Optional<String> version,
       Optional<List<String>> acceptsOnly,
-      TransferRoute way) {
+      TransferRoute way,
+      Optional<Boolean> slowLine) {
     public boolean mayTakeCarriedFiles() {
       return PeerAbilities.mayTakeCarriedFiles(version.orElse(""));
     }
@@ -40,6 +42,14 @@ public record FileCheck(
   /** Returns the names of all machines. */
   public List<String> names() {
     return machines.stream().map(Machine::node).toList();
+  }
+
+  /** Returns the names of the machines that are known to be behind a slow line. */
+  public List<String> namesOnSlowLines() {
+    return machines.stream()
+        .filter(machine -> machine.slowLine().orElse(false))
+        .map(Machine::node)
+        .toList();
   }
 
   /** Returns the names of the machines with the given route type. */

@@ -125,12 +125,15 @@ final class TransferCheck {
     PeerAbilities peer = new PeerAbilities(core, machine);
     Optional<Boolean> isEarlier =
         peer.version().isEmpty() ? Optional.empty() : Optional.of(peer.isFirstRelease());
+    TransferRoute route = route(machine, core, parts.router());
+    boolean hasLine = route == TransferRoute.FREE || route == TransferRoute.METERED;
     return new FileCheck.Machine(
         core.nameOf(machine),
         isEarlier,
         Documents.unlessEmpty(peer.version()),
         otherFolders(machine, path, core),
-        route(machine, core, parts.router()));
+        route,
+        Documents.unlessFalse(hasLine && core.isSlowToReach(machine)));
   }
 
   static TransferRoute route(Author machine, SwarmNode core, TransferRouter router) {

@@ -255,4 +255,20 @@ class UpgradeCommandTest {
         .containsExactly("7776000", "7776000");
     assertThat(agent.err()).contains("van-3 does not carry files").doesNotContain("This costs");
   }
+
+  @Test
+  void thePlanNamesTheMachinesThatGetPackagesOverASlowLine() throws IOException {
+    agent.answers(
+        "file.check",
+        """
+        {"machines":[{"node":"base","way":"free"},{"node":"van-1","way":"free","slow_line":true},
+                     {"node":"van-3","way":"free","slow_line":true}],"via":{"node":"van-2"}}
+        """);
+    agent.answers("task.check", "{\"nodes\":[\"van-1\",\"base\"]}");
+
+    assertThat(agent.run("upgrade", main, broker, "--all", "--dry-run")).isZero();
+    assertThat(agent.err()).contains("Behind a slow line: van-1. ", "--via");
+    assertThat(agent.run("upgrade", main, broker, "--all", "--dry-run", "--via=van-2")).isZero();
+    assertThat(agent.err()).contains("Behind a slow line: van-1. ").doesNotContain("--via");
+  }
 }

@@ -109,6 +109,7 @@ public final class UpgradeCommand extends Subcommand {
   // The upgrade plan. The fields are filled in this order.
   private List<SignedPackage> packages;
   private final Map<String, TransferRoute> routeByNode = new LinkedHashMap<>();
+  private List<String> slowNodes;
   private Map<String, String> versionByNode;
   private List<String> upToDateNodes;
   private final Map<String, List<String>> packagesByNode = new LinkedHashMap<>();
@@ -161,6 +162,7 @@ public final class UpgradeCommand extends Subcommand {
       // Include this machine, so that the order check reports why it is skipped.
       routeByNode.put(found.leavesOutSelf().get(), TransferRoute.FREE);
     }
+    slowNodes = found.namesOnSlowLines();
     versionByNode = queryVersions(agent);
     Optional<String> build = PackageVersions.programVersion(packages.get(0).version());
     upToDateNodes =
@@ -241,6 +243,16 @@ public final class UpgradeCommand extends Subcommand {
             + " van or USB drive brings the packages. The result comes back the same way. To see"
             + " where the packages are: echofield file list",
         names.stream().filter(this::mayUseCarrier).toList());
+    printNote(
+        "Behind a slow line: %s. " + slowLineAdvice(),
+        names.stream().filter(slowNodes::contains).toList());
+  }
+
+  private String slowLineAdvice() {
+    String delay = "The packages can take many hours on such a line";
+    return via.isGiven()
+        ? delay + ", so the upgrade will probably wait for the van."
+        : delay + ", and the roll waits for them. With --via VAN, a van carries them instead.";
   }
 
   private boolean mayUseCarrier(String name) {
