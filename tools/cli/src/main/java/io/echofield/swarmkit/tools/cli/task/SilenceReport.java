@@ -14,6 +14,7 @@ public final class SilenceReport {
   private final Runnable clearProgress;
   private final Set<String> seenNodes = new HashSet<>();
   private final Set<String> silentNodes = new HashSet<>();
+  private boolean hasReported;
 
   /** Creates a report that runs {@code clearProgress} before printing each line. */
   public SilenceReport(Globals globals, Runnable clearProgress) {
@@ -24,6 +25,7 @@ public final class SilenceReport {
   /** Prints a line if the node's reachability has changed. */
   public void update(String node, boolean reachable) {
     if (reachable ? silentNodes.remove(node) : silentNodes.add(node)) {
+      hasReported = true;
       clearProgress.run();
       HintPrinter.warn(globals, node + (reachable ? " is back" : " is silent; waiting for it"));
     }
@@ -49,5 +51,9 @@ public final class SilenceReport {
 
   boolean isSilent(String node) {
     return silentNodes.contains(node);
+  }
+
+  boolean hasReported() {
+    return hasReported;
   }
 }

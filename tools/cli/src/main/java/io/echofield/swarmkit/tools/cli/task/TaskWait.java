@@ -14,6 +14,7 @@ import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskWhy;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.core.health.PeerState;
+import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.remedy.host.OneLine;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
@@ -98,7 +99,7 @@ public final class TaskWait {
    */
   TaskShow follow(Predicate<TaskShow> listener) {
     Predicate<TaskShow> isDone = task -> !listener.test(task) || hasEnded(task);
-    return read(pollUntil(isDone, query("task.show"), TaskWait::waitReasons, LIVE_POLL_MILLIS));
+    return read(pollUntil(isDone, query("task.show"), this::waitReasons, LIVE_POLL_MILLIS));
   }
 
   /** Whether there is nothing more to wait for. */
@@ -107,7 +108,10 @@ public final class TaskWait {
   }
 
   /** Returns the reasons why a task, or the tasks of a group, cannot start yet. */
-  private static List<String> waitReasons(TaskShow task) {
+  private List<String> waitReasons(TaskShow task) {
+    if (silence.hasReported() && waitsOnlyForItsMachine(task.row())) {
+      return List.of(); // The user has already been told which machine is awaited.
+    }
     return task.machines().isEmpty() && task.row().status() != ReportedStatus.RUNNING
         ? Paragraph.lines(task.row().why())
         : task.allMachines().stream()
@@ -119,6 +123,16 @@ public final class TaskWait {
                         && !one.text().isEmpty())
             .map(one -> one.node() + ": (" + one.text() + ")")
             .toList();
+  }
+
+  /** Whether a command waits for its machine, and not for a carrier, another job or its input. */
+  private static boolean waitsOnlyForItsMachine(TaskRow task) {
+    Map<String, Object> fields = task.findings().map(TaskRow.Findings::fields).orElse(Map.of());
+    return (task.code().equals(TaskCode.TARGET_ABSENT.word())
+            || task.code().equals(TaskCode.TARGET_NOT_STARTED.word()))
+        && !fields.containsKey("carried")
+        && !fields.containsKey("job")
+        && !task.parameters().containsKey(CommandInput.PARAMETER);
   }
 
   private boolean hasStopped(TaskShow task) {
