@@ -58,6 +58,12 @@ same "script -qec 'stty cols 60; echofield task list' /dev/null"
 grep -q $'\e' quick
 same "NO_COLOR=1 script -qec 'echofield node list' /dev/null"
 
+step 'a full disk is an error, but a closed pipe is not'
+same 'echofield task list >/dev/full'
+grep -qx 'exit 1' quick
+same 'set -o pipefail; echofield task list | true'
+[[ ! -s quick ]] || fail "a closed pipe: $(cat quick)"
+
 step 'also for an operator'
 same 'HOME=/nonexistent setpriv --reuid 64002 --regid 64002 --groups 64001 program/bin/echofield status'
 

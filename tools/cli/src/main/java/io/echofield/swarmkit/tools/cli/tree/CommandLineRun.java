@@ -66,6 +66,19 @@ public final class CommandLineRun {
 
   /** Runs a command with these streams and agents, and returns the exit code. */
   public static int run(String[] arguments, Globals globals) {
+    int exit = execute(arguments, globals);
+    // With any other code, the command has already reported a failure.
+    if ((exit == Exit.OK || exit == Exit.DEGRADED) && globals.terminal().hasLostOutput()) {
+      globals
+          .terminal()
+          .err()
+          .println("echofield: the command ran, but cannot write its output: the disk may be full");
+      return exit == Exit.OK ? Exit.FAILED : exit;
+    }
+    return exit;
+  }
+
+  private static int execute(String[] arguments, Globals globals) {
     Optional<String> topic =
         arguments.length == 2 && arguments[0].equals("help")
             ? HelpTopics.of(arguments[1])

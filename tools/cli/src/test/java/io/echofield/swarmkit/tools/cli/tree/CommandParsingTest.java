@@ -389,6 +389,19 @@ class CommandParsingTest {
     assertThat(out().lines()).hasSize(400).doesNotHaveDuplicates();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"task list", "task list -o json", "version", "help all"})
+  void lostOutputIsAFailure(String command) throws IOException {
+    rows = 3;
+    try (PrintStream full = new PrintStream("/dev/full", StandardCharsets.UTF_8)) {
+      Terminal terminal =
+          new Terminal(InputStream.nullInputStream(), full, print(err), false, false, false);
+      Globals globals = new Globals(terminal, false, any -> new FakeAgent());
+      assertThat(CommandLineRun.run(command.split(" "), globals)).isEqualTo(Exit.FAILED);
+    }
+    assertThat(err()).containsOnlyOnce("cannot write its output");
+  }
+
   private int run(String... arguments) {
     out.reset();
     err.reset();
