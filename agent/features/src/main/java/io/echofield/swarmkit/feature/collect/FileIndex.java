@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * A hash table on disk that maps paths to {@link TrackedFile}s, so that the heap does not grow with
@@ -86,11 +87,15 @@ final class FileIndex implements Closeable {
       }
       count++;
     }
+    writeSlot(number, slot, encode(key, record));
+    return true;
+  }
+
+  private static Bytes encode(byte[] key, TrackedFile record) {
     ByteBuffer bytes = ByteBuffer.allocate(SLOT_BYTES).put(key);
     record.writeTo(bytes);
     bytes.putInt(CHECKSUM_OFFSET, Crc.of(bytes.array(), 0, CHECKSUM_OFFSET));
-    writeSlot(number, slot, Bytes.copyOf(bytes.array()));
-    return true;
+    return Bytes.copyOf(bytes.array());
   }
 
   void remove(String path) {
@@ -100,6 +105,19 @@ final class FileIndex implements Closeable {
     if (slot >= 0) {
       writeSlot(number, slot, FREE_SLOT);
       count--;
+    }
+  }
+
+  /** Changes all records that match. They are durable after {@link #sync}. */
+  void update(Predicate<TrackedFile> matches, UnaryOperator<TrackedFile> change) {
+    for (int number = 0; number < pages; number++) {
+      byte[] page = readPage(number);
+      for (int slot = 0; slot < PAGE_BYTES; slot += SLOT_BYTES) {
+        if (isUsed(page, slot) && matches.test(decode(page, slot))) {
+          byte[] key = Arrays.copyOfRange(page, slot, slot + KEY_BYTES);
+          writeSlot(number, slot, encode(key, change.apply(decode(page, slot))));
+        }
+      }
     }
   }
 

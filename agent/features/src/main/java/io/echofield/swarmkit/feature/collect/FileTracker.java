@@ -124,6 +124,20 @@ final class FileTracker implements Closeable {
     reset();
   }
 
+  /**
+   * As {@link #rewindTo}, but files with unconfirmed data keep their age.
+   *
+   * @param fixedSinceMillis since when the data in fixed pieces has waited
+   */
+  void resendAfter(long piece, long fixedSinceMillis) throws IOException {
+    index.update(
+        file ->
+            file.delivered().piece() > piece
+                && (!isConfirmed(file.delivered()) || file.stage().hasUndeliveredData()),
+        file -> file.undeliveredSince(fixedSinceMillis).withFailures(0));
+    rewindTo(piece);
+  }
+
   /** Runs a scan and, if it returns true, forgets the files that it did not find. */
   void purge(BooleanSupplier scan) throws IOException {
     reset();
@@ -318,12 +332,12 @@ final class FileTracker implements Closeable {
    * Sends a whole file again because the receiver has moved past a fixed piece without it, unless a
    * later version does not depend on that.
    */
-  void markMissed(FileSegment version, long piece, boolean refused) {
+  void markMissed(FileSegment version, long piece, long waitingSinceMillis, boolean refused) {
     String path = version.getPath();
     TrackedFile known = index.get(path);
     Delivered last = known.delivered();
     if (last.piece() == piece || (last.piece() > piece && last.size() > version.getSize())) {
-      TrackedFile file = known.withDelivered(Delivered.NOTHING);
+      TrackedFile file = known.undeliveredSince(waitingSinceMillis);
       store(path, known, known.isDelivered() ? file : file.withFailure(), Stage.SETTLING);
       if (refused) {
         markRefused(path, "its disk refuses the name or the size");

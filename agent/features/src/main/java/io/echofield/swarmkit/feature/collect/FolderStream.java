@@ -333,7 +333,7 @@ final class FolderStream implements Closeable {
     for (PieceFailure failure : receipt.getFailuresList()) {
       if (checkpoint.get().getLastFailure() < failure.getLast()
           && failure.getLast() <= confirmed().getNumber()) {
-        tracker.rewindTo(failure.getFirst() - 1);
+        tracker.resendAfter(failure.getFirst() - 1, fixed.oldestMillis(now()));
         checkpoint.save(changed().setLastFailure(confirmed().getNumber()));
         scanner.requestScan();
       }
@@ -342,14 +342,15 @@ final class FolderStream implements Closeable {
 
   private void requeueMissed(long number, PieceFailure failure, SourceCheckpoint.Builder next)
       throws IOException {
-    List<FileSegment> segments = fixed.get(number).getHeader().getSegmentsList();
+    PlannedPiece piece = fixed.get(number);
+    List<FileSegment> segments = piece.getHeader().getSegmentsList();
     for (int i = 0; i < segments.size(); i++) {
       FileSegment segment = segments.get(i);
       if (!PieceFailures.includes(failure, i)) {
         continue;
       }
       if (PieceFormat.completesFile(segment)) {
-        tracker.markMissed(segment, number, failure.getRefused());
+        tracker.markMissed(segment, number, piece.getWaitingSince(), failure.getRefused());
       } else if (outstanding.isEmpty()
           && next.getUnfinished().getPath().equals(segment.getPath())
           && number >= next.getUnfinishedSince()) {
@@ -441,8 +442,7 @@ final class FolderStream implements Closeable {
    * replaced.
    */
   private void continueFrom(ByteString receiverId, StreamPosition position) throws IOException {
-
-    tracker.rewindTo(lastPieceAtReceiver(receiverId, position));
+    tracker.resendAfter(lastPieceAtReceiver(receiverId, position), fixed.oldestMillis(now()));
     history.clear();
     outstanding = Optional.empty();
     checkpoint.save(

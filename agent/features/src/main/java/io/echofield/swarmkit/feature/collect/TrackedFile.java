@@ -96,6 +96,20 @@ record TrackedFile(
         stage, generation, fingerprint, size, changedMillis, waitingSinceMillis, failures, version);
   }
 
+  /** Returns a copy that must be sent in full, and has waited at least since the given time. */
+  TrackedFile undeliveredSince(long millis) {
+    long waiting = Math.min(waitingSinceMillis, millis);
+    return new TrackedFile(
+        Stage.SETTLING,
+        generation,
+        fingerprint,
+        size,
+        changedMillis,
+        waiting,
+        failures,
+        Delivered.NOTHING);
+  }
+
   TrackedFile withFailure() {
     return withFailures(Math.min(Byte.MAX_VALUE, failures + 1));
   }

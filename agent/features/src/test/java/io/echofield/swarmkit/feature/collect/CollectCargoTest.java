@@ -12,6 +12,7 @@ import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.PieceFailure;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
@@ -64,6 +65,36 @@ class CollectCargoTest {
     sim.drive(van, sim.base);
     assertThat(audit.copies()).containsExactly(station.pathAtBase("a"));
     assertThat(station.folder.files()).isEmpty();
+  }
+
+  @Test
+  void dataThatWasLoadedForALostBaseKeepsItsAge() throws IOException {
+    station.write("a", sim.randomBytes(100));
+    sim.pass(86_400);
+    sim.drive(van, station);
+    sim.replaceBase();
+    assertThat(station.stream.restartIfReplaced(sim.base.self.author())).isTrue();
+    sim.pass(60);
+    assertThat(station.stream.summary().getOldestAgeSeconds()).isEqualTo(86_520);
+    station.stream.saveClock();
+    station.open();
+    sim.pass(60);
+    assertThat(station.stream.summary().getOldestAgeSeconds()).isEqualTo(86_580);
+  }
+
+  @Test
+  void dataThatTheBaseMissedKeepsItsAge() throws IOException {
+    station.write("a", sim.randomBytes(100));
+    sim.pass(86_400);
+    sim.drive(van, station);
+    station.stream.accept(
+        sim.base.self.author(),
+        PieceReceipt.newBuilder()
+            .setPosition(positionOf(pack(0)))
+            .addFailures(PieceFailure.newBuilder().setFirst(1).setLast(1))
+            .build());
+    assertThat(station.stream.confirmed().getNumber()).isEqualTo(1);
+    assertThat(station.stream.summary().getOldestAgeSeconds()).isEqualTo(86_460);
   }
 
   @Test

@@ -257,6 +257,16 @@ class FolderStreamTest {
   }
 
   @Test
+  void aCrashTakesAtMostTenMinutesFromTheAgeOfWaitingData() {
+    sim.linkUp = false;
+    write("a", 1);
+    sim.run(2 * HOUR);
+    sim.station.stop(false);
+    sim.run(60);
+    assertThat(sim.summary().getOldestAgeSeconds()).isBetween(2 * HOUR - 600, 2 * HOUR + 60);
+  }
+
+  @Test
   void aNearlyFullReceiverTakesNothing() {
     sim.collected.spareBytes = 0;
     write("a", 1);
