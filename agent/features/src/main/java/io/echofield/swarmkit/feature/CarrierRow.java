@@ -10,7 +10,7 @@ import java.util.Optional;
  * A van or USB drive that has data of a transfer or source, as {@code file.list} reports it.
  *
  * @param van empty for a drive
- * @param since empty if the clock was not set
+ * @param since empty if the clock was wrong or not set
  * @param complete whether it got all that was waiting
  */
 public record CarrierRow(Optional<String> van, Optional<String> since, boolean complete) {

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.feature.Cargo;
 import io.echofield.swarmkit.feature.Carriers;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.Parcel;
 import io.echofield.swarmkit.feature.PieceTransport;
 import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.feature.TransferServices;
@@ -48,6 +49,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
   private final Supplier<Set<Cargo>> cargoes;
   private final DriveKeys keys;
   private final Optional<CarryLimit> limit;
+  private final LoadTimes loadTimes = new LoadTimes();
   private volatile boolean running;
   private volatile Optional<VanRunner> van = Optional.empty();
   private volatile Optional<VanPlace> reportedPlace = Optional.empty();
@@ -106,6 +108,8 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
 
   @Override
   public long afterCommit(NodeDriver driver, SwarmNode core, Now now) {
+    loadTimes.observe(
+        now.wallMillis(), now.monoMillis(), core.roster().memberSinceMillis(core.self()));
     if (!running || limit.isEmpty()) {
       return Long.MAX_VALUE;
     }
@@ -180,7 +184,18 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
 
   @Override
   public List<Loaded> carrying(Author destination, String shipment) {
-    return loadRecords().of(destination, shipment);
+    return loadRecords().of(destination, shipment).stream()
+        .map(one -> new Loaded(one.van(), shownTime(one.sinceMillis()), one.complete()))
+        .toList();
+  }
+
+  private long shownTime(long loadedMillis) {
+    return loadTimes.shown(loadedMillis, System.currentTimeMillis());
+  }
+
+  private Parcel shownParcel(SignedParcel parcel) {
+    long loadedMillis = shownTime(parcel.stored().getLoaded());
+    return parcel.withStored(parcel.stored().toBuilder().setLoaded(loadedMillis)).parcel();
   }
 
   @Override
@@ -194,7 +209,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
             + parcels.stream().mapToLong(SignedParcel::diskBytes).sum();
     return Optional.of(
         new Load(
-            parcels.stream().map(SignedParcel::parcel).toList(),
+            parcels.stream().map(this::shownParcel).toList(),
             limit.get().bytesFor(freeBytes),
             reportedPlace.map(VanPlace::companions).orElse(List.of())));
   }
