@@ -4,12 +4,15 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Finds failed upgrades that no longer matter, because a later one of that machine succeeded. */
 public final class SupersededUpgrades {
@@ -17,6 +20,9 @@ public final class SupersededUpgrades {
 
   /** Maximum number of successful upgrades to search, newest first. */
   private static final int UPGRADES_MAX = 1_000;
+
+  /** Keeps the page of a few failures short enough for the index to cache it. */
+  private static final int UPGRADES_PER_FAILURE = 20;
 
   private SupersededUpgrades() {}
 
@@ -31,9 +37,7 @@ public final class SupersededUpgrades {
     if (failures.isEmpty()) {
       return;
     }
-    long oldest =
-        failures.stream().mapToLong(task -> task.create().hlc().bits()).min().orElseThrow();
-    Map<Author, TaskView> successes = newestSuccesses(node, oldest);
+    Map<Author, TaskView> successes = newestSuccesses(node, failures);
     for (TaskView failure : failures) {
       Optional<Entry> done =
           failure.holder().map(successes::get).flatMap(task -> AttemptTimes.lastStep(node, task));
@@ -46,14 +50,26 @@ public final class SupersededUpgrades {
     }
   }
 
-  private static Map<Author, TaskView> newestSuccesses(SwarmNode node, long createdAfterBits) {
+  /** Returns the newest later success of each machine that has failed. */
+  private static Map<Author, TaskView> newestSuccesses(SwarmNode node, List<TaskView> failures) {
+    long oldest =
+        failures.stream().mapToLong(task -> task.create().hlc().bits()).min().orElseThrow();
+    Set<String> machines = new TreeSet<>();
+    failures.forEach(task -> task.holder().map(Author::toString).ifPresent(machines::add));
+    TaskFilter done =
+        new TaskFilter(Optional.of(TaskStatus.DONE), Optional.of(ACTION), Optional.of(machines));
+    int limit = Math.min(UPGRADES_MAX, UPGRADES_PER_FAILURE * failures.size());
     Map<Author, TaskView> byMachine = new TreeMap<>();
-    TaskFilter done = TaskFilter.of(ACTION).withStatus(TaskStatus.DONE);
-    node.ledger().index().page(done, Optional.empty(), UPGRADES_MAX).stream()
-        .takeWhile(sortKey -> sortKey.created() > createdAfterBits)
-        .flatMap(sortKey -> node.ledger().task(sortKey.task()).stream())
-        .filter(TaskView::accepted)
-        .forEach(task -> task.holder().ifPresent(machine -> byMachine.putIfAbsent(machine, task)));
+    for (TaskSortKey sortKey : node.ledger().index().page(done, Optional.empty(), limit)) {
+      if (sortKey.created() <= oldest || byMachine.size() == machines.size()) {
+        break;
+      }
+      node.ledger()
+          .task(sortKey.task())
+          .filter(task -> task.accepted() && done.matches(task))
+          .ifPresent(
+              task -> task.holder().ifPresent(machine -> byMachine.putIfAbsent(machine, task)));
+    }
     return byMachine;
   }
 
