@@ -139,7 +139,7 @@ function row(task, overview, route) {
     <td class="for">
       ${[task.target, ...task.labels].map((name, i) => [i > 0 && ', ', whole(name)])}
     </td>
-    <td class="n">${short(age)}</td>
+    <td class="n">${task.age_unknown ? '' : short(age)}</td>
   </tr>`;
 }
 

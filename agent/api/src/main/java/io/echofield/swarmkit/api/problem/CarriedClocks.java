@@ -49,7 +49,7 @@ final class CarriedClocks {
                 peer -> peer.report().isPresent() && Math.abs(lagMillis(peer)) < THRESHOLD_MILLIS);
   }
 
-  private static long lagMillis(Peer peer) {
+  static long lagMillis(Peer peer) {
     return peer.lastSeenWallMillis() - peer.report().orElseThrow().time().wallMillis();
   }
 

@@ -442,12 +442,11 @@ final class HealthProblems {
     return failedAtUnknownTime(stalled) ? problem : problem.startedAt(stalled.sinceMillis());
   }
 
-  /** Whether a failure is dated before its order, because the machine's clock is behind. */
   private boolean failedAtUnknownTime(StalledTask stalled) {
     return stalled.kind() == StalledTask.Kind.FAILED
         && node.ledger()
             .task(stalled.task())
-            .filter(task -> task.updated().equals(task.specEntry().hlc()))
+            .filter(task -> TaskDates.statusSinceMillis(node, task, snapshot.nowMillis()).isEmpty())
             .isPresent();
   }
 

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.ReasonParts;
+import io.echofield.swarmkit.api.problem.TaskDates;
 import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.api.task.TransferProgress.Journey;
 import io.echofield.swarmkit.core.alert.AlertIndex;
@@ -103,6 +104,7 @@ public final class TaskDocuments {
         task.spec().priority(),
         Documents.time(task.create().hlc().wallMillis()),
         Documents.time(task.updated().wallMillis()),
+        Documents.unlessFalse(TaskDates.isAgeUnknown(node, task, nowMillis)),
         reason.is(TaskCode.TASK_ARRIVED) ? "" : task.reason(),
         InternalTasks.isInternal(task)
             ? Optional.of(records.summary(node, task))
@@ -260,7 +262,7 @@ public final class TaskDocuments {
         timeline.map(RepairTimeline::describeTrigger).orElse(why),
         ReasonParts.of(reason),
         Optional.of(new TaskSentences(names).describe(task.create())),
-        Documents.knownTime(task.updated().wallMillis()),
+        TaskDates.statusSinceMillis(node, task, nowMillis).flatMap(Documents::knownTime),
         lease(task),
         node.waitReason(task.id().key()).map(MessageCatalog::of),
         rule.flatMap(state -> ReasonParts.part(state, "next"))

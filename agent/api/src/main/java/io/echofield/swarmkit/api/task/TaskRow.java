@@ -10,6 +10,7 @@ import java.util.Optional;
  *
  * @param target a node's name, {@code any}, or the number of a group's machines
  * @param attempts the attempt counters; empty for a group
+ * @param ageUnknown whether {@code created} and {@code updated} may come from a wrong clock
  * @param reason the reason for the status, as stored in the ledger
  * @param summary a description of an internal task
  * @param why a sentence that explains the task's state
@@ -31,6 +32,7 @@ public record TaskRow(
     int priority,
     String created,
     String updated,
+    Optional<Boolean> ageUnknown,
     String reason,
     Optional<String> summary,
     String why,
@@ -86,6 +88,10 @@ public record TaskRow(
                     by.containsKey(ReportedStatus.WAITING)
                         && !by.containsKey(ReportedStatus.RUNNING))
             .isPresent();
+  }
+
+  public boolean isAgeUnknown() {
+    return ageUnknown.orElse(false);
   }
 
   public boolean isCancelling() {

@@ -777,10 +777,13 @@ class ProblemsTest {
     if (hasTask) {
       base.add(station, "noop");
     }
+    TaskId own = station.add(station, "noop", 1).orElseThrow();
     run(1);
     visit(station, site, 0);
     assertThat(brief()).containsOnlyOnce("clock-off [station] on-site");
     assertThat(rows().toString()).contains(offset);
+    assertThat(TaskDates.isAgeUnknown(base.core(), base.task(own).orElseThrow(), base.wallMillis()))
+        .isTrue();
     station.clock.skewMillis = 0;
     visit(station, site, 0);
     assertThat(brief()).noneMatch(row -> row.startsWith("clock-off"));

@@ -100,6 +100,26 @@ class TaskReasonsTest {
     return JsonRecords.write(documents(node).rows(List.of(place), TaskFilter.ALL).get(0));
   }
 
+  @Test
+  void anOrderKeepsItsAgeButHasNoEndIfItsMachinesClockIsBehind() {
+    second.clock.skewMillis = -600 * MINUTE;
+    second.restart();
+    TaskId there = addFor(second, 0);
+    TaskId here = addFor(first, 0);
+    swarm.run(2 * MINUTE);
+    assertThat(row(first, there)).containsEntry("status", "done").doesNotContainKey("age_unknown");
+    assertThat(why(first, there)).doesNotContainKey("since");
+    assertThat(why(first, here)).containsKey("since");
+  }
+
+  @Test
+  void aTaskFromTheFutureHasNoAge() {
+    first.clock.skewMillis = 600 * MINUTE;
+    TaskId task = addFor(first, 0);
+    first.clock.skewMillis = 0;
+    assertThat(row(first, task)).containsEntry("age_unknown", true);
+  }
+
   private static String brief(TaskId task) {
     return task.toString().substring(0, 8);
   }

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,15 @@ public final class AttemptTimes {
   public static final int HISTORY_MAX = 64;
 
   private AttemptTimes() {}
+
+  /**
+   * Returns when a done or failed task ended; empty if its last step is dated before an entry that
+   * led to it, because the machine's clock is behind.
+   */
+  public static Optional<Long> endMillis(SwarmNode node, TaskView task) {
+    HybridTime end = lastStep(node, task).map(Entry::hlc).orElse(task.updated());
+    return end.compareTo(task.updated()) < 0 ? Optional.empty() : Optional.of(end.wallMillis());
+  }
 
   /** Returns the entry with which the holder brought the last attempt to its current phase. */
   public static Optional<Entry> lastStep(SwarmNode node, TaskView task) {

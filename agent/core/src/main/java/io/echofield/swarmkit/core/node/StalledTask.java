@@ -2,7 +2,6 @@ package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -10,7 +9,6 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.order.GroupTasks;
 import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.core.order.TransferKind;
-import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,16 +100,12 @@ public record StalledTask(
       Optional<StalledTask> found =
           node.ledger()
               .task(sortKey.task())
-              .filter(
-                  task ->
-                      task.accepted()
-                          && task.isSettled()
-                          && !isFetch(task)
-                          && !isInteractiveCommand(node, task))
+              .filter(task -> task.accepted() && task.isSettled() && !isFetch(task))
               .filter(
                   task ->
                       task.updated().wallMillis() >= failedAfterMillis
                           || ScheduleNote.isFailing(node, task))
+              .filter(task -> !isInteractiveCommand(node, task))
               .flatMap(task -> of(node, Kind.FAILED, task));
       orders.add(found.flatMap(StalledTask::group).orElse(sortKey.task()));
       if (orders.size() > TASKS_MAX) {
@@ -133,13 +127,10 @@ public record StalledTask(
 
   /** Whether a remote command finished quickly enough for the user to have seen its exit code. */
   private static boolean isInteractiveCommand(SwarmNode node, TaskView task) {
-    if (!RemoteCommands.isRemoteCommand(task)) {
-      return false;
-    }
-    // If the machine's clock is far behind, the command may have ended at any time.
-    HybridTime end = AttemptTimes.lastStep(node, task).map(Entry::hlc).orElse(task.updated());
-    return Math.abs(end.wallMillis() - task.create().hlc().wallMillis())
-        < INTERACTIVE_COMMAND_MILLIS;
+    long elapsedMillis = task.updated().wallMillis() - task.create().hlc().wallMillis();
+    return RemoteCommands.isRemoteCommand(task)
+        && elapsedMillis < INTERACTIVE_COMMAND_MILLIS
+        && AttemptTimes.endMillis(node, task).isPresent();
   }
 
   /** Describes a task as awaiting approval on this node. */

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.api.problem.TaskDates;
 import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskCalls;
 import io.echofield.swarmkit.api.task.TaskChanged;
@@ -211,6 +212,8 @@ final class GroupDocuments {
         plan.spec().priority(),
         created,
         created,
+        Documents.unlessFalse(
+            client.query(node -> TaskDates.isAgeUnknown(node, group.head(), nowMillis))),
         group.notes().stopReason().or(group.notes()::cancelReason).orElse(""),
         Optional.empty(),
         summary(),

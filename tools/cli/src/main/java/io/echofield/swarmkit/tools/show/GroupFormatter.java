@@ -30,9 +30,7 @@ public final class GroupFormatter {
     String added =
         ", added by "
             + Table.printable(task.creator())
-            + " "
-            + TimeText.age(task.created(), now)
-            + " ago";
+            + (task.isAgeUnknown() ? "" : " " + TimeText.age(task.created(), now) + " ago");
     String title = colours.bold(Table.printable(order)) + " for " + task.target() + batch + added;
     List<String> lines = new ArrayList<>(Paragraph.fit(List.of(title), colours));
     lines.addAll(machines(group, group.allMachines(), true, colours));

@@ -117,7 +117,7 @@ public final class TaskFormatter {
           status(task),
           displayNode(task),
           task.creator(),
-          TimeText.age(task.created(), now),
+          age(task, now),
           remark(task));
     }
     return table.lines();
@@ -140,6 +140,11 @@ public final class TaskFormatter {
   /** Returns the parameters to show; none for an internal task, whose summary explains them. */
   private static Map<String, String> parameters(TaskRow task) {
     return task.summary().isPresent() ? Map.of() : task.parameters();
+  }
+
+  /** Returns the cell of the column AGE. */
+  static String age(TaskRow task, Instant now) {
+    return task.isAgeUnknown() ? "-" : TimeText.age(task.created(), now);
   }
 
   /** Returns the node that holds or ran the task, or else the task's target node. */
@@ -195,7 +200,10 @@ public final class TaskFormatter {
     Execution run =
         shown.task().execution().orElseGet(() -> JsonRecords.read(Execution.class, Map.of()));
     String state = colours.bold(task.action()) + " is " + colours.state(status(task));
-    String age = TimeText.age(task.updated(), now);
+    String age =
+        task.isAgeUnknown()
+            ? "by a clock that may be wrong"
+            : TimeText.age(task.updated(), now) + " ago";
     String blocked = task.blocked().map(": "::concat).orElse("");
     String unverified = ", not verified as a member, so no node acts on it";
     Lines lines =
@@ -209,7 +217,7 @@ public final class TaskFormatter {
             .addLabelled("  group     ", shown.task().group().orElse(""))
             .addLabelled("  ", task.holder().map(name -> holder(task, name, run)).orElse(""))
             .add("  created   " + TimeText.exact(task.created()))
-            .add("  updated   " + TimeText.exact(task.updated()) + ", " + age + " ago")
+            .add("  updated   " + TimeText.exact(task.updated()) + ", " + age)
             .addLabelled("  expires   ", run.expires().map(TimeText::exact).orElse(""))
             .addLabelled("  after     ", run.after().map(id -> id + blocked).orElse(""))
             .addIf(run.exclusive(), "  exclusive: never repeated automatically once started")

@@ -210,7 +210,7 @@ public final class WatchFrames {
                     TaskFormatter.parameter(task, TEXT_COLUMNS),
                     TaskFormatter.status(task),
                     TaskFormatter.displayNode(task),
-                    TimeText.age(task.created(), now),
+                    TaskFormatter.age(task, now),
                     TimeText.reformatTimestamps(
                         task.why().isEmpty() ? task.reason() : task.why())));
     return table.lines(colours, columns);

@@ -37,6 +37,17 @@ class TaskFormatterTest {
   }
 
   @Test
+  void aTaskThatAWrongClockDatedHasNoAge() throws IOException {
+    AnswerFields tasks =
+        doc(
+            """
+            {"tasks":[{"id":"0123456789abcdef","action":"notify","status":"done","target":"b",
+              "creator":"b","created":"2026-07-23T07:59:00Z","age_unknown":true}]}
+            """);
+    assertThat(TaskFormatter.list(tasks.as(TaskList.class), PLAIN, NOW).get(1)).endsWith(" -");
+  }
+
+  @Test
   void tasksWithOneActionDifferByTheirFirstParameter() throws IOException {
     String task =
         """
