@@ -95,6 +95,11 @@ final class DeliveryMonitor {
     return denied ? State.DOWN : State.CONNECTING;
   }
 
+  /** Whether the broker has delivered any message. */
+  synchronized boolean hasReceived() {
+    return anyReceived;
+  }
+
   /** Whether the broker accepts messages but delivers none. */
   synchronized boolean isSilent(long monoMillis) {
     return !anyReceived

@@ -528,9 +528,14 @@ public final class MqttLink extends RecordingLink {
   }
 
   /**
-   * Whether to abandon an unresponsive broker. With a single address, detection is left to Paho
-   * unless the link sends its own pings.
+   * Whether the link itself notices an unresponsive broker. With a single address, that is left to
+   * Paho unless the link sends its own pings.
    */
+  boolean watchesBroker() {
+    return isMetered() || lineMode.isSlow() || settings.broker().addresses().size() > 1;
+  }
+
+  /** Whether to abandon an unresponsive broker. */
   boolean isBrokerUnresponsive(BrokerLiveness liveness) {
     long now = LinkThread.monoMillis();
     if (isMetered() || lineMode.isSlow()) {
@@ -538,7 +543,7 @@ public final class MqttLink extends RecordingLink {
       return liveness.isUnresponsive(
           queue.bytesInFlight(), BrokerLiveness.keepAliveMillis(timeoutMillis), now);
     }
-    return settings.broker().addresses().size() > 1
+    return watchesBroker()
         && liveness.isUnresponsive(queue.bytesInFlight(), settings.times().keepAliveMillis(), now);
   }
 

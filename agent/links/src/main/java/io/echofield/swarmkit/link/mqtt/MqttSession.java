@@ -23,8 +23,11 @@ import org.slf4j.LoggerFactory;
 final class MqttSession implements BrokerConnection.Listener {
   private static final Logger log = LoggerFactory.getLogger(MqttSession.class);
 
-  /** How often the session checks the connection when nothing happens. */
+  /** How often the session checks its timeouts. */
   private static final long POLL_MILLIS = 1_000;
+
+  /** How often it checks the connection when it has no timeout to watch. Any event wakes it. */
+  private static final long IDLE_POLL_MILLIS = 10_000;
 
   /**
    * Polling interval while Paho's in-flight window is full. It frees a slot just after reporting an
@@ -93,6 +96,7 @@ final class MqttSession implements BrokerConnection.Listener {
   private volatile boolean tooLarge;
   private volatile boolean ownBeaconReceived;
   private volatile long progressMillis;
+  private volatile boolean isFaultless;
 
   MqttSession(MqttLink link, BrokerConnection connection) {
     this.link = link;
@@ -323,6 +327,7 @@ final class MqttSession implements BrokerConnection.Listener {
     } else if (fault.isEmpty() && link.rateLimit.isActive(now)) {
       fault = Optional.of(MqttFault.ofRateLimit("delays messages", link.parties()));
     }
+    isFaultless = state == State.UP && fault.isEmpty();
     boolean changed = link.recorder.state() != state && state != State.CONNECTING;
     String reason = state == State.CONNECTING ? "waiting for the broker to accept a message" : "";
     link.recorder.setState(
@@ -398,7 +403,11 @@ final class MqttSession implements BrokerConnection.Listener {
         continue;
       }
       updateStatus();
+      boolean wasEmpty = link.queue.isIdle();
       link.thread.sleep(pauseMillis());
+      if (wasEmpty) {
+        progressMillis = LinkThread.monoMillis(); // The sleep was no wait for an answer.
+      }
     }
   }
 
@@ -424,11 +433,23 @@ final class MqttSession implements BrokerConnection.Listener {
     return link.rateLimit.isActive(LinkThread.monoMillis()) && link.queue.hasNext(1);
   }
 
+  /** Whether the connection works, and nothing can time out or has to be retried. */
+  private boolean isIdle() {
+    return link.queue.isIdle()
+        && pingSchedule.isEmpty()
+        && !link.watchesBroker()
+        && delivery.hasReceived()
+        && isFaultless;
+  }
+
   private long pauseMillis() {
     if (!connection.canPublish() && link.queue.hasNext(limits.window())) {
       return WINDOW_POLL_MILLIS;
     }
-    long pollMillis = link.thread.isStopping() ? POLL_MILLIS / 50 : POLL_MILLIS;
+    long pollMillis = isIdle() ? IDLE_POLL_MILLIS : POLL_MILLIS;
+    if (link.thread.isStopping()) {
+      pollMillis = POLL_MILLIS / 50;
+    }
     pollMillis = Math.min(pollMillis, link.peerDocuments.waitMillis(LinkThread.monoMillis()));
     if (isPaced()) {
       long gapMillis = link.rateLimit.waitMillis(LinkThread.monoMillis());
@@ -437,7 +458,7 @@ final class MqttSession implements BrokerConnection.Listener {
     long ping =
         pingSchedule
             .map(schedule -> schedule.millisUntilPing(LinkThread.monoMillis()))
-            .orElse(POLL_MILLIS);
+            .orElse(pollMillis);
     return Math.max(1, Math.min(pollMillis, ping));
   }
 

@@ -82,7 +82,7 @@ final class PeerHealthQueue {
 
   @GuardedBy("this")
   private Optional<String> nextTopic(long nowMillis) {
-    // An idle link asks twice a second, so avoid the stream then.
+    // The link asks whenever it wakes, so avoid the stream if nothing waits.
     return inFlight.isPresent() || documentByTopic.isEmpty()
         ? Optional.empty()
         : documentByTopic.keySet().stream()
