@@ -73,6 +73,9 @@ final class ChildCommand {
             "-Xshare:auto",
             "-XX:-UsePerfData",
             "-Xss256k",
+            // A thread of Java would wake 240 times a minute to look for work.
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:AsyncDeflationInterval=10000",
             // Start with the heap that an idle broker needs, because each increase costs a full
             // collection.
             "-XX:InitialHeapSize=24m",
