@@ -168,12 +168,17 @@ public final class HealthBoard {
   public Optional<Peer> offerIgnoringStamp(
       Peer update, BooleanSupplier signed, long nowWallMillis) {
     KnownPeer before = peerByAuthor.get(update.author());
-    if (before == null || Math.abs(nowWallMillis - reportedMillis(update)) > maxAgeMillis) {
+    if (before == null) {
       return Optional.empty();
     }
+    boolean current = Math.abs(nowWallMillis - reportedMillis(update)) <= maxAgeMillis;
     boolean back = isFromLaterProcess(update, before.peer());
-    boolean silent = failureDetector.view(before, nowWallMillis).state() == PeerState.SILENT;
-    if (!(back || silent) || !signed.getAsBoolean()) {
+    // If either clock is wrong, no report looks current, but the peer's own times still advance.
+    boolean showsLife =
+        reportedMillis(update) > reportedMillis(before.peer())
+            || (current && !before.peer().sentShutdownNotice());
+    boolean applies = (back && current) || (showsLife && isSilent(before, nowWallMillis));
+    if (!applies || !signed.getAsBoolean()) {
       return Optional.empty();
     }
     if (back) {
@@ -181,6 +186,12 @@ public final class HealthBoard {
     }
     put(before.mergedWith(update, maxAgeMillis).withRoute(Optional.empty(), false));
     return peer(update.author());
+  }
+
+  /** Whether a peer is silent, even if it is listed as offline because its connection ended. */
+  private boolean isSilent(KnownPeer known, long nowWallMillis) {
+    return nowWallMillis - known.peer().lastSeenWallMillis() > maxAgeMillis
+        || failureDetector.view(known, nowWallMillis).state() == PeerState.SILENT;
   }
 
   /**

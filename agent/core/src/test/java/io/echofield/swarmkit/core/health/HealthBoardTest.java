@@ -437,6 +437,52 @@ class HealthBoardTest {
     assertThat(board.offerIgnoringStamp(running(now, 5), () -> true, now)).isPresent();
   }
 
+  @ParameterizedTest(name = "clock off by {0} min, link broke: {1}")
+  @CsvSource({"0, false", "-141, false", "141, false", "0, true", "-141, true"})
+  @Shows("F-8")
+  void aSignedReportCorrectsTooHighAStampAfterTheMaximumAge(long minutes, boolean linkBroke) {
+    long skew = minutes * 60_000;
+    board.offer(skewed(T, skew));
+    board.offer(peer(1, 500, 668, T, Optional.empty()));
+    board.onLiveMessage(author(1), false, 0);
+    if (linkBroke) {
+      board.onLinkDown(author -> false, T);
+    }
+    long now = T + MAX_AGE + 1;
+
+    assertThat(board.offerIgnoringStamp(skewed(now - 1, skew), () -> true, now - 1))
+        .as("too early")
+        .isEmpty();
+    assertThat(board.offerIgnoringStamp(skewed(T, skew).withLastSeen(now), () -> true, now))
+        .as("a replay")
+        .isEmpty();
+    assertThat(board.offerIgnoringStamp(skewed(now, skew), () -> false, now))
+        .as("unsigned")
+        .isEmpty();
+    assertThat(board.offerIgnoringStamp(skewed(now, skew), () -> true, now)).isPresent();
+    assertThat(view(1, now).state()).isEqualTo(PeerState.OK);
+  }
+
+  @ParameterizedTest(name = "clock off by {0} min")
+  @ValueSource(longs = {-141, 10, 141})
+  @Shows("F-8")
+  void onlyALaterReportOfARestoredPeerReplacesItsShutdownNotice(long minutes) {
+    long skew = minutes * 60_000;
+    Peer last = skewed(T, skew);
+    Peer notice = new Peer(author(1), "node-1", key(1), 7, 90, last.report(), T, true);
+    board.offer(notice);
+    long now = T + MAX_AGE + 1;
+
+    assertThat(board.offerIgnoringStamp(last.withLastSeen(now), () -> true, now)).isEmpty();
+    assertThat(board.offerIgnoringStamp(skewed(now, skew), () -> true, now)).isPresent();
+    assertThat(board.offer(notice)).as("retained on another link").isEmpty();
+  }
+
+  /** Returns the report of a long-running peer whose clock is ahead by {@code skewMillis}. */
+  private static Peer skewed(long now, long skewMillis) {
+    return running(now + skewMillis, 86_400).withLastSeen(now);
+  }
+
   private static Peer running(long now, long uptimeSeconds) {
     HealthReport report =
         new HealthReport(
