@@ -168,7 +168,9 @@ class ContainerAgainIT extends InLab {
   }
 
   private List<String> command(String... variables) {
-    List<String> command = new ArrayList<>(List.of("env", "HOME=" + volume, "ECHOFIELD_NODE=box"));
+    // Under nohup the script would inherit an ignored HUP, which it cannot trap.
+    List<String> command = new ArrayList<>(List.of("env", "--default-signal=HUP"));
+    command.addAll(List.of("HOME=" + volume, "ECHOFIELD_NODE=box"));
     command.add("PATH=" + lab.home().resolve("bin") + ":" + System.getenv("PATH"));
     command.add("ECHOFIELD_DATA=" + data);
     command.add("ECHOFIELD_CONFIG=" + volume.resolve("config.yaml"));

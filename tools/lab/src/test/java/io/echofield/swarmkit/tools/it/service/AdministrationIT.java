@@ -57,7 +57,8 @@ class AdministrationIT extends InLab {
   @Test
   void inATerminalHupReloadsUntilTheTerminalCloses() throws Exception {
     configure("");
-    start("SHELL=/bin/sh exec script -qfc 'exec " + RUN + "' /dev/null");
+    // The tests may run under nohup, which the agent would respect.
+    start("SHELL=/bin/sh exec env --default-signal=HUP script -qfc 'exec " + RUN + "' /dev/null");
     ProcessHandle agent = base.process().children().findFirst().orElseThrow();
     signal("HUP", agent);
     awaitLog("signal=HUP state=applied");
