@@ -505,6 +505,28 @@ class NodeDriverTest {
   }
 
   @Test
+  void aRemovedLinkStaysRemovedAcrossReloadsUntilItIsAddedAgain() throws Exception {
+    resultOf(driver.removeLink(WIRE));
+    for (int i = 0; i < 2; i++) {
+      assertThat(resultOf(driver.reload(this::node, jobs))).isTrue();
+      assertThat(ask(SwarmNode::links)).isEmpty();
+    }
+    add();
+    assertThat(ask(SwarmNode::pendingEntries)).isZero();
+    driver.addLink(new RecordingLink());
+    eventually(this::linkIsUp);
+    assertThat(ask(SwarmNode::pendingEntries)).isPositive();
+  }
+
+  @Test
+  void aDataBudgetDoesNotBringBackARemovedLink() throws Exception {
+    resultOf(driver.removeLink(WIRE));
+    driver.throttleLink(WIRE, 2);
+    add();
+    assertThat(ask(SwarmNode::links)).isEmpty();
+  }
+
+  @Test
   void enrolmentMessagesGoToTheirPortAndAllOthersToTheCore() {
     List<Bytes> taken = new ArrayList<>();
     Inbox inbox = new Inbox();

@@ -135,6 +135,21 @@ class SwarmTest {
     assertThat(swarm.node(1).task(task)).isPresent();
   }
 
+  @Test
+  void aNearbyPortWithoutCallersAddsNoPendingEntries() {
+    VirtualSwarm swarm = VirtualSwarm.ofOneCell(0, 2);
+    VirtualCell nearby = swarm.cell("nearby");
+    VirtualNode node = swarm.node(0);
+    node.attach(nearby);
+    node.heal(nearby);
+    swarm.run(MINUTE);
+    node.cut(nearby);
+    node.add(swarm.node(1), "noop");
+    swarm.run(2 * MINUTE);
+    assertThat(node.link(nearby).pending()).isPositive();
+    assertThat(node.core().pendingEntries()).isZero();
+  }
+
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("X-2")

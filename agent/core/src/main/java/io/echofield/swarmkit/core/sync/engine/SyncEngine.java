@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Ledger;
@@ -111,6 +112,8 @@ public final class SyncEngine {
   public void resume(SyncEngine earlier) {
     context.sessions().resume(earlier.context.sessions());
     unusedLinks.retainAll(earlier.unusedLinks);
+    // The stored cursors and the settings still name the links that were removed.
+    earlier.unusedLinks.stream().filter(earlier::isRemoved).forEach(this::remove);
     requestsEnabled = earlier.requestsEnabled;
   }
 
@@ -167,8 +170,8 @@ public final class SyncEngine {
   }
 
   /**
-   * Whether a link was used only by an earlier process. Its cursor is kept in case the link is used
-   * again.
+   * Whether a link was removed, or used only by an earlier process. Its cursor is kept in case the
+   * link is used again.
    */
   public boolean isUnused(LinkName name) {
     return unusedLinks.contains(name);
@@ -204,13 +207,20 @@ public final class SyncEngine {
 
   /** Sets the multiplier for the intervals of periodic messages on a metered link. */
   public void setIntervalFactor(LinkName name, int factor) {
-    configure(name);
-    links.get(name).intervalFactor = factor;
+    if (!isRemoved(name)) {
+      configure(name);
+      links.get(name).intervalFactor = factor;
+    }
   }
 
   /** Removes a link. If it is added again, reconciliation finds its pending entries. */
   public void remove(LinkName name) {
     links.remove(name);
+    unusedLinks.add(name);
+  }
+
+  private boolean isRemoved(LinkName name) {
+    return isUnused(name) && links.get(name) == null;
   }
 
   /** Records that the link refused frames; the outbox resends them later. */
@@ -454,7 +464,8 @@ public final class SyncEngine {
 
   /**
    * Returns the highest number of pending entries on any link. Ignores links that are up but have
-   * no reachable peer to confirm entries, unless there are no other links.
+   * no reachable peer to confirm entries, and fallback links that are down, unless there are no
+   * other links.
    */
   public long pending() {
     long most = 0;
@@ -465,7 +476,7 @@ public final class SyncEngine {
         continue;
       }
       long pending = link.outbox.backlog();
-      if (link.up && link.peers.count() == 0) {
+      if (link.up ? link.peers.count() == 0 : OwnLinks.isFallback(link.name)) {
         withoutPeers = Math.max(withoutPeers, pending);
       } else {
         most = Math.max(most, pending);
