@@ -52,7 +52,8 @@ final class SharedConfiguration implements NodeConfiguration {
         faults.inOrder().stream().map(ConfigDocument::of).toList(),
         read.checks().size(),
         read.rules().size(),
-        read.scheduleCount());
+        read.scheduleCount(),
+        read.sources().size());
   }
 
   @Override
@@ -85,7 +86,11 @@ final class SharedConfiguration implements NodeConfiguration {
     SharedReader.Result read =
         SharedReader.read("", yaml, List.of(), ActionName::isLegal, new Faults());
     return new CheckResult(
-        List.of(), read.checks().size(), read.rules().size(), read.scheduleCount());
+        List.of(),
+        read.checks().size(),
+        read.rules().size(),
+        read.scheduleCount(),
+        read.sources().size());
   }
 
   @Override

@@ -9,12 +9,13 @@ import java.util.function.Predicate;
 /** Parses shared settings for this machine, and reloads the node with them. */
 public interface NodeConfiguration {
   /**
-   * The errors in a settings file, and its numbers of checks, rules and schedules.
+   * The errors in a settings file, and its numbers of checks, rules, schedules and sources.
    *
    * @param faults the errors as documents, in file order; the counts are meaningless if there are
    *     any
    */
-  record CheckResult(List<Map<String, Object>> faults, int checks, int rules, int schedules) {}
+  record CheckResult(
+      List<Map<String, Object>> faults, int checks, int rules, int schedules, int sources) {}
 
   /** Thrown if the node cannot run with the given shared settings. It keeps its current ones. */
   final class UnusableSettingsException extends Exception {
@@ -55,8 +56,8 @@ public interface NodeConfiguration {
   Map<String, Object> fileError(String file, String message);
 
   /**
-   * Counts the checks, rules and schedules in a settings file, independently of any machine.
-   * Reports no errors.
+   * Counts the checks, rules, schedules and sources in a settings file, independently of any
+   * machine. Reports no errors.
    */
   CheckResult count(String yaml);
 

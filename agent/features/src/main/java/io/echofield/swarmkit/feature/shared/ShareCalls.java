@@ -210,8 +210,8 @@ final class ShareCalls {
   }
 
   /**
-   * Validates the draft and returns its errors. Adds the numbers of checks, rules, scripts and
-   * schedules to the document.
+   * Validates the draft and returns its errors. Adds the numbers of checks, rules, scripts,
+   * schedules and sources to the document.
    */
   private List<Map<String, Object>> check(
       Draft draft, boolean allowsSecrets, Map<String, Object> document) {
@@ -240,6 +240,7 @@ final class ShareCalls {
     document.put("rules", checked.rules());
     document.put("scripts", content.scripts().size());
     document.put("schedules", checked.schedules());
+    document.put("sources", checked.sources());
     return checked.faults();
   }
 

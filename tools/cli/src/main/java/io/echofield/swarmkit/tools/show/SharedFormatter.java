@@ -51,11 +51,12 @@ public final class SharedFormatter {
                   + ")"
               : answer.text("file") + " is valid";
       String counts =
-          Stream.of("check", "rule", "script", "schedule")
+          Stream.of("check", "rule", "script", "schedule", "source")
               .filter(noun -> answer.number(noun + "s") > 0)
               .map(noun -> answer.formatCount(noun + "s", noun))
               .collect(Collectors.joining(", "));
-      lines.addParagraph(what + (counts.isEmpty() ? "" : ": " + counts) + ".");
+      String end = answer.number("sources") > 0 ? " to collect." : ".";
+      lines.addParagraph(what + (counts.isEmpty() ? "" : ": " + counts) + end);
       String how = done ? "Shared as settings " : "Would be shared as settings ";
       lines.addParagraph(how + answer.number("number") + ", for " + targets);
       if (answer.has("replaces_operator") && !answer.has("again")) {

@@ -12,6 +12,14 @@ class SharedFormatterTest {
   private static final Colours PLAIN = new Colours(false);
 
   @Test
+  void sourcesToCollectAreCounted() {
+    AnswerFields answer =
+        new AnswerFields(Map.of("file", "fleet.yaml", "checks", 1, "rules", 1, "sources", 1));
+    assertThat(SharedFormatter.share(answer, PLAIN))
+        .contains("fleet.yaml is valid: 1 check, 1 rule, 1 source to collect.");
+  }
+
+  @Test
   void replacingAnotherOperatorsSettingsComesWithTheWayBack() {
     AnswerFields answer = new AnswerFields(Map.of("id", "1", "replaces_operator", "laptop"));
 
