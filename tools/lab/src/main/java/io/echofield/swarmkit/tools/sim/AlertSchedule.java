@@ -9,11 +9,17 @@ import io.echofield.swarmkit.core.alert.IncidentSettings;
 import io.echofield.swarmkit.core.alert.Kind;
 import io.echofield.swarmkit.core.alert.PendingIncident;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.LinkView;
+import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualBridge;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
@@ -128,6 +134,9 @@ public final class AlertSchedule {
 
     /** Time since which each machine has been unreachable; -1 if it is reachable. */
     final Map<Station, Long> unreachableSince = new HashMap<>();
+
+    /** When each machine's next beacon is due, by the last one that it sent within reach. */
+    final Map<Station, Long> beaconDueMillis = new HashMap<>();
 
     /** When this node last sent an absence alert about each machine. */
     final Map<Station, Long> absenceAlertMillis = new HashMap<>();
@@ -281,6 +290,24 @@ public final class AlertSchedule {
     }
   }
 
+  /**
+   * Records the pauses that beacons announce. Those of a calm node exceed the detection time
+   * (X-48).
+   */
+  private final class BeaconWatcher implements SwarmWatcher {
+    @Override
+    public void onSend(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+      if (swarm.decode(frame) instanceof Decoded.Accepted<Frame> read
+          && read.value().message() instanceof Message.Beacon beacon) {
+        Station subject = stationByAuthor.get(node.author());
+        long dueMillis = swarm.nowMillis() + beacon.linkUsage().nextBeaconSeconds() * 1_000L;
+        stations.stream()
+            .filter(each -> each.canReach(subject))
+            .forEach(each -> each.beaconDueMillis.put(subject, dueMillis));
+      }
+    }
+  }
+
   private void checkAlert(Station sender, DueAlert alert) {
     for (AlertedMachine machine : alert.machines()) {
       Station subject = stationByAuthor.get(machine.id());
@@ -419,6 +446,8 @@ public final class AlertSchedule {
     if (subject != sender
         && missing >= 0
         && swarm.nowMillis() - missing > DETECTION_MILLIS + meteredDelayMillis(sender, subject)
+        // No broker reports a broken bridge, so only a missing beacon can show it.
+        && swarm.nowMillis() > sender.beaconDueMillis.getOrDefault(subject, 0L)
         && subject.plannedStopMillis <= sender.lastReachableMillis.getOrDefault(subject, 0L)) {
       reportViolation(sender, "wrongly reported that " + subject.node.id() + " is back");
     }
@@ -486,6 +515,7 @@ public final class AlertSchedule {
       stationByAuthor.put(node.author(), station);
     }
     bridge.heal();
+    swarm.watch(new BeaconWatcher());
     stations.forEach(Station::start);
     for (int slice = 0; slice < SLICES && violations.isEmpty(); slice++) {
       swarm.run(SLICE_MILLIS);
