@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.sync.Distance;
 import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.engine.CatchUp;
 import io.echofield.swarmkit.core.sync.engine.ClaimLink;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
@@ -317,7 +318,7 @@ public final class ClaimPlanner {
                     new ClaimSettling.Wait(
                         claim.claimedMono() + node.settings.leaseMillis(), Optional.empty()));
     if (mono >= wait.untilMono()) {
-      return Optional.empty();
+      return backlogWaitStep(task, claim, mono);
     }
     Reason timed = reason.withSpan("left", wait.untilMono() - mono);
     Reason named =
@@ -327,6 +328,19 @@ public final class ClaimPlanner {
             .orElse(timed);
     return Optional.of(
         new NextStep.WaitsUntil(named, Math.min(wait.untilMono(), mono + RECHECK_INTERVAL_MILLIS)));
+  }
+
+  /**
+   * Keeps a claim on a slow line from settling during a backlog. It could not start and would be
+   * released, and the next claim would add to that backlog.
+   */
+  private Optional<NextStep> backlogWaitStep(TaskView task, LeaseTable.OwnClaim claim, long mono) {
+    if (!hasSlowLine() || mono >= claim.claimedMono() + CatchUp.RADIO_MILLIS_MAX) {
+      return Optional.empty();
+    }
+    return backlog
+        .waitReason(task)
+        .map(reason -> new NextStep.WaitsUntil(reason, mono + RECHECK_INTERVAL_MILLIS));
   }
 
   /** Returns the entry of a claim; empty if the node has begun another log epoch since. */
@@ -464,7 +478,7 @@ public final class ClaimPlanner {
     // On a slow link, the claim may remain queued for minutes after the task itself was sent.
     return task.term() == 0
         && task.gen() == 0
-        && node.engine.claimLinks().stream().noneMatch(link -> link.isUp() && link.onSlowLine())
+        && !hasSlowLine()
         && task.creator().equals(node.self)
         && backlog
             .origin(task.id().key())
@@ -474,6 +488,10 @@ public final class ClaimPlanner {
             .isPresent()
         && node.engine.claimLinks().stream()
             .anyMatch(link -> !link.limits().radio() && link.catchUp().isInProgress());
+  }
+
+  private boolean hasSlowLine() {
+    return node.engine.claimLinks().stream().anyMatch(link -> link.isUp() && link.onSlowLine());
   }
 
   /** Whether a radio is up. */
