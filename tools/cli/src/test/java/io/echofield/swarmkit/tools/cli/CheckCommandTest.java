@@ -86,4 +86,16 @@ class CheckCommandTest {
     assertThat(agent.run("check", "health")).isEqualTo(2);
     assertThat(agent.out()).isEqualTo("ECHOFIELD HEALTH CRITICAL: base does not answer\n");
   }
+
+  @Test
+  void theOldestEntryIsOneOfThoseCounted() throws IOException {
+    agent.answers(
+        "outbox.list",
+        """
+        {"links":[{"name":"mast","owed":214,"oldest_s":90},
+         {"name":"nearby","owed":900,"oldest_s":86400}]}
+        """);
+    assertThat(agent.run("check", "outbox")).isZero();
+    assertThat(agent.out()).contains("owed=214;;;0 oldest=90s");
+  }
 }

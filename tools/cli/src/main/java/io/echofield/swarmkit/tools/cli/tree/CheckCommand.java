@@ -226,6 +226,8 @@ final class CheckCommand extends Subcommand {
     long pending = overview.owed();
     long oldest =
         AnswerFields.of(agent, "outbox.list").as(OutboxList.class).links().stream()
+            // A longer backlog is on a link that is not counted, such as an idle nearby port.
+            .filter(link -> link.owed() <= pending)
             .mapToLong(link -> link.oldestS().orElse(0L))
             .max()
             .orElse(0);
