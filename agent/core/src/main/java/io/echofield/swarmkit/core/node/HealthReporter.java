@@ -408,7 +408,7 @@ final class HealthReporter {
    */
   private List<Reading> linkReadings() {
     List<LinkView> views =
-        node.engine.views().stream().filter(link -> !node.engine.isUnused(link.name())).toList();
+        node.engine.views().stream().filter(link -> !node.engine.isUncounted(link.name())).toList();
     if (views.isEmpty()) {
       return List.of();
     }

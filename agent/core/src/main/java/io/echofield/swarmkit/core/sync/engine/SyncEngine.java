@@ -61,8 +61,8 @@ public final class SyncEngine {
   // In-memory state.
   private final SessionTable links = new SessionTable();
 
-  /** Links that have a stored cursor but are not used by this process. */
-  private final SortedSet<LinkName> unusedLinks = new TreeSet<>();
+  /** Links left out of the counts: removed ones, and those that only an earlier process used. */
+  private final SortedSet<LinkName> uncountedLinks = new TreeSet<>();
 
   private long changedMono;
   private final SortedMap<LinkName, Long> republishMonoByLink = new TreeMap<>();
@@ -92,7 +92,7 @@ public final class SyncEngine {
             new Sessions(session, host),
             new ConfirmedEntries());
     cursors.forEach((name, cursor) -> links.put(new LinkSession(name, cursor, context)));
-    unusedLinks.addAll(cursors.keySet());
+    uncountedLinks.addAll(cursors.keySet());
     this.announcements = new Announcements(links);
     this.reachability = new Reachability(links, settings);
   }
@@ -111,9 +111,9 @@ public final class SyncEngine {
    */
   public void resume(SyncEngine earlier) {
     context.sessions().resume(earlier.context.sessions());
-    unusedLinks.retainAll(earlier.unusedLinks);
+    uncountedLinks.retainAll(earlier.uncountedLinks);
     // The stored cursors and the settings still name the links that were removed.
-    earlier.unusedLinks.stream().filter(earlier::isRemoved).forEach(this::remove);
+    earlier.uncountedLinks.stream().filter(earlier::isRemoved).forEach(this::remove);
     requestsEnabled = earlier.requestsEnabled;
   }
 
@@ -156,7 +156,7 @@ public final class SyncEngine {
 
   /** Marks a link as in use by this process, so that its pending entries are counted again. */
   public void markInUse(LinkName name) {
-    unusedLinks.remove(name);
+    uncountedLinks.remove(name);
   }
 
   /**
@@ -173,8 +173,8 @@ public final class SyncEngine {
    * Whether a link was removed, or used only by an earlier process. Its cursor is kept in case the
    * link is used again.
    */
-  public boolean isUnused(LinkName name) {
-    return unusedLinks.contains(name);
+  public boolean isUncounted(LinkName name) {
+    return uncountedLinks.contains(name);
   }
 
   private void open(LinkName name) {
@@ -216,11 +216,11 @@ public final class SyncEngine {
   /** Removes a link. If it is added again, reconciliation finds its pending entries. */
   public void remove(LinkName name) {
     links.remove(name);
-    unusedLinks.add(name);
+    uncountedLinks.add(name);
   }
 
   private boolean isRemoved(LinkName name) {
-    return isUnused(name) && links.get(name) == null;
+    return isUncounted(name) && links.get(name) == null;
   }
 
   /** Records that the link refused frames; the outbox resends them later. */
@@ -472,7 +472,7 @@ public final class SyncEngine {
     long withoutPeers = 0;
     boolean anyOther = false;
     for (LinkSession link : links.values()) {
-      if (isUnused(link.name)) {
+      if (isUncounted(link.name)) {
         continue;
       }
       long pending = link.outbox.backlog();
