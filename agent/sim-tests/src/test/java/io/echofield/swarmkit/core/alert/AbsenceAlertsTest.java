@@ -64,6 +64,29 @@ class AbsenceAlertsTest extends WatchedSwarm {
   }
 
   @Test
+  @Shows("A-2")
+  void aDelayedAllClearWaitsWhileTheMachinesBeaconIsOverdue() {
+    near.publishesWills = false;
+    mast.crash();
+    run(15);
+    open = false;
+    mast.start();
+    run(5);
+
+    // No broker reports this crash, so the mast still appears reachable when alerts can leave.
+    mast.crash();
+    run(1);
+    assertThat(base.core().board().isOverdue(mast.author(), base.wallMillis())).isTrue();
+    open = true;
+    run(15);
+    assertThat(told).containsExactly("BEGUN SILENT  [mast] []");
+
+    mast.start();
+    run(5);
+    assertThat(told).containsExactly("BEGUN SILENT  [mast] []", "BACK SILENT  [mast] []");
+  }
+
+  @Test
   void theSilenceOfACalmMachineCountsFromWhenItsConnectionBroke() {
     start(9);
     far.publishesWills = true;
