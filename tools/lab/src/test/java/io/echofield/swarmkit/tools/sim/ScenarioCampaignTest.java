@@ -8,6 +8,7 @@ import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
+import io.echofield.swarmkit.tools.sim.alert.AlertSchedule;
 import io.echofield.swarmkit.tools.sim.encryption.EncryptionSchedule;
 import io.echofield.swarmkit.tools.sim.retention.RetentionSchedule;
 import java.util.stream.LongStream;

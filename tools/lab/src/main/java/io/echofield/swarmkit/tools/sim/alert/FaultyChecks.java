@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.tools.sim;
+package io.echofield.swarmkit.tools.sim.alert;
 
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
