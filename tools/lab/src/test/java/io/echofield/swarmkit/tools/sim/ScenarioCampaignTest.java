@@ -237,7 +237,7 @@ class ScenarioCampaignTest {
 
   @Seeded({4_200_267, 4_500_145})
   @Needs.Time
-  void aDelayedAllClearIsNotSentForAMachineThatHasDiedMeanwhile(long seed) {
+  void alertSchedulesThatOnceFailedHaveNoViolations(long seed) {
     assertThat(AlertSchedule.run(seed).violations()).isEmpty();
   }
 
