@@ -105,7 +105,7 @@ public final class Broadcasts implements AutoCloseable {
     }
     devices.sort(Comparator.comparingInt(NetworkInterface::getIndex));
     for (NetworkInterface device : selectInterfaces(devices)) {
-      for (InterfaceAddress interfaceAddress : device.getInterfaceAddresses()) {
+      for (InterfaceAddress interfaceAddress : addressesInSendingOrder(device)) {
         if (interfaceAddress.getAddress() instanceof Inet4Address
             && interfaceAddress.getNetworkPrefixLength() <= PREFIX_BITS_MAX) {
           now.add(new LocalAddress(device, interfaceAddress));
@@ -119,6 +119,16 @@ public final class Broadcasts implements AutoCloseable {
     boolean hasNewAddress = !localAddresses.containsAll(now);
     localAddresses = now;
     return hasNewAddress;
+  }
+
+  /**
+   * Returns the interface's addresses, IPv4 first; on Linux, Java lists them last. A neighbour may
+   * act on the first datagram that it gets, and cannot reach a broker at a link-local IPv6 address.
+   */
+  static List<InterfaceAddress> addressesInSendingOrder(NetworkInterface device) {
+    return device.getInterfaceAddresses().stream()
+        .sorted(Comparator.comparing(own -> own.getAddress() instanceof Inet6Address))
+        .toList();
   }
 
   /** Limits the number of interfaces, dropping those of containers first, however old they are. */

@@ -3,8 +3,14 @@ package io.echofield.swarmkit.link.nearby;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,5 +32,15 @@ class BroadcastsTest {
     Files.writeString(device.resolve(file), text + "\n");
 
     assertThat(Broadcasts.isLocal(device)).isEqualTo(local);
+  }
+
+  @Test
+  void ipv4IsSentFirst() throws IOException {
+    NetworkInterface loopback = NetworkInterface.getByInetAddress(InetAddress.getLoopbackAddress());
+
+    List<InterfaceAddress> addresses = Broadcasts.addressesInSendingOrder(loopback);
+
+    assertThat(addresses).containsExactlyInAnyOrderElementsOf(loopback.getInterfaceAddresses());
+    assertThat(addresses.get(0).getAddress()).isInstanceOf(Inet4Address.class);
   }
 }
