@@ -50,6 +50,9 @@ final class FolderStream implements Closeable {
   private Optional<PlannedPiece> outstanding = Optional.empty();
   private boolean hasArrival;
 
+  /** Whether the receiver has been ahead of this stream since it was opened. */
+  private boolean wasOvertaken;
+
   /** A fixed piece whose content the receiver could not get. */
   private Optional<StreamPosition> unavailable = Optional.empty();
 
@@ -443,6 +446,7 @@ final class FolderStream implements Closeable {
    */
   private void continueFrom(ByteString receiverId, StreamPosition position) throws IOException {
     tracker.resendAfter(lastPieceAtReceiver(receiverId, position), fixed.oldestMillis(now()));
+    wasOvertaken |= position.getNumber() > confirmed().getNumber();
     history.clear();
     outstanding = Optional.empty();
     checkpoint.save(
@@ -465,11 +469,11 @@ final class FolderStream implements Closeable {
     if (position.getNumber() <= own) {
       return history.contains(position) ? position.getNumber() : 0;
     }
-    // If the same receiver is ahead, this station was probably restored from a backup. That guess
-    // is good enough to skip a transfer, but not to delete files.
-    return receiverId.equals(checkpoint.get().getReceiver()) && source.deleteMillis().isEmpty()
-        ? own
-        : 0;
+    // A receiver that is ahead may have been restored too, so all is sent again. If that recurs
+    // without a restart, a clone is sending, and the two would repeat their files for ever. This
+    // guess is good enough to skip a transfer, but not to delete files.
+    boolean hasClone = wasOvertaken && receiverId.equals(checkpoint.get().getReceiver());
+    return hasClone && source.deleteMillis().isEmpty() ? own : 0;
   }
 
   /** Returns the checkpoint with the present times and the outstanding piece. */

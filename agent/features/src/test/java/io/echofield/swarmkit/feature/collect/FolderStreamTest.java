@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.SourceFault;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,6 +131,37 @@ class FolderStreamTest {
     sim.replaceBase();
     sim.run(60);
     assertThat(sim.collected.files()).hasSize(2);
+  }
+
+  @Test
+  void aRestoredStationDoesNotAssumeThatABaseWhichIsAheadHasItsFiles() {
+    Bytes old = write("old", 100);
+    sim.run(60);
+    List<Runnable> backups = List.of(sim.folder.backUp(), sim.state.backUp());
+    sim.remove("old");
+    sim.restoreBase(sim.collected::erase);
+    for (String path : List.of("a", "b")) {
+      write(path, 100);
+      sim.run(60);
+    }
+    sim.station.stop(false);
+    backups.forEach(Runnable::run);
+    sim.run(120);
+    assertThat(sim.collected.files()).containsEntry(HOME + "old", old);
+  }
+
+  @Test
+  void aCloneThatKeepsMovingThePositionCostsAllFilesOnlyOnce() throws IOException {
+    write("large", 100_000);
+    sim.run(60);
+    SourceInbox inbox = new SourceInbox(sim.collected, "station", "camera");
+    for (String path : List.of("a", "b", "c")) {
+      inbox.advanceTo(PieceFormat.next(inbox.position(), ProtoBytes.proto(sim.randomBytes(32))));
+      write(path, 100);
+      sim.run(120);
+    }
+    assertThat(sim.collected.files()).hasSize(4);
+    assertThat(sim.sentBytes).isBetween(200_000L, 210_000L);
   }
 
   @Test
