@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param sinceMillis when the problem began, by this node's wall clock
  * @param due whether the problem has lasted long enough for an alert
- * @param almostDue whether an alert is almost due, which rules out a brief interruption
+ * @param almostDue whether it has lasted long enough to be part of another condition's alert
  * @param fault the critical reading, if the kind is {@link Kind#CRITICAL}
  * @param stalledTask the task of a {@link Kind#STUCK} condition, or the stalled repair of the
  *     critical reading

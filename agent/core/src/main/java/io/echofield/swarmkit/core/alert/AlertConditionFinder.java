@@ -253,12 +253,14 @@ final class AlertConditionFinder {
       PeerView view, Kind kind, long since, long timeoutMillis, Now now) {
     long lasted = kind == Kind.OFF ? 0 : watchedTime.observedWithin(now.wallMillis() - since);
     boolean sure = kind == Kind.OFF || !watchedTime.isRecovering();
+    // Machines with one cause must be named together, because a later one joins without an alert.
+    long earlyMillis = Math.max(timeoutMillis / 4, Absences.SAME_CAUSE_MILLIS);
     return new AlertCondition(
         view,
         kind,
         since,
         sure && lasted >= timeoutMillis,
-        sure && lasted >= timeoutMillis / 4 * 3,
+        sure && lasted >= timeoutMillis - earlyMillis,
         Optional.empty(),
         Optional.empty());
   }

@@ -348,6 +348,25 @@ class AbsenceAlertsTest extends WatchedSwarm {
   }
 
   @Test
+  void aShortSilentAfterStillNamesAllMachinesThatFellSilentTogether() {
+    far.publishesWills = true;
+    watch =
+        new AlertWatch(
+            new IncidentSettings(MINUTE, false, IncidentSettings.SETTLE_MILLIS), List.of());
+    run(3);
+    for (VirtualNode hut : distant) {
+      // A start sets the time of the last beacon.
+      hut.crash();
+      hut.start();
+      swarm.run(1_000);
+      hut.crash();
+      runMillis(20_000);
+    }
+    run(5);
+    assertThat(told).containsExactly("BEGUN SILENT  [hut-1, hut-2, hut-3] []");
+  }
+
+  @Test
   void aLastingAlarmIsRepeatedOnceADay() {
     start(3);
     mast.crash();

@@ -69,7 +69,11 @@ abstract class WatchedSwarm {
 
   /** Lets minutes pass and notes what people are told: stage, kind, link, machines, others. */
   void run(long minutes) {
-    for (long passed = 0; passed < minutes * MINUTE; passed += SLICE_MILLIS) {
+    runMillis(minutes * MINUTE);
+  }
+
+  void runMillis(long millis) {
+    for (long passed = 0; passed < millis; passed += SLICE_MILLIS) {
       swarm.run(SLICE_MILLIS);
       AlertPlan plan =
           watch.poll(
