@@ -128,10 +128,12 @@ final class Machine {
   /** Replaces the stopped agent's data folder by the backup, except for the owner's consent. */
   void restore() throws IOException {
     Path backup = place.resolve("backup");
-    Files.move(
-        data().resolve("accept.yaml"),
-        backup.resolve("accept.yaml"),
-        StandardCopyOption.REPLACE_EXISTING);
+    Path consent = data().resolve("accept.yaml");
+    Files.deleteIfExists(backup.resolve("accept.yaml"));
+    // Withdrawing the last consent removes the file.
+    if (Files.exists(consent)) {
+      Files.move(consent, backup.resolve("accept.yaml"));
+    }
     FolderRemoval.remove(data());
     Files.move(backup, data());
   }
