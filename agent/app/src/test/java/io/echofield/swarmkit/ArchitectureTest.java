@@ -320,7 +320,7 @@ class ArchitectureTest {
 
   @ParameterizedTest(name = "only {0} sees {1}")
   @CsvSource({
-    "wire link.meshtastic api.record feature, com.google.protobuf..",
+    "wire link.meshtastic api.record data feature, com.google.protobuf..",
     "link.meshtastic, io.echofield.swarmkit.wire.meshtastic..",
     "wire, io.echofield.swarmkit.wire.v1..",
     "link.mqtt, org.eclipse.paho..",
@@ -395,7 +395,16 @@ class ArchitectureTest {
         Stream.of(
                 Stream.of(PORTS),
                 ADAPTERS.stream().map(name -> ROOT + "." + name + ".."),
-                Stream.of(in("core..", "wire", "driver", "feature..", "app..", "lab", "lab.swarm")))
+                Stream.of(
+                    in(
+                        "core..",
+                        "wire",
+                        "driver",
+                        "data..",
+                        "feature..",
+                        "app..",
+                        "lab",
+                        "lab.swarm")))
             .flatMap(names -> names)
             .toArray(String[]::new);
     check(classes().should().resideInAnyPackage(known));
@@ -533,7 +542,7 @@ class ArchitectureTest {
     check(
         noClasses()
             .that()
-            .resideInAnyPackage(in("app..", "feature..", "security"))
+            .resideInAnyPackage(in("app..", "feature..", "data..", "security"))
             // These append, or create a marker, an index with a checksum or a new file.
             .and()
             .haveNameNotMatching(
@@ -589,6 +598,8 @@ class ArchitectureTest {
             .definedBy(ROOT + ".app..")
             .layer("features")
             .definedBy(ROOT + ".feature..")
+            .layer("data")
+            .definedBy(ROOT + ".data..")
             .layer("api")
             .definedBy(ROOT + ".api..")
             .layer("driver")
@@ -609,19 +620,23 @@ class ArchitectureTest {
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("features")
             .mayOnlyBeAccessedByLayers("app")
+            .whereLayer("data")
+            .mayOnlyBeAccessedByLayers("app", "features")
             .whereLayer("api")
-            .mayOnlyBeAccessedByLayers("app", "features", "adapters")
+            .mayOnlyBeAccessedByLayers("app", "features", "data", "adapters")
             .whereLayer("adapters")
-            .mayOnlyBeAccessedByLayers("app", "features", "api", "lab")
+            .mayOnlyBeAccessedByLayers("app", "features", "data", "api", "lab")
             .whereLayer("driver")
-            .mayOnlyBeAccessedByLayers("app", "features", "api", "adapters")
+            .mayOnlyBeAccessedByLayers("app", "features", "data", "api", "adapters")
             .whereLayer("ports")
-            .mayOnlyBeAccessedByLayers("app", "features", "api", "driver", "adapters", "lab")
+            .mayOnlyBeAccessedByLayers(
+                "app", "features", "data", "api", "driver", "adapters", "lab")
             .whereLayer("codecs")
-            .mayOnlyBeAccessedByLayers("app", "features", "api", "driver", "adapters", "lab")
+            .mayOnlyBeAccessedByLayers(
+                "app", "features", "data", "api", "driver", "adapters", "lab")
             .whereLayer("core")
             .mayOnlyBeAccessedByLayers(
-                "app", "features", "api", "driver", "adapters", "ports", "codecs", "lab"));
+                "app", "features", "data", "api", "driver", "adapters", "ports", "codecs", "lab"));
   }
 
   /** Signatures in a laboratory are those of the agent; everything else outside is made up. */

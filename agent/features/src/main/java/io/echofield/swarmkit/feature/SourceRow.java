@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature;
 
+import io.echofield.swarmkit.data.cargo.CarrierRow;
 import java.util.List;
 import java.util.Optional;
 

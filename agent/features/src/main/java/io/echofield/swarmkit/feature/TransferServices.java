@@ -4,6 +4,8 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.data.io.OpenFolder;
+import io.echofield.swarmkit.data.transport.PieceTransport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

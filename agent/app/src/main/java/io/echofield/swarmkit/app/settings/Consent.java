@@ -9,7 +9,7 @@ import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.Decoding;
-import io.echofield.swarmkit.feature.Carriers;
+import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.feature.carry.CarryModule;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.TransferModule;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.feature.carry;
 
-import io.echofield.swarmkit.feature.OpenFolder;
+import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.feature.carry.parcel.ParcelDrive;
 import io.echofield.swarmkit.machine.FileStep;
 import java.io.IOException;

@@ -1,7 +1,8 @@
 package io.echofield.swarmkit.feature.collect;
 
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.feature.MachineBrokers;
-import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
 import io.echofield.swarmkit.link.mqtt.OrderedPublisher;
 import io.echofield.swarmkit.machine.FileErrors;

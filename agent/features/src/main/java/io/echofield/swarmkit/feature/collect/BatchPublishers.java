@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.BoundedMap;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.Manifest;
-import io.echofield.swarmkit.feature.Parcel;
-import io.echofield.swarmkit.feature.ProtoBytes;
-import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.SourceReport;

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.feature.Manifest;
-import io.echofield.swarmkit.feature.Parcel;
-import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import java.io.IOException;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.setting.SettingItem;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;

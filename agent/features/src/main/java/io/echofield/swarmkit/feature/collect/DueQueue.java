@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect;
 
+import io.echofield.swarmkit.data.io.FileTree;
 import java.util.function.Consumer;
 
 /**

@@ -1,7 +1,9 @@
 package io.echofield.swarmkit.feature.collect;
 
 import com.google.protobuf.ByteString;
-import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.wire.collect.PieceFailure;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.data.io.ByteRanges;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.store.Crc;
 import java.io.Closeable;
 import java.io.IOException;

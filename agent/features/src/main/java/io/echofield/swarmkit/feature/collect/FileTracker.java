@@ -1,7 +1,10 @@
 package io.echofield.swarmkit.feature.collect;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.echofield.swarmkit.feature.collect.FileTree.Stat;
+import io.echofield.swarmkit.data.io.ByteRanges;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.FileTree.Stat;
+import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.feature.collect.TrackedFile.Delivered;
 import io.echofield.swarmkit.feature.collect.TrackedFile.Stage;
 import io.echofield.swarmkit.wire.collect.FileSegment;

@@ -1,5 +1,8 @@
 package io.echofield.swarmkit.feature.collect;
 
+import io.echofield.swarmkit.data.io.ByteRanges;
+import io.echofield.swarmkit.data.io.CheckedRecord;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.feature.collect;
 
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import java.io.IOException;
 import java.util.Optional;

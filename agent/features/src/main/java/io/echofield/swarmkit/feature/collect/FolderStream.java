@@ -2,7 +2,8 @@ package io.echofield.swarmkit.feature.collect;
 
 import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.FileSegment;

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.machine.Daemons;
 import java.io.Closeable;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.feature.collect;
 
 import com.google.protobuf.CodedInputStream;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.Parcel;
-import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.BatchOffer;
 import io.echofield.swarmkit.wire.collect.CollectedMessage;
 import java.io.BufferedOutputStream;

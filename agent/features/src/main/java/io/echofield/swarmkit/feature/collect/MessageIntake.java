@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.feature.collect;
 
-import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
 import io.echofield.swarmkit.wire.collect.CollectedMessage;
 import java.io.IOException;

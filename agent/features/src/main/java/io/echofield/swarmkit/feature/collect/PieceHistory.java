@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect;
 
-import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
 

@@ -1,6 +1,9 @@
 package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.io.CheckedRecord;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.wire.collect.BatchOffer;
 import io.echofield.swarmkit.wire.collect.MessagePosition;
 import java.io.IOException;

@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.link.LinkThread;
 import java.io.IOException;
 import java.io.UncheckedIOException;

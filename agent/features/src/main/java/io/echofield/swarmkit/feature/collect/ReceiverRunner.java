@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.feature.collect;
 
-import io.echofield.swarmkit.feature.StateFile;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.RealFileTree;
+import io.echofield.swarmkit.data.io.StateFile;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.mount.FolderDisk;

@@ -3,6 +3,8 @@ package io.echofield.swarmkit.feature.collect;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
 import java.io.IOException;
 import java.util.Base64;

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.feature.ProtoBytes;
-import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.wire.collect.CollectHold;

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.Shipment;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.feature.Cargo;
-import io.echofield.swarmkit.feature.Manifest;
-import io.echofield.swarmkit.feature.Parcel;
-import io.echofield.swarmkit.feature.PieceTransport;
-import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.data.cargo.Cargo;
+import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import java.io.IOException;
 import java.util.List;

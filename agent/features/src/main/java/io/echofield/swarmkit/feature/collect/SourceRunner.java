@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect;
 
+import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
 import io.echofield.swarmkit.machine.mount.MountTable;

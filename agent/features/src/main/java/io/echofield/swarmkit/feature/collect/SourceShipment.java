@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.data.cargo.Shipment;
 import java.io.IOException;
 import java.util.Optional;
 

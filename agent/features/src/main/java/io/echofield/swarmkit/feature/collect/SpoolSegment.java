@@ -1,7 +1,9 @@
 package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.data.io.CheckedRecord;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.wire.collect.CollectedMessage;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import java.io.IOException;

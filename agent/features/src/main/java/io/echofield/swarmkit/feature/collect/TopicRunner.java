@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.feature.collect;
 
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.mqtt.DurableSubscriber;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;

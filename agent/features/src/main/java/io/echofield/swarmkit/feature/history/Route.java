@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.sync.Hop;
-import io.echofield.swarmkit.feature.Hops;
+import io.echofield.swarmkit.data.transport.Hops;
 import io.echofield.swarmkit.wire.HistoryMessage.Kind;
 import java.util.Optional;
 

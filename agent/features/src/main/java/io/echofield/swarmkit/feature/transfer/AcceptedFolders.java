@@ -4,7 +4,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.feature.OpenFolder;
+import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.feature.transfer.FolderContents.Item;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.remedy.UpgradeConsent;

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.feature.FileModes;
-import io.echofield.swarmkit.feature.OpenFolder;
+import io.echofield.swarmkit.data.io.FileModes;
+import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.machine.process.Program;
 import java.io.IOException;

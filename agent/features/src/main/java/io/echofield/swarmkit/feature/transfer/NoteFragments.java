@@ -7,7 +7,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
-import io.echofield.swarmkit.feature.PieceTransport;
+import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.wire.TransferMessage;
 import java.util.ArrayList;
 import java.util.Base64;

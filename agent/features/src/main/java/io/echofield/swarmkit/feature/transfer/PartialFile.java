@@ -2,8 +2,8 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
-import io.echofield.swarmkit.feature.Manifest;
-import io.echofield.swarmkit.feature.OpenFolder;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.link.LinkThread;
 import java.io.Closeable;
 import java.io.IOException;

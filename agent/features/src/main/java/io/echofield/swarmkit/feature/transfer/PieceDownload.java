@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.feature.Manifest;
-import io.echofield.swarmkit.feature.OpenFolder;
-import io.echofield.swarmkit.feature.PieceTransport;
-import io.echofield.swarmkit.feature.PieceTransport.FetchResult;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.OpenFolder;
+import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.data.transport.PieceTransport.FetchResult;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
 import io.echofield.swarmkit.wire.TransferMessage.Offer;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.Daemons;

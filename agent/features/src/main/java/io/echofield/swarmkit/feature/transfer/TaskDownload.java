@@ -3,7 +3,7 @@ package io.echofield.swarmkit.feature.transfer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.feature.transfer.StoredPuts.Stamp;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Content;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.core.order.TransferKind;
-import io.echofield.swarmkit.feature.CarrierRow;
+import io.echofield.swarmkit.data.cargo.CarrierRow;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,9 +2,9 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.order.TransferKind;
-import io.echofield.swarmkit.feature.Manifest;
-import io.echofield.swarmkit.feature.ProtoBytes;
-import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.carry.TransferRange;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect;
 
-import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
 import java.io.IOException;

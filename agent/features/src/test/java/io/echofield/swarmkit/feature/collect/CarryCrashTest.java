@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedCarrier;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedVan;
 import io.echofield.swarmkit.machine.FileStep;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedMember;
 import io.echofield.swarmkit.machine.FileStep;
 import java.io.IOException;

@@ -1,7 +1,8 @@
 package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.io.IOException;

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.Manifest;
-import io.echofield.swarmkit.feature.PieceTransport;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import java.io.IOException;

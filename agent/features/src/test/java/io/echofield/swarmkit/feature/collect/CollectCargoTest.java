@@ -3,9 +3,9 @@ package io.echofield.swarmkit.feature.collect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.Parcel;
-import io.echofield.swarmkit.feature.ProtoBytes;
-import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.feature.carry.parcel.RecordingCargo;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedVan;
 import io.echofield.swarmkit.machine.FileStep;

@@ -7,7 +7,7 @@ import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.health.CollectReading;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.text.Reason;
-import io.echofield.swarmkit.feature.Carriers;
+import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.feature.SourceRow;
 import io.echofield.swarmkit.wire.collect.CarriedContact;
 import io.echofield.swarmkit.wire.collect.CollectHold;

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceHeader;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.data.io.SimulatedTree;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;

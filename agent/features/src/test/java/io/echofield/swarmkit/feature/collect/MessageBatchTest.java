@@ -3,7 +3,7 @@ package io.echofield.swarmkit.feature.collect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.testing.Fuzzer;
 import io.echofield.swarmkit.wire.collect.BatchOffer;
 import io.echofield.swarmkit.wire.collect.CollectedMessage;

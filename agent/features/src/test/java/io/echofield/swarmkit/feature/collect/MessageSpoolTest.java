@@ -3,6 +3,8 @@ package io.echofield.swarmkit.feature.collect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.wire.collect.CollectHold;

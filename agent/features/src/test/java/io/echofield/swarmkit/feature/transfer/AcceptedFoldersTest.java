@@ -3,7 +3,7 @@ package io.echofield.swarmkit.feature.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.echofield.swarmkit.feature.OpenFolder;
+import io.echofield.swarmkit.data.io.OpenFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.order.TransferKind;
-import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.wire.TransferMessage;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.order.TransferKind;
-import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.wire.TransferMessage;

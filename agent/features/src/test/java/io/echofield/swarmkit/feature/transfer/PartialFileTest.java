@@ -3,8 +3,8 @@ package io.echofield.swarmkit.feature.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.Manifest;
-import io.echofield.swarmkit.feature.OpenFolder;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.feature.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.health.NodeProfile;
-import io.echofield.swarmkit.feature.Hops;
+import io.echofield.swarmkit.data.transport.Hops;
 import io.echofield.swarmkit.lab.swarm.SizedSwarms;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;

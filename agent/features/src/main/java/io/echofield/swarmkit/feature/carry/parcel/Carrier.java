@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.feature.carry.parcel;
 
 import io.echofield.swarmkit.core.ledger.Member;
-import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.wire.carry.ParcelRoute;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.feature.carry.parcel;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.data.cargo.Shipment;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

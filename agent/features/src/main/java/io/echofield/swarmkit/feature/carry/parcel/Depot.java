@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.feature.carry.parcel;
 
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.feature.Cargo;
-import io.echofield.swarmkit.feature.ProtoBytes;
-import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.data.cargo.Cargo;
+import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.wire.carry.ParcelRoute;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.feature.carry.parcel;
 
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.data.cargo.Shipment;
 
 /** Identifies a shipment among those of all members. */
 record ShipmentKey(Author origin, Author destination, String name) {

@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.feature.carry.parcel;
 
 import io.echofield.swarmkit.core.ledger.Member;
-import io.echofield.swarmkit.feature.Cargo;
-import io.echofield.swarmkit.feature.Manifest;
-import io.echofield.swarmkit.feature.Parcel;
-import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.data.cargo.Cargo;
+import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

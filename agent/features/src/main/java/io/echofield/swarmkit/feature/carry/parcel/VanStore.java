@@ -2,10 +2,10 @@ package io.echofield.swarmkit.feature.carry.parcel;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.Manifest;
-import io.echofield.swarmkit.feature.OpenFolder;
-import io.echofield.swarmkit.feature.PieceTransport;
-import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.OpenFolder;
+import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.AtomicFile;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.PieceTransport;
+import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Fuzzer;

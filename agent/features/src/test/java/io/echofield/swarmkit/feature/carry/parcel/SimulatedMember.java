@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.Signer;
-import io.echofield.swarmkit.feature.Cargo;
+import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.Manifest;
-import io.echofield.swarmkit.feature.PieceTransport;
-import io.echofield.swarmkit.feature.ProtoBytes;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.wire.carry.CarryNote;
 import io.echofield.swarmkit.wire.carry.RouteList;
 import java.io.IOException;

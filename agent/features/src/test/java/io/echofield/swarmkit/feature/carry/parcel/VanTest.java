@@ -3,8 +3,8 @@ package io.echofield.swarmkit.feature.carry.parcel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.ProtoBytes;
-import io.echofield.swarmkit.feature.Shipment;
+import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.wire.carry.ParcelLabel;
 import io.echofield.swarmkit.wire.carry.StoredParcel;
 import java.io.IOException;

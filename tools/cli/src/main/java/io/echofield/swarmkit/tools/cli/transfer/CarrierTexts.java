@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.feature.CarrierRow;
+import io.echofield.swarmkit.data.cargo.CarrierRow;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.VanLoad;
 import io.echofield.swarmkit.tools.show.Colours;

@@ -1,18 +1,17 @@
-package io.echofield.swarmkit.feature.collect;
+package io.echofield.swarmkit.data.io;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
-import io.echofield.swarmkit.feature.Manifest;
 import java.io.IOException;
 import java.security.MessageDigest;
 
 /** Hashes, compares and copies ranges of files in chunks. A range excludes its end. */
-final class ByteRanges {
+public final class ByteRanges {
   private static final int CHUNK_BYTES = 64 * 1_024;
 
   private ByteRanges() {}
 
-  static void digest(Manifest.Content content, long from, long to, MessageDigest digest)
+  public static void digest(Manifest.Content content, long from, long to, MessageDigest digest)
       throws IOException {
     for (long at = from; at < to; at += CHUNK_BYTES) {
       chunk(content, at, to).into(digest);
@@ -20,13 +19,13 @@ final class ByteRanges {
   }
 
   /** Returns the SHA-256 of the first bytes of a file. */
-  static Bytes hash(Manifest.Content content, long size) throws IOException {
+  public static Bytes hash(Manifest.Content content, long size) throws IOException {
     MessageDigest digest = SwarmHash.sha256();
     digest(content, 0, size, digest);
     return Bytes.copyOf(digest.digest());
   }
 
-  static boolean equal(Manifest.Content one, Manifest.Content other, long from, long to)
+  public static boolean equal(Manifest.Content one, Manifest.Content other, long from, long to)
       throws IOException {
     for (long at = from; at < to; at += CHUNK_BYTES) {
       if (!chunk(one, at, to).equals(chunk(other, at, to))) {
@@ -37,7 +36,7 @@ final class ByteRanges {
   }
 
   /** Copies a range to the same offsets in another file. */
-  static void copy(Manifest.Content source, FileTree.Handle target, long from, long to)
+  public static void copy(Manifest.Content source, FileTree.Handle target, long from, long to)
       throws IOException {
     for (long at = from; at < to; at += CHUNK_BYTES) {
       target.write(at, chunk(source, at, to));
@@ -45,12 +44,12 @@ final class ByteRanges {
   }
 
   /** Writes zeros, so that later writes to this range need no new blocks. */
-  static void allocate(FileTree.Handle file, long from, long to) throws IOException {
+  public static void allocate(FileTree.Handle file, long from, long to) throws IOException {
     copy((offset, length) -> Bytes.copyOf(new byte[length]), file, from, to);
   }
 
   /** Returns a view in which the byte at {@code from} appears at the offset {@code to}. */
-  static Manifest.Content shifted(Manifest.Content content, long from, long to) {
+  public static Manifest.Content shifted(Manifest.Content content, long from, long to) {
     return (offset, length) -> content.read(offset - to + from, length);
   }
 

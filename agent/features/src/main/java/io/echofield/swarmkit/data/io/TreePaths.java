@@ -1,31 +1,31 @@
-package io.echofield.swarmkit.feature.collect;
+package io.echofield.swarmkit.data.io;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.stream.Stream;
 
 /** Operations on the relative paths of a {@link FileTree}. */
-final class TreePaths {
-  static final int BYTES_MAX = 1_024;
-  static final int DEPTH_MAX = 32;
+public final class TreePaths {
+  public static final int BYTES_MAX = 1_024;
+  public static final int DEPTH_MAX = 32;
   private static final int NAME_BYTES_MAX = 255;
 
   private TreePaths() {}
 
-  static String parent(String path) {
+  public static String parent(String path) {
     return path.substring(0, Math.max(0, path.lastIndexOf('/')));
   }
 
-  static String name(String path) {
+  public static String name(String path) {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  static String child(String folder, String name) {
+  public static String child(String folder, String name) {
     return folder.isEmpty() ? name : folder + "/" + name;
   }
 
   /** Whether a piece may name this path: it is within the limits, and cannot leave its folder. */
-  static boolean isLegal(String path) {
+  public static boolean isLegal(String path) {
     String[] names = path.split("/", -1);
     return path.getBytes(UTF_8).length <= BYTES_MAX
         && names.length <= DEPTH_MAX

@@ -1,8 +1,9 @@
-package io.echofield.swarmkit.feature;
+package io.echofield.swarmkit.data.cargo;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.data.io.Manifest;
 import java.io.IOException;
 import java.util.Optional;
 

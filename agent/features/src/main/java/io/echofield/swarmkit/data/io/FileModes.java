@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.feature;
+package io.echofield.swarmkit.data.io;
 
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Set;

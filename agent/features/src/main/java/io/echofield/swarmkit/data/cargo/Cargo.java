@@ -1,5 +1,6 @@
-package io.echofield.swarmkit.feature;
+package io.echofield.swarmkit.data.cargo;
 
+import io.echofield.swarmkit.data.io.Manifest;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.feature.collect;
+package io.echofield.swarmkit.data.io;
 
 import io.echofield.swarmkit.core.alert.Kind;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -26,22 +26,22 @@ import java.util.random.RandomGenerator;
  * name, and syncing a folder makes its names durable but not their contents. Of all that is not
  * synced, a power cut keeps any subset of sectors and of changes to names.
  */
-final class SimulatedTree implements FileTree {
+public final class SimulatedTree implements FileTree {
   private static final int SECTOR_BYTES = 512;
 
   private final RandomGenerator random;
   private Inode root = new Inode(true);
 
   /** Runs before each change, and may throw to simulate a crash. */
-  Runnable beforeChange = () -> {};
+  public Runnable beforeChange = () -> {};
 
   /** Gets the path and content of each file that is about to be deleted. */
-  BiConsumer<String, Bytes> beforeDelete = (path, content) -> {};
+  public BiConsumer<String, Bytes> beforeDelete = (path, content) -> {};
 
-  boolean full;
-  long spareBytes = 1L << 40;
-  final Set<String> denied = new HashSet<>();
-  long operations;
+  public boolean full;
+  public long spareBytes = 1L << 40;
+  public final Set<String> denied = new HashSet<>();
+  public long operations;
 
   private static final class Inode {
     final boolean isFolder;
@@ -82,21 +82,21 @@ final class SimulatedTree implements FileTree {
     }
   }
 
-  SimulatedTree(RandomGenerator random) {
+  public SimulatedTree(RandomGenerator random) {
     this.random = random;
   }
 
   /** Takes a backup, and returns the action that restores it. */
-  Runnable backUp() {
+  public Runnable backUp() {
     Inode backup = root.copy();
     return () -> root = backup.copy();
   }
 
-  void erase() {
+  public void erase() {
     root = new Inode(true);
   }
 
-  void losePower() {
+  public void losePower() {
     losePower(root, random.nextInt(3) / 2.0);
   }
 
@@ -125,12 +125,12 @@ final class SimulatedTree implements FileTree {
   }
 
   /** Returns the files that are not hidden. */
-  SortedMap<String, Bytes> files() {
+  public SortedMap<String, Bytes> files() {
     return filesBelow("", root, false);
   }
 
   /** Returns the files that are not hidden, as the worst power cut would leave them. */
-  SortedMap<String, Bytes> syncedFiles() {
+  public SortedMap<String, Bytes> syncedFiles() {
     return filesBelow("", root, true);
   }
 
@@ -150,7 +150,7 @@ final class SimulatedTree implements FileTree {
   }
 
   /** Durably replaces a file, as another program would. */
-  void put(String path, Bytes content, long modifiedNanos) {
+  public void put(String path, Bytes content, long modifiedNanos) {
     Inode file = new Inode(false);
     file.data = content.toArray();
     file.modified = modifiedNanos;
@@ -169,13 +169,13 @@ final class SimulatedTree implements FileTree {
   }
 
   /** Removes a file or folder, as another program would. */
-  void remove(String path) {
+  public void remove(String path) {
     find(TreePaths.parent(path))
         .ifPresent(parent -> parent.change(names -> names.remove(TreePaths.name(path))));
   }
 
   /** Changes the first byte of a file but none of its attributes, as a memory mapping can. */
-  void changeUnnoticed(String path) {
+  public void changeUnnoticed(String path) {
     find(path).orElseThrow().data[0]++;
   }
 

@@ -1,7 +1,6 @@
-package io.echofield.swarmkit.feature.collect;
+package io.echofield.swarmkit.data.io;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.Manifest;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +13,7 @@ import java.util.Optional;
  * <p>Paths are relative, and the empty path is the folder itself. No file is opened through a
  * symbolic link. Not thread-safe.
  */
-interface FileTree extends Closeable {
+public interface FileTree extends Closeable {
   /** The mode of a file that only the node's user may read. */
   int PRIVATE = 0600;
 
@@ -32,11 +31,11 @@ interface FileTree extends Closeable {
    *     modification time do not
    */
   record Stat(Kind kind, long size, long modifiedNanos, long fingerprint, int mode) {
-    boolean isFile() {
+    public boolean isFile() {
       return kind == Kind.FILE;
     }
 
-    boolean isFolder() {
+    public boolean isFolder() {
       return kind == Kind.FOLDER;
     }
   }

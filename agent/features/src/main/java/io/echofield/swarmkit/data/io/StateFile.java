@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.feature;
+package io.echofield.swarmkit.data.io;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;

@@ -1,7 +1,8 @@
-package io.echofield.swarmkit.feature;
+package io.echofield.swarmkit.data.transport;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.io.Manifest;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 

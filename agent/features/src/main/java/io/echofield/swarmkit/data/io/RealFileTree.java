@@ -1,10 +1,7 @@
-package io.echofield.swarmkit.feature.collect;
+package io.echofield.swarmkit.data.io;
 
 import io.echofield.swarmkit.core.alert.Kind;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.FileModes;
-import io.echofield.swarmkit.feature.Manifest;
-import io.echofield.swarmkit.feature.OpenFolder;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.drop.SharedPermissions;
 import io.echofield.swarmkit.store.AtomicFile;
@@ -31,17 +28,17 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 
 /** A {@link FileTree} on the machine's own file system. */
-final class RealFileTree implements FileTree {
+public final class RealFileTree implements FileTree {
   private final Path rootPath;
   private final Opener opener;
   private Optional<Root> root = Optional.empty();
   private volatile long lastUseMillis = LinkThread.monoMillis();
 
   /** The open root folder, and the keys of the protected files and folders below it. */
-  record Root(OpenFolder folder, Set<Object> protectedKeys) {}
+  public record Root(OpenFolder folder, Set<Object> protectedKeys) {}
 
   /** Opens the top folder. */
-  interface Opener {
+  public interface Opener {
     Root open() throws IOException;
   }
 
@@ -53,29 +50,29 @@ final class RealFileTree implements FileTree {
     void apply(OpenFolder folder) throws IOException;
   }
 
-  RealFileTree(Path rootPath, Opener opener) {
+  public RealFileTree(Path rootPath, Opener opener) {
     this.rootPath = rootPath;
     this.opener = opener;
   }
 
   /** Returns the tree of a folder that is created if it is missing. */
-  static RealFileTree creating(Path folder) {
+  public static RealFileTree creating(Path folder) {
     return new RealFileTree(folder, () -> create(folder));
   }
 
   /** Opens a top folder, and creates it if it is missing. */
-  static Root create(Path folder) throws IOException {
+  public static Root create(Path folder) throws IOException {
     AtomicFile.createFolders(folder);
     return new Root(OpenFolder.at(folder.toRealPath()), Set.of());
   }
 
   /** Returns the identity of the top folder, which changes if it is replaced or mounted over. */
-  Object rootKey() throws IOException {
+  public Object rootKey() throws IOException {
     return root().folder().fileKey();
   }
 
   /** Returns the monotonic time at which the latest operation began. Thread-safe. */
-  long lastUseMillis() {
+  public long lastUseMillis() {
     return lastUseMillis;
   }
 

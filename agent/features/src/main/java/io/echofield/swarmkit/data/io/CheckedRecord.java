@@ -1,22 +1,20 @@
-package io.echofield.swarmkit.feature.collect;
+package io.echofield.swarmkit.data.io;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.Manifest;
-import io.echofield.swarmkit.feature.ProtoBytes;
 import io.echofield.swarmkit.store.Crc;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** A message on disk behind its length and CRC-32C, for files that are overwritten in place. */
-final class CheckedRecord {
-  static final int HEADER_BYTES = 2 * Integer.BYTES;
+public final class CheckedRecord {
+  public static final int HEADER_BYTES = 2 * Integer.BYTES;
 
   private CheckedRecord() {}
 
-  static Bytes encode(MessageLite message) {
+  public static Bytes encode(MessageLite message) {
     byte[] bytes = message.toByteArray();
     return Bytes.copyOf(
         ByteBuffer.allocate(HEADER_BYTES + bytes.length)
@@ -27,14 +25,14 @@ final class CheckedRecord {
   }
 
   /** Returns the message at an offset; empty if there is none, or it is damaged. */
-  static <T> Optional<T> read(FileTree.Handle file, long offset, int bytesMax, Parser<T> parser)
-      throws IOException {
+  public static <T> Optional<T> read(
+      FileTree.Handle file, long offset, int bytesMax, Parser<T> parser) throws IOException {
     return parse(file, offset, Math.min(bytesMax, file.size() - offset), parser);
   }
 
   /** Like {@link #read}, for content that has {@code available} bytes from the offset on. */
-  static <T> Optional<T> parse(Manifest.Content file, long offset, long available, Parser<T> parser)
-      throws IOException {
+  public static <T> Optional<T> parse(
+      Manifest.Content file, long offset, long available, Parser<T> parser) throws IOException {
     long room = available - HEADER_BYTES;
     if (room <= 0) {
       return Optional.empty();

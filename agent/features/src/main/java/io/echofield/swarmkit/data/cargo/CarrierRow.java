@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.feature;
+package io.echofield.swarmkit.data.cargo;
 
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.core.text.Texts;
