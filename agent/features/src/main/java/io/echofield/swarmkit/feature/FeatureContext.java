@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.setting.Setting;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,10 +15,6 @@ import java.util.Optional;
 
 /** The node's services and settings that are available to a feature. Thread-safe. */
 public interface FeatureContext {
-  /** A task that a timer runs. */
-  interface Work {
-    void run() throws Exception;
-  }
 
   NodeId name();
 
@@ -77,5 +74,5 @@ public interface FeatureContext {
    *
    * @param pause the delay from the end of one run to the start of the next
    */
-  void schedulePeriodic(String name, Duration firstDelay, Duration pause, Work work);
+  void schedulePeriodic(String name, Duration firstDelay, Duration pause, Worker.Work work);
 }

@@ -27,8 +27,8 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.Feature;
-import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.feature.PolledMember;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class SharedLinksFeature implements Feature {
   private final NodeClient client;
   private final Optional<SpareLinks> spareLinks;
   private final KnownAddresses knownAddresses;
-  private final OnDemandTimer timer = new OnDemandTimer("shared-links", this::poll);
+  private final Worker timer = new Worker("shared-links", this::poll);
 
   // Confined to the timer's thread.
   private long arrivals = -1;

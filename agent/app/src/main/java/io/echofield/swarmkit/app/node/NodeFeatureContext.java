@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Timers;
 import io.echofield.swarmkit.feature.alerts.AlertsModule;
@@ -110,7 +111,7 @@ final class NodeFeatureContext implements FeatureContext {
   }
 
   @Override
-  public void schedulePeriodic(String name, Duration firstDelay, Duration pause, Work work) {
+  public void schedulePeriodic(String name, Duration firstDelay, Duration pause, Worker.Work work) {
     if (node.isLive()) {
       timers.schedulePeriodic(name, firstDelay, pause, work);
     }

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.data.cargo.Shipment;
-import io.echofield.swarmkit.feature.OnDemandTimer;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.setting.SettingValues;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
@@ -28,7 +28,7 @@ final class CollectService implements AutoCloseable {
 
   private final CollectEnvironment environment;
   private final Carriers carriers;
-  private final OnDemandTimer timer = new OnDemandTimer("collect", this::run);
+  private final Worker timer = new Worker("collect", this::run);
   private final Queue<SignedNote> notes = new LinkedBlockingQueue<>(NOTES_MAX);
   private final Map<String, RunningSource> runnerByName = new ConcurrentSkipListMap<>();
   private final SourceLog log = new SourceLog();

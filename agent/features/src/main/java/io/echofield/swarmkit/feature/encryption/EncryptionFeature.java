@@ -14,9 +14,9 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.NaturalOrder;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.feature.PolledMember;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ final class EncryptionFeature implements Feature {
   private final FeatureContext node;
   private final EncryptionSwitch encryption;
   private final NodeClient client;
-  private final OnDemandTimer timer = new OnDemandTimer("encryption", this::answerPoll);
+  private final Worker timer = new Worker("encryption", this::answerPoll);
 
   EncryptionFeature(FeatureContext node, EncryptionSwitch encryption) {
     this.node = node;

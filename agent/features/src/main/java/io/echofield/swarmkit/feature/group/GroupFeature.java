@@ -18,9 +18,9 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.OnDemandTimer;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +33,7 @@ final class GroupFeature implements Feature, TaskGroups {
   private final GroupRunner runner;
   private final GroupCreation creation;
   private final RebootReport reboot;
-  private final OnDemandTimer rebootTimer;
+  private final Worker rebootTimer;
 
   GroupFeature(FeatureContext node, IncidentSettings incidents, RollTexts texts, GroupHooks hooks) {
     this.node = node;
@@ -43,7 +43,7 @@ final class GroupFeature implements Feature, TaskGroups {
     this.runner = new GroupRunner(node, client, hooks, texts, incidents.silentAfterMillis());
     this.creation = new GroupCreation(node, client, hooks, runner);
     this.reboot = new RebootReport(node);
-    this.rebootTimer = new OnDemandTimer("reboot-report", reboot::report);
+    this.rebootTimer = new Worker("reboot-report", reboot::report);
   }
 
   @Override

@@ -10,8 +10,8 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.order.RollStop;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.OnDemandTimer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +67,7 @@ final class GroupRunner implements AutoCloseable {
   private final GroupWriter writer;
   private final RollTexts texts;
   private final long silentAfterMillis;
-  private final OnDemandTimer timer = new OnDemandTimer("groups", this::run);
+  private final Worker timer = new Worker("groups", this::run);
 
   // Modified only while holding this object's monitor.
   private final Map<TaskKey, ActiveGroup> unfinished = new ConcurrentSkipListMap<>();

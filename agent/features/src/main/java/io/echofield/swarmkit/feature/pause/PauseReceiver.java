@@ -6,8 +6,8 @@ import io.echofield.swarmkit.api.record.MemberAnswer;
 import io.echofield.swarmkit.api.record.StoredRecord;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.OnDemandTimer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,8 +27,7 @@ final class PauseReceiver implements AutoCloseable {
 
   private final FeatureContext node;
   private final PauseCalls calls;
-  private final OnDemandTimer timer =
-      new OnDemandTimer("pause-requests", this::applyPendingRequests);
+  private final Worker timer = new Worker("pause-requests", this::applyPendingRequests);
 
   /** The time of the latest applied request, by service. An older request may arrive later. */
   private final Map<Optional<String>, HybridTime> latestTimeByService = new HashMap<>();

@@ -9,9 +9,9 @@ import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Groups;
-import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.machine.FileErrors;
 import java.io.IOException;
 import java.time.Duration;
@@ -51,7 +51,7 @@ final class FloorService implements AutoCloseable {
   private final RetentionPort port;
   private final Groups groups;
   private final Archive archive;
-  private final OnDemandTimer timer = new OnDemandTimer("floors", this::run);
+  private final Worker timer = new Worker("floors", this::run);
 
   // Confined to the timer thread.
   private Optional<FloorWriter> writer = Optional.empty();

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.OnDemandTimer;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.transfer.RunningOutputs.Attempt;
 import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
 import io.echofield.swarmkit.link.LinkThread;
@@ -31,7 +31,7 @@ final class LiveSender implements AutoCloseable {
   private final RunningOutputs outputs;
   private final TransferRouter router;
   private final Predicate<Author> mayWatch;
-  private final OnDemandTimer timer = new OnDemandTimer("live-output", this::run);
+  private final Worker timer = new Worker("live-output", this::run);
   private final Map<Position, PendingRequest> pendingByPosition = new ConcurrentHashMap<>();
 
   private record Position(Author watcher, Attempt attempt, long offset) {}

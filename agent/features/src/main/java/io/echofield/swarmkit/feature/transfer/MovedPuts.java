@@ -12,9 +12,9 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.OnDemandTimer;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,7 +40,7 @@ final class MovedPuts implements Feature {
   private static final long TOUCH_INTERVAL_MILLIS = TimeUnit.HOURS.toMillis(1);
 
   private final FeatureContext node;
-  private final OnDemandTimer timer = new OnDemandTimer("moved-puts", this::run);
+  private final Worker timer = new Worker("moved-puts", this::run);
 
   // Confined to the driver thread.
   private int rosterItems = -1;

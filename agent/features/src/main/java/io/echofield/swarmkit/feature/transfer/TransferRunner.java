@@ -16,8 +16,8 @@ import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.order.GroupTasks;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.text.WaitCode;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.Ed25519Verifier;
@@ -79,7 +79,7 @@ final class TransferRunner implements AutoCloseable {
   private final Spool spool;
   private final ProgressBoard board;
   private final CommandInputs inputs;
-  private final OnDemandTimer timer = new OnDemandTimer("transfers", this::run);
+  private final Worker timer = new Worker("transfers", this::run);
 
   // Accessed from any thread.
   private final Queue<TransferMessage> inbox = new ConcurrentLinkedQueue<>();

@@ -6,9 +6,9 @@ import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.api.task.OrderCommands;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.wire.records.Installation;
@@ -30,7 +30,7 @@ final class UpgradeFeature implements Feature, OrderCommands {
   private final boolean isService;
   private final UpgradeGuard guard = new UpgradeGuard(Path.of("/"));
   private final UpgradeReport report;
-  private final OnDemandTimer publisher = new OnDemandTimer("installation", this::publish);
+  private final Worker publisher = new Worker("installation", this::publish);
   private volatile Optional<Installation.Trial> trial = Optional.empty();
 
   UpgradeFeature(FeatureContext node, UpgradeHost host) {

@@ -9,8 +9,8 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.UpgradeConsent;
 import io.echofield.swarmkit.store.AtomicFile;
@@ -43,7 +43,7 @@ final class UpgradeReport {
   private final NodeDriver driver;
   private final NodeClient client;
   private final UpgradeGuard guard;
-  private final OnDemandTimer timer = new OnDemandTimer("upgrade", this::writeReport);
+  private final Worker timer = new Worker("upgrade", this::writeReport);
 
   // The checks that this node has passed during an upgrade trial. Confined to the timer's thread.
   private Optional<StoredEntry> trialNote = Optional.empty();

@@ -17,6 +17,7 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.setting.Setting;
@@ -144,7 +145,7 @@ record TestNode(Path dataDir, Signer signer) implements FeatureContext {
   }
 
   @Override
-  public void schedulePeriodic(String name, Duration firstDelay, Duration pause, Work work) {
+  public void schedulePeriodic(String name, Duration firstDelay, Duration pause, Worker.Work work) {
     throw new UnsupportedOperationException();
   }
 }

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.feature.carry.parcel;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.wire.carry.CarryNote;
@@ -32,7 +32,7 @@ final class VanRunner implements AutoCloseable {
   private final FeatureContext node;
   private final TransferServices transfers;
   private final Optional<CarryLimit> limit;
-  private final OnDemandTimer timer = new OnDemandTimer("van", this::run);
+  private final Worker timer = new Worker("van", this::run);
   private final Queue<Consumer<Van>> work = new LinkedBlockingQueue<>();
   private final AtomicBoolean ledgerChanged = new AtomicBoolean(true);
   private final AtomicReference<Optional<VanPlace>> newPlace =

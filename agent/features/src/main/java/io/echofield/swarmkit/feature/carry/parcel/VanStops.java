@@ -7,8 +7,8 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.Daemons;
@@ -54,7 +54,7 @@ final class VanStops implements AutoCloseable {
   private final FeatureContext node;
   private final TransferServices transfers;
   private final Depot depot;
-  private final OnDemandTimer timer = new OnDemandTimer("van-search", this::run);
+  private final Worker timer = new Worker("van-search", this::run);
   private final Set<Author> invitedBy = ConcurrentHashMap.newKeySet();
   private final Map<Author, Visit> visits = new ConcurrentHashMap<>();
   private volatile boolean closed;
