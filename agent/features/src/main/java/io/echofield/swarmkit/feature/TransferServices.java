@@ -2,9 +2,9 @@ package io.echofield.swarmkit.feature;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.data.io.OpenFolder;
+import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import java.io.IOException;
 import java.util.List;
@@ -15,8 +15,6 @@ import java.util.function.Supplier;
 
 /** The services that the transfer feature provides to other features. Thread-safe. */
 public interface TransferServices {
-  /** The route of packets to a member; {@code link} is empty for this node itself. */
-  record PacketRoute(Optional<LinkName> link, boolean metered, boolean slow) {}
 
   /** Returns the transport, and creates it at the first call. */
   PieceTransport transport();

@@ -32,4 +32,14 @@ public final class Backoff {
     long fullDelay = delayMillis(failures, baseMillis, capMillis);
     return fullDelay - (long) (random * (fullDelay / 2.0));
   }
+
+  /**
+   * Returns a delay that grows with the time already spent waiting, for callers that count no
+   * attempts.
+   *
+   * @param divisor how many times shorter than that time the delay is
+   */
+  public static long afterWaiting(long waitedMillis, int divisor, long minMillis, long capMillis) {
+    return Math.max(minMillis, Math.min(capMillis, waitedMillis / divisor));
+  }
 }

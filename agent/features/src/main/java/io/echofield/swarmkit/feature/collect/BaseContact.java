@@ -1,7 +1,8 @@
 package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.feature.TransferServices;
+import io.echofield.swarmkit.core.time.Backoff;
+import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 
 /**
@@ -10,7 +11,7 @@ import io.echofield.swarmkit.wire.collect.CollectHold;
  * @param session the session number of the base's process; a change may mean that the base was
  *     restored
  */
-record BaseContact(Author author, long session, TransferServices.PacketRoute route) {
+record BaseContact(Author author, long session, PacketRoute route) {
   private static final long PAUSE_MILLIS_MIN = 2_000;
   private static final long PAUSE_MILLIS_MAX = 600_000;
   private static final long COSTLY_PAUSE_MILLIS_MIN = 30_000;
@@ -29,8 +30,8 @@ record BaseContact(Author author, long session, TransferServices.PacketRoute rou
   long retryPauseMillis(long waitedMillis, CollectHold hold) {
     // Only a refusal shows a metered link behind a gateway.
     return isCostly() || hold == CollectHold.METERED || hold == CollectHold.BUDGET
-        ? Math.max(COSTLY_PAUSE_MILLIS_MIN, Math.min(COSTLY_PAUSE_MILLIS_MAX, waitedMillis))
-        : Math.max(PAUSE_MILLIS_MIN, Math.min(PAUSE_MILLIS_MAX, waitedMillis / 4));
+        ? Backoff.afterWaiting(waitedMillis, 1, COSTLY_PAUSE_MILLIS_MIN, COSTLY_PAUSE_MILLIS_MAX)
+        : Backoff.afterWaiting(waitedMillis, 4, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
   }
 
   /** Returns the time without progress after which the base is shown as not answering. */

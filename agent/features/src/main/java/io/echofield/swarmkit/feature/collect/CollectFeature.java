@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.data.cargo.Carriers;
+import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -120,7 +121,7 @@ final class CollectFeature implements Feature {
 
   private Optional<BaseContact> contact(SwarmNode core) {
     for (Author base : bases) {
-      Optional<TransferServices.PacketRoute> route = transfers.route(base, core);
+      Optional<PacketRoute> route = transfers.route(base, core);
       if (route.isPresent()) {
         return Optional.of(
             new BaseContact(

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.data.io.ByteRanges;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.FileTree.Stat;
@@ -387,9 +388,7 @@ final class FileTracker implements Closeable {
     if (isFault) {
       sendError = SourceFaults.detail(path, reason);
     }
-    long pause =
-        (long)
-            Math.min(RESEND_MILLIS_MAX, Math.scalb(source.settleMillis() / 2.0, known.failures()));
+    long pause = Backoff.delayMillis(file.failures(), source.settleMillis() / 2, RESEND_MILLIS_MAX);
     settling.add(path, clock.getAsLong() + pause);
   }
 
@@ -443,7 +442,9 @@ final class FileTracker implements Closeable {
     }
     if (deleteRetryMillis <= now) {
       deleteRetryMillis =
-          now + Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS_MIN + (now - undeletableSinceMillis) / 4);
+          now
+              + Backoff.afterWaiting(
+                  now - undeletableSinceMillis, 4, RETRY_MILLIS_MIN, RETRY_MILLIS_MAX);
     }
     return deleteRetryMillis;
   }

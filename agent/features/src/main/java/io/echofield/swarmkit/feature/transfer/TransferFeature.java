@@ -20,6 +20,7 @@ import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.data.io.OpenFolder;
+import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.ExecutionHook;

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.feature.collect;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.io.SimulatedTree;
-import io.echofield.swarmkit.feature.TransferServices;
+import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.io.IOException;
 import java.util.List;
@@ -45,7 +45,7 @@ final class CarryStation extends CarryMachine implements CollectHost.Source {
         new BaseContact(
             sim.base.self.author(),
             sim.base.session,
-            new TransferServices.PacketRoute(Optional.empty(), false, false));
+            new PacketRoute(Optional.empty(), false, false));
     run(
         () -> {
           sender.update(linkUp ? Optional.of(contact) : Optional.empty(), Optional.empty());

@@ -8,8 +8,8 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.SimulatedTree;
+import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.PieceTransport;
-import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSources;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
@@ -188,8 +188,7 @@ final class CollectSimulation implements PieceTransport {
       sourceDueMillis = now + 10_000;
       station.run(
           () -> {
-            TransferServices.PacketRoute route =
-                new TransferServices.PacketRoute(Optional.empty(), metered, false);
+            PacketRoute route = new PacketRoute(Optional.empty(), metered, false);
             sender.update(
                 linkUp
                     ? Optional.of(new BaseContact(baseKey, base.session, route))

@@ -11,8 +11,8 @@ import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.SimulatedTree;
+import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.PieceTransport;
-import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
 import io.echofield.swarmkit.link.mqtt.OrderedPublisher;
 import io.echofield.swarmkit.wire.collect.CollectNote;
@@ -246,8 +246,7 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
 
   private void stepStation() throws IOException {
     BaseContact contact =
-        new BaseContact(
-            BASE, base.session, new TransferServices.PacketRoute(Optional.empty(), metered, slow));
+        new BaseContact(BASE, base.session, new PacketRoute(Optional.empty(), metered, slow));
     sender.update(
         linkUp ? Optional.of(contact) : Optional.empty(), !metered && !slow, Optional.empty());
     dueMillis = now + Math.min(sender.step(), spool.syncIfDue());

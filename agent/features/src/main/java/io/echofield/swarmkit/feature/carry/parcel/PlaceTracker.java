@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.feature.TransferServices;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +33,7 @@ final class PlaceTracker {
       baseCounter = counter;
       transfers
           .route(base.orElseThrow(), core)
-          .flatMap(TransferServices.PacketRoute::link)
+          .flatMap(PacketRoute::link)
           .ifPresent(
               link ->
                   companions.onBaseHeard(
