@@ -4,10 +4,12 @@ import io.echofield.swarmkit.core.id.Bytes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * The files below one folder. All disk access of this feature goes through it, so that tests can
+ * The files below one folder. All disk access of the data layer goes through it, so that tests can
  * discard what was not synced.
  *
  * <p>Paths are relative, and the empty path is the folder itself. No file is opened through a
@@ -40,8 +42,8 @@ public interface FileTree extends Closeable {
     }
   }
 
-  /** The size of a disk, and how much more may be stored there without touching its reserve. */
-  record Space(long totalBytes, long spareBytes) {}
+  /** The size of a disk, and its free space with and without the reserve for other programs. */
+  record Space(long totalBytes, long freeBytes, long spareBytes) {}
 
   /** An open file. */
   interface Handle extends Manifest.Content, Closeable {
@@ -92,6 +94,53 @@ public interface FileTree extends Closeable {
 
   /** Returns the absolute form of a path. */
   Path locate(String path);
+
+  /** Returns the paths in a folder that has few; none if it is missing. */
+  default List<String> entries(String folder) throws IOException {
+    List<String> paths = new ArrayList<>();
+    if (stat(folder).isPresent()) {
+      list(folder, paths::add);
+    }
+    return paths;
+  }
+
+  /** Returns the content of a small file; empty if it is missing. */
+  default Optional<Bytes> readAll(String path) throws IOException {
+    if (stat(path).isEmpty()) {
+      return Optional.empty();
+    }
+    try (Handle file = openToRead(path)) {
+      return Optional.of(file.read(0, Math.toIntExact(file.size())));
+    }
+  }
+
+  /** Replaces a private file atomically and durably, by way of a draft in the same folder. */
+  default void replace(String draft, String path, Bytes content) throws IOException {
+    delete(draft);
+    try (Handle file = openToWrite(draft, PRIVATE)) {
+      file.write(0, content);
+      file.sync();
+    } catch (IOException e) {
+      delete(draft);
+      throw e;
+    }
+    rename(draft, path);
+    syncFolder(TreePaths.parent(path));
+  }
+
+  /**
+   * Durably creates a folder and its parents. Existing ones are synced too: a killed process may
+   * have made them.
+   */
+  default void createFolders(String path) throws IOException {
+    if (!path.isEmpty()) {
+      createFolders(TreePaths.parent(path));
+      if (stat(path).isEmpty()) {
+        createFolder(path);
+      }
+      syncFolder(TreePaths.parent(path));
+    }
+  }
 
   /** Releases the folder, so that its disk can be unmounted. The next call opens it again. */
   @Override

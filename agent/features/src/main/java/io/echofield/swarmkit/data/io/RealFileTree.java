@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.alert.Kind;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.drop.SharedPermissions;
+import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.FolderSync;
 import io.echofield.swarmkit.wire.v1.Space;
@@ -58,6 +59,16 @@ public final class RealFileTree implements FileTree {
   /** Returns the tree of a folder that is created if it is missing. */
   public static RealFileTree creating(Path folder) {
     return new RealFileTree(folder, () -> create(folder));
+  }
+
+  /** Like {@link #creating}, for a folder that only the node's user may use. */
+  public static RealFileTree creatingPrivate(Path folder) {
+    return new RealFileTree(
+        folder,
+        () -> {
+          PrivateText.ensureFolder(folder);
+          return create(folder);
+        });
   }
 
   /** Opens a top folder, and creates it if it is missing. */
@@ -237,7 +248,8 @@ public final class RealFileTree implements FileTree {
   public Space space() throws IOException {
     File folder = root().folder().path().toFile();
     long total = folder.getTotalSpace();
-    return new Space(total, folder.getUsableSpace() - OpenFolder.reserveBytes(total));
+    long free = folder.getUsableSpace();
+    return new Space(total, free, free - OpenFolder.reserveBytes(total));
   }
 
   @Override

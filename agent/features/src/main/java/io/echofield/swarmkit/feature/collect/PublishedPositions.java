@@ -39,12 +39,7 @@ final class PublishedPositions {
   PublishedPositions(FileTree tree, String folder) throws IOException {
     this.tree = tree;
     this.path = TreePaths.child(folder, "positions");
-    for (String level : List.of(TreePaths.parent(folder), folder)) {
-      if (tree.stat(level).isEmpty()) {
-        tree.createFolder(level);
-      }
-      tree.syncFolder(TreePaths.parent(level));
-    }
+    tree.createFolders(folder);
     try (FileTree.Handle file = tree.openToWrite(path, FileTree.PRIVATE)) {
       for (long at = 0; at < file.size() && slots.size() < STREAMS_MAX; at += SLOT_BYTES) {
         MessagePosition slot =

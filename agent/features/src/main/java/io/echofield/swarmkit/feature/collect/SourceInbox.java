@@ -8,7 +8,6 @@ import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -103,7 +102,7 @@ final class SourceInbox {
 
   /** Deletes all data that has not arrived completely. The position stays. */
   void deletePartialData() throws IOException {
-    for (String path : entries()) {
+    for (String path : tree.entries(folder)) {
       if (tree.stat(path).filter(FileTree.Stat::isFile).isPresent()) {
         tree.delete(path);
       }
@@ -129,7 +128,7 @@ final class SourceInbox {
   }
 
   private List<StreamPosition> markers() throws IOException {
-    return entries().stream()
+    return tree.entries(folder).stream()
         .map(path -> MARKER.matcher(TreePaths.name(path)))
         .filter(Matcher::matches)
         .map(
@@ -139,14 +138,6 @@ final class SourceInbox {
                     .setPiece(ProtoBytes.proto(Bytes.ofHex(name.group(2))))
                     .build())
         .toList();
-  }
-
-  private List<String> entries() throws IOException {
-    List<String> paths = new ArrayList<>();
-    if (tree.stat(folder).isPresent()) {
-      tree.list(folder, paths::add);
-    }
-    return paths;
   }
 
   private String markerPath(StreamPosition position) {

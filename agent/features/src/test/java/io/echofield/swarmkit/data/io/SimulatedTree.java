@@ -291,7 +291,7 @@ public final class SimulatedTree implements FileTree {
 
   @Override
   public Space space() {
-    return new Space(1L << 41, spareBytes);
+    return new Space(1L << 41, spareBytes, spareBytes);
   }
 
   @Override
