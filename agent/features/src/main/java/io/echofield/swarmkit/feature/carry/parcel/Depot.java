@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
 
 /** This node as the origin and destination of parcels. All its stops share it. Thread-safe. */
 final class Depot {
+  /** Where parcels are unloaded, in the data folder. */
+  static final String STAGING_FOLDER = "carry/unloading";
+
   private final ParcelSigner signer;
   private final SwarmFacts facts;
   private final List<Cargo> cargoes;

@@ -32,9 +32,7 @@ import java.util.stream.Stream;
  * carries any. Thread-safe.
  */
 public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
-  // Paths in the data folder.
-  static final String VAN_FOLDER = "carry/van";
-  static final String STAGING_FOLDER = "carry/unloading";
+
   private static final String RECORDS_FILE = "carry/loaded";
 
   // The pause between two looks at the surroundings grows with the swarm, as their cost does.
@@ -90,7 +88,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
       deleteUnloadedCopies();
       transfers.setNoteListener(PieceTransport.Subject.CARRY, this::onNote);
       transfers.expectNotes(PieceTransport.Subject.CARRY, limit.isPresent());
-      if (Files.exists(node.dataDir().resolve(VAN_FOLDER))) {
+      if (Files.exists(node.dataDir().resolve(VanRunner.FOLDER))) {
         startVan();
       }
     }
@@ -101,7 +99,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
    * and continue.
    */
   private void deleteUnloadedCopies() {
-    Stream.ofNullable(node.dataDir().resolve(STAGING_FOLDER).toFile().listFiles())
+    Stream.ofNullable(node.dataDir().resolve(Depot.STAGING_FOLDER).toFile().listFiles())
         .flatMap(Stream::of)
         .forEach(File::delete);
   }
@@ -220,7 +218,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
       return Optional.empty();
     }
     Carrier carrier =
-        new DriveCarrier(drive, node.swarmId(), keys, node.dataDir().resolve(STAGING_FOLDER));
+        new DriveCarrier(drive, node.swarmId(), keys, node.dataDir().resolve(Depot.STAGING_FOLDER));
     return Optional.of(new CarrierStop(carrier, depot(), LinkThread::monoMillis));
   }
 

@@ -23,6 +23,9 @@ import java.util.function.Consumer;
  * {@link #close} blocks.
  */
 final class VanRunner implements AutoCloseable {
+  /** The van's folder in the data folder. */
+  static final String FOLDER = "carry/van";
+
   /** Maximum number of queued requests. Further ones are dropped, and their senders repeat them. */
   private static final int REQUESTS_MAX = 256;
 
@@ -89,7 +92,7 @@ final class VanRunner implements AutoCloseable {
   }
 
   private synchronized void run() throws IOException {
-    Path folder = node.dataDir().resolve(ParcelFeature.VAN_FOLDER);
+    Path folder = node.dataDir().resolve(FOLDER);
     if (limit.isEmpty()) {
       VanStore store = new VanStore(folder);
       store.dropDownloadsOlderThan(0);

@@ -176,7 +176,7 @@ final class VanStops implements AutoCloseable {
           new VanClient(
               van,
               transfers.transport(),
-              node.dataDir().resolve(ParcelFeature.STAGING_FOLDER).resolve(van.author().toString()),
+              node.dataDir().resolve(Depot.STAGING_FOLDER).resolve(van.author().toString()),
               this::choose);
       this.thread = Daemons.thread("stop-" + van.name(), this::exchange);
     }
