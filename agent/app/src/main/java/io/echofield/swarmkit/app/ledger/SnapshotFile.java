@@ -11,7 +11,7 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.HybridTime;
-import io.echofield.swarmkit.feature.carry.HeadsWriter;
+import io.echofield.swarmkit.feature.carry.bundle.HeadsWriter;
 import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.Progress;

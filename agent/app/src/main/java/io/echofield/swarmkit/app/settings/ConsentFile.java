@@ -8,7 +8,7 @@ import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.feature.carry.parcel.CarryLimit;
+import io.echofield.swarmkit.feature.carry.van.CarryLimit;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.machine.RootFiles;

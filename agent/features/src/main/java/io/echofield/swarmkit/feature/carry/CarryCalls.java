@@ -24,6 +24,8 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.driver.StoreRefusedException;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.carry.bundle.LedgerSource;
+import io.echofield.swarmkit.feature.carry.bundle.Ranges;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.wire.BundlePiece;
 import io.echofield.swarmkit.wire.EntryWire;

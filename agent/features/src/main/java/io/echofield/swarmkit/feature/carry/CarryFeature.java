@@ -5,7 +5,6 @@ import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.carry.parcel.ParcelFeature;
 import java.util.List;
 
 /** Watches the inboxes while the node runs, and answers the calls of the {@code sync} commands. */

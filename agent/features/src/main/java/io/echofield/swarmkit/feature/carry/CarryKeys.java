@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.feature.carry;
 
-import io.echofield.swarmkit.feature.carry.parcel.DriveKeys;
+import io.echofield.swarmkit.feature.carry.drive.DriveKeys;
 import io.echofield.swarmkit.wire.BundleKey;
 import java.util.Optional;
 

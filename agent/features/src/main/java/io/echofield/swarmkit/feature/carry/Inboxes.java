@@ -2,7 +2,6 @@ package io.echofield.swarmkit.feature.carry;
 
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.carry.parcel.ParcelFeature;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,2 +1,5 @@
-/** Exchange of entries over files and USB drives that people carry from node to node. */
+/**
+ * Connects vans and USB drives to the node: the module, its calls and ports, and the link of an
+ * inbox.
+ */
 package io.echofield.swarmkit.feature.carry;

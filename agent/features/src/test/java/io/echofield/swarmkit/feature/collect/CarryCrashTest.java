@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedCarrier;
-import io.echofield.swarmkit.feature.carry.parcel.SimulatedVan;
+import io.echofield.swarmkit.feature.carry.van.SimulatedVan;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Gate;

@@ -2,10 +2,10 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.carry.drive.SimulatedDrive;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedCarrier;
-import io.echofield.swarmkit.feature.carry.parcel.SimulatedDrive;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedMember;
-import io.echofield.swarmkit.feature.carry.parcel.SimulatedVan;
+import io.echofield.swarmkit.feature.carry.van.SimulatedVan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

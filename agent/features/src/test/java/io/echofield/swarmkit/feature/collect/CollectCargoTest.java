@@ -7,7 +7,7 @@ import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.feature.carry.parcel.RecordingCargo;
-import io.echofield.swarmkit.feature.carry.parcel.SimulatedVan;
+import io.echofield.swarmkit.feature.carry.van.SimulatedVan;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;

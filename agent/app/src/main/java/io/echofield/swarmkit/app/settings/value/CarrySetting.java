@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.settings.value;
 
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.feature.carry.parcel.CarryLimit;
+import io.echofield.swarmkit.feature.carry.van.CarryLimit;
 import io.echofield.swarmkit.remedy.YesNo;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;

@@ -19,7 +19,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.alerts.AlertsModule;
 import io.echofield.swarmkit.feature.carry.CarryModule;
-import io.echofield.swarmkit.feature.carry.parcel.CarryLimit;
+import io.echofield.swarmkit.feature.carry.van.CarryLimit;
 import io.echofield.swarmkit.feature.collect.CollectModule;
 import io.echofield.swarmkit.feature.collect.SourceSetting;
 import io.echofield.swarmkit.feature.dashboard.DashboardModule;

@@ -13,7 +13,7 @@ import java.util.Set;
  * A van or a USB drive, as the member at which it stops sees it. Nothing that it returns is
  * trusted. An IOException means that it has failed or left. Not thread-safe.
  */
-interface Carrier {
+public interface Carrier {
   /**
    * Maximum number of parcels on a carrier. A folder on FAT32 has room for about 21,000 of their
    * names.

@@ -37,7 +37,7 @@ public final class CarrierStop {
   private long loadMillis;
   private long topUpMillis;
 
-  CarrierStop(Carrier carrier, Depot depot, LongSupplier clock) {
+  public CarrierStop(Carrier carrier, Depot depot, LongSupplier clock) {
     this.carrier = carrier;
     this.depot = depot;
     this.clock = clock;
@@ -107,7 +107,7 @@ public final class CarrierStop {
   }
 
   /** Whether nothing is left to unload, and this node has nothing to send. */
-  boolean isIdle() {
+  public boolean isIdle() {
     return revisions.isEmpty() && unloadMillis == Long.MAX_VALUE && loadMillis == Long.MAX_VALUE;
   }
 

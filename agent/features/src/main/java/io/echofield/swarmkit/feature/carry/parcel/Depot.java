@@ -16,9 +16,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** This node as the origin and destination of parcels. All its stops share it. Thread-safe. */
-final class Depot {
+public final class Depot {
   /** Where parcels are unloaded, in the data folder. */
-  static final String STAGING_FOLDER = "carry/unloading";
+  public static final String STAGING_FOLDER = "carry/unloading";
 
   private final ParcelSigner signer;
   private final SwarmFacts facts;
@@ -28,7 +28,7 @@ final class Depot {
   private final Consumer<Optional<Author>> supplyListener;
 
   /** {@code nearOnes} returns those of some members that need no carrier. */
-  Depot(
+  public Depot(
       ParcelSigner signer,
       SwarmFacts facts,
       Collection<Cargo> cargoes,
@@ -51,7 +51,7 @@ final class Depot {
     return signer;
   }
 
-  SwarmFacts facts() {
+  public SwarmFacts facts() {
     return facts;
   }
 
@@ -81,12 +81,12 @@ final class Depot {
     }
   }
 
-  List<Shipment> allShipments() {
+  public List<Shipment> allShipments() {
     return cargoes.stream().flatMap(cargo -> cargo.shipments().stream()).toList();
   }
 
   /** Returns the shipments that need a carrier. */
-  List<Shipment> waiting() {
+  public List<Shipment> waiting() {
     List<Shipment> all = allShipments();
     if (all.isEmpty()) {
       return all;
@@ -104,7 +104,7 @@ final class Depot {
         .build();
   }
 
-  static Set<ParcelRoute> routesOf(List<Shipment> shipments) {
+  public static Set<ParcelRoute> routesOf(List<Shipment> shipments) {
     return shipments.stream().map(Depot::routeOf).collect(Collectors.toSet());
   }
 }

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Answers questions about parcels from a running node's ledger. */
-final class LedgerFacts implements SwarmFacts {
+public final class LedgerFacts implements SwarmFacts {
   private final FeatureContext node;
 
-  LedgerFacts(FeatureContext node) {
+  public LedgerFacts(FeatureContext node) {
     this.node = node;
   }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Remembers which carriers have this node's shipments, for display only. Drives cannot be told
  * apart, so the last one stands for all. Thread-safe.
  */
-final class LoadRecords {
+public final class LoadRecords {
   /** Maximum number of records. The oldest are dropped. */
   private static final int RECORDS_MAX = 2_048;
 
@@ -31,7 +31,7 @@ final class LoadRecords {
   @GuardedBy("this")
   private boolean unsaved;
 
-  LoadRecords(Path file, LongSupplier wallClock) {
+  public LoadRecords(Path file, LongSupplier wallClock) {
     this.file = file;
     this.wallClock = wallClock;
     this.records =
@@ -41,7 +41,7 @@ final class LoadRecords {
   }
 
   /** Returns the carriers of a shipment. Never blocks. */
-  List<Carriers.Loaded> of(Author destination, String shipment) {
+  public List<Carriers.Loaded> of(Author destination, String shipment) {
     return records.stream()
         .filter(one -> isAbout(one, destination, shipment))
         .map(

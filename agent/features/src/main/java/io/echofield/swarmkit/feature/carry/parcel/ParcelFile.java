@@ -20,11 +20,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The layout of a parcel's file, as {@code carry.proto} defines it. */
-final class ParcelFile {
-  static final int BLOCK_BYTES = Manifest.pieceBytes(SignedParcel.CONTENT_BYTES_MAX);
+public final class ParcelFile {
+  public static final int BLOCK_BYTES = Manifest.pieceBytes(SignedParcel.CONTENT_BYTES_MAX);
 
   /** The key ID in a file that is not encrypted. */
-  static final Bytes NO_KEY = Bytes.copyOf(new byte[KeyPurpose.ID_BYTES]);
+  public static final Bytes NO_KEY = Bytes.copyOf(new byte[KeyPurpose.ID_BYTES]);
 
   private static final String SUFFIX = ".parcel";
   private static final int FOOTER_BYTES = KeyPurpose.ID_BYTES + 2 * Integer.BYTES;
@@ -33,30 +33,30 @@ final class ParcelFile {
   private ParcelFile() {}
 
   /** What follows the content. {@code stored} is a {@link StoredParcel}, encrypted with the key. */
-  record Trailer(Bytes stored, Bytes keyId) {
-    Bytes encode() {
+  public record Trailer(Bytes stored, Bytes keyId) {
+    public Bytes encode() {
       Bytes covered = stored.concat(keyId).concat(SwarmHash.encodeInt(stored.size()));
       int crc = Crc.of(covered.toArray(), 0, covered.size());
       return covered.concat(SwarmHash.encodeInt(Integer.toUnsignedLong(crc)));
     }
   }
 
-  static Path path(Path folder, SignedParcel parcel) {
+  public static Path path(Path folder, SignedParcel parcel) {
     return folder.resolve(parcel.id().hex() + SUFFIX);
   }
 
   /** Whether a path is a regular file with the name of a parcel. */
-  static boolean isParcel(Path file) {
+  public static boolean isParcel(Path file) {
     return file.getFileName().toString().matches("[0-9a-f]{16}" + Pattern.quote(SUFFIX))
         && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
   }
 
-  static FileChannel open(Path file) throws IOException {
+  public static FileChannel open(Path file) throws IOException {
     return FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
   }
 
   /** Returns the trailer of a file; empty if it is damaged. */
-  static Optional<Trailer> readTrailer(Path path) throws IOException {
+  public static Optional<Trailer> readTrailer(Path path) throws IOException {
     try (FileChannel file = open(path)) {
       int tailBytes = (int) Math.min(file.size(), STORED_BYTES_MAX + FOOTER_BYTES);
       Bytes tail = Manifest.readable(file).read(file.size() - tailBytes, tailBytes);
@@ -79,7 +79,7 @@ final class ParcelFile {
    * Tells a bad sector or a truncated file from an interrupt, a drive that was pulled out, or a
    * file that cannot be opened.
    */
-  static void rethrowUnlessDamaged(Path file, IOException error) throws IOException {
+  public static void rethrowUnlessDamaged(Path file, IOException error) throws IOException {
     if (error instanceof ClosedChannelException
         || error instanceof FileSystemException
         || !Files.isReadable(file)) {
@@ -90,7 +90,7 @@ final class ParcelFile {
   /**
    * Reads a decrypted {@link StoredParcel}; empty if it is malformed, or belongs into another file.
    */
-  static Optional<SignedParcel> parse(Path file, Bytes stored) {
+  public static Optional<SignedParcel> parse(Path file, Bytes stored) {
     return ProtoBytes.decode(stored, StoredParcel.parser())
         .flatMap(SignedParcel::read)
         .filter(parcel -> path(file.getParent(), parcel).equals(file));
@@ -100,7 +100,7 @@ final class ParcelFile {
    * Returns the block of a range that begins at an offset; empty if it has changed or cannot be
    * read.
    */
-  static Optional<Bytes> intactBlock(Shipment.Packed packed, long offset) {
+  public static Optional<Bytes> intactBlock(Shipment.Packed packed, long offset) {
     Manifest manifest = packed.manifest();
     try {
       Bytes block = packed.content().read(offset, (int) (manifest.pieceEnd(offset) - offset));

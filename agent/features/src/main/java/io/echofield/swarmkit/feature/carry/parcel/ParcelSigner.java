@@ -14,16 +14,16 @@ import io.echofield.swarmkit.wire.carry.StoredParcel;
 import java.util.Optional;
 
 /** Signs this node's parcels, and verifies those of all members. Thread-safe. */
-final class ParcelSigner {
+public final class ParcelSigner {
   private final SwarmHash hash;
   private final Signer signer;
 
-  ParcelSigner(SwarmId swarm, Signer signer) {
+  public ParcelSigner(SwarmId swarm, Signer signer) {
     this.hash = new SwarmHash(swarm);
     this.signer = signer;
   }
 
-  Author self() {
+  public Author self() {
     return signer.author();
   }
 
@@ -31,7 +31,7 @@ final class ParcelSigner {
    * Returns the signed label of a range; empty if its content belongs into the label, but has
    * changed.
    */
-  Optional<SignedParcel> sign(Shipment.Heading heading, Shipment.Packed packed) {
+  public Optional<SignedParcel> sign(Shipment.Heading heading, Shipment.Packed packed) {
     int size = (int) packed.manifest().size();
     Optional<Bytes> inline =
         size <= SignedParcel.INLINE_BYTES_MAX
@@ -67,7 +67,7 @@ final class ParcelSigner {
             .orElseThrow(() -> new IllegalStateException("invalid label for " + heading.name())));
   }
 
-  boolean isSignedBy(Member origin, SignedParcel parcel) {
+  public boolean isSignedBy(Member origin, SignedParcel parcel) {
     return new Ed25519Verifier()
         .verify(
             origin.publicKey(),

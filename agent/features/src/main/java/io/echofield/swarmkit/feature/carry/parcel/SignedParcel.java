@@ -13,15 +13,15 @@ import io.echofield.swarmkit.wire.carry.StoredParcel;
 import java.util.Optional;
 
 /** A parcel's well-formed label, with a signature that may not be verified yet. */
-record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
+public record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
   /**
    * Content up to this size is part of the label, so that receipts reach a station whose disk is
    * full.
    */
-  static final int INLINE_BYTES_MAX = 1_536;
+  public static final int INLINE_BYTES_MAX = 1_536;
 
   /** Maximum size of the content, which leaves room for the largest piece of {@code collect}. */
-  static final int CONTENT_BYTES_MAX = 17 << 20;
+  public static final int CONTENT_BYTES_MAX = 17 << 20;
 
   /** The space that a parcel takes beside its content. */
   static final int OVERHEAD_BYTES = 8_192;
@@ -31,7 +31,7 @@ record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
   private static final int FILE_ID_BYTES = 32;
 
   /** Reads an untrusted parcel; empty if it breaks a rule of the format. */
-  static Optional<SignedParcel> read(StoredParcel stored) {
+  public static Optional<SignedParcel> read(StoredParcel stored) {
     try {
       ParcelLabel label = ParcelLabel.parseFrom(stored.getLabel());
       Bytes id =
@@ -56,15 +56,15 @@ record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
         && (label.getTask().isEmpty() || label.getTask().size() == TaskId.BYTES);
   }
 
-  Author origin() {
+  public Author origin() {
     return new Author(ProtoBytes.bytes(label.getOrigin()));
   }
 
-  Author destination() {
+  public Author destination() {
     return new Author(ProtoBytes.bytes(label.getDestination()));
   }
 
-  boolean concerns(Author member) {
+  public boolean concerns(Author member) {
     return origin().equals(member) || destination().equals(member);
   }
 
@@ -72,31 +72,31 @@ record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
     return new ShipmentKey(origin(), destination(), label.getShipment());
   }
 
-  ParcelRoute route() {
+  public ParcelRoute route() {
     return ParcelRoute.newBuilder()
         .setDestination(label.getDestination())
         .setVia(label.getVia())
         .build();
   }
 
-  Bytes fileId() {
+  public Bytes fileId() {
     return ProtoBytes.bytes(label.getFile());
   }
 
-  boolean isInline() {
+  public boolean isInline() {
     return label.getSize() <= INLINE_BYTES_MAX;
   }
 
-  boolean isStatus() {
+  public boolean isStatus() {
     return label.getEnd() == 0;
   }
 
-  long diskBytes() {
+  public long diskBytes() {
     return (long) label.getSize() + OVERHEAD_BYTES;
   }
 
   /** Returns the parcel as a feature sees it. */
-  Parcel parcel() {
+  public Parcel parcel() {
     return new Parcel(
         origin(),
         destination(),
@@ -108,7 +108,7 @@ record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
         stored.getLoaded());
   }
 
-  SignedParcel withStored(StoredParcel.Builder changed) {
+  public SignedParcel withStored(StoredParcel.Builder changed) {
     return new SignedParcel(id, label, changed.build());
   }
 }

@@ -8,15 +8,15 @@ import java.io.IOException;
  * Thrown if this node's own disk cannot take the copy of a parcel. The stop continues, because
  * loading the carrier may free that disk.
  */
-final class StagingException extends IOException {
+public final class StagingException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  StagingException(String message) {
+  public StagingException(String message) {
     super(message);
   }
 
   /** Runs a step on this node's own disk. */
-  static void onFailureOf(FileStep step) throws StagingException {
+  public static void onFailureOf(FileStep step) throws StagingException {
     try {
       step.run();
     } catch (IOException e) {

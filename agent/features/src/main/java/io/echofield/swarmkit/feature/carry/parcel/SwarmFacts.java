@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /** What the ledger says about parcels. Thread-safe, but must not be called on the driver thread. */
-interface SwarmFacts {
+public interface SwarmFacts {
   /** Returns the present members. */
   Map<Author, Member> members();
 

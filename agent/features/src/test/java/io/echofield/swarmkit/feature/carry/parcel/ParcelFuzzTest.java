@@ -6,6 +6,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.feature.carry.drive.SimulatedDrive;
+import io.echofield.swarmkit.feature.carry.van.SimulatedVan;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Fuzzer;

@@ -13,11 +13,11 @@ import java.util.Optional;
 
 /** A cargo that sends fixed ranges to one member, and records what it gets. */
 public final class RecordingCargo implements Cargo {
-  final List<Bytes> received = new ArrayList<>();
+  public final List<Bytes> received = new ArrayList<>();
   private final List<Shipment> shipments = new ArrayList<>();
-  int damaged;
+  public int damaged;
 
-  RecordingCargo(SimulatedMember owner) {
+  public RecordingCargo(SimulatedMember owner) {
     owner.cargoes.add(this);
   }
 
@@ -26,17 +26,17 @@ public final class RecordingCargo implements Cargo {
     new RecordingCargo(from).shipments.add(Shipment.ofStatus(heading, status));
   }
 
-  static Shipment.Heading heading(SimulatedMember to, String name) {
+  public static Shipment.Heading heading(SimulatedMember to, String name) {
     return new Shipment.Heading(to.author(), "test/" + name, name, Optional.empty(), "");
   }
 
   /** Returns a text that differs for each number. */
-  static Bytes text(int number, int size) {
+  public static Bytes text(int number, int size) {
     return Bytes.copyOf(
         ("SECRET-" + number).repeat(size / 8 + 1).getBytes(StandardCharsets.UTF_8), 0, size);
   }
 
-  void send(SimulatedMember to, List<Bytes> ranges) {
+  public void send(SimulatedMember to, List<Bytes> ranges) {
     shipments.add(
         new Shipment() {
           @Override

@@ -16,9 +16,9 @@ import java.util.random.RandomGenerator;
 /** A van or a drive with real files, whose stops run on the calling thread. */
 public abstract class SimulatedCarrier {
   /** What the latest complete stop has left undone. */
-  StopResult unloaded = new StopResult();
+  public StopResult unloaded = new StopResult();
 
-  StopResult loaded = new StopResult();
+  public StopResult loaded = new StopResult();
 
   public abstract SimulatedRoster roster();
 
@@ -29,10 +29,10 @@ public abstract class SimulatedCarrier {
 
   public abstract void setLimit(long bytes) throws IOException;
 
-  abstract Path parcelFolder();
+  public abstract Path parcelFolder();
 
   /** Called after the test has changed the carrier's files. */
-  void onFilesChanged() throws IOException {}
+  public void onFilesChanged() throws IOException {}
 
   /** Exchanges the roster and all parcels. */
   public final void visit(SimulatedMember member) throws IOException {
@@ -40,7 +40,7 @@ public abstract class SimulatedCarrier {
     stopAt(member, () -> true);
   }
 
-  final void exchange(Carrier carrier, Depot depot) throws IOException {
+  public final void exchange(Carrier carrier, Depot depot) throws IOException {
     // Time passes with each look at the clock, so that receipts are also loaded halfway.
     AtomicInteger millis = new AtomicInteger();
     CarrierStop stop = new CarrierStop(carrier, depot, () -> millis.addAndGet(500));

@@ -23,8 +23,8 @@ public final class SimulatedMember {
   /** The members that it reaches without a carrier. */
   public final Set<Author> near = new HashSet<>();
 
-  final Path folder;
-  final ParcelSigner signer;
+  public final Path folder;
+  public final ParcelSigner signer;
 
   /** Creates a member, which is a base if its name begins with that word. */
   public SimulatedMember(Path parent, String name) {
@@ -53,11 +53,11 @@ public final class SimulatedMember {
     return member.name().text();
   }
 
-  Path staging() {
+  public Path staging() {
     return folder.resolve("unloading");
   }
 
-  Depot depot() {
+  public Depot depot() {
     return new Depot(
         signer,
         roster,

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.feature.carry.drive.DriveKeys;
 import io.echofield.swarmkit.wire.KeyPurpose;
 import java.util.Collections;
 import java.util.HashMap;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
 
 /** What one machine or drive knows of the swarm's members and frame keys. */
 public final class SimulatedRoster implements SwarmFacts, DriveKeys {
-  static final SwarmId SWARM = new SwarmId(Bytes.copyOf(new byte[SwarmId.BYTES]));
+  public static final SwarmId SWARM = new SwarmId(Bytes.copyOf(new byte[SwarmId.BYTES]));
 
   private final Map<Author, Member> members = new HashMap<>();
   private final Set<Author> removed = new HashSet<>();

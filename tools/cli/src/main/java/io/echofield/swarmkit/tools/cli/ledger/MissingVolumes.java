@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.cli.ledger;
 
-import io.echofield.swarmkit.feature.carry.BundleFiles;
-import io.echofield.swarmkit.feature.carry.BundleImporter;
+import io.echofield.swarmkit.feature.carry.bundle.BundleFiles;
+import io.echofield.swarmkit.feature.carry.bundle.BundleImporter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

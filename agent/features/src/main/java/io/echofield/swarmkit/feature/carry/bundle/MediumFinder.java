@@ -1,0 +1,103 @@
+package io.echofield.swarmkit.feature.carry.bundle;
+
+import io.echofield.swarmkit.machine.mount.MountTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds removable media at a path. A mount point without a mounted medium is a folder of another
+ * disk, which must not be mistaken for the medium.
+ */
+public final class MediumFinder {
+  /** The folder of the swarm's files on a medium. */
+  public static final String FOLDER = "echofield";
+
+  /** Maximum number of media used under one path. */
+  static final int MEDIA_MAX = 16;
+
+  private final Path mountPoint;
+  private final Path proc;
+
+  public MediumFinder(Path mountPoint, Path proc) {
+    this.mountPoint = mountPoint;
+    this.proc = proc;
+  }
+
+  /**
+   * A mounted medium.
+   *
+   * @param device identifies the volume; empty if the system does not report it
+   */
+  public record Medium(Path mountPoint, boolean readOnly, Optional<Object> device) {
+    public Path folder() {
+      return mountPoint.resolve(FOLDER);
+    }
+
+    /** Returns an identity that is the same for each path to the medium. */
+    public Object identity() throws IOException {
+      Object key = Files.readAttributes(mountPoint, BasicFileAttributes.class).fileKey();
+      return key == null ? mountPoint : key;
+    }
+
+    /**
+     * Whether a path is on the medium, rather than on the underlying disk that is exposed after
+     * unmounting.
+     */
+    public boolean contains(Path file) throws IOException {
+      return device.equals(MediumFinder.device(file));
+    }
+  }
+
+  /**
+   * Returns the medium that is mounted at the configured path, or otherwise those mounted directly
+   * below, where desktops mount them by label; at most {@value #MEDIA_MAX}.
+   */
+  public List<Medium> findMedia() throws IOException {
+    if (!Files.isDirectory(mountPoint)) {
+      return List.of();
+    }
+    Path real = mountPoint.toRealPath();
+    Optional<Medium> here = mediumAt(real);
+    if (here.isPresent()) {
+      return List.of(here.get());
+    }
+    List<Medium> below = new ArrayList<>();
+    for (Path point : MountTable.current(proc).mountPointsIn(real)) {
+      if (below.size() < MEDIA_MAX && Files.isDirectory(point)) {
+        mediumAt(point).ifPresent(below::add);
+      }
+    }
+    return below;
+  }
+
+  private Optional<Medium> mediumAt(Path real) throws IOException {
+    Optional<Object> device = device(real);
+    Optional<MountTable.Mount> mount = MountTable.current(proc).mountOf(real);
+    if (mount.filter(MountTable.Mount::automatic).isPresent()) {
+      boolean unused = Files.exists(real.resolve(FOLDER)); // Access triggers the automount.
+      device = device(real);
+      mount = MountTable.current(proc).mountOf(real).filter(now -> !now.automatic());
+    }
+    boolean mounted = mount.filter(at -> at.point().equals(real)).isPresent();
+    // A user may have created the folder in order to use this directory without a mount.
+    boolean hasSwarmFolder = Files.isDirectory(real.resolve(FOLDER), LinkOption.NOFOLLOW_LINKS);
+    return mounted || hasSwarmFolder
+        ? Optional.of(
+            new Medium(real, mount.filter(MountTable.Mount::readOnly).isPresent(), device))
+        : Optional.empty();
+  }
+
+  private static Optional<Object> device(Path file) throws IOException {
+    try {
+      return Optional.of(Files.getAttribute(file, "unix:dev", LinkOption.NOFOLLOW_LINKS));
+    } catch (UnsupportedOperationException | IllegalArgumentException e) {
+      return Optional.empty(); // Not a Unix file system.
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.echofield.swarmkit.feature.carry.drive;
+
+import io.echofield.swarmkit.data.io.OpenFolder;
+import io.echofield.swarmkit.feature.carry.bundle.MediumFinder;
+import io.echofield.swarmkit.machine.FileStep;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** A medium as a place for parcels. */
+public final class MountedDrive implements ParcelDrive {
+  // Parcels leave a twentieth of a drive to the ledger, at most this much.
+  private static final long LEDGER_BYTES_MAX = 200_000_000;
+  private static final int LEDGER_SHARE_DIVISOR = 20;
+
+  private final MediumFinder.Medium medium;
+  private final FileStep progress;
+
+  public MountedDrive(MediumFinder.Medium medium, FileStep progress) {
+    this.medium = medium;
+    this.progress = progress;
+  }
+
+  @Override
+  public Path folder() {
+    return medium.folder();
+  }
+
+  @Override
+  public boolean isReadOnly() {
+    return medium.readOnly();
+  }
+
+  @Override
+  public long freeBytes() {
+    return medium.mountPoint().toFile().getUsableSpace();
+  }
+
+  /**
+   * A folder that is no mount point shares its disk with other programs, so the usual reserve
+   * applies there.
+   */
+  @Override
+  public long spareBytes() throws IOException {
+    long total = medium.mountPoint().toFile().getTotalSpace();
+    boolean isFolder = medium.contains(medium.mountPoint().resolve(".."));
+    return freeBytes()
+        - (isFolder
+            ? OpenFolder.reserveBytes(total)
+            : Math.min(LEDGER_BYTES_MAX, total / LEDGER_SHARE_DIVISOR));
+  }
+
+  @Override
+  public void onProgress() throws IOException {
+    progress.run();
+  }
+}
