@@ -21,9 +21,9 @@ final class CarriedSource {
   private static final int PIECE_BYTES_MIN = 256 * 1_024;
 
   private final FolderStream stream;
-  private final StreamSender sender;
+  private final FileSource sender;
 
-  CarriedSource(FolderStream stream, StreamSender sender) {
+  CarriedSource(FolderStream stream, FileSource sender) {
     this.stream = stream;
     this.sender = sender;
   }

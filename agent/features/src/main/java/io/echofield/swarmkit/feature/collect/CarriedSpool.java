@@ -16,9 +16,9 @@ import java.util.Optional;
  */
 final class CarriedSpool {
   private final MessageSpool spool;
-  private final BatchSender sender;
+  private final MessageSource sender;
 
-  CarriedSpool(MessageSpool spool, BatchSender sender) {
+  CarriedSpool(MessageSpool spool, MessageSource sender) {
     this.spool = spool;
     this.sender = sender;
   }

@@ -19,7 +19,7 @@ final class CollectCargo extends SourceCargo {
   /** Maximum size of a report or receipt, which leaves room for a failure of every fixed piece. */
   private static final int STATUS_BYTES_MAX = 160 * FixedPieces.COUNT_MAX;
 
-  CollectCargo(CollectHost host) {
+  CollectCargo(DeliveryHost host) {
     super(host, STATUS_BYTES_MAX);
   }
 
@@ -51,7 +51,7 @@ final class CollectCargo extends SourceCargo {
 
   @Override
   List<Parcel> obsoleteData(String name, List<Parcel> parcels) throws IOException {
-    Optional<CollectHost.Source> source = host.source(name);
+    Optional<DeliveryHost.Source> source = host.source(name);
     return source.isPresent()
         ? source.get().carry(carried -> carried.obsolete(parcels))
         : List.of();

@@ -22,7 +22,7 @@ final class MessageCargo extends SourceCargo {
 
   private final CollectFeature collect;
 
-  MessageCargo(CollectHost host, CollectFeature collect) {
+  MessageCargo(DeliveryHost host, CollectFeature collect) {
     super(host, PieceTransport.NOTE_BYTES_MAX);
     this.collect = collect;
   }

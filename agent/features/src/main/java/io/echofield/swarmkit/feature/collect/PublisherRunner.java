@@ -29,7 +29,7 @@ final class PublisherRunner {
   private final Optional<LinkName> link;
   private final FileTree tree;
   private final BrokerOutlet outlet;
-  private final BatchReceiver receiver;
+  private final MessageSink receiver;
   private final CarriedBatches carried;
   private final WorkerThread thread =
       new WorkerThread("collect-publisher", this::step, this::cleanUp);
@@ -47,7 +47,7 @@ final class PublisherRunner {
     BatchPublishers publishers =
         new BatchPublishers(tree, outlet, registry, LinkThread::monoMillis);
     this.receiver =
-        new BatchReceiver(
+        new MessageSink(
             tree,
             publishers,
             registry,

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs the receiver on the real disk, on a thread of its own. */
-final class ReceiverRunner implements CollectHost.Receiver {
+final class ReceiverRunner implements DeliveryHost.Receiver {
   private static final Logger LOG = LoggerFactory.getLogger(ReceiverRunner.class);
 
   /** Minimum pause between saves of the registry, and between checks for abandoned downloads. */
@@ -43,7 +43,7 @@ final class ReceiverRunner implements CollectHost.Receiver {
   private final FolderDisk disk;
   private final FileTree tree;
   private final SourceRegistry registry;
-  private final StreamReceiver receiver;
+  private final FileSink receiver;
   private final WorkerThread thread =
       new WorkerThread("collect-receiver", this::step, this::cleanUp);
   private final CallQueue<CarriedReceiver> calls =
@@ -62,7 +62,7 @@ final class ReceiverRunner implements CollectHost.Receiver {
     this.registry = new SourceRegistry(load(environment.registryFile()), System::currentTimeMillis);
     this.saved = registry.all();
     this.receiver =
-        new StreamReceiver(
+        new FileSink(
             tree,
             environment::quotaBytes,
             environment.transport(),

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Gives {@link CollectCargo} the roster, sources and receiver of a running node. */
-final class RunningCollectHost implements CollectHost {
+final class RunningCollectHost implements DeliveryHost {
   private final FeatureContext node;
   private final CollectFeature collect;
 

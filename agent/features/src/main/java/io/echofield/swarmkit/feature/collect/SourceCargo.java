@@ -15,10 +15,10 @@ import java.util.List;
  * receipts come from it.
  */
 abstract class SourceCargo implements Cargo {
-  final CollectHost host;
+  final DeliveryHost host;
   private final int statusBytesMax;
 
-  SourceCargo(CollectHost host, int statusBytesMax) {
+  SourceCargo(DeliveryHost host, int statusBytesMax) {
     this.host = host;
     this.statusBytesMax = statusBytesMax;
   }
@@ -41,7 +41,7 @@ abstract class SourceCargo implements Cargo {
 
   abstract boolean unloadReceipt(Parcel parcel, CollectNote note) throws IOException;
 
-  final CollectHost.Receiver receiver() throws IOException {
+  final DeliveryHost.Receiver receiver() throws IOException {
     return host.receiver().orElseThrow(SourceCargo::starting);
   }
 

@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
  * Runs one source on the real disk, on a thread of its own, so that a hung disk does not block
  * other sources.
  */
-final class SourceRunner implements CollectHost.Source, RunningSource {
+final class SourceRunner implements DeliveryHost.Source, RunningSource {
   /** How often an idle source checks that its folder is still the same, and mounted. */
   private static final long CHECK_MILLIS = 60_000;
 
@@ -72,7 +72,7 @@ final class SourceRunner implements CollectHost.Source, RunningSource {
   private List<MountTable.Mount> mounts = List.of();
   private long mountCheckMillis = Long.MIN_VALUE;
 
-  private record Session(FolderStream stream, StreamSender sender) {}
+  private record Session(FolderStream stream, FileSource sender) {}
 
   SourceRunner(
       CollectSource source, CollectEnvironment environment, Supplier<Optional<BaseContact>> base) {
@@ -171,7 +171,7 @@ final class SourceRunner implements CollectHost.Source, RunningSource {
         new FolderStream(source, folder, state, watch, LinkThread::monoMillis, random);
     return new Session(
         stream,
-        new StreamSender(
+        new FileSource(
             source, stream, environment.transport(), environment, this::folderTree, random));
   }
 

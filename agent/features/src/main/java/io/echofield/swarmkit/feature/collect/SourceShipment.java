@@ -8,10 +8,10 @@ import java.util.Optional;
 
 /** The report and the pieces of one folder, for the base. */
 final class SourceShipment implements Shipment {
-  private final CollectHost.Source runner;
+  private final DeliveryHost.Source runner;
   private final Author base;
 
-  SourceShipment(CollectHost.Source runner, Author base) {
+  SourceShipment(DeliveryHost.Source runner, Author base) {
     this.runner = runner;
     this.base = base;
   }

@@ -48,7 +48,8 @@ final class TopicRunner implements RunningSource {
   private Optional<Session> session = Optional.empty();
   private long retryMillis = Long.MIN_VALUE;
 
-  private record Session(MessageSpool spool, TopicSubscription subscription, BatchSender sender) {}
+  private record Session(
+      MessageSpool spool, TopicSubscription subscription, MessageSource sender) {}
 
   TopicRunner(
       TopicSource source,
@@ -133,11 +134,11 @@ final class TopicRunner implements RunningSource {
     return new Session(
         spool,
         new TopicSubscription(source, environment, tree, spool, () -> thread.wake(0)),
-        new BatchSender(source, spool, environment.transport(), environment, random));
+        new MessageSource(source, spool, environment.transport(), environment, random));
   }
 
   private long work(Session open) throws IOException {
-    BatchSender sender = open.sender();
+    MessageSource sender = open.sender();
     CollectService.Situation now = situation.get();
     sender.update(now.base(), now.isBaseNear(), open.subscription().step());
     while (!receipts.isEmpty()) {

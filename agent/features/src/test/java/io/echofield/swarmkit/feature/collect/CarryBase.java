@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** A base with a real receiver on a simulated disk. It forgets its sources at each restart. */
-final class CarryBase extends CarryMachine implements CollectHost.Receiver {
+final class CarryBase extends CarryMachine implements DeliveryHost.Receiver {
   final SimulatedTree collected = addDisk();
   Optional<Long> quotaBytes = Optional.empty();
-  StreamReceiver streams;
+  FileSink streams;
   private SourceRegistry registry;
 
   CarryBase(CarrySimulation sim, String name) {
@@ -23,7 +23,7 @@ final class CarryBase extends CarryMachine implements CollectHost.Receiver {
   void open() {
     registry = new SourceRegistry(KnownSources.getDefaultInstance(), sim::now);
     streams =
-        new StreamReceiver(
+        new FileSink(
             collected,
             () -> quotaBytes,
             sim.link,

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A machine of a {@link CarrySimulation}: a process that can crash, and its disks. */
-abstract class CarryMachine implements CollectHost {
+abstract class CarryMachine implements DeliveryHost {
   final SimulatedMember self;
   final CarrySimulation sim;
   boolean running;

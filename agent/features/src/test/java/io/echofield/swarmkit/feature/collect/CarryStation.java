@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A station with one real source on simulated disks. */
-final class CarryStation extends CarryMachine implements CollectHost.Source {
+final class CarryStation extends CarryMachine implements DeliveryHost.Source {
   final SimulatedTree folder = addDisk();
   final SimulatedTree state = addDisk();
   boolean linkUp;
   FolderStream stream;
-  StreamSender sender;
+  FileSource sender;
   private final CollectSource source;
 
   CarryStation(CarrySimulation sim, String name, Optional<Long> deleteMillis) {
@@ -28,7 +28,7 @@ final class CarryStation extends CarryMachine implements CollectHost.Source {
   void open() throws IOException {
     stream = new FolderStream(source, folder, state, path -> true, sim::now, sim.random);
     sender =
-        new StreamSender(
+        new FileSource(
             source,
             stream,
             sim.link,

@@ -57,8 +57,8 @@ final class CollectSimulation implements PieceTransport {
   private long now;
   private long sourceDueMillis;
   private FolderStream stream;
-  private StreamSender sender;
-  private StreamReceiver receiver;
+  private FileSource sender;
+  private FileSink receiver;
 
   private record Scheduled(long millis, Runnable action) {}
 
@@ -214,7 +214,7 @@ final class CollectSimulation implements PieceTransport {
       station.run(
           () -> {
             stream = new FolderStream(source, folder, state, path -> true, () -> now, random);
-            sender = new StreamSender(source, stream, this, this::sendReport, () -> folder, random);
+            sender = new FileSource(source, stream, this, this::sendReport, () -> folder, random);
           });
     }
     if (!base.running) {
@@ -222,7 +222,7 @@ final class CollectSimulation implements PieceTransport {
       base.session++;
       SourceRegistry registry = new SourceRegistry(KnownSources.getDefaultInstance(), () -> now);
       receiver =
-          new StreamReceiver(
+          new FileSink(
               collected,
               () -> quotaBytes,
               this,

@@ -59,14 +59,14 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
   boolean lossy;
   long longestDelayMillis;
   MessageSpool spool;
-  BatchSender sender;
+  MessageSource sender;
   SourceRegistry registry;
 
   private final TopicSource source;
   private final Queue<Scheduled> events =
       new PriorityQueue<>(Comparator.comparingLong(Scheduled::millis));
   private final Map<Bytes, Manifest.Content> servedById = new HashMap<>();
-  private BatchReceiver receiver;
+  private MessageSink receiver;
   private CarriedBatches carried;
   private long now;
   private long dueMillis;
@@ -261,7 +261,7 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
           () -> {
             spool = new MessageSpool(station.disk, source.spoolBytes(), () -> now, random);
             sender =
-                new BatchSender(
+                new MessageSource(
                     source,
                     spool,
                     this,
@@ -278,7 +278,7 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
       BatchPublishers publishers = new BatchPublishers(base.disk, this, registry, () -> now);
       carried = new CarriedBatches(publishers, registry);
       receiver =
-          new BatchReceiver(
+          new MessageSink(
               base.disk,
               publishers,
               registry,

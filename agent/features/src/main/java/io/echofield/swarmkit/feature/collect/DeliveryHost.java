@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The node as a {@link SourceCargo} sees it. Thread-safe. */
-interface CollectHost {
+interface DeliveryHost {
   /** A running source. */
   interface Source {
     CollectSource source();

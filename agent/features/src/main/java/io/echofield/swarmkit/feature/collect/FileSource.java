@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
  * The source's side of the protocol: it offers the pieces of a stream to the base, and repeats each
  * report until a receipt answers it. Times are those of the stream's clock. Not thread-safe.
  */
-final class StreamSender implements AutoCloseable {
+final class FileSource implements AutoCloseable {
   // The piece size grows while delivery is fast. On a slow link it stays small, so that the first
   // files arrive early.
   private static final int PIECE_BYTES_MIN = 32 * 1_024;
@@ -71,7 +71,7 @@ final class StreamSender implements AutoCloseable {
   }
 
   /** {@code folderForServing} returns a tree of the source's folder for use on another thread. */
-  StreamSender(
+  FileSource(
       CollectSource source,
       FolderStream stream,
       PieceTransport transport,

@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
  * Sends a spool's messages over links, one batch at a time, and repeats each report until it is
  * answered. Times are those of the spool's clock. Not thread-safe.
  */
-final class BatchSender implements AutoCloseable {
+final class MessageSource implements AutoCloseable {
   /**
    * A batch up to this size travels inside its report, which saves round trips and a file on the
    * base.
@@ -63,7 +63,7 @@ final class BatchSender implements AutoCloseable {
       long startMillis,
       Runnable stopServing) {}
 
-  BatchSender(
+  MessageSource(
       TopicSource source,
       MessageSpool spool,
       PieceTransport transport,

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * The receiver's side of the protocol: it fetches the pieces that sources offer, stores them in
  * order, and sends signed receipts for synced data. Not thread-safe.
  */
-final class StreamReceiver implements AutoCloseable {
+final class FileSink implements AutoCloseable {
   /** A download is given up if its source has not repeated the offer for this long. */
   private static final long ABANDONED_MILLIS = 900_000;
 
@@ -67,7 +67,7 @@ final class StreamReceiver implements AutoCloseable {
   }
 
   /** {@code ownThread} runs work later, on the thread that calls this object. */
-  StreamReceiver(
+  FileSink(
       FileTree tree,
       Supplier<Optional<Long>> quotaBytes,
       PieceTransport transport,

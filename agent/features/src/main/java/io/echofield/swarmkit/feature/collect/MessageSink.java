@@ -26,7 +26,7 @@ import java.util.function.LongSupplier;
  * The base's side of sending messages over links: it answers reports, and downloads large batches.
  * Not thread-safe.
  */
-final class BatchReceiver implements AutoCloseable {
+final class MessageSink implements AutoCloseable {
   /** A download is given up if its source has not repeated the offer for this long. */
   private static final long ABANDONED_MILLIS = 900_000;
 
@@ -53,7 +53,7 @@ final class BatchReceiver implements AutoCloseable {
   }
 
   /** {@code ownThread} runs work later, on the thread that calls this object. */
-  BatchReceiver(
+  MessageSink(
       FileTree tree,
       BatchPublishers publishers,
       SourceRegistry registry,

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Single stories of collected files on vans. */
 @Needs.Time
 @Gate
-class CollectCargoTest {
+class SourceCargoTest {
   @TempDir Path folder;
   private CarrySimulation sim;
   private CarryAudit audit;
