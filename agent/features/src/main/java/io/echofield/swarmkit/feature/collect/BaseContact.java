@@ -10,8 +10,9 @@ import io.echofield.swarmkit.wire.collect.CollectHold;
  *
  * @param session the session number of the base's process; a change may mean that the base was
  *     restored
+ * @param near whether the whole route is neither metered nor slow
  */
-record BaseContact(Author author, long session, PacketRoute route) {
+record BaseContact(Author author, long session, PacketRoute route, boolean near) {
   private static final long PAUSE_MILLIS_MIN = 2_000;
   private static final long PAUSE_MILLIS_MAX = 600_000;
   private static final long COSTLY_PAUSE_MILLIS_MIN = 30_000;

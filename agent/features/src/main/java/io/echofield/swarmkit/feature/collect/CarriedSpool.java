@@ -67,6 +67,6 @@ final class CarriedSpool {
   }
 
   void onReceipt(CollectNote note) throws IOException {
-    sender.onReceipt(note);
+    sender.onCarriedReceipt(note);
   }
 }

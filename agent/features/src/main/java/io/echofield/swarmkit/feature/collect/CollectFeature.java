@@ -112,10 +112,8 @@ final class CollectFeature implements Feature {
       Optional<BaseContact> contact = contact(core);
       carryTarget =
           contact.map(BaseContact::author).or(() -> core.roster().base().map(Member::author));
-      boolean near = contact.filter(base -> transfers.isNear(base.author(), core)).isPresent();
-      service
-          .get()
-          .update(new CollectService.Situation(values, rosterItems, isBase, contact, near));
+
+      service.get().update(new CollectService.Situation(values, rosterItems, isBase, contact));
     }
   }
 
@@ -125,7 +123,10 @@ final class CollectFeature implements Feature {
       if (route.isPresent()) {
         return Optional.of(
             new BaseContact(
-                base, core.board().peer(base).map(Peer::session).orElse(0L), route.get()));
+                base,
+                core.board().peer(base).map(Peer::session).orElse(0L),
+                route.get(),
+                transfers.isNear(base, core)));
       }
     }
     return Optional.empty();

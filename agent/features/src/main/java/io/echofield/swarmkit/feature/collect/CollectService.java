@@ -51,14 +51,9 @@ final class CollectService implements AutoCloseable {
    * The node state that determines which sources run, and whether the receiver runs.
    *
    * @param base the contact with the base; empty while the base is unreachable
-   * @param isBaseNear whether the whole route to the base is neither metered nor slow
    */
   record Situation(
-      SettingValues settings,
-      int rosterItems,
-      boolean isBase,
-      Optional<BaseContact> base,
-      boolean isBaseNear) {}
+      SettingValues settings, int rosterItems, boolean isBase, Optional<BaseContact> base) {}
 
   private record SignedNote(Author author, Bytes bytes) {}
 

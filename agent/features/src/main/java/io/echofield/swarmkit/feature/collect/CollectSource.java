@@ -67,4 +67,9 @@ public record CollectSource(
     }
     return String.join(", ", parts);
   }
+
+  @Override
+  public SourceKind kind() {
+    return SourceKind.FILES;
+  }
 }

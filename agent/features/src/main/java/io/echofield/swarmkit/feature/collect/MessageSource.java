@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
@@ -32,36 +33,19 @@ final class MessageSource implements AutoCloseable {
 
   private static final long COSTLY_GATHER_MILLIS = 60_000;
   private static final int SLOW_BATCH_BYTES = 32 * 1_024;
-  private static final long REFRESH_MILLIS = 6 * 3_600_000;
 
   private final TopicSource source;
   private final MessageSpool spool;
   private final SpoolSummaries summaries;
-  private final PieceTransport transport;
-  private final NoteSender notes;
-  private final RandomGenerator random;
+  private final SourceExchange<OfferedBatch> exchange;
 
-  private Optional<BaseContact> base = Optional.empty();
-  private boolean near;
   private Optional<SourceFault> intakeFault = Optional.empty();
-  private Optional<Exchange> exchange = Optional.empty();
-  private Optional<SourceSummary> reported = Optional.empty();
-  private CollectHold refusal = CollectHold.NOT_HELD;
-  private long reportedMillis;
   private long nextBatchMillis;
   private long publishedEnd;
   private boolean arrived;
 
-  /**
-   * A report that awaits its receipt; {@code hasMore} if the batch could not hold all waiting
-   * messages.
-   */
-  private record Exchange(
-      long serial,
-      Optional<BatchOffer> batch,
-      boolean hasMore,
-      long startMillis,
-      Runnable stopServing) {}
+  /** A batch that awaits its receipt; {@code hasMore} if it could not hold all waiting messages. */
+  private record OfferedBatch(BatchOffer offer, boolean hasMore) {}
 
   MessageSource(
       TopicSource source,
@@ -72,26 +56,20 @@ final class MessageSource implements AutoCloseable {
     this.source = source;
     this.spool = spool;
     this.summaries = new SpoolSummaries(source, spool);
-    this.transport = transport;
-    this.notes = notes;
-    this.random = random;
+    this.exchange = new SourceExchange<>(source, transport, notes, spool::now, random);
   }
 
   /**
    * Updates the surroundings.
    *
    * @param contact empty while the base is unreachable
-   * @param isNear whether the whole route is neither metered nor slow
    * @param fault why no new messages come in
    */
-  void update(Optional<BaseContact> contact, boolean isNear, Optional<SourceFault> fault) {
-    if (!contact.equals(base) || isNear != near) {
-      endExchange();
-      reported = Optional.empty();
+  void update(Optional<BaseContact> contact, Optional<SourceFault> fault) {
+    if (!contact.equals(exchange.base())) {
       nextBatchMillis = 0;
     }
-    base = contact;
-    near = isNear;
+    exchange.setBase(contact);
     intakeFault = fault;
   }
 
@@ -100,36 +78,40 @@ final class MessageSource implements AutoCloseable {
     return Math.max(publishedEnd, spool.oldest());
   }
 
-  /** Handles a verified receipt of the base, from a link or a carrier. */
-  void onReceipt(CollectNote note) throws IOException {
+  /** Handles a verified receipt from a link. */
+  void onReceipt(Author from, CollectNote note) throws IOException {
     BatchReceipt receipt = note.getBatchReceipt();
     long before = next();
-    for (MessagePosition position : receipt.getSyncedList()) {
-      spool.confirm(position);
+    if (exchange.accept(from, note.getSerial(), receipt.getHold())
+        && receipt.getHold() == CollectHold.NOT_HELD) {
+      conclude(receipt);
     }
-    if (exchange.isPresent() && exchange.get().serial() == note.getSerial()) {
-      conclude(exchange.get(), receipt);
-    } else if (exchange
-        .flatMap(Exchange::batch)
-        .filter(batch -> batch.getEnd() <= spool.oldest())
-        .isPresent()) {
-      endExchange();
-    }
+    confirm(receipt);
     arrived |= next() > before;
   }
 
-  private void conclude(Exchange answered, BatchReceipt receipt) {
-    if (receipt.getHold() != CollectHold.NOT_HELD) {
-      refusal =
-          receipt.getHold() == CollectHold.UNRECOGNIZED
-              ? CollectHold.NOT_PUBLISHED
-              : receipt.getHold();
-      return;
+  void onCarriedReceipt(CollectNote note) throws IOException {
+    long before = next();
+    confirm(note.getBatchReceipt());
+    arrived |= next() > before;
+  }
+
+  /** Releases the messages that a receipt of any age covers. */
+  private void confirm(BatchReceipt receipt) throws IOException {
+    for (MessagePosition position : receipt.getSyncedList()) {
+      spool.confirm(position);
     }
-    endExchange();
-    if (receipt.getPublished() && answered.batch().isPresent()) {
-      publishedEnd = answered.batch().get().getEnd();
-      nextBatchMillis = answered.hasMore() ? 0 : nextBatchMillis;
+    if (exchange.offered().filter(batch -> batch.offer().getEnd() <= spool.oldest()).isPresent()) {
+      exchange.end();
+    }
+  }
+
+  private void conclude(BatchReceipt receipt) {
+    Optional<OfferedBatch> answered = exchange.offered();
+    exchange.end();
+    if (receipt.getPublished() && answered.isPresent()) {
+      publishedEnd = answered.get().offer().getEnd();
+      nextBatchMillis = answered.get().hasMore() ? 0 : nextBatchMillis;
     } else {
       // The base has forgotten whatever it has not confirmed by now.
       publishedEnd = 0;
@@ -145,57 +127,33 @@ final class MessageSource implements AutoCloseable {
 
   /** Sends the report that is due, and returns the milliseconds until the next one. */
   long step() throws IOException {
-    if (base.isEmpty()) {
-      return Long.MAX_VALUE;
-    }
-    BaseContact contact = base.get();
-    if (spool.now() >= nextReportMillis(contact)) {
-      if (exchange.isEmpty()) {
-        exchange = Optional.of(begin(contact));
+    if (exchange.mayOffer() && !exchange.awaitsReceipt() && next() < spool.end()) {
+      if (spool.now() < nextBatchMillis) {
+        return nextBatchMillis - spool.now();
       }
-      report(contact, exchange.get());
+      offerNextBatch(exchange.base().orElseThrow());
     }
-    return Math.max(0, nextReportMillis(contact) - spool.now());
+    SourceReport.Builder report = SourceReport.newBuilder().setSummary(summary());
+    exchange.offered().map(OfferedBatch::offer).ifPresent(report::setBatch);
+    // Published messages stay in the spool until the base has synced its position.
+    long receiptNeededMillis =
+        next() > spool.oldest()
+            ? exchange.reportedMillis() + MessageSpool.SYNC_MILLIS
+            : Long.MAX_VALUE;
+    return Math.max(0, exchange.step(report.build(), receiptNeededMillis) - spool.now());
   }
 
-  private boolean waitsForFreeLink() {
-    return !source.metered() && base.filter(contact -> contact.route().metered()).isPresent();
-  }
-
-  private boolean hasBatch() {
-    return next() < spool.end() && !waitsForFreeLink();
-  }
-
-  private long nextReportMillis(BaseContact contact) throws IOException {
-    if (exchange.isPresent()) {
-      return reportedMillis
-          + contact.retryPauseMillis(reportedMillis - exchange.get().startMillis(), refusal);
-    } else if (hasBatch()) {
-      return nextBatchMillis;
-    }
-    SourceSummary summary = summary();
-    if (reported.isEmpty()
-        || summary.getHold() != reported.get().getHold()
-        || !SourceFaults.kinds(summary).equals(SourceFaults.kinds(reported.get()))) {
-      return reportedMillis;
-    }
-    return reportedMillis + (next() > spool.oldest() ? MessageSpool.SYNC_MILLIS : REFRESH_MILLIS);
-  }
-
-  private Exchange begin(BaseContact contact) throws IOException {
-    long serial = random.nextLong() | 1;
-    if (!hasBatch()) {
-      return new Exchange(serial, Optional.empty(), false, spool.now(), () -> {});
-    }
-    nextBatchMillis = spool.now() + (near ? GATHER_MILLIS : COSTLY_GATHER_MILLIS);
+  private void offerNextBatch(BaseContact contact) throws IOException {
+    nextBatchMillis = spool.now() + (contact.near() ? GATHER_MILLIS : COSTLY_GATHER_MILLIS);
     MessageBatch batch =
         spool.batch(next(), contact.route().slow() ? SLOW_BATCH_BYTES : SpoolSegment.FULL_BYTES);
     BatchOffer.Builder offer = batch.offer().toBuilder();
     Bytes content = batch.content();
-    Runnable stopServing = () -> {};
+    boolean hasMore = offer.getEnd() < spool.end();
     // Only downloads are checked against the budgets of metered links.
-    if (near && content.size() <= INLINE_BYTES_MAX) {
+    if (contact.near() && content.size() <= INLINE_BYTES_MAX) {
       offer.setContent(ProtoBytes.proto(content));
+      exchange.offer(new OfferedBatch(offer.build(), hasMore));
     } else {
       Manifest manifest = Manifest.of(content.size(), Manifest.readable(content));
       offer
@@ -203,55 +161,22 @@ final class MessageSource implements AutoCloseable {
           .setId(ProtoBytes.proto(manifest.id()))
           .setSize(content.size())
           .setMetered(source.metered());
-      stopServing = transport.serve(contact.author(), manifest, Manifest.readable(content));
+      exchange.offer(
+          new OfferedBatch(offer.build(), hasMore), manifest, Manifest.readable(content));
     }
-    return new Exchange(
-        serial, Optional.of(offer.build()), offer.getEnd() < spool.end(), spool.now(), stopServing);
-  }
-
-  private void report(BaseContact contact, Exchange current) throws IOException {
-    reported = Optional.of(summary());
-    reportedMillis = spool.now();
-    SourceReport.Builder report = SourceReport.newBuilder().setSummary(reported.get());
-    current.batch().ifPresent(report::setBatch);
-    notes.send(
-        contact.author(),
-        CollectNote.newBuilder()
-            .setSource(source.name())
-            .setSerial(current.serial())
-            .setReport(report)
-            .build());
   }
 
   SourceSummary summary() throws IOException {
-    SourceSummary.Builder summary = summaries.from(next()).setHold(hold());
+    SourceSummary.Builder summary =
+        summaries
+            .from(next())
+            .setHold(next() < spool.end() ? exchange.hold() : CollectHold.NOT_HELD);
     intakeFault.ifPresent(summary::addFaults);
     return summary.build();
   }
 
-  private CollectHold hold() {
-    if (next() == spool.end()) {
-      return CollectHold.NOT_HELD;
-    } else if (base.isEmpty()) {
-      return CollectHold.NO_ROUTE;
-    } else if (waitsForFreeLink()) {
-      return CollectHold.METERED;
-    }
-    boolean silent =
-        exchange
-            .filter(one -> spool.now() - one.startMillis() > base.get().answerMillisMax())
-            .isPresent();
-    return refusal == CollectHold.NOT_HELD && silent ? CollectHold.NO_ANSWER : refusal;
-  }
-
-  private void endExchange() {
-    exchange.ifPresent(one -> one.stopServing().run());
-    exchange = Optional.empty();
-    refusal = CollectHold.NOT_HELD;
-  }
-
   @Override
   public void close() {
-    endExchange();
+    exchange.end();
   }
 }

@@ -29,7 +29,7 @@ final class SourceFaults {
   }
 
   /** Returns the faults of a source that has passed {@code max_wait} or {@code expect}. */
-  static List<SourceFault> overdue(SourceSetting source, long waitedMillis, long silentMillis) {
+  static List<SourceFault> overdue(SourceOptions source, long waitedMillis, long silentMillis) {
     List<SourceFault> faults = new ArrayList<>();
     if (waitedMillis > source.maxWaitMillis()) {
       faults.add(of(SourceFault.Kind.LATE, waitedMillis / 1_000, ""));

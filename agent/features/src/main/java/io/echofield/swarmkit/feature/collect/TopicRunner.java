@@ -3,7 +3,6 @@ package io.echofield.swarmkit.feature.collect;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.link.LinkThread;
-import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.MessageCounts;
 import io.echofield.swarmkit.wire.collect.SourceFault;
@@ -36,7 +35,8 @@ final class TopicRunner implements RunningSource {
   private final FileTree tree;
   private final WorkerThread thread;
   private final CallQueue<CarriedSpool> calls;
-  private final Queue<CollectNote> receipts = new ArrayBlockingQueue<>(RECEIPTS_MAX);
+  private final Queue<CollectEnvironment.Verified> receipts =
+      new ArrayBlockingQueue<>(RECEIPTS_MAX);
 
   // Read by other threads.
   private volatile SourceSummary summary =
@@ -76,7 +76,7 @@ final class TopicRunner implements RunningSource {
 
   @Override
   public void onReceipt(CollectEnvironment.Verified receipt) {
-    if (receipt.note().hasBatchReceipt() && receipts.offer(receipt.note())) {
+    if (receipt.note().hasBatchReceipt() && receipts.offer(receipt)) {
       thread.wake(0);
     }
   }
@@ -140,9 +140,10 @@ final class TopicRunner implements RunningSource {
   private long work(Session open) throws IOException {
     MessageSource sender = open.sender();
     CollectService.Situation now = situation.get();
-    sender.update(now.base(), now.isBaseNear(), open.subscription().step());
+    sender.update(now.base(), open.subscription().step());
     while (!receipts.isEmpty()) {
-      sender.onReceipt(receipts.remove());
+      CollectEnvironment.Verified receipt = receipts.remove();
+      sender.onReceipt(receipt.author().author(), receipt.note());
     }
     calls.runAll(new CarriedSpool(open.spool(), sender));
     if (sender.pollArrival()) {

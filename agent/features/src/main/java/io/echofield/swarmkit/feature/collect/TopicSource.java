@@ -45,4 +45,9 @@ public record TopicSource(
         + expectMillis.map(millis -> ", expect " + Spans.text(millis)).orElse("")
         + (metered ? ", metered" : "");
   }
+
+  @Override
+  public SourceKind kind() {
+    return SourceKind.MESSAGES;
+  }
 }

@@ -45,7 +45,8 @@ final class CarryStation extends CarryMachine implements DeliveryHost.Source {
         new BaseContact(
             sim.base.self.author(),
             sim.base.session,
-            new PacketRoute(Optional.empty(), false, false));
+            new PacketRoute(Optional.empty(), false, false),
+            true);
     run(
         () -> {
           sender.update(linkUp ? Optional.of(contact) : Optional.empty(), Optional.empty());

@@ -191,7 +191,7 @@ final class CollectSimulation implements PieceTransport {
             PacketRoute route = new PacketRoute(Optional.empty(), metered, false);
             sender.update(
                 linkUp
-                    ? Optional.of(new BaseContact(baseKey, base.session, route))
+                    ? Optional.of(new BaseContact(baseKey, base.session, route, !metered))
                     : Optional.empty(),
                 Optional.empty());
             sourceDueMillis = now + Math.min(60_000, sender.step());

@@ -246,9 +246,12 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
 
   private void stepStation() throws IOException {
     BaseContact contact =
-        new BaseContact(BASE, base.session, new PacketRoute(Optional.empty(), metered, slow));
-    sender.update(
-        linkUp ? Optional.of(contact) : Optional.empty(), !metered && !slow, Optional.empty());
+        new BaseContact(
+            BASE,
+            base.session,
+            new PacketRoute(Optional.empty(), metered, slow),
+            !metered && !slow);
+    sender.update(linkUp ? Optional.of(contact) : Optional.empty(), Optional.empty());
     dueMillis = now + Math.min(sender.step(), spool.syncIfDue());
     syncedMillis = now - MessageSpool.SYNC_MILLIS;
   }
@@ -283,7 +286,7 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
               publishers,
               registry,
               this,
-              (to, note) -> transmit(station, () -> sender.onReceipt(note)),
+              (to, note) -> transmit(station, () -> sender.onReceipt(BASE, note)),
               Runnable::run,
               () -> now);
     }
