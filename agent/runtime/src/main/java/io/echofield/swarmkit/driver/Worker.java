@@ -3,12 +3,18 @@ package io.echofield.swarmkit.driver;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.machine.HangGuard;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -16,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Does background work on one thread: a step that runs whenever it is scheduled, and single tasks
- * between the steps. The thread exists only while work is pending. Thread-safe; only {@link #stop}
- * blocks.
+ * between the steps. The thread exists only while work is pending. Thread-safe; only {@link #call}
+ * and {@link #stop} block.
  */
 public final class Worker implements Executor, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
@@ -35,6 +41,7 @@ public final class Worker implements Executor, AutoCloseable {
   private final Work step;
   private final Optional<Runnable> cleanUp;
   private final long pauseMillis;
+  private final HangGuard guard = new HangGuard(this);
 
   @GuardedBy("this")
   private final Queue<Runnable> tasks = new ArrayDeque<>();
@@ -112,6 +119,36 @@ public final class Worker implements Executor, AutoCloseable {
     }
   }
 
+  /**
+   * Runs a task and waits for it, without hanging with the worker's disk. A step follows it.
+   *
+   * @throws IOException with {@code busyReason} after the timeout, and immediately while an earlier
+   *     call still hangs
+   */
+  public <T> T call(Callable<T> task, long timeoutMillis, String busyReason) throws IOException {
+    try {
+      return guard.call(
+          () -> runCalled(task), System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
+    } catch (TimeoutException e) {
+      throw new IOException(busyReason, e);
+    } catch (CancellationException e) {
+      throw new IOException(name + " is stopping", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+  }
+
+  private <T> T runCalled(Callable<T> task) throws Exception {
+    schedule(0);
+    try {
+      return task.call();
+    } catch (RuntimeException e) {
+      log(e);
+      throw e;
+    }
+  }
+
   @GuardedBy("this")
   private void wakeThread() {
     if (thread.isEmpty()) {
@@ -166,14 +203,18 @@ public final class Worker implements Executor, AutoCloseable {
       lastFailure = "";
       schedule(pauseMillis);
     } catch (Exception | Error e) {
-      // A repeated failure would fill the log. Only a bug needs its stack trace.
-      if (!closed && !e.toString().equals(lastFailure)) {
-        Throwable bug = e instanceof IOException ? null : e;
-        LOG.warn("timer=" + name + " state=failed reason=\"" + e + "\"", bug);
-      }
-      lastFailure = e.toString();
+      log(e);
       schedule(pauseMillis == NEVER ? RETRY_MILLIS : pauseMillis);
     }
+  }
+
+  private void log(Throwable failure) {
+    // A repeated failure would fill the log. Only a bug needs its stack trace.
+    if (!closed && !failure.toString().equals(lastFailure)) {
+      Throwable bug = failure instanceof IOException ? null : failure;
+      LOG.warn("timer=" + name + " state=failed reason=\"" + failure + "\"", bug);
+    }
+    lastFailure = failure.toString();
   }
 
   public boolean isClosed() {

@@ -1,8 +1,10 @@
 package io.echofield.swarmkit.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.testing.Waits;
+import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
@@ -68,5 +70,33 @@ class WorkerTest {
 
     assertThat(worker.stop()).isTrue();
     assertThat(events).containsExactly("clean-up");
+  }
+
+  @Test
+  void aCallToAHungWorkerFailsAndNeverRunsLater() {
+    Semaphore disk = new Semaphore(0);
+    try (Worker worker = new Worker("test", () -> {})) {
+      worker.execute(disk::acquireUninterruptibly);
+
+      assertThatThrownBy(() -> worker.call(() -> events.add("first"), 1, "busy"))
+          .hasMessage("busy");
+      assertThatThrownBy(() -> worker.call(() -> events.add("second"), 3_600_000, "busy"))
+          .hasMessage("busy");
+
+      disk.release();
+      Waits.await()
+          .ignoreException(IOException.class)
+          .until(() -> worker.call(() -> events.add("third"), 3_600_000, "busy"));
+      assertThat(events).containsExactly("third");
+    }
+  }
+
+  @Test
+  void aCallToAClosedWorkerFailsImmediately() {
+    Worker worker = new Worker("test", () -> {});
+    worker.close();
+
+    assertThatThrownBy(() -> worker.call(() -> true, 3_600_000, "busy"))
+        .hasMessage("test is stopping");
   }
 }
