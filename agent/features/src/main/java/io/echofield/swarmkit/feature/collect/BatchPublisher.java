@@ -144,7 +144,7 @@ final class BatchPublisher {
   BatchReceipt.Builder receipt(boolean current) throws IOException {
     if (current || clock.getAsLong() >= nextSyncMillis) {
       positions.sync();
-      nextSyncMillis = clock.getAsLong() + MessageSpool.SYNC_MILLIS;
+      nextSyncMillis = clock.getAsLong() + MessageBatch.SYNC_MILLIS;
     }
     return BatchReceipt.newBuilder().addAllSynced(positions.synced(offeredStream));
   }

@@ -16,35 +16,35 @@ import java.util.concurrent.CompletableFuture;
  * The real {@link MessageOutlet}: the embedded broker, or that of the link in {@code
  * collected.broker}. It connects at its first use. Not thread-safe.
  */
-final class BrokerOutlet implements MessageOutlet, AutoCloseable {
+final class BrokerOutlet implements MessageOutlet {
   private static final long START_MILLIS_MAX = 120_000;
 
-  private final CollectEnvironment environment;
+  private final MachineBrokers brokers;
+  private final String clientId;
   private final Optional<LinkName> link;
   private final CompletableFuture<MqttLinkSettings> embedded;
   private final long startMillis = LinkThread.monoMillis();
   private Optional<OrderedPublisher> publisher = Optional.empty();
   private String prefix = "";
 
-  BrokerOutlet(CollectEnvironment environment, Optional<LinkName> link) {
-    this.environment = environment;
+  BrokerOutlet(MachineBrokers brokers, String clientId, Optional<LinkName> link) {
+    this.brokers = brokers;
+    this.clientId = clientId;
     this.link = link;
-    this.embedded =
-        environment.brokers().clientSettings(Optional.empty(), new LinkName("collected"));
+    this.embedded = brokers.clientSettings(Optional.empty(), new LinkName("collected"));
   }
 
   @Override
   public boolean isStarting() {
     return link.isEmpty()
-        && environment.brokers().hasEmbedded()
+        && brokers.hasEmbedded()
         && !embedded.isDone()
         && LinkThread.monoMillis() - startMillis < START_MILLIS_MAX;
   }
 
   private MqttLinkSettings settings() throws IOException {
     if (link.isPresent()) {
-      return environment
-          .brokers()
+      return brokers
           .linkSettings(link.get())
           .orElseThrow(
               () ->
@@ -52,7 +52,7 @@ final class BrokerOutlet implements MessageOutlet, AutoCloseable {
                       "it has no link " + link.get().text() + " to an external MQTT broker"));
     } else if (!embedded.isDone()) {
       throw new IOException(
-          environment.brokers().hasEmbedded()
+          brokers.hasEmbedded()
               ? "the embedded broker has not started"
               : "it has no embedded broker, and collected.broker names no link");
     }
@@ -67,7 +67,7 @@ final class BrokerOutlet implements MessageOutlet, AutoCloseable {
           Optional.of(
               OrderedPublisher.start(
                   settings,
-                  environment.clientId(),
+                  clientId,
                   link.isEmpty() ? MachineBrokers.EMBEDDED_TOPIC_BYTES_MAX : Integer.MAX_VALUE));
     }
     return publisher.get();

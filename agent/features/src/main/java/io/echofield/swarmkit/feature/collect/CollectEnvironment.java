@@ -6,18 +6,23 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.data.io.OpenFolder;
+import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.TransferServices;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -30,9 +35,6 @@ final class CollectEnvironment implements NoteSender {
   private final CollectSettings settings;
   private final NoteCodec codec;
   private final MachineBrokers brokers;
-
-  /** A note with a valid signature from a current member. */
-  record Verified(Member author, CollectNote note) {}
 
   CollectEnvironment(
       FeatureContext node,
@@ -47,8 +49,44 @@ final class CollectEnvironment implements NoteSender {
   }
 
   /** Returns the folder that has a subfolder with the state of each source. */
-  Path stateFolder() {
+  private Path stateFolder() {
     return node.dataDir().resolve(CollectModule.STATE_FOLDER);
+  }
+
+  /** Returns the folder of a source's own files. */
+  RealFileTree stateOf(String source) {
+    return RealFileTree.creating(stateFolder().resolve(source));
+  }
+
+  /** Returns the names of the sources that have such a folder. */
+  List<String> sourcesWithState() throws IOException {
+    return FolderListing.orEmpty(stateFolder()).stream()
+        .map(folder -> folder.getFileName().toString())
+        .filter(SourceKey::isLegalName)
+        .toList();
+  }
+
+  /** Creates a source that is not started yet. */
+  SourceRunner newRunner(SourceSetting source, Supplier<Optional<BaseContact>> base) {
+    RealFileTree state = stateOf(source.name());
+    return new SourceRunner(source, state, base, worker -> newInput(source, state, worker));
+  }
+
+  private SourceInput newInput(SourceSetting source, RealFileTree state, Worker worker) {
+    if (source instanceof CollectSource files) {
+      return new FolderInput(files, () -> treeOf(files), state, transport(), this, worker);
+    }
+    return new TopicInput(
+        (TopicSource) source, brokers, clientId(), state, transport(), this, worker);
+  }
+
+  private RealFileTree treeOf(CollectSource source) {
+    return new RealFileTree(
+        Path.of(source.folder()),
+        () -> {
+          Set<Object> keys = protectedKeys();
+          return new RealFileTree.Root(openFolder(source), keys);
+        });
   }
 
   /** Returns the file in which the receiver keeps its {@link SourceRegistry}. */
@@ -90,13 +128,13 @@ final class CollectEnvironment implements NoteSender {
    * Returns the keys of files that must never be sent: the node's own files, and already collected
    * files, which would cause a loop.
    */
-  Set<Object> protectedKeys() throws IOException {
+  private Set<Object> protectedKeys() throws IOException {
     Set<Object> keys = new HashSet<>(transfers.protectedFileKeys());
     OpenFolder.fileKey(collectedFolder()).ifPresent(keys::add);
     return keys;
   }
 
-  OpenFolder openFolder(CollectSource source) throws IOException {
+  private OpenFolder openFolder(CollectSource source) throws IOException {
     if (Files.exists(collectedFolder())
         && Path.of(source.folder()).toRealPath().startsWith(collectedFolder().toRealPath())) {
       throw new IOException(source.folder() + " holds files that were collected already");
@@ -110,12 +148,14 @@ final class CollectEnvironment implements NoteSender {
     transport().send(PieceTransport.Subject.COLLECT, to, codec.encode(to, note));
   }
 
-  Optional<Verified> verify(Author author, Bytes signed) {
+  Optional<VerifiedNote> verify(Author author, Bytes signed) {
     return node.client()
         .query(core -> core.roster().member(author))
         .flatMap(
             member ->
-                codec.decode(member.publicKey(), signed).map(note -> new Verified(member, note)));
+                codec
+                    .decode(member.publicKey(), signed)
+                    .map(note -> new VerifiedNote(member, note)));
   }
 
   Map<Author, NodeId> members() {

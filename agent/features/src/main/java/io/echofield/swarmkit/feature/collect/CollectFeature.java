@@ -149,11 +149,7 @@ final class CollectFeature implements Feature {
   /** Returns the carriers that have data of one of this node's sources. */
   List<Carriers.Loaded> carriersOf(String source) {
     return base()
-        .map(
-            base ->
-                hasSource(source, TopicSource.class)
-                    ? MessageCargo.heading(base, source)
-                    : CollectCargo.heading(base, source))
+        .flatMap(base -> kindOf(source).map(kind -> kind.heading(base, source)))
         .map(heading -> carriers.carrying(heading.destination(), heading.name()))
         .orElse(List.of());
   }
@@ -165,9 +161,12 @@ final class CollectFeature implements Feature {
         .orElse(settings.current().get(CollectModule.SOURCES).isEmpty());
   }
 
-  boolean hasSource(String name, Class<? extends SourceSetting> kind) {
+  /** Returns the kind of a configured source. */
+  Optional<SourceKind> kindOf(String name) {
     return settings.current().get(CollectModule.SOURCES).stream()
-        .anyMatch(source -> kind.isInstance(source) && source.name().equals(name));
+        .filter(source -> source.name().equals(name))
+        .map(SourceSetting::kind)
+        .findFirst();
   }
 
   /** Returns the service, and starts it if necessary; empty if the node is stopped. */

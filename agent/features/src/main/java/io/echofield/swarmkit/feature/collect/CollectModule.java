@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Carriers;
+import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
@@ -24,7 +25,7 @@ public final class CollectModule extends FeatureModule {
   public static final Setting.Structured<SourceSetting> SOURCES =
       new Setting.Structured<>(
           "collect",
-          CollectSource.COUNT_MAX,
+          SourceKey.PER_STATION_MAX,
           CollectSourceReader::read,
           SourceSetting::name,
           SourceSetting::text);
@@ -103,11 +104,13 @@ public final class CollectModule extends FeatureModule {
 
   @ProvidesIntoSet
   Cargo messageCargo(FeatureContext node, CollectFeature collect) {
-    return new MessageCargo(new RunningCollectHost(node, collect), collect);
+    return new SourceCargo(
+        SourceKind.MESSAGES, new RunningCollectHost(node, collect), PieceTransport.NOTE_BYTES_MAX);
   }
 
   @ProvidesIntoSet
-  Cargo cargo(FeatureContext node, CollectFeature collect) {
-    return new CollectCargo(new RunningCollectHost(node, collect));
+  Cargo fileCargo(FeatureContext node, CollectFeature collect) {
+    return new SourceCargo(
+        SourceKind.FILES, new RunningCollectHost(node, collect), FileSource.STATUS_BYTES_MAX);
   }
 }

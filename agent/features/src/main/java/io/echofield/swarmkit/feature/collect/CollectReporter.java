@@ -74,7 +74,7 @@ final class CollectReporter implements Feature, ExecutionHook {
     }
     List<KnownSource> received =
         isBase
-            ? ReceiverRunner.load(node.dataDir().resolve(CollectModule.REGISTRY_FILE))
+            ? RegistryFile.load(node.dataDir().resolve(CollectModule.REGISTRY_FILE))
                 .getSourcesList()
             : List.of();
     return new CollectStatus(node.name().text(), false, own, received, System.currentTimeMillis());

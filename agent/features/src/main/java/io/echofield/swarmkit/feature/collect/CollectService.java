@@ -10,7 +10,7 @@ import io.echofield.swarmkit.setting.SettingValues;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Starts and stops a node's sources and its receiver, and hands notes to them. Thread-safe. */
+/** Starts and stops a node's sources and its sinks, and hands notes to them. Thread-safe. */
 final class CollectService implements AutoCloseable {
   /**
    * Maximum number of queued notes. Further notes are dropped, and sources resend their reports.
@@ -30,9 +30,10 @@ final class CollectService implements AutoCloseable {
   private final Carriers carriers;
   private final Worker timer = new Worker("collect", this::run);
   private final Queue<SignedNote> notes = new LinkedBlockingQueue<>(NOTES_MAX);
-  private final Map<String, RunningSource> runnerByName = new ConcurrentSkipListMap<>();
+  private final Map<SourceSetting, SourceRunner> runners =
+      new ConcurrentSkipListMap<>(Comparator.comparing(SourceSetting::name));
   private final SourceLog log = new SourceLog();
-  private volatile Optional<ReceiverRunner> receiver = Optional.empty();
+  private volatile Optional<BaseSinks> sinks = Optional.empty();
   private volatile Optional<Situation> situation = Optional.empty();
   private volatile boolean started;
 
@@ -44,11 +45,8 @@ final class CollectService implements AutoCloseable {
   @GuardedBy("this")
   private boolean closed;
 
-  @GuardedBy("this")
-  private Optional<PublisherRunner> publisher = Optional.empty();
-
   /**
-   * The node state that determines which sources run, and whether the receiver runs.
+   * The node state that determines which sources run, and whether the sinks run.
    *
    * @param base the contact with the base; empty while the base is unreachable
    */
@@ -60,13 +58,10 @@ final class CollectService implements AutoCloseable {
   CollectService(CollectEnvironment environment, Carriers carriers) {
     this.carriers = carriers;
     this.environment = environment;
-    this.retired = new RetiredSources(environment);
+    this.retired = new RetiredSources(environment::stateOf, environment);
   }
 
-  /**
-   * Schedules an update of the sources and the receiver if the node state has changed. Never
-   * blocks.
-   */
+  /** Schedules an update of the sources and sinks if the node state has changed. Never blocks. */
   void update(Situation now) {
     if (!situation.equals(Optional.of(now))) {
       situation = Optional.of(now);
@@ -84,48 +79,30 @@ final class CollectService implements AutoCloseable {
   /** Returns the state of each source of this node, in the order of their names. Never blocks. */
   Map<SourceSetting, KnownSource> ownSources() {
     Map<SourceSetting, KnownSource> states = new LinkedHashMap<>();
-    runnerByName.values().forEach(runner -> states.put(runner.source(), runner.status()));
+    runners.forEach((source, runner) -> states.put(source, runner.status()));
     return states;
   }
 
   /** Returns the sources that report to this node. Never blocks. */
   List<KnownSource> receivedSources() {
-    return receiver.map(ReceiverRunner::sources).orElse(List.of());
+    return sinks.map(running -> running.registry().all()).orElse(List.of());
   }
 
-  <T> Optional<T> runner(String source, Class<T> kind) {
-    return Optional.ofNullable(runnerByName.get(source)).filter(kind::isInstance).map(kind::cast);
+  List<RunningSource> sources() {
+    return List.copyOf(runners.values());
   }
 
-  <T> List<T> runners(Class<T> kind) {
-    return runnerByName.values().stream().filter(kind::isInstance).map(kind::cast).toList();
+  List<Shipment> retirements(Author base) {
+    return retired.shipments(base);
   }
 
-  /**
-   * Returns the publisher of messages, and starts it if necessary; empty unless the receiver runs.
-   */
-  synchronized Optional<PublisherRunner> publisher() {
-    if (publisher.isEmpty() && !closed) {
-      publisher = receiver.map(owner -> new PublisherRunner(environment, owner));
-      publisher.ifPresent(runner -> runner.thread().start());
-    }
-    return publisher;
+  /** Returns a sink, and starts it if necessary; empty unless this node is a base. */
+  synchronized Optional<SinkRunner> sink(SourceKind kind) {
+    return closed ? Optional.empty() : sinks.map(running -> running.of(kind));
   }
 
-  Optional<ReceiverRunner> receiver() {
-    return receiver;
-  }
-
-  /** Returns what carriers can take from this node. Never blocks. */
-  List<Shipment> shipments(Optional<Author> base) {
-    List<Shipment> all = new ArrayList<>();
-    if (base.isPresent()) {
-      runners(SourceRunner.class)
-          .forEach(runner -> all.add(new SourceShipment(runner, base.get())));
-      all.addAll(retired.shipments(base.get()));
-    }
-    receiver.ifPresent(runner -> all.addAll(runner.receipts()));
-    return all;
+  private Optional<SourceRunner> runner(String name) {
+    return runners.values().stream().filter(one -> one.options().name().equals(name)).findFirst();
   }
 
   boolean hasStarted() {
@@ -143,19 +120,19 @@ final class CollectService implements AutoCloseable {
     }
     if (!now.equals(applied)) {
       boolean sourcesReady = adaptSources(now.get().settings().get(CollectModule.SOURCES));
-      boolean receiverReady = adaptReceiver(now.get().isBase()) && stopOutdatedPublisher();
-      applied = sourcesReady && receiverReady ? now : Optional.empty();
+      boolean sinksReady = adaptSinks(now.get().isBase());
+      applied = sourcesReady && sinksReady ? now : Optional.empty();
       if (applied.isEmpty()) {
-        timer.schedule(WorkerThread.RETRY_MILLIS);
+        timer.schedule(Worker.RETRY_MILLIS);
       }
-      retired.findAllExcept(runnerByName.keySet());
+      retired.setInactive(
+          environment.sourcesWithState().stream().filter(name -> runner(name).isEmpty()).toList());
       started = true;
       carriers.wake();
     }
     while (!notes.isEmpty()) {
       SignedNote signed = notes.remove();
-      Optional<CollectEnvironment.Verified> note =
-          environment.verify(signed.author(), signed.bytes());
+      Optional<VerifiedNote> note = environment.verify(signed.author(), signed.bytes());
       if (note.isPresent()) {
         dispatch(note.get());
       }
@@ -170,75 +147,44 @@ final class CollectService implements AutoCloseable {
    * thread is still running, which delays its replacement.
    */
   private boolean adaptSources(List<SourceSetting> wanted) {
-    runnerByName
-        .values()
-        .removeIf(
-            runner ->
-                (!wanted.contains(runner.source()) || runner.thread().isStopping())
-                    && runner.thread().stop());
+    runners.forEach(
+        (source, runner) -> {
+          if ((!wanted.contains(source) || runner.worker().isClosed()) && runner.worker().stop()) {
+            runners.remove(source);
+          }
+        });
     for (SourceSetting source : wanted) {
-      if (!runnerByName.containsKey(source.name())) {
-        RunningSource runner =
-            source instanceof TopicSource topics
-                ? new TopicRunner(topics, environment, () -> situation.orElseThrow())
-                : new SourceRunner(
-                    (CollectSource) source, environment, () -> situation.flatMap(Situation::base));
-        runnerByName.put(source.name(), runner);
-        runner.thread().start();
+      if (runner(source.name()).isEmpty()) {
+        runners.put(
+            source, environment.newRunner(source, () -> situation.flatMap(Situation::base)));
       }
     }
-    runnerByName.values().forEach(runner -> runner.thread().wake(0));
-    return runnerByName.values().stream().noneMatch(runner -> runner.thread().isStopping());
+    runners.values().forEach(runner -> runner.worker().schedule(0));
+    return runners.values().stream().noneMatch(runner -> runner.worker().isClosed());
   }
 
-  /**
-   * Starts or stops the receiver as needed. Returns false while an outdated receiver's thread is
-   * still running.
-   */
-  private boolean adaptReceiver(boolean isBase) {
-    if (receiver.isPresent()) {
-      ReceiverRunner running = receiver.get();
-      if (!isBase
-          || running.thread().isStopping()
-          || !running.folder().equals(environment.collectedFolder())) {
-        if (!running.thread().stop()) {
-          return false;
-        }
-        receiver = Optional.empty();
-      }
-    }
-    if (isBase && receiver.isEmpty()) {
-      receiver = Optional.of(new ReceiverRunner(environment));
-      receiver.get().thread().start();
-    }
-    receiver.ifPresent(ReceiverRunner::onRosterChange);
-    return true;
-  }
-
-  /**
-   * Stops a publisher whose settings have changed. Returns false while its thread is still running.
-   */
-  @GuardedBy("this")
-  private boolean stopOutdatedPublisher() {
-    if (publisher.isPresent() && !publisher.get().isCurrent(environment.collectedBroker())) {
-      if (!publisher.get().thread().stop()) {
+  /** Like {@link #adaptSources}, for the sinks. */
+  private boolean adaptSinks(boolean isBase) {
+    if (sinks.isPresent() && (!isBase || sinks.get().isStopping())) {
+      if (!sinks.get().stop()) {
         return false;
       }
-      publisher = Optional.empty();
+      sinks = Optional.empty();
     }
-    return true;
+    if (isBase && sinks.isEmpty()) {
+      sinks = Optional.of(new BaseSinks(environment));
+    }
+    return sinks.map(BaseSinks::adapt).orElse(true);
   }
 
   @GuardedBy("this")
-  private void dispatch(CollectEnvironment.Verified verified) throws IOException {
+  private void dispatch(VerifiedNote verified) throws IOException {
     CollectNote note = verified.note();
-    if (note.getReport().getSummary().hasMessages()) {
-      publisher().ifPresent(runner -> runner.onReport(verified));
-    } else if (note.hasReport()) {
-      receiver.ifPresent(runner -> runner.onReport(verified));
+    if (note.hasReport()) {
+      sink(SourceKind.of(note.getReport().getSummary()))
+          .ifPresent(runner -> runner.onReport(verified));
     } else if (verified.author().hasAuthority()) {
-      Optional.ofNullable(runnerByName.get(note.getSource()))
-          .ifPresent(runner -> runner.onReceipt(verified));
+      runner(note.getSource()).ifPresent(runner -> runner.onReceipt(verified));
       retired.onReceipt(note);
     }
   }
@@ -248,9 +194,8 @@ final class CollectService implements AutoCloseable {
     timer.close();
     synchronized (this) {
       closed = true;
-      runnerByName.values().forEach(runner -> runner.thread().stop());
-      publisher.ifPresent(runner -> runner.thread().stop());
-      receiver.ifPresent(runner -> runner.thread().stop());
+      runners.values().forEach(runner -> runner.worker().stop());
+      sinks.ifPresent(BaseSinks::stop);
     }
   }
 }

@@ -28,17 +28,10 @@ public record CollectSource(
     boolean shared)
     implements SourceSetting {
   /** Maximum number of sources on one machine. */
-  public static final int COUNT_MAX = 16;
-
-  /** Maximum length of a name, which leaves room for the suffixes of readings. */
-  static final int NAME_CHARACTERS_MAX = 20;
+  public static final int COUNT_MAX = SourceKey.PER_STATION_MAX;
 
   public CollectSource {
     only = List.copyOf(only);
-  }
-
-  static boolean isLegalName(String name) {
-    return name.length() <= NAME_CHARACTERS_MAX && name.matches("[a-z][a-z0-9-]*");
   }
 
   @Override

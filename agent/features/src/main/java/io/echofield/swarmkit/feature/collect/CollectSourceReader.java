@@ -38,7 +38,7 @@ final class CollectSourceReader {
             "write it like folder: /srv/echofield/camera, or topics: [sensors/#]");
     Optional<String> name = item.value("name", CollectSourceReader::name);
     if (!item.has("name") && folder.isPresent()) {
-      name = folder.map(TreePaths::name).filter(CollectSource::isLegalName);
+      name = folder.map(TreePaths::name).filter(SourceKey::isLegalName);
       if (name.isEmpty()) {
         item.reportError("name", "is missing; write it like name: camera");
       }
@@ -76,11 +76,11 @@ final class CollectSourceReader {
   }
 
   static Decoded<String> name(String text) {
-    return CollectSource.isLegalName(text)
+    return SourceKey.isLegalName(text)
         ? new Decoded.Accepted<>(text)
         : ValueReader.refused(
             "up to "
-                + CollectSource.NAME_CHARACTERS_MAX
+                + SourceKey.NAME_CHARACTERS_MAX
                 + " characters of a-z, 0-9 and -, starting with a letter, not "
                 + Wording.quote(text),
             "write it like camera");

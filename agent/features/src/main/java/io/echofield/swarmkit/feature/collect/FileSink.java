@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.feature.collect;
 
-import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.data.cargo.Cargo;
+import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.io.FileTree;
-import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
@@ -11,25 +11,14 @@ import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.SourceReport;
+import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
-/**
- * The receiver's side of the protocol: it fetches the pieces that sources offer, stores them in
- * order, and sends signed receipts for synced data. Not thread-safe.
- */
-final class FileSink implements AutoCloseable {
-  /** A download is given up if its source has not repeated the offer for this long. */
-  private static final long ABANDONED_MILLIS = 900_000;
+/** Stores the pieces of all folders in order, and signs only for synced data. */
+final class FileSink implements Sink {
 
   /**
    * Minimum free space at which the receiver asks a source for a smaller piece instead of making it
@@ -39,224 +28,212 @@ final class FileSink implements AutoCloseable {
 
   private final FileTree tree;
   private final PieceStore store;
-  private final PieceTransport transport;
-  private final NoteSender notes;
   private final SourceRegistry registry;
-  private final Executor ownThread;
-  private final LongSupplier clock;
 
-  private final Map<SourceKey, Arrival> arrivals = new LinkedHashMap<>();
-
-  /** A verified report, and the monotonic time at which it came. */
-  private record Request(
-      Author author, SourceKey key, long serial, SourceReport report, long millis) {}
-
-  /**
-   * The download of a piece. It stays open after completion, so that the next download inherits its
-   * request window.
-   */
-  private static final class Arrival {
-    private Request request;
-    private PieceTransport.Fetching fetching;
-    private boolean ended;
-  }
-
-  /** Work that may produce a receipt. */
-  private interface Answer {
-    Optional<PieceReceipt.Builder> get() throws IOException;
-  }
-
-  /** {@code ownThread} runs work later, on the thread that calls this object. */
   FileSink(
       FileTree tree,
       Supplier<Optional<Long>> quotaBytes,
-      PieceTransport transport,
-      NoteSender notes,
       SourceRegistry registry,
-      Executor ownThread,
       LongSupplier clock) {
     this.tree = tree;
     this.store = new PieceStore(tree, quotaBytes, registry, clock);
-    this.transport = transport;
-    this.notes = notes;
     this.registry = registry;
-    this.ownThread = ownThread;
-    this.clock = clock;
   }
 
-  /** Returns the receiver of carried pieces, for use on the same thread. */
-  CarriedReceiver carried() {
-    return new CarriedReceiver(store, registry, this::forget);
+  @Override
+  public boolean isValid(SourceReport report) {
+    return !report.hasOffer() || NoteCodec.isValid(report.getOffer(), PieceFormat.BYTES_MAX);
   }
 
-  /** Handles a verified report of a member. */
-  void onReport(Author author, NodeId station, CollectNote note) {
-    SourceKey key = new SourceKey(station.text(), note.getSource());
-    Request request =
-        new Request(author, key, note.getSerial(), note.getReport(), clock.getAsLong());
-    if (note.getReport().getRetired()) {
-      forget(key);
-      send(request, PieceReceipt.newBuilder());
-    } else if (registry.recordReport(key.station(), key.source(), note.getReport().getSummary())) {
-      answer(request, () -> consider(request));
+  @Override
+  public boolean isValid(Parcel parcel) {
+    return PieceFormat.offerOf(parcel).isPresent();
+  }
+
+  @Override
+  public Optional<CollectNote.Builder> onReport(
+      SourceKey key, SourceReport report, Fetcher fetcher) {
+    try {
+      return consider(key, report, fetcher).map(receipt -> answer(key, receipt));
+    } catch (IOException e) {
+      return Optional.of(refuse(key, e));
     }
   }
 
   /** Starts fetching the offered piece, or returns a receipt with the reason for declining it. */
-  private Optional<PieceReceipt.Builder> consider(Request request) throws IOException {
-    PieceOffer offer = request.report().getOffer();
-    store.inbox(request.key()).failures().joinThrough(request.report().getConfirmed().getNumber());
-    if (!request.report().hasOffer()
-        && request.report().getSummary().getWaitingFiles() == 0
-        && request.report().getSummary().getFaultsCount() == 0) {
+  private Optional<PieceReceipt.Builder> consider(
+      SourceKey key, SourceReport report, Fetcher fetcher) throws IOException {
+    PieceOffer offer = report.getOffer();
+    store.inbox(key).failures().joinThrough(report.getConfirmed().getNumber());
+    if (!report.hasOffer()
+        && report.getSummary().getWaitingFiles() == 0
+        && report.getSummary().getFaultsCount() == 0) {
       // A file that had begun to arrive may have been deleted on the station.
-      tree.delete(store.inbox(request.key()).partialPath());
+      tree.delete(store.inbox(key).partialPath());
     }
-    if (!request.report().hasOffer() || !store.follows(request.key(), offer)) {
+    if (!report.hasOffer() || !store.follows(key, offer)) {
       // This also answers a repeated offer of the last stored piece.
       return Optional.of(PieceReceipt.newBuilder());
-    }
-    if (offer.getSkip()) {
-      stop(request.key());
-      store.skip(request.key(), offer);
+    } else if (offer.getSkip()) {
+      fetcher.stop();
+      store.skip(key, offer);
       return Optional.of(PieceReceipt.newBuilder());
-    }
-    Arrival current = arrivals.get(request.key());
-    if (current != null && !current.ended && current.request.report().getOffer().equals(offer)) {
-      current.request = request;
-      current.fetching.retry();
+    } else if (fetcher.resume()) {
       return Optional.empty();
     }
-    store.dropUnfinishedFile(request.key(), offer);
-    long room = store.quota(request.key()).pieceRoomBytes();
+    store.dropUnfinishedFile(key, offer);
+    long room = store.quota(key).pieceRoomBytes();
     if (!offer.getFixed() && offer.getSize() > room && room >= USEFUL_ROOM_BYTES) {
       return Optional.of(PieceReceipt.newBuilder().setDiscard(true));
     }
-    Path folder = store.admit(request.key(), offer);
-    Arrival arrival = new Arrival();
-    arrival.request = request;
-    arrival.fetching =
-        transport.fetch(
-            new PieceTransport.Wanted(
-                request.author(),
-                ProtoBytes.bytes(offer.getId()),
-                offer.getSize(),
-                offer.getMetered(),
-                folder),
-            result -> ownThread.execute(() -> onFetched(arrival, result)));
-    stop(request.key());
-    arrivals.put(request.key(), arrival);
+    fetcher.start(offer, store.admit(key, offer));
     return Optional.empty();
   }
 
-  private void onFetched(Arrival arrival, PieceTransport.FetchResult result) {
-    if (arrival.equals(arrivals.get(arrival.request.key()))) {
-      arrival.ended = true;
-      answer(arrival.request, () -> Optional.of(conclude(arrival.request, result)));
+  @Override
+  public CollectNote.Builder onFetched(
+      SourceKey key, SourceReport report, PieceTransport.FetchResult result) {
+    try {
+      return answer(key, conclude(key, report.getOffer(), result));
+    } catch (IOException e) {
+      return refuse(key, e);
     }
   }
 
-  private PieceReceipt.Builder conclude(Request request, PieceTransport.FetchResult result)
-      throws IOException {
+  private PieceReceipt.Builder conclude(
+      SourceKey key, PieceOffer offer, PieceTransport.FetchResult result) throws IOException {
     return switch (result.kind()) {
-      case COMPLETE -> store(request);
+      case COMPLETE -> storeDownload(key, offer);
       case CHANGED -> PieceReceipt.newBuilder().setDiscard(true).setChanged(true);
       case METERED -> PieceReceipt.newBuilder().setHold(CollectHold.METERED);
       case BUDGET -> PieceReceipt.newBuilder().setHold(CollectHold.BUDGET);
       case FAILED -> {
-        store.quota(request.key()).requirePieceRoom(request.report().getOffer());
+        store.quota(key).requirePieceRoom(offer);
         throw new IOException(result.detail());
       }
     };
   }
 
-  private PieceReceipt.Builder store(Request request) throws IOException {
-    String path = store.inbox(request.key()).path(PieceTransport.PIECE_FILE);
+  private PieceReceipt.Builder storeDownload(SourceKey key, PieceOffer offer) throws IOException {
+    String path = store.inbox(key).path(PieceTransport.PIECE_FILE);
     PieceReceipt.Builder receipt;
     try (FileTree.Handle piece = tree.openToRead(path)) {
-      receipt = store.store(request.key(), request.report().getOffer(), piece);
+      receipt = store.store(key, offer, piece);
     }
     tree.delete(path);
     return receipt;
   }
 
-  /** Runs the work for a request, then sends the resulting receipt or the failure reason. */
-  private void answer(Request request, Answer work) {
-    Optional<PieceReceipt.Builder> receipt;
+  private CollectNote.Builder answer(SourceKey key, PieceReceipt.Builder receipt) {
+    registry.recordHold(key, receipt.getHold(), "");
+    return withPosition(key, receipt);
+  }
+
+  private CollectNote.Builder refuse(SourceKey key, IOException error) {
+    return withPosition(key, PieceReceipt.newBuilder().setHold(store.recordError(key, error)));
+  }
+
+  private CollectNote.Builder withPosition(SourceKey key, PieceReceipt.Builder receipt) {
     try {
-      receipt = work.get();
-      receipt.ifPresent(
-          made ->
-              registry.recordHold(
-                  request.key().station(), request.key().source(), made.getHold(), ""));
+      PieceFailures.addToNote(receipt, store.inbox(key).failures().all());
+      receipt
+          .setRoomBytes(store.quota(key).pieceRoomBytes())
+          .setPosition(store.inbox(key).position());
     } catch (IOException e) {
-      receipt = Optional.of(PieceReceipt.newBuilder().setHold(store.recordError(request.key(), e)));
+      receipt.setHold(CollectHold.RECEIVER_FAILED);
     }
-    if (receipt.isPresent()) {
-      try {
-        PieceFailures.addToNote(receipt.get(), store.inbox(request.key()).failures().all());
-        receipt
-            .get()
-            .setRoomBytes(store.quota(request.key()).pieceRoomBytes())
-            .setPosition(store.inbox(request.key()).position());
-      } catch (IOException e) {
-        receipt.get().setHold(CollectHold.RECEIVER_FAILED);
-      }
-      send(request, receipt.get());
+    return CollectNote.newBuilder().setReceipt(receipt);
+  }
+
+  @Override
+  public boolean onCarriedReport(SourceKey key, SourceReport report) {
+    try {
+      store.inbox(key).failures().joinThrough(report.getConfirmed().getNumber());
+      return !store.inbox(key).position().equals(report.getConfirmed());
+    } catch (IOException e) {
+      store.recordError(key, e);
+      return false;
     }
   }
 
-  private void send(Request request, PieceReceipt.Builder receipt) {
-    notes.send(
-        request.author(),
-        CollectNote.newBuilder()
-            .setSource(request.key().source())
-            .setSerial(request.serial())
-            .setReceipt(receipt)
-            .build());
-  }
-
-  /** Stops the downloads of sources that have fallen silent, and returns whether others remain. */
-  boolean stopAbandoned() {
-    for (Arrival arrival : List.copyOf(arrivals.values())) {
-      if (clock.getAsLong() - arrival.request.millis() > ABANDONED_MILLIS) {
-        stop(arrival.request.key());
+  @Override
+  public Cargo.Need need(SourceKey key, Parcel parcel) {
+    PieceOffer offer = PieceFormat.offerOf(parcel).orElseThrow();
+    try {
+      if (!store.follows(key, offer)) {
+        if (wasStored(key, offer)) {
+          registry.recordCarriedPiece(key, offer);
+        }
+        return Cargo.Need.NEVER;
+      } else if (!offer.getSkip()) {
+        store.dropUnfinishedFile(key, offer);
+        store.admit(key, offer);
       }
-    }
-    return !arrivals.isEmpty();
-  }
-
-  /** Removes the sources of all machines that are not among the given members. */
-  void retainStations(Map<Author, NodeId> members) {
-    for (Arrival arrival : List.copyOf(arrivals.values())) {
-      if (!members.containsKey(arrival.request.author())) {
-        stop(arrival.request.key());
-      }
-    }
-    Set<String> names = members.values().stream().map(NodeId::text).collect(Collectors.toSet());
-    for (KnownSource known : registry.all()) {
-      if (!names.contains(known.getStation())) {
-        forget(new SourceKey(known.getStation(), known.getSource()));
-      }
+      return Cargo.Need.NOW;
+    } catch (IOException e) {
+      store.recordError(key, e);
+      return Cargo.Need.LATER;
     }
   }
 
-  private void forget(SourceKey key) {
-    stop(key);
-    registry.removeIf(known -> key.equals(new SourceKey(known.getStation(), known.getSource())));
+  /**
+   * Whether a piece has arrived before. A source numbers its pieces from 1 again for a new base, so
+   * a lower number proves nothing while the position is that of a restored folder.
+   */
+  private boolean wasStored(SourceKey key, PieceOffer offer) throws IOException {
+    StreamPosition stored = store.inbox(key).position();
+    StreamPosition offered = PieceFormat.positionOf(offer);
+    return offered.equals(stored)
+        || (offered.getNumber() < stored.getNumber() && registry.hasArrivals(key));
+  }
+
+  /** Stores a needed piece, or skips it if its content is missing. */
+  @Override
+  public boolean unload(SourceKey key, Parcel parcel, Optional<Manifest.Content> content) {
+    PieceOffer offer = PieceFormat.offerOf(parcel).orElseThrow();
+    try {
+      if (!store.follows(key, offer)) {
+        return true;
+      } else if (offer.getSkip() || content.isEmpty()) {
+        store.skip(key, offer);
+        registry.recordCarriedPiece(key, offer.toBuilder().setSkip(true).build());
+      } else {
+        store.store(key, offer, content.get());
+        registry.recordCarriedPiece(key, offer);
+      }
+      registry.recordHold(key, CollectHold.NOT_HELD, "");
+      return true;
+    } catch (IOException e) {
+      store.recordError(key, e);
+      return false;
+    }
+  }
+
+  @Override
+  public Optional<CollectNote.Builder> carriedReceipt(KnownSource source) {
+    SourceKey key = SourceKey.of(source);
+    try {
+      PieceReceipt.Builder receipt =
+          PieceReceipt.newBuilder()
+              .setPosition(store.inbox(key).position())
+              .addAllFailures(store.inbox(key).failures().all());
+      if (source.getHold() == CollectHold.QUOTA_REACHED
+          || source.getHold() == CollectHold.RECEIVER_FULL) {
+        receipt.setHold(source.getHold());
+      }
+      return Optional.of(CollectNote.newBuilder().setReceipt(receipt));
+    } catch (IOException e) {
+      store.recordError(key, e);
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public void forget(SourceKey key) {
     try {
       store.inbox(key).deletePartialData();
     } catch (IOException e) {
       // The partial data stays, and still counts towards the station's quota.
     }
-  }
-
-  private void stop(SourceKey key) {
-    Optional.ofNullable(arrivals.remove(key)).ifPresent(arrival -> arrival.fetching.close());
-  }
-
-  @Override
-  public void close() {
-    List.copyOf(arrivals.keySet()).forEach(this::stop);
   }
 }

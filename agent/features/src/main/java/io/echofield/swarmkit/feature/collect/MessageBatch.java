@@ -22,11 +22,14 @@ import java.util.zip.InflaterInputStream;
 record MessageBatch(BatchOffer offer, Bytes content) {
   static final int MESSAGES_MAX = 2_000;
 
-  /** Maximum size, compressed or not. It exceeds that of a {@link SpoolSegment}. */
+  /** Maximum size, compressed or not. It exceeds that of a segment of the spool. */
   static final int BYTES_MAX = 384 * 1_024;
 
   static final int PAYLOAD_BYTES_MAX = 60_000;
   static final int TOPIC_BYTES_MAX = 1_024;
+
+  /** Longest time for which a station leaves a message unsynced, and the base its position. */
+  static final long SYNC_MILLIS = 10_000;
 
   static MessageBatch of(BatchOffer offer, List<CollectedMessage> messages) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -48,9 +51,7 @@ record MessageBatch(BatchOffer offer, Bytes content) {
     return offer.getStream() != 0
         && 0 < offer.getFirst()
         && offer.getFirst() < offer.getEnd()
-        && (!offer.hasDownload()
-            || (NoteCodec.isValid(offer.getDownload())
-                && offer.getDownload().getSize() <= BYTES_MAX));
+        && (!offer.hasDownload() || NoteCodec.isValid(offer.getDownload(), BYTES_MAX));
   }
 
   /** Returns the offer that describes a parcel; empty if it is malformed. */

@@ -15,4 +15,7 @@ interface MessageOutlet {
 
   /** Publishes messages in order, and waits for the broker's answers. */
   OrderedPublisher.Progress publish(List<BrokerMessage> messages) throws IOException;
+
+  /** Ends the connection. */
+  void close();
 }

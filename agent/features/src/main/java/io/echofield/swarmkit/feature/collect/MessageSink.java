@@ -1,132 +1,87 @@
 package io.echofield.swarmkit.feature.collect;
 
-import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.data.cargo.Cargo;
+import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.wire.collect.BatchOffer;
 import io.echofield.swarmkit.wire.collect.BatchReceipt;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
-import io.echofield.swarmkit.wire.collect.PieceOffer;
+import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
-/**
- * The base's side of sending messages over links: it answers reports, and downloads large batches.
- * Not thread-safe.
- */
-final class MessageSink implements AutoCloseable {
-  /** A download is given up if its source has not repeated the offer for this long. */
-  private static final long ABANDONED_MILLIS = 900_000;
+/** Publishes the batches of all sources of messages, each by its own {@link BatchPublisher}. */
+final class MessageSink implements Sink {
+
+  /** Maximum number of open publishers. Others are read from the disk again. */
+  private static final int OPEN_MAX = 1_024;
 
   private final FileTree tree;
-  private final BatchPublishers publishers;
+  private final MessageOutlet outlet;
   private final SourceRegistry registry;
-  private final PieceTransport transport;
-  private final NoteSender notes;
-  private final Executor ownThread;
   private final LongSupplier clock;
-  private final Map<SourceKey, Arrival> arrivals = new LinkedHashMap<>();
+  private final Map<SourceKey, BatchPublisher> open = BoundedMap.lru(OPEN_MAX);
 
-  private record Request(
-      Author author, SourceKey key, long serial, BatchOffer offer, long millis) {}
-
-  /**
-   * The download of a batch. It stays open after completion, so that the next one inherits its
-   * request window.
-   */
-  private static final class Arrival {
-    private Request request;
-    private PieceTransport.Fetching fetching;
-    private boolean ended;
-  }
-
-  /** {@code ownThread} runs work later, on the thread that calls this object. */
-  MessageSink(
-      FileTree tree,
-      BatchPublishers publishers,
-      SourceRegistry registry,
-      PieceTransport transport,
-      NoteSender notes,
-      Executor ownThread,
-      LongSupplier clock) {
+  MessageSink(FileTree tree, MessageOutlet outlet, SourceRegistry registry, LongSupplier clock) {
     this.tree = tree;
-    this.publishers = publishers;
+    this.outlet = outlet;
     this.registry = registry;
-    this.transport = transport;
-    this.notes = notes;
-    this.ownThread = ownThread;
     this.clock = clock;
   }
 
-  /** Handles a verified report of a member. */
-  void onReport(Author author, NodeId station, CollectNote note) {
-    SourceKey key = new SourceKey(station.text(), note.getSource());
-    SourceReport report = note.getReport();
-    Request request =
-        new Request(author, key, note.getSerial(), report.getBatch(), clock.getAsLong());
-    if (registry.recordReport(key.station(), key.source(), report.getSummary())) {
-      answer(
-          request,
-          publisher ->
-              report.hasBatch() ? take(request, publisher) : Optional.of(publisher.receipt(true)));
-    }
+  @Override
+  public boolean isValid(SourceReport report) {
+    return !report.hasBatch() || MessageBatch.isValid(report.getBatch());
   }
 
-  /** Returns the receipt for an offer; empty while its batch is being downloaded. */
-  private Optional<BatchReceipt.Builder> take(Request request, BatchPublisher publisher)
-      throws IOException {
-    BatchOffer offer = request.offer();
-    if (!offer.hasDownload()) {
+  @Override
+  public boolean isValid(Parcel parcel) {
+    return MessageBatch.offerOf(parcel).isPresent();
+  }
+
+  @Override
+  public Optional<CollectNote.Builder> onReport(
+      SourceKey key, SourceReport report, Fetcher fetcher) {
+    return attempt(key, publisher -> take(report, fetcher, publisher))
+        .orElse(Optional.of(notPublished()))
+        .map(MessageSink::note);
+  }
+
+  /** Returns the receipt for a report; empty while its batch is being downloaded. */
+  private Optional<BatchReceipt.Builder> take(
+      SourceReport report, Fetcher fetcher, BatchPublisher publisher) throws IOException {
+    BatchOffer offer = report.getBatch();
+    if (!report.hasBatch()) {
+      return Optional.of(publisher.receipt(true));
+    } else if (!offer.hasDownload()) {
       publisher.publish(new MessageBatch(offer, ProtoBytes.bytes(offer.getContent())));
     } else if (publisher.consider(offer)) {
-      download(request, tree.locate(publisher.folder()));
+      if (!fetcher.resume()) {
+        fetcher.start(offer.getDownload(), tree.locate(publisher.folder()));
+      }
       return Optional.empty();
     }
     return Optional.of(
         publisher.receipt(offer.hasDownload()).setPublished(publisher.hasPublished(offer)));
   }
 
-  private void download(Request request, Path folder) {
-    Arrival current = arrivals.get(request.key());
-    if (current != null && !current.ended && current.request.offer().equals(request.offer())) {
-      current.request = request;
-      current.fetching.retry();
-      return;
-    }
-    PieceOffer piece = request.offer().getDownload();
-    Arrival arrival = new Arrival();
-    arrival.request = request;
-    arrival.fetching =
-        transport.fetch(
-            new PieceTransport.Wanted(
-                request.author(),
-                ProtoBytes.bytes(piece.getId()),
-                piece.getSize(),
-                piece.getMetered(),
-                folder),
-            result -> ownThread.execute(() -> onFetched(arrival, result)));
-    stop(request.key());
-    arrivals.put(request.key(), arrival);
-  }
-
-  private void onFetched(Arrival arrival, PieceTransport.FetchResult result) {
-    Request request = arrival.request;
-    if (arrival.equals(arrivals.get(request.key()))) {
-      arrival.ended = true;
-      answer(request, publisher -> Optional.of(conclude(request.offer(), result, publisher)));
-    }
+  @Override
+  public CollectNote.Builder onFetched(
+      SourceKey key, SourceReport report, PieceTransport.FetchResult result) {
+    return note(
+        attempt(key, publisher -> conclude(report.getBatch(), result, publisher))
+            .orElse(notPublished()));
   }
 
   private BatchReceipt.Builder conclude(
@@ -153,38 +108,67 @@ final class MessageSink implements AutoCloseable {
     return publisher.receipt(true).setPublished(publisher.hasPublished(offer));
   }
 
-  private void answer(
-      Request request, CallQueue.Work<BatchPublisher, Optional<BatchReceipt.Builder>> work) {
-    publishers
-        .attempt(request.key(), work)
-        .orElse(Optional.of(BatchReceipt.newBuilder().setHold(CollectHold.NOT_PUBLISHED)))
-        .ifPresent(
-            receipt ->
-                notes.send(
-                    request.author(),
-                    CollectNote.newBuilder()
-                        .setSource(request.key().source())
-                        .setSerial(request.serial())
-                        .setBatchReceipt(receipt)
-                        .build()));
+  /** A batch behind a gap is not kept, because the next carrier gets all that is unconfirmed. */
+  @Override
+  public Cargo.Need need(SourceKey key, Parcel parcel) {
+    BatchOffer offer = MessageBatch.offerOf(parcel).orElseThrow();
+    return attempt(key, publisher -> publisher.consider(offer) ? Cargo.Need.NOW : Cargo.Need.NEVER)
+        .orElse(Cargo.Need.LATER);
   }
 
-  /** Stops the downloads of sources that have fallen silent, and returns whether others remain. */
-  boolean stopAbandoned() {
-    for (Arrival arrival : List.copyOf(arrivals.values())) {
-      if (clock.getAsLong() - arrival.request.millis() > ABANDONED_MILLIS) {
-        stop(arrival.request.key());
-      }
+  @Override
+  public boolean unload(SourceKey key, Parcel parcel, Optional<Manifest.Content> content)
+      throws IOException {
+    if (content.isEmpty()) {
+      return true;
     }
-    return !arrivals.isEmpty();
+    MessageBatch batch =
+        new MessageBatch(
+            MessageBatch.offerOf(parcel).orElseThrow(), content.get().read(0, parcel.size()));
+    return attempt(
+            key,
+            publisher -> {
+              publisher.publish(batch);
+              return publisher.receipt(true);
+            })
+        .isPresent();
   }
 
-  private void stop(SourceKey key) {
-    Optional.ofNullable(arrivals.remove(key)).ifPresent(arrival -> arrival.fetching.close());
+  @Override
+  public Optional<CollectNote.Builder> carriedReceipt(KnownSource source) {
+    return attempt(SourceKey.of(source), publisher -> note(publisher.receipt(true)));
+  }
+
+  private static BatchReceipt.Builder notPublished() {
+    return BatchReceipt.newBuilder().setHold(CollectHold.NOT_PUBLISHED);
+  }
+
+  private static CollectNote.Builder note(BatchReceipt.Builder receipt) {
+    return CollectNote.newBuilder().setBatchReceipt(receipt);
+  }
+
+  /**
+   * Returns the result of work with a source's publisher; empty if the broker or the disk has
+   * failed.
+   */
+  private <R> Optional<R> attempt(SourceKey key, Confined.Work<BatchPublisher, R> work) {
+    boolean starting = outlet.isStarting();
+    try {
+      if (!open.containsKey(key)) {
+        open.put(key, new BatchPublisher(key, tree, outlet, registry, clock));
+      }
+      return Optional.of(work.apply(open.get(key)));
+    } catch (IOException e) {
+      open.remove(key);
+      if (!starting && !Thread.currentThread().isInterrupted()) {
+        registry.recordHold(key, CollectHold.NOT_PUBLISHED, FileErrors.of(e));
+      }
+      return Optional.empty();
+    }
   }
 
   @Override
   public void close() {
-    List.copyOf(arrivals.keySet()).forEach(this::stop);
+    outlet.close();
   }
 }

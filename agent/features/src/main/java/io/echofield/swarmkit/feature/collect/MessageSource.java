@@ -2,6 +2,8 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.transport.PieceTransport;
@@ -14,14 +16,15 @@ import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Sends a spool's messages over links, one batch at a time, and repeats each report until it is
- * answered. Times are those of the spool's clock. Not thread-safe.
+ * Offers the messages of a {@link MessageSpool} to links and carriers, in batches. The range of a
+ * parcel is that of its messages' numbers. Times are those of the spool's clock.
  */
-final class MessageSource implements AutoCloseable {
+final class MessageSource implements Source, AutoCloseable {
   /**
    * A batch up to this size travels inside its report, which saves round trips and a file on the
    * base.
@@ -78,8 +81,8 @@ final class MessageSource implements AutoCloseable {
     return Math.max(publishedEnd, spool.oldest());
   }
 
-  /** Handles a verified receipt from a link. */
-  void onReceipt(Author from, CollectNote note) throws IOException {
+  @Override
+  public void onReceipt(Author from, CollectNote note) throws IOException {
     BatchReceipt receipt = note.getBatchReceipt();
     long before = next();
     if (exchange.accept(from, note.getSerial(), receipt.getHold())
@@ -87,12 +90,6 @@ final class MessageSource implements AutoCloseable {
       conclude(receipt);
     }
     confirm(receipt);
-    arrived |= next() > before;
-  }
-
-  void onCarriedReceipt(CollectNote note) throws IOException {
-    long before = next();
-    confirm(note.getBatchReceipt());
     arrived |= next() > before;
   }
 
@@ -118,15 +115,20 @@ final class MessageSource implements AutoCloseable {
     }
   }
 
-  /** Returns whether messages have reached the base since the last call. */
-  boolean pollArrival() {
+  @Override
+  public boolean pollArrival() {
     boolean result = arrived;
     arrived = false;
     return result;
   }
 
+  @Override
+  public long step() throws IOException {
+    return Math.min(report(), spool.syncIfDue());
+  }
+
   /** Sends the report that is due, and returns the milliseconds until the next one. */
-  long step() throws IOException {
+  private long report() throws IOException {
     if (exchange.mayOffer() && !exchange.awaitsReceipt() && next() < spool.end()) {
       if (spool.now() < nextBatchMillis) {
         return nextBatchMillis - spool.now();
@@ -138,7 +140,7 @@ final class MessageSource implements AutoCloseable {
     // Published messages stay in the spool until the base has synced its position.
     long receiptNeededMillis =
         next() > spool.oldest()
-            ? exchange.reportedMillis() + MessageSpool.SYNC_MILLIS
+            ? exchange.reportedMillis() + MessageBatch.SYNC_MILLIS
             : Long.MAX_VALUE;
     return Math.max(0, exchange.step(report.build(), receiptNeededMillis) - spool.now());
   }
@@ -166,13 +168,62 @@ final class MessageSource implements AutoCloseable {
     }
   }
 
-  SourceSummary summary() throws IOException {
+  @Override
+  public SourceSummary summary() throws IOException {
     SourceSummary.Builder summary =
         summaries
             .from(next())
             .setHold(next() < spool.end() ? exchange.hold() : CollectHold.NOT_HELD);
     intakeFault.ifPresent(summary::addFaults);
     return summary.build();
+  }
+
+  @Override
+  public long revision() {
+    return Objects.hash(spool.end(), spool.state().getDropped());
+  }
+
+  @Override
+  public CollectNote carriedReport(Author base) throws IOException {
+    return CollectNote.newBuilder()
+        .setReport(
+            SourceReport.newBuilder()
+                .setSummary(summary())
+                .setAwaitsReceipt(spool.oldest() < spool.end()))
+        .build();
+  }
+
+  @Override
+  public Range unconfirmed(Author base) {
+    return new Range(spool.oldest(), spool.end());
+  }
+
+  @Override
+  public Optional<Shipment.Packed> pack(Author base, long start, int bytesMax) throws IOException {
+    long first = Math.max(start, spool.oldest());
+    if (first >= spool.end()) {
+      return Optional.empty();
+    }
+    // A carrier knows ranges only by their numbers, so a power cut must not free them.
+    spool.sync();
+    MessageBatch batch = spool.batch(first, bytesMax);
+    return Optional.of(
+        Shipment.Packed.of(
+            first, batch.offer().getEnd(), ProtoBytes.encode(batch.offer()), batch.content()));
+  }
+
+  /** A parcel with dropped messages stays, because it is their only copy. */
+  @Override
+  public boolean isObsolete(Parcel parcel) {
+    return parcel.end() <= spool.state().getConfirmed();
+  }
+
+  @Override
+  public boolean onCarriedReceipt(Author base, CollectNote note) throws IOException {
+    long before = next();
+    confirm(note.getBatchReceipt());
+    arrived |= next() > before;
+    return true;
   }
 
   @Override

@@ -27,8 +27,6 @@ import java.util.random.RandomGenerator;
  * restore does. Each instance therefore writes a new stream.
  */
 final class MessageSpool implements Closeable {
-  /** Longest time for which a message stays unsynced. */
-  static final long SYNC_MILLIS = 10_000;
 
   private static final long SAVE_CLOCK_MILLIS = 600_000;
   private static final String CHECKPOINT = "spool-state";
@@ -43,6 +41,9 @@ final class MessageSpool implements Closeable {
   private static final long BYTES_MIN = 1_000_000;
 
   private static final int NEARLY_FULL_PERCENT = 80;
+
+  /** The partly filled disk block at the end of a segment. */
+  private static final int SEGMENT_OVERHEAD_BYTES = 4_096;
 
   private final FileTree tree;
   private final long bytesMax;
@@ -152,7 +153,7 @@ final class MessageSpool implements Closeable {
   }
 
   private long diskBytes() {
-    return bytes + (long) segments.size() * StationQuota.BLOCK_BYTES;
+    return bytes + (long) segments.size() * SEGMENT_OVERHEAD_BYTES;
   }
 
   /** A disk that others have filled stops the spool from growing, but does not shrink it. */
@@ -281,7 +282,7 @@ final class MessageSpool implements Closeable {
   }
 
   private void syncSoon() {
-    syncMillis = Math.min(syncMillis, now() + SYNC_MILLIS);
+    syncMillis = Math.min(syncMillis, now() + MessageBatch.SYNC_MILLIS);
   }
 
   /** Makes all messages durable. */

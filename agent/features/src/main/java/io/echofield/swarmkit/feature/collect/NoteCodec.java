@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.feature.collect;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
@@ -14,6 +14,7 @@ import java.util.Optional;
 /** Signs and verifies the notes that sources and the receiver exchange. Thread-safe. */
 final class NoteCodec {
   private static final int SIGNATURE_BYTES = 64;
+  private static final int ID_BYTES = 32;
 
   private final SwarmHash hash;
   private final Signer signer;
@@ -39,22 +40,12 @@ final class NoteCodec {
         .verify(publicKey, hash.collectSignInput(signer.author(), message), signature)) {
       return Optional.empty();
     }
-    try {
-      return Optional.of(CollectNote.parseFrom(message.toArray())).filter(NoteCodec::isValid);
-    } catch (InvalidProtocolBufferException e) {
-      return Optional.empty();
-    }
+    return ProtoBytes.decode(message, CollectNote.parser())
+        .filter(note -> SourceKey.isLegalName(note.getSource()));
   }
 
-  private static boolean isValid(CollectNote note) {
-    return CollectSource.isLegalName(note.getSource())
-        && (!note.getReport().hasBatch() || MessageBatch.isValid(note.getReport().getBatch()))
-        && (!note.getReport().hasOffer() || isValid(note.getReport().getOffer()));
-  }
-
-  static boolean isValid(PieceOffer offer) {
-    return offer.getId().size() == PieceFormat.HASH_BYTES
-        && offer.getSize() > 0
-        && offer.getSize() <= PieceFormat.BYTES_MAX;
+  /** Whether an untrusted offer names a download of at most this size. */
+  static boolean isValid(PieceOffer offer, int bytesMax) {
+    return offer.getId().size() == ID_BYTES && offer.getSize() > 0 && offer.getSize() <= bytesMax;
   }
 }

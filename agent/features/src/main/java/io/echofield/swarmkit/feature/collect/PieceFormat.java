@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.io.TreePaths;
@@ -23,6 +24,9 @@ final class PieceFormat {
   static final int BYTES_MAX = Integer.BYTES + HEADER_BYTES_MAX + CONTENT_BYTES_MAX;
   static final int SEGMENTS_MAX = 1_000;
   static final int HASH_BYTES = 32;
+
+  /** The base counts the room for files and folders in blocks of this size. */
+  static final int BLOCK_BYTES = 4_096;
 
   private PieceFormat() {}
 
@@ -127,5 +131,15 @@ final class PieceFormat {
         .setNumber(position.getNumber() + 1)
         .setPiece(pieceId)
         .build();
+  }
+
+  /** Returns the offer that describes a parcel; empty if it is malformed. */
+  static Optional<PieceOffer> offerOf(Parcel parcel) {
+    return ProtoBytes.decode(parcel.details(), PieceOffer.parser())
+        .filter(
+            offer ->
+                NoteCodec.isValid(offer, BYTES_MAX)
+                    && offer.getFixed()
+                    && (offer.getSkip() || offer.getSize() == parcel.size()));
   }
 }

@@ -120,7 +120,7 @@ final class PiecePlanner {
         hasRewritten = file.delivered().exists();
         header.addSegments(segment.get());
         piece.addFingerprints(fingerprint(file));
-        int charged = Math.max(StationQuota.BLOCK_BYTES, segment.get().getLength());
+        int charged = Math.max(PieceFormat.BLOCK_BYTES, segment.get().getLength());
         room = file.mayFail() ? 0 : room - charged;
         headerBytes += SEGMENT_OVERHEAD_BYTES + segment.get().getPathBytes().size();
       }

@@ -86,7 +86,9 @@ final class PieceStore {
         new PieceUnpacker(tree, inbox(key), quota(key)).unpack(header.get(), piece, offer);
     if (!receipt.getDiscard()) {
       advance(key, offer, receipt.getFailuresList());
-      registry.recordArrival(key.station(), key.source(), header.get());
+      long files =
+          header.get().getSegmentsList().stream().filter(PieceFormat::completesFile).count();
+      registry.recordArrival(key, files, PieceFormat.contentBytes(header.get()));
     }
     return receipt.clearFailures();
   }
@@ -119,7 +121,7 @@ final class PieceStore {
         error instanceof FileSystemException file
             ? file.getFile() + ": " + FileErrors.of(error)
             : FileErrors.of(error);
-    registry.recordHold(key.station(), key.source(), hold, detail);
+    registry.recordHold(key, hold, detail);
     return hold;
   }
 }

@@ -7,29 +7,22 @@ import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
 /** The receipt for a source whose data comes by carriers. */
 final class ReceiptShipment implements Shipment {
   private final KnownSource source;
-  private final BiFunction<Author, String, Heading> headings;
-  private final Issuer issuer;
+  private final Confined<SinkExchange> sink;
 
-  /** Makes the receipt; empty while the disk cannot be read. */
-  interface Issuer {
-    Optional<Bytes> issue() throws IOException;
-  }
-
-  ReceiptShipment(KnownSource source, BiFunction<Author, String, Heading> headings, Issuer issuer) {
+  ReceiptShipment(KnownSource source, Confined<SinkExchange> sink) {
     this.source = source;
-    this.headings = headings;
-    this.issuer = issuer;
+    this.sink = sink;
   }
 
   @Override
   public Heading heading() {
-    return headings.apply(
-        new Author(ProtoBytes.bytes(source.getCarried().getStation())), source.getSource());
+    return SourceKind.of(source.getSummary())
+        .heading(
+            new Author(ProtoBytes.bytes(source.getCarried().getStation())), source.getSource());
   }
 
   @Override
@@ -39,6 +32,6 @@ final class ReceiptShipment implements Shipment {
 
   @Override
   public Optional<Bytes> status() throws IOException {
-    return issuer.issue();
+    return sink.call(exchange -> exchange.carriedReceipt(source));
   }
 }

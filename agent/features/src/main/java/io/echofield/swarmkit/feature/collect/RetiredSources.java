@@ -2,20 +2,19 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.link.LinkThread;
-import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Tells the base about sources that were removed from the settings, so that it stops listing them.
@@ -26,25 +25,29 @@ final class RetiredSources {
   /** Name of the marker file which records that the base knows of a source's removal. */
   static final String MARKER = "retired";
 
-  private final CollectEnvironment environment;
+  private final Function<String, FileTree> stateOf;
+  private final NoteSender notes;
   private final Set<String> pending = ConcurrentHashMap.newKeySet();
   private final long serial = new SecureRandom().nextLong();
   private long startMillis;
   private long dueMillis;
 
-  RetiredSources(CollectEnvironment environment) {
-    this.environment = environment;
+  /** {@code stateOf} returns the folder of a source's own files. */
+  RetiredSources(Function<String, FileTree> stateOf, NoteSender notes) {
+    this.stateOf = stateOf;
+    this.notes = notes;
   }
 
-  /** Finds the sources that have stored state but are no longer active. */
-  void findAllExcept(Set<String> active) throws IOException {
+  /** Sets the sources that have stored state but are no longer active. */
+  void setInactive(List<String> names) {
     pending.clear();
-    for (Path state : FolderListing.orEmpty(environment.stateFolder())) {
-      String name = state.getFileName().toString();
-      if (CollectSource.isLegalName(name)
-          && !active.contains(name)
-          && Files.notExists(state.resolve(MARKER))) {
-        pending.add(name);
+    for (String name : names) {
+      try (FileTree state = stateOf.apply(name)) {
+        if (state.stat(MARKER).isEmpty()) {
+          pending.add(name);
+        }
+      } catch (IOException e) {
+        // Without a usable folder, its receipt could not be recorded either.
       }
     }
     startMillis = LinkThread.monoMillis();
@@ -57,7 +60,7 @@ final class RetiredSources {
     if (now >= dueMillis) {
       dueMillis = now + base.retryPauseMillis(now - startMillis, CollectHold.NOT_HELD);
       for (String name : pending) {
-        environment.send(base.author(), note(name));
+        notes.send(base.author(), note(name));
       }
     }
     return pending.isEmpty() ? OptionalLong.empty() : OptionalLong.of(dueMillis - now);
@@ -76,13 +79,16 @@ final class RetiredSources {
     return pending.stream()
         .map(
             name ->
-                Shipment.ofStatus(CollectCargo.heading(base, name), ProtoBytes.encode(note(name))))
+                Shipment.ofStatus(
+                    SourceKind.FILES.heading(base, name), ProtoBytes.encode(note(name))))
         .toList();
   }
 
   void onReceipt(CollectNote note) throws IOException {
     if (note.getSerial() == serial && pending.remove(note.getSource())) {
-      Files.createFile(environment.stateFolder().resolve(note.getSource()).resolve(MARKER));
+      try (FileTree state = stateOf.apply(note.getSource())) {
+        state.openToWrite(MARKER, FileTree.PRIVATE).close();
+      }
     }
   }
 }

@@ -4,10 +4,11 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives {@link CollectCargo} the roster, sources and receiver of a running node. */
+/** Gives {@link SourceCargo} the roster, sources and sinks of a running node. */
 final class RunningCollectHost implements DeliveryHost {
   private final FeatureContext node;
   private final CollectFeature collect;
@@ -33,22 +34,27 @@ final class RunningCollectHost implements DeliveryHost {
   }
 
   @Override
-  public List<Shipment> shipments() {
-    return collect.service().map(service -> service.shipments(collect.base())).orElse(List.of());
+  public boolean hasSource(SourceKind kind, String name) {
+    return collect.kindOf(name).equals(Optional.of(kind));
   }
 
   @Override
-  public boolean hasSource(String name) {
-    return collect.hasSource(name, CollectSource.class);
+  public List<RunningSource> sources() {
+    return collect.service().map(CollectService::sources).orElse(List.of());
   }
 
   @Override
-  public Optional<Source> source(String name) {
-    return collect.service().flatMap(service -> service.runner(name, SourceRunner.class));
+  public List<Shipment> retirements(Author base) {
+    return collect.service().map(service -> service.retirements(base)).orElse(List.of());
   }
 
   @Override
-  public Optional<Receiver> receiver() {
-    return collect.activeService().flatMap(CollectService::receiver);
+  public List<KnownSource> receivedSources() {
+    return collect.service().map(CollectService::receivedSources).orElse(List.of());
+  }
+
+  @Override
+  public Optional<Confined<SinkExchange>> sink(SourceKind kind) {
+    return collect.activeService().flatMap(service -> service.sink(kind));
   }
 }

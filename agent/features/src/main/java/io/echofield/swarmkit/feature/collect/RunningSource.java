@@ -2,15 +2,13 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.wire.collect.KnownSource;
 
-/** A source with its thread. Thread-safe, and never blocks. */
-interface RunningSource {
-  SourceSetting source();
-
-  WorkerThread thread();
+/** A source on its own thread. Thread-safe; only {@link #call} blocks. */
+interface RunningSource extends Confined<Source> {
+  SourceOptions options();
 
   /** Returns the state after the latest step. */
   KnownSource status();
 
-  /** Queues a receipt. */
-  void onReceipt(CollectEnvironment.Verified receipt);
+  /** Returns a number that changes when there may be more for a carrier. */
+  long revision();
 }

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.MessageCounts;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.util.Optional;
@@ -44,5 +45,9 @@ public enum SourceKind {
 
   Shipment.Heading heading(Author destination, String source) {
     return new Shipment.Heading(destination, cargo + "/" + source, source, Optional.empty(), "");
+  }
+
+  boolean isReceipt(CollectNote note) {
+    return this == MESSAGES ? note.hasBatchReceipt() : note.hasReceipt();
   }
 }

@@ -10,17 +10,16 @@ import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
-import io.echofield.swarmkit.wire.collect.PieceHeader;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 
 /**
  * The last reported state of each source, which the receiver shows, and needs to send receipts by
@@ -28,7 +27,7 @@ import java.util.function.Predicate;
  */
 final class SourceRegistry {
   /** Maximum number of sources of one station, including those that it has not retired yet. */
-  private static final int SOURCES_PER_STATION_MAX = 4 * CollectSource.COUNT_MAX;
+  private static final int SOURCES_PER_STATION_MAX = 4 * SourceKey.PER_STATION_MAX;
 
   /** A carried report that seems older was dated by a wrong clock. */
   private static final long JOURNEY_MILLIS_MAX = TimeUnit.DAYS.toMillis(90);
@@ -36,11 +35,19 @@ final class SourceRegistry {
   private final LongSupplier wallClock;
 
   @GuardedBy("this")
-  private final SortedMap<String, KnownSource> sourceByKey = new TreeMap<>();
+  private final SortedMap<SourceKey, KnownSource> sourceByKey =
+      new TreeMap<>(Comparator.comparing(SourceKey::station).thenComparing(SourceKey::source));
+
+  private volatile Runnable changeListener = () -> {};
 
   SourceRegistry(KnownSources saved, LongSupplier wallClock) {
     this.wallClock = wallClock;
     saved.getSourcesList().forEach(this::put);
+  }
+
+  /** Sets who is told of each change. It must not block. */
+  void setChangeListener(Runnable listener) {
+    changeListener = listener;
   }
 
   synchronized List<KnownSource> all() {
@@ -48,8 +55,8 @@ final class SourceRegistry {
   }
 
   /** Records a report, and returns false if the station has too many sources. */
-  synchronized boolean recordReport(String station, String source, SourceSummary summary) {
-    if (!hasRoomFor(station, source)) {
+  synchronized boolean recordReport(SourceKey key, SourceSummary summary) {
+    if (!hasRoomFor(key)) {
       return false;
     }
     SourceSummary.Builder shown = summary.toBuilder().clearFaults();
@@ -59,27 +66,25 @@ final class SourceRegistry {
             fault ->
                 shown.addFaults(
                     fault.toBuilder().setDetail(SourceFaults.printable(fault.getDetail()))));
-    put(
-        edit(station, source)
-            .clearCarried()
-            .setSummary(shown)
-            .setReported(wallClock.getAsLong())
-            .build());
+    put(edit(key).clearCarried().setSummary(shown).setReported(wallClock.getAsLong()).build());
     return true;
   }
 
-  private synchronized boolean hasRoomFor(String station, String source) {
-    return sourceByKey.containsKey(key(station, source))
-        || sourceByKey.subMap(key(station, ""), key(station, "~")).size() < SOURCES_PER_STATION_MAX;
+  private synchronized boolean hasRoomFor(SourceKey key) {
+    return sourceByKey.containsKey(key)
+        || sourceByKey
+                .subMap(new SourceKey(key.station(), ""), new SourceKey(key.station(), "~"))
+                .size()
+            < SOURCES_PER_STATION_MAX;
   }
 
   /** Like {@link #recordReport}, with the time at which the carrier got the report. */
   synchronized boolean recordCarriedReport(SourceKey key, Parcel parcel, CollectNote note) {
     SourceReport report = note.getReport();
-    if (!recordReport(key.station(), key.source(), report.getSummary())) {
+    if (!recordReport(key, report.getSummary())) {
       return false;
     }
-    KnownSource.Builder known = edit(key.station(), key.source());
+    KnownSource.Builder known = edit(key);
     long age = known.getReported() - parcel.loadedMillis();
     if (0 < age && age < JOURNEY_MILLIS_MAX) {
       known.setReported(parcel.loadedMillis());
@@ -102,10 +107,10 @@ final class SourceRegistry {
    */
   @CanIgnoreReturnValue
   synchronized boolean oweReceipt(SourceKey key, Author station) {
-    if (!hasRoomFor(key.station(), key.source())) {
+    if (!hasRoomFor(key)) {
       return false;
     }
-    KnownSource.Builder known = edit(key.station(), key.source());
+    KnownSource.Builder known = edit(key);
     known.getCarriedBuilder().setStation(ProtoBytes.proto(station.bytes())).setAwaitsReceipt(true);
     put(known.build());
     return true;
@@ -113,8 +118,8 @@ final class SourceRegistry {
 
   /** Takes a piece off the backlog that the source reported before the carrier left. */
   synchronized void recordCarriedPiece(SourceKey key, PieceOffer piece) {
-    KnownSource.Builder known = edit(key.station(), key.source());
-    long number = PieceFormat.positionOf(piece).getNumber();
+    KnownSource.Builder known = edit(key);
+    long number = piece.getAfter().getNumber() + 1;
     if (number <= known.getCarried().getCounted()) {
       return;
     }
@@ -135,20 +140,20 @@ final class SourceRegistry {
 
   /** Whether this node has stored any data of a source. */
   synchronized boolean hasArrivals(SourceKey key) {
-    KnownSource known = sourceByKey.get(key(key.station(), key.source()));
+    KnownSource known = sourceByKey.get(key);
     return known != null && known.getArrivedBytes() > 0;
   }
 
-  synchronized void recordArrival(String station, String source, PieceHeader piece) {
-    KnownSource.Builder known = edit(station, source);
-    long files = piece.getSegmentsList().stream().filter(PieceFormat::completesFile).count();
+  synchronized void recordArrival(SourceKey key, long files, long bytes) {
+    KnownSource.Builder known = edit(key);
+
     if (files > 0) {
       known.setLastArrival(wallClock.getAsLong());
     }
     put(
         known
             .setArrivedFiles(known.getArrivedFiles() + files)
-            .setArrivedBytes(known.getArrivedBytes() + PieceFormat.contentBytes(piece))
+            .setArrivedBytes(known.getArrivedBytes() + bytes)
             .build());
   }
 
@@ -157,7 +162,7 @@ final class SourceRegistry {
    * they came before.
    */
   synchronized void recordPublished(SourceKey key, long end, boolean arrived) {
-    KnownSource.Builder known = edit(key.station(), key.source()).clearHold().clearHoldDetail();
+    KnownSource.Builder known = edit(key).clearHold().clearHoldDetail();
     if (arrived) {
       known.setLastArrival(wallClock.getAsLong());
     }
@@ -183,7 +188,7 @@ final class SourceRegistry {
   }
 
   synchronized void recordRefused(SourceKey key, int messages) {
-    KnownSource.Builder known = edit(key.station(), key.source());
+    KnownSource.Builder known = edit(key);
     put(
         known
             .setRefusedMessages(known.getRefusedMessages() + messages)
@@ -191,27 +196,23 @@ final class SourceRegistry {
             .build());
   }
 
-  synchronized void recordHold(String station, String source, CollectHold hold, String detail) {
-    put(edit(station, source).setHold(hold).setHoldDetail(SourceFaults.printable(detail)).build());
+  synchronized void recordHold(SourceKey key, CollectHold hold, String detail) {
+    put(edit(key).setHold(hold).setHoldDetail(SourceFaults.printable(detail)).build());
   }
 
-  synchronized void removeIf(Predicate<KnownSource> gone) {
-    sourceByKey.values().removeIf(gone);
+  synchronized void remove(SourceKey key) {
+    sourceByKey.remove(key);
+    changeListener.run();
   }
 
-  private synchronized KnownSource.Builder edit(String station, String source) {
-    return sourceByKey
-        .getOrDefault(key(station, source), KnownSource.getDefaultInstance())
-        .toBuilder()
-        .setStation(station)
-        .setSource(source);
+  private synchronized KnownSource.Builder edit(SourceKey key) {
+    return sourceByKey.getOrDefault(key, KnownSource.getDefaultInstance()).toBuilder()
+        .setStation(key.station())
+        .setSource(key.source());
   }
 
   private synchronized void put(KnownSource known) {
-    sourceByKey.put(key(known.getStation(), known.getSource()), known);
-  }
-
-  private static String key(String station, String source) {
-    return station + "/" + source;
+    sourceByKey.put(SourceKey.of(known), known);
+    changeListener.run();
   }
 }

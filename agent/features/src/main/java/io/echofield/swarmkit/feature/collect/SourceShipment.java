@@ -3,22 +3,26 @@ package io.echofield.swarmkit.feature.collect;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The report and the pieces of one folder, for the base. */
+/** The report and the data of one source, for one pass of loading a carrier. */
 final class SourceShipment implements Shipment {
-  private final DeliveryHost.Source runner;
+  private final RunningSource runner;
   private final Author base;
 
-  SourceShipment(DeliveryHost.Source runner, Author base) {
+  /** Where the data ended when the pass began. A busy sensor must not keep it from ending. */
+  private long end = Long.MAX_VALUE;
+
+  SourceShipment(RunningSource runner, Author base) {
     this.runner = runner;
     this.base = base;
   }
 
   @Override
   public Heading heading() {
-    return CollectCargo.heading(base, runner.source().name());
+    return runner.options().kind().heading(base, runner.options().name());
   }
 
   @Override
@@ -38,21 +42,25 @@ final class SourceShipment implements Shipment {
 
   @Override
   public Optional<Bytes> status() throws IOException {
-    return Optional.of(runner.carry(source -> source.report(base)));
+    return Optional.of(ProtoBytes.encode(runner.call(source -> source.carriedReport(base))));
   }
 
   @Override
   public long start() throws IOException {
-    return runner.carry(source -> source.start(base));
+    Source.Range range = runner.call(source -> source.unconfirmed(base));
+    end = range.end();
+    return range.start();
   }
 
   @Override
   public Optional<Packed> pack(long start, int bytesMax) throws IOException {
-    return runner.carry(source -> source.pack(base, start, bytesMax));
+    return start >= end
+        ? Optional.empty()
+        : runner.call(source -> source.pack(base, start, bytesMax));
   }
 
   @Override
   public Optional<Packed> substitute(Packed lost) throws IOException {
-    return runner.carry(source -> source.substitute(lost));
+    return runner.call(source -> source.substitute(lost));
   }
 }

@@ -14,8 +14,6 @@ import java.util.function.Supplier;
  * Not thread-safe.
  */
 final class StationQuota {
-  /** Files and folders are counted in blocks of this size. */
-  static final int BLOCK_BYTES = 4_096;
 
   /** Disk bytes per allowed file, which limits a station to half of the inodes on ext4. */
   private static final int DISK_BYTES_PER_FILE = 32 * 1_024;
@@ -132,6 +130,7 @@ final class StationQuota {
   }
 
   private static long inBlocks(long bytes) {
-    return Math.max(1, (bytes + BLOCK_BYTES - 1) / BLOCK_BYTES) * BLOCK_BYTES;
+    return Math.max(1, (bytes + PieceFormat.BLOCK_BYTES - 1) / PieceFormat.BLOCK_BYTES)
+        * PieceFormat.BLOCK_BYTES;
   }
 }

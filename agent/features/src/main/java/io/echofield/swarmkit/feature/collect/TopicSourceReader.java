@@ -67,7 +67,7 @@ final class TopicSourceReader {
 
   private static String defaultName(String filter) {
     String level = filter.split("/", 2)[0].toLowerCase(Locale.ROOT).replace('_', '-');
-    return CollectSource.isLegalName(level) ? level : "messages";
+    return SourceKey.isLegalName(level) ? level : "messages";
   }
 
   static Decoded<String> filter(String text) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.mqtt.DurableSubscriber;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
@@ -29,7 +30,8 @@ final class TopicSubscription implements AutoCloseable {
   private static final long WRITE_RETRY_MILLIS = 30_000;
 
   private final TopicSource source;
-  private final CollectEnvironment environment;
+  private final MachineBrokers brokers;
+  private final String clientId;
   private final FileTree tree;
   private final MessageIntake intake;
   private final KnownFilters filters;
@@ -43,18 +45,20 @@ final class TopicSubscription implements AutoCloseable {
 
   TopicSubscription(
       TopicSource source,
-      CollectEnvironment environment,
+      MachineBrokers brokers,
+      String clientId,
       FileTree tree,
       MessageSpool spool,
       Runnable wake)
       throws IOException {
     this.source = source;
-    this.environment = environment;
+    this.brokers = brokers;
+    this.clientId = clientId;
     this.tree = tree;
     this.wake = wake;
-    this.intake = new MessageIntake(spool, environment.brokers().ownTopicPrefixes());
+    this.intake = new MessageIntake(spool, brokers.ownTopicPrefixes());
     this.filters = new KnownFilters(tree, source.topics());
-    this.broker = environment.brokers().clientSettings(source.broker(), new LinkName("collect"));
+    this.broker = brokers.clientSettings(source.broker(), new LinkName("collect"));
     Future<?> unused = broker.thenRun(wake);
   }
 
@@ -66,7 +70,7 @@ final class TopicSubscription implements AutoCloseable {
           Optional.of(
               DurableSubscriber.start(
                   broker.join(),
-                  environment.clientId() + "-" + source.name(),
+                  clientId + "-" + source.name(),
                   source.topics(),
                   filters.saved(),
                   wake));
@@ -112,7 +116,7 @@ final class TopicSubscription implements AutoCloseable {
   }
 
   private Optional<String> brokerFailure(long now) {
-    if (source.broker().isEmpty() && !environment.brokers().hasEmbedded()) {
+    if (source.broker().isEmpty() && !brokers.hasEmbedded()) {
       return Optional.of("it has no embedded broker");
     }
     Optional<String> failure =

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature.collect;
 
-import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
@@ -9,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** A base with a real receiver on a simulated disk. It forgets its sources at each restart. */
-final class CarryBase extends CarryMachine implements DeliveryHost.Receiver {
+final class CarryBase extends CarryMachine implements Confined<SinkExchange> {
   final SimulatedTree collected = addDisk();
   Optional<Long> quotaBytes = Optional.empty();
-  FileSink streams;
+  SinkExchange streams;
   private SourceRegistry registry;
 
   CarryBase(CarrySimulation sim, String name) {
@@ -23,33 +22,27 @@ final class CarryBase extends CarryMachine implements DeliveryHost.Receiver {
   void open() {
     registry = new SourceRegistry(KnownSources.getDefaultInstance(), sim::now);
     streams =
-        new FileSink(
-            collected,
-            () -> quotaBytes,
+        new SinkExchange(
+            new FileSink(collected, () -> quotaBytes, registry, sim::now),
+            registry,
             sim.link,
             sim.link::sendReceipt,
-            registry,
             Runnable::run,
             sim::now);
   }
 
   @Override
-  public List<Shipment> shipments() {
-    return receipts();
-  }
-
-  @Override
-  public Optional<Receiver> receiver() {
+  public Optional<Confined<SinkExchange>> sink(SourceKind kind) {
     return Optional.of(this);
   }
 
   @Override
-  public <R> R carry(CallQueue.Work<CarriedReceiver, R> work) throws IOException {
-    return call(streams::carried, work);
+  public <R> R call(Work<SinkExchange, R> work) throws IOException {
+    return call(() -> streams, work);
   }
 
   @Override
-  public List<KnownSource> sources() {
+  public List<KnownSource> receivedSources() {
     return registry.all();
   }
 }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedMember;
 import io.echofield.swarmkit.machine.FileStep;
+import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -31,7 +33,7 @@ abstract class CarryMachine implements DeliveryHost {
   CarryMachine(CarrySimulation sim, String name) {
     this.sim = sim;
     this.self = new SimulatedMember(sim.folder, name);
-    self.cargoes.add(new CollectCargo(this));
+    self.cargoes.add(new SourceCargo(SourceKind.FILES, this, FileSource.STATUS_BYTES_MAX));
   }
 
   /** Creates all that the process keeps in memory. */
@@ -85,7 +87,7 @@ abstract class CarryMachine implements DeliveryHost {
     }
   }
 
-  final <T, R> R call(Supplier<T> target, CallQueue.Work<T, R> work) throws IOException {
+  final <T, R> R call(Supplier<T> target, Confined.Work<T, R> work) throws IOException {
     List<R> result = new ArrayList<>();
     run(() -> result.add(work.apply(target.get())));
     return result.stream().findAny().orElseThrow(() -> new IOException(this + " has stopped"));
@@ -108,17 +110,27 @@ abstract class CarryMachine implements DeliveryHost {
   }
 
   @Override
-  public boolean hasSource(String name) {
-    return source(name).isPresent();
+  public boolean hasSource(SourceKind kind, String name) {
+    return sources().stream().anyMatch(source -> source.options().name().equals(name));
   }
 
   @Override
-  public Optional<Source> source(String name) {
-    return Optional.empty();
+  public List<RunningSource> sources() {
+    return List.of();
   }
 
   @Override
-  public Optional<Receiver> receiver() {
+  public List<Shipment> retirements(Author base) {
+    return List.of();
+  }
+
+  @Override
+  public List<KnownSource> receivedSources() {
+    return List.of();
+  }
+
+  @Override
+  public Optional<Confined<SinkExchange>> sink(SourceKind kind) {
     return Optional.empty();
   }
 

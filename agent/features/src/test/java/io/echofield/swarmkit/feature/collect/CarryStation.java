@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.wire.collect.KnownSource;
@@ -11,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A station with one real source on simulated disks. */
-final class CarryStation extends CarryMachine implements DeliveryHost.Source {
+final class CarryStation extends CarryMachine implements RunningSource {
   final SimulatedTree folder = addDisk();
   final SimulatedTree state = addDisk();
   boolean linkUp;
@@ -72,23 +71,18 @@ final class CarryStation extends CarryMachine implements DeliveryHost.Source {
   }
 
   @Override
-  public List<Shipment> shipments() {
-    return List.of(new SourceShipment(this, currentBase().orElseThrow()));
+  public List<RunningSource> sources() {
+    return List.of(this);
   }
 
   @Override
-  public Optional<Source> source(String name) {
-    return name.equals(source.name()) ? Optional.of(this) : Optional.empty();
-  }
-
-  @Override
-  public CollectSource source() {
+  public CollectSource options() {
     return source;
   }
 
   @Override
-  public <R> R carry(CallQueue.Work<CarriedSource, R> work) throws IOException {
-    R result = call(() -> new CarriedSource(stream, sender), work);
+  public <R> R call(Work<Source, R> work) throws IOException {
+    R result = call(() -> sender, work);
     step();
     return result;
   }

@@ -58,7 +58,7 @@ final class CollectSimulation implements PieceTransport {
   private long sourceDueMillis;
   private FolderStream stream;
   private FileSource sender;
-  private FileSink receiver;
+  private SinkExchange receiver;
 
   private record Scheduled(long millis, Runnable action) {}
 
@@ -222,12 +222,11 @@ final class CollectSimulation implements PieceTransport {
       base.session++;
       SourceRegistry registry = new SourceRegistry(KnownSources.getDefaultInstance(), () -> now);
       receiver =
-          new FileSink(
-              collected,
-              () -> quotaBytes,
+          new SinkExchange(
+              new FileSink(collected, () -> quotaBytes, registry, () -> now),
+              registry,
               this,
               this::sendReceipt,
-              registry,
               Runnable::run,
               () -> now);
     }

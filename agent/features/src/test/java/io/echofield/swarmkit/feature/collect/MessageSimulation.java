@@ -16,6 +16,7 @@ import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
 import io.echofield.swarmkit.link.mqtt.OrderedPublisher;
 import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -66,8 +67,7 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
   private final Queue<Scheduled> events =
       new PriorityQueue<>(Comparator.comparingLong(Scheduled::millis));
   private final Map<Bytes, Manifest.Content> servedById = new HashMap<>();
-  private MessageSink receiver;
-  private CarriedBatches carried;
+  private SinkExchange receiver;
   private long now;
   private long dueMillis;
   private long syncedMillis = -1;
@@ -134,19 +134,18 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
     void visitStation(int parcelsMax) {
       station.run(
           () -> {
-            CarriedSpool from = new CarriedSpool(spool, sender);
             if (receipt.isPresent()) {
-              from.onReceipt(CollectNote.parseFrom(receipt.get().toArray()));
+              sender.onCarriedReceipt(BASE, CollectNote.parseFrom(receipt.get().toArray()));
             }
-            from.obsolete(List.copyOf(parcels.keySet())).forEach(parcels::remove);
-            long position = from.start();
+            parcels.keySet().removeIf(sender::isObsolete);
+            long position = sender.unconfirmed(BASE).start();
             for (int i = 0; i < parcelsMax; i++) {
               for (Parcel present : parcels.keySet()) {
                 position =
                     present.start() <= position ? Math.max(position, present.end()) : position;
               }
               Optional<Shipment.Packed> next =
-                  from.pack(position, from.end(), 1 << random.nextInt(12, 22));
+                  sender.pack(BASE, position, 1 << random.nextInt(12, 22));
               if (next.isEmpty()) {
                 return;
               }
@@ -171,15 +170,21 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
       base.run(
           () -> {
             for (Parcel parcel : parcels.keySet().stream().limit(parcelsMax).toList()) {
-              Cargo.Need need = carried.need(KEY, parcel);
+              Cargo.Need need = receiver.need(KEY, parcel);
               if (need == Cargo.Need.LATER
                   || (need == Cargo.Need.NOW
-                      && !carried.unload(KEY, parcel, parcels.get(parcel)))) {
+                      && !receiver.unload(
+                          KEY, parcel, Optional.of(Manifest.readable(parcels.get(parcel)))))) {
                 break;
               }
               parcels.remove(parcel);
             }
-            receipt = carried.receipt(KEY);
+            receipt =
+                receiver.carriedReceipt(
+                    KnownSource.newBuilder()
+                        .setStation(KEY.station())
+                        .setSource(KEY.source())
+                        .build());
           });
     }
   }
@@ -252,8 +257,8 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
             new PacketRoute(Optional.empty(), metered, slow),
             !metered && !slow);
     sender.update(linkUp ? Optional.of(contact) : Optional.empty(), Optional.empty());
-    dueMillis = now + Math.min(sender.step(), spool.syncIfDue());
-    syncedMillis = now - MessageSpool.SYNC_MILLIS;
+    dueMillis = now + sender.step();
+    syncedMillis = now - MessageBatch.SYNC_MILLIS;
   }
 
   private void startHosts() {
@@ -278,12 +283,9 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
       base.running = true;
       base.session++;
       registry = new SourceRegistry(KnownSources.getDefaultInstance(), () -> now);
-      BatchPublishers publishers = new BatchPublishers(base.disk, this, registry, () -> now);
-      carried = new CarriedBatches(publishers, registry);
       receiver =
-          new MessageSink(
-              base.disk,
-              publishers,
+          new SinkExchange(
+              new MessageSink(base.disk, this, registry, () -> now),
               registry,
               this,
               (to, note) -> transmit(station, () -> sender.onReceipt(BASE, note)),
@@ -300,6 +302,9 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
               () -> addressee.run(delivery)));
     }
   }
+
+  @Override
+  public void close() {}
 
   @Override
   public boolean isStarting() {

@@ -46,7 +46,7 @@ class SourceCargoTest {
   }
 
   private Shipment.Packed pack(long start) throws IOException {
-    return station.shipments().get(0).pack(start, 1 << 20).orElseThrow();
+    return station.self.cargoes.get(0).shipments().get(0).pack(start, 1 << 20).orElseThrow();
   }
 
   private static StreamPosition positionOf(Shipment.Packed packed) throws IOException {
@@ -109,7 +109,7 @@ class SourceCargoTest {
     CarryStation forger = sim.stations.get(1);
     RecordingCargo.sendStatus(
         forger.self,
-        CollectCargo.heading(station.self.author(), "camera"),
+        SourceKind.FILES.heading(station.self.author(), "camera"),
         ProtoBytes.encode(receipt));
     sim.drive(van, forger);
     int withReceipt = van.files().size();
@@ -150,11 +150,11 @@ class SourceCargoTest {
 
     sim.drive(van, sim.base, station, station, sim.base);
     assertThat(audit.copies()).isEmpty();
-    assertThat(sim.base.sources().get(0).getSummary().getWaitingFiles()).isEqualTo(1);
+    assertThat(sim.base.receivedSources().get(0).getSummary().getWaitingFiles()).isEqualTo(1);
 
     sim.drive(van, station, station, sim.base);
     assertThat(audit.copies()).containsExactly(station.pathAtBase("b"));
-    assertThat(sim.base.sources().get(0).getSummary().getWaitingFiles()).isZero();
+    assertThat(sim.base.receivedSources().get(0).getSummary().getWaitingFiles()).isZero();
   }
 
   @Test
@@ -209,7 +209,7 @@ class SourceCargoTest {
       }
     }
     assertThat(audit.hasArrived(station, "log", log.slice(0, log.size() - 100))).isTrue();
-    assertThat(sim.base.sources().get(0).getArrivedBytes()).isLessThan(310_000);
+    assertThat(sim.base.receivedSources().get(0).getArrivedBytes()).isLessThan(310_000);
   }
 
   @Test

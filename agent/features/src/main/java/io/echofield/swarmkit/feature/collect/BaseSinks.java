@@ -1,0 +1,137 @@
+package io.echofield.swarmkit.feature.collect;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.RealFileTree;
+import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.machine.mount.FolderDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Starts and stops the sinks of a base, which share a registry. Not thread-safe. */
+final class BaseSinks {
+  private final CollectEnvironment environment;
+  private final RegistryFile registryFile;
+  private final Map<SourceKind, Started> startedByKind = new EnumMap<>(SourceKind.class);
+  private boolean stopping;
+
+  /** A sink, and the folder or broker for which it was started. */
+  private record Started(Object destination, SinkRunner runner) {}
+
+  BaseSinks(CollectEnvironment environment) {
+    this.environment = environment;
+    this.registryFile = new RegistryFile(environment.registryFile());
+  }
+
+  /** Returns the registry. Thread-safe. */
+  SourceRegistry registry() {
+    return registryFile.registry();
+  }
+
+  /** Returns a sink, and starts it if necessary. */
+  SinkRunner of(SourceKind kind) {
+    return startedByKind
+        .computeIfAbsent(kind, unused -> new Started(destinationOf(kind), start(kind)))
+        .runner();
+  }
+
+  private Object destinationOf(SourceKind kind) {
+    return switch (kind) {
+      case FILES -> environment.collectedFolder();
+      case MESSAGES -> environment.collectedBroker();
+    };
+  }
+
+  private SinkRunner start(SourceKind kind) {
+    return switch (kind) {
+      case FILES -> startFiles();
+      case MESSAGES -> startMessages();
+    };
+  }
+
+  private SinkRunner startFiles() {
+    Path folder = environment.collectedFolder();
+    FolderDisk disk = FolderDisk.strict(folder);
+    FileTree tree = new RealFileTree(folder, () -> openIfMounted(folder, disk));
+    Sink sink = new FileSink(tree, environment::quotaBytes, registry(), LinkThread::monoMillis);
+    return new SinkRunner(
+        "collect-receiver",
+        tree,
+        "the disk for collected files does not answer",
+        exchangeWith(sink));
+  }
+
+  private static RealFileTree.Root openIfMounted(Path folder, FolderDisk disk) throws IOException {
+    Optional<FolderDisk.MissingDisk> missing = disk.findMissingDisk();
+    if (missing.isPresent()) {
+      throw new IOException(missing.get().reason());
+    }
+    disk.rememberMount();
+    return RealFileTree.create(folder);
+  }
+
+  private SinkRunner startMessages() {
+    FileTree tree = RealFileTree.creating(environment.positionsFolder());
+    MessageOutlet outlet =
+        new BrokerOutlet(
+            environment.brokers(), environment.clientId(), environment.collectedBroker());
+    Sink sink = new MessageSink(tree, outlet, registry(), LinkThread::monoMillis);
+    return new SinkRunner(
+        "collect-publisher",
+        tree,
+        "the broker for collected messages does not answer",
+        exchangeWith(sink));
+  }
+
+  private Function<Executor, SinkExchange> exchangeWith(Sink sink) {
+    return thread ->
+        new SinkExchange(
+            sink, registry(), environment.transport(), environment, thread, LinkThread::monoMillis);
+  }
+
+  /**
+   * Applies the present settings and members. Returns false while the thread of an outdated sink is
+   * still running.
+   */
+  boolean adapt() {
+    boolean stopped =
+        stopIf(kind -> !startedByKind.get(kind).destination().equals(destinationOf(kind)));
+    Map<Author, NodeId> members = environment.members();
+    registry().all().stream()
+        .map(source -> SourceKind.of(source.getSummary()))
+        .distinct()
+        .forEach(kind -> of(kind).retainStations(kind, members));
+    return stopped;
+  }
+
+  private boolean stopIf(Predicate<SourceKind> isOutdated) {
+    startedByKind
+        .keySet()
+        .removeIf(
+            kind ->
+                (isOutdated.test(kind) || of(kind).worker().isClosed())
+                    && of(kind).worker().stop());
+    return startedByKind.values().stream().noneMatch(one -> one.runner().worker().isClosed());
+  }
+
+  /** Stops all sinks, and saves the registry. Returns false while a thread is still running. */
+  @CanIgnoreReturnValue
+  boolean stop() {
+    stopping = true;
+    boolean stopped = stopIf(kind -> true);
+    registryFile.close();
+    return stopped;
+  }
+
+  boolean isStopping() {
+    return stopping;
+  }
+}
