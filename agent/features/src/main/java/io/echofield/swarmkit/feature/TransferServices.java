@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.PieceTransport;

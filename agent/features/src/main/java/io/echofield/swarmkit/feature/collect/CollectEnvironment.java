@@ -5,6 +5,13 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.data.delivery.NoteCodec;
+import io.echofield.swarmkit.data.delivery.NoteSender;
+import io.echofield.swarmkit.data.delivery.SourceKey;
+import io.echofield.swarmkit.data.delivery.VerifiedNote;
+import io.echofield.swarmkit.data.delivery.station.BaseContact;
+import io.echofield.swarmkit.data.delivery.station.SourceInput;
+import io.echofield.swarmkit.data.delivery.station.SourceRunner;
 import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.data.transport.PieceTransport;
@@ -12,6 +19,11 @@ import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.TransferServices;
+import io.echofield.swarmkit.feature.collect.files.station.FolderInput;
+import io.echofield.swarmkit.feature.collect.messages.station.TopicInput;
+import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
+import io.echofield.swarmkit.feature.collect.setting.TopicSource;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import java.io.IOException;
@@ -89,7 +101,7 @@ final class CollectEnvironment implements NoteSender {
         });
   }
 
-  /** Returns the file in which the receiver keeps its {@link SourceRegistry}. */
+  /** Returns the file in which the receiver keeps its {@code SourceRegistry}. */
   Path registryFile() {
     return node.dataDir().resolve(CollectModule.REGISTRY_FILE);
   }

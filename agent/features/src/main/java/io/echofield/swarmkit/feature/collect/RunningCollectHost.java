@@ -3,12 +3,17 @@ package io.echofield.swarmkit.feature.collect;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.delivery.Confined;
+import io.echofield.swarmkit.data.delivery.SourceKind;
+import io.echofield.swarmkit.data.delivery.base.SinkExchange;
+import io.echofield.swarmkit.data.delivery.carried.DeliveryHost;
+import io.echofield.swarmkit.data.delivery.station.RunningSource;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives {@link SourceCargo} the roster, sources and sinks of a running node. */
+/** Gives {@code SourceCargo} the roster, sources and sinks of a running node. */
 final class RunningCollectHost implements DeliveryHost {
   private final FeatureContext node;
   private final CollectFeature collect;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.feature.transfer;
 
-import io.echofield.swarmkit.feature.SourceRow;
+import io.echofield.swarmkit.data.delivery.SourceRow;
 import java.util.List;
 import java.util.Optional;
 

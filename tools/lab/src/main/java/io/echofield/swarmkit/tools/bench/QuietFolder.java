@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.bench;
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.feature.SourceRow;
+import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.tools.field.FieldNode;
 import io.echofield.swarmkit.tools.field.TutorialSwarm;
 import io.echofield.swarmkit.tools.field.Wait;

@@ -31,7 +31,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.collect.CollectModule;
-import io.echofield.swarmkit.feature.collect.SourceSetting;
+import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.shared.RolloutRemarks;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.machine.service.ManagedUnits;

@@ -21,7 +21,7 @@ import io.echofield.swarmkit.feature.alerts.AlertsModule;
 import io.echofield.swarmkit.feature.carry.CarryModule;
 import io.echofield.swarmkit.feature.carry.van.CarryLimit;
 import io.echofield.swarmkit.feature.collect.CollectModule;
-import io.echofield.swarmkit.feature.collect.SourceSetting;
+import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.dashboard.DashboardModule;
 import io.echofield.swarmkit.feature.homeassistant.HomeAssistantModule;
 import io.echofield.swarmkit.feature.schedules.ScheduledAction;

@@ -20,7 +20,7 @@ import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.feature.collect.CollectModule;
-import io.echofield.swarmkit.feature.collect.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.CollectSource;
 import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.remedy.Action;

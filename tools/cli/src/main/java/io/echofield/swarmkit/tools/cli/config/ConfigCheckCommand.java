@@ -26,7 +26,7 @@ import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.feature.collect.SourceSetting;
+import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.machine.FileText;

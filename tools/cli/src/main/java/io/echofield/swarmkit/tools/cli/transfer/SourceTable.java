@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
-import io.echofield.swarmkit.feature.SourceRow;
+import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.Table;
 import java.time.Duration;

@@ -1,0 +1,20 @@
+package io.echofield.swarmkit.data.delivery;
+
+import io.echofield.swarmkit.wire.collect.KnownSource;
+
+/** Identifies a source on the receiver, by the names of its station and itself. */
+public record SourceKey(String station, String source) {
+  /** Maximum number of sources on one machine. */
+  public static final int PER_STATION_MAX = 16;
+
+  /** Maximum length of a source's name, which leaves room for the suffixes of readings. */
+  public static final int NAME_CHARACTERS_MAX = 20;
+
+  public static SourceKey of(KnownSource source) {
+    return new SourceKey(source.getStation(), source.getSource());
+  }
+
+  public static boolean isLegalName(String name) {
+    return name.length() <= NAME_CHARACTERS_MAX && name.matches("[a-z][a-z0-9-]*");
+  }
+}

@@ -1,0 +1,45 @@
+package io.echofield.swarmkit.data.delivery;
+
+import io.echofield.swarmkit.data.cargo.CarrierRow;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A source of {@code collect}, as {@code file.list} reports it.
+ *
+ * @param waitingFiles empty, like the bytes, if this node has no report of the source
+ * @param waitingMessages in place of the files, for a source with topics
+ * @param droppedMessages how many the source has dropped, or the base's broker has refused
+ * @param oldestAgeS empty if nothing waits
+ * @param asOf the time of the source's last report, if the numbers may have changed since
+ * @param waits why the data does not move, such as {@code no_route}
+ * @param problems the codes of its problems
+ * @param carriers the vans and drives to which this node has given data of its own source
+ * @param carried whether the latest news of the source came by a van or drive
+ * @param text its state in a few words
+ */
+public record SourceRow(
+    String node,
+    String source,
+    Optional<Long> waitingFiles,
+    Optional<Long> waitingMessages,
+    Optional<Long> droppedMessages,
+    Optional<Long> waitingBytes,
+    Optional<Long> oldestAgeS,
+    Optional<String> lastArrival,
+    Optional<String> asOf,
+    Optional<String> waits,
+    List<String> problems,
+    String text,
+    Optional<List<CarrierRow>> carriers,
+    Optional<Boolean> carried) {
+  /** Returns the number of waiting files or messages, if it is known. */
+  public Optional<Long> waiting() {
+    return waitingFiles.or(this::waitingMessages);
+  }
+
+  /** Whether nothing waits and nothing is wrong. */
+  public boolean isIdle() {
+    return problems.isEmpty() && waiting().orElse(0L) == 0;
+  }
+}

@@ -1,0 +1,78 @@
+package io.echofield.swarmkit.data.delivery.base;
+
+import io.echofield.swarmkit.data.cargo.Cargo;
+import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.delivery.SourceKey;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.PieceOffer;
+import io.echofield.swarmkit.wire.collect.SourceReport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The base's end of a delivery: it stores one kind of data from all sources, by whichever way it
+ * comes. It records its failures in the {@link SourceRegistry}, and names them in its receipts. Not
+ * thread-safe.
+ */
+public interface Sink extends AutoCloseable {
+  /** The download of the data that a report offers. */
+  interface Fetcher {
+    /** Returns whether this offer is being downloaded already, and ends its backoff if so. */
+    boolean resume();
+
+    /** Replaces the source's download. {@link Sink#onFetched} follows. */
+    void start(PieceOffer piece, Path folder);
+
+    void stop();
+  }
+
+  /** Whether the offer in an untrusted report, if it has one, is well-formed. */
+  boolean isValid(SourceReport report);
+
+  /** Whether an untrusted parcel has a well-formed offer. */
+  boolean isValid(Parcel parcel);
+
+  // Over links.
+
+  /** Returns the receipt for a valid report; empty while its data is being downloaded. */
+  Optional<CollectNote.Builder> onReport(SourceKey key, SourceReport report, Fetcher fetcher);
+
+  /** Stores a download if it is complete, and returns the receipt. */
+  CollectNote.Builder onFetched(
+      SourceKey key, SourceReport report, PieceTransport.FetchResult result);
+
+  // By carriers.
+
+  /**
+   * Takes note of a report, and returns whether its source needs a receipt even if it asks for
+   * none.
+   */
+  default boolean onCarriedReport(SourceKey key, SourceReport report) {
+    return false;
+  }
+
+  Cargo.Need need(SourceKey key, Parcel parcel);
+
+  /**
+   * Stores a needed parcel. Returns false if the carrier must keep it.
+   *
+   * @param content empty if a drive has damaged it
+   */
+  boolean unload(SourceKey key, Parcel parcel, Optional<Manifest.Content> content)
+      throws IOException;
+
+  /**
+   * Returns the receipt for all that is stored of a source; empty while the disk cannot be read.
+   */
+  Optional<CollectNote.Builder> carriedReceipt(KnownSource source);
+
+  /** Frees the incomplete data of a source that no longer exists. */
+  default void forget(SourceKey key) {}
+
+  @Override
+  default void close() {}
+}

@@ -1,0 +1,221 @@
+package io.echofield.swarmkit.data.delivery.base;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.data.cargo.Cargo;
+import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.delivery.NoteSender;
+import io.echofield.swarmkit.data.delivery.SourceKey;
+import io.echofield.swarmkit.data.delivery.SourceKind;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.PieceOffer;
+import io.echofield.swarmkit.wire.collect.PieceReceipt;
+import io.echofield.swarmkit.wire.collect.SourceReport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The base's side of the exchange, over links and by carriers. It records reports, downloads what
+ * its {@link Sink} wants, and addresses the sink's receipts. Not thread-safe.
+ */
+public final class SinkExchange implements AutoCloseable {
+  /** A download is given up if its source has not repeated the offer for this long. */
+  private static final long ABANDONED_MILLIS = 900_000;
+
+  private final Sink sink;
+  private final SourceRegistry registry;
+  private final PieceTransport transport;
+  private final NoteSender notes;
+  private final Executor ownThread;
+  private final LongSupplier clock;
+  private final Map<SourceKey, Arrival> arrivals = new LinkedHashMap<>();
+
+  /**
+   * A download. It stays open after completion, so that the next one inherits its request window.
+   */
+  private static final class Arrival {
+    private Request request;
+    private PieceTransport.Fetching fetching;
+    private boolean ended;
+  }
+
+  /** {@code ownThread} runs work later, on the thread that calls this object. */
+  public SinkExchange(
+      Sink sink,
+      SourceRegistry registry,
+      PieceTransport transport,
+      NoteSender notes,
+      Executor ownThread,
+      LongSupplier clock) {
+    this.sink = sink;
+    this.registry = registry;
+    this.transport = transport;
+    this.notes = notes;
+    this.ownThread = ownThread;
+    this.clock = clock;
+  }
+
+  /** Handles a verified report from a link. */
+  public void onReport(Author author, NodeId station, CollectNote note) {
+    SourceKey key = new SourceKey(station.text(), note.getSource());
+    SourceReport report = note.getReport();
+    Request request = new Request(author, key, note.getSerial(), report);
+    if (report.getRetired()) {
+      forget(key);
+      request.answer(CollectNote.newBuilder().setReceipt(PieceReceipt.getDefaultInstance()));
+    } else if (sink.isValid(report) && registry.recordReport(key, report.getSummary())) {
+      sink.onReport(key, report, request).ifPresent(request::answer);
+    }
+  }
+
+  private void onFetched(Arrival arrival, PieceTransport.FetchResult result) {
+    Request request = arrival.request;
+    if (arrival.equals(arrivals.get(request.key))) {
+      arrival.ended = true;
+      request.answer(sink.onFetched(request.key, request.report, result));
+    }
+  }
+
+  public void onCarriedReport(SourceKey key, Parcel parcel, CollectNote note) {
+    if (note.getReport().getRetired()) {
+      forget(key);
+    } else if (registry.recordCarriedReport(key, parcel, note)
+        && sink.onCarriedReport(key, note.getReport())) {
+      registry.oweReceipt(key, parcel.origin());
+    }
+  }
+
+  /** Decides about a parcel of data. Its source gets a receipt even if it is not needed. */
+  public Cargo.Need need(SourceKey key, Parcel parcel) {
+    return sink.isValid(parcel) && registry.oweReceipt(key, parcel.origin())
+        ? sink.need(key, parcel)
+        : Cargo.Need.NEVER;
+  }
+
+  /** See {@link Sink#unload}. */
+  public boolean unload(SourceKey key, Parcel parcel, Optional<Manifest.Content> content)
+      throws IOException {
+    return sink.unload(key, parcel, content);
+  }
+
+  /**
+   * Returns the receipt that answers a source's latest carried report; empty while the disk cannot
+   * be read.
+   */
+  public Optional<Bytes> carriedReceipt(KnownSource source) {
+    return sink.carriedReceipt(source)
+        .map(note -> ProtoBytes.encode(note.setSerial(source.getCarried().getSerial()).build()));
+  }
+
+  /** Stops the downloads of sources that have fallen silent, and returns whether others remain. */
+  boolean stopAbandoned() {
+    stopIf(request -> clock.getAsLong() - request.millis > ABANDONED_MILLIS);
+    return !arrivals.isEmpty();
+  }
+
+  /** Removes the sources of one kind whose machines are not among the given members. */
+  void retainStations(SourceKind kind, Map<Author, NodeId> members) {
+    stopIf(request -> !members.containsKey(request.author));
+    Set<String> names = members.values().stream().map(NodeId::text).collect(Collectors.toSet());
+    for (KnownSource known : registry.all()) {
+      if (SourceKind.of(known.getSummary()) == kind && !names.contains(known.getStation())) {
+        forget(SourceKey.of(known));
+      }
+    }
+  }
+
+  private void forget(SourceKey key) {
+    stopDownload(key);
+    registry.remove(key);
+    sink.forget(key);
+  }
+
+  private void stopIf(Predicate<Request> isOver) {
+    arrivals.values().stream()
+        .map(arrival -> arrival.request)
+        .filter(isOver)
+        .toList()
+        .forEach(Request::stop);
+  }
+
+  private void stopDownload(SourceKey key) {
+    Optional.ofNullable(arrivals.remove(key)).ifPresent(arrival -> arrival.fetching.close());
+  }
+
+  @Override
+  public void close() {
+    stopIf(request -> true);
+    sink.close();
+  }
+
+  /** A report from a link that awaits its receipt. */
+  private final class Request implements Sink.Fetcher {
+    private final Author author;
+    private final SourceKey key;
+    private final long serial;
+    private final SourceReport report;
+    private final long millis = clock.getAsLong();
+
+    Request(Author author, SourceKey key, long serial, SourceReport report) {
+      this.author = author;
+      this.key = key;
+      this.serial = serial;
+      this.report = report;
+    }
+
+    void answer(CollectNote.Builder receipt) {
+      notes.send(author, receipt.setSource(key.source()).setSerial(serial).build());
+    }
+
+    @Override
+    public boolean resume() {
+      Arrival current = arrivals.get(key);
+      if (current == null || current.ended || !hasOfferOf(current.request.report)) {
+        return false;
+      }
+      current.request = this;
+      current.fetching.retry();
+      return true;
+    }
+
+    private boolean hasOfferOf(SourceReport other) {
+      return report.getOffer().equals(other.getOffer())
+          && report.getBatch().equals(other.getBatch());
+    }
+
+    @Override
+    public void start(PieceOffer piece, Path folder) {
+      Arrival arrival = new Arrival();
+      arrival.request = this;
+      arrival.fetching =
+          transport.fetch(
+              new PieceTransport.Wanted(
+                  author,
+                  ProtoBytes.bytes(piece.getId()),
+                  piece.getSize(),
+                  piece.getMetered(),
+                  folder),
+              result -> ownThread.execute(() -> onFetched(arrival, result)));
+      stop();
+      arrivals.put(key, arrival);
+    }
+
+    @Override
+    public void stop() {
+      stopDownload(key);
+    }
+  }
+}

@@ -1,0 +1,228 @@
+package io.echofield.swarmkit.data.delivery.station;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.data.delivery.NoteSender;
+import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.delivery.SourceOptions;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.SourceReport;
+import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * A source's side of the exchange over links. It sends one report at a time, serves the data that
+ * the report offers, and repeats it until a receipt answers it. Not thread-safe.
+ *
+ * @param <T> what the source remembers about an offer
+ */
+public final class SourceExchange<T> {
+  /** Interval at which a changing backlog is reported. */
+  private static final long REFRESH_MILLIS = 300_000;
+
+  /** Interval at which an idle source checks the sink's position. */
+  private static final long IDLE_REPORT_MILLIS = 6 * 3_600_000;
+
+  private final SourceOptions source;
+  private final PieceTransport transport;
+  private final NoteSender notes;
+  private final LongSupplier clock;
+  private final RandomGenerator random;
+
+  private Optional<BaseContact> base = Optional.empty();
+  private Optional<OpenReport> pending = Optional.empty();
+  private SourceSummary reported = SourceSummary.getDefaultInstance();
+  private long reportedMillis;
+  private boolean hasNews;
+
+  /** A report that awaits its receipt. */
+  private final class OpenReport {
+    /** Never 0, which is the serial of a note without one. */
+    private final long serial = random.nextLong() | 1;
+
+    private final long startMillis = clock.getAsLong();
+    private final Optional<T> offer;
+    private Runnable stopServing = () -> {};
+
+    // Also written by the thread that serves the data.
+    private volatile long progressMillis = startMillis;
+    private volatile long readBytes;
+    private volatile CollectHold hold = CollectHold.NOT_HELD;
+
+    OpenReport(Optional<T> offer) {
+      this.offer = offer;
+    }
+
+    /** Bytes that are read again, as for a piece that is refused each time, are no progress. */
+    void onRead(long end) {
+      if (end > readBytes) {
+        readBytes = end;
+        progressMillis = clock.getAsLong();
+        hold = CollectHold.NOT_HELD;
+      }
+    }
+  }
+
+  /** All times are those of {@code clock}, which must be thread-safe. */
+  public SourceExchange(
+      SourceOptions source,
+      PieceTransport transport,
+      NoteSender notes,
+      LongSupplier clock,
+      RandomGenerator random) {
+    this.source = source;
+    this.transport = transport;
+    this.notes = notes;
+    this.clock = clock;
+    this.random = random;
+  }
+
+  /** Returns the base; empty while it is unreachable. */
+  public Optional<BaseContact> base() {
+    return base;
+  }
+
+  public void setBase(Optional<BaseContact> contact) {
+    if (!contact.equals(base)) {
+      restart();
+    }
+    base = contact;
+  }
+
+  /** Whether the base is reachable by a route that the source's data may use. */
+  public boolean mayOffer() {
+    return base.filter(contact -> source.metered() || !contact.route().metered()).isPresent();
+  }
+
+  /** Begins an exchange whose data travels inside the report. The next step sends it. */
+  public void offer(T offer) {
+    restart();
+    pending = Optional.of(new OpenReport(Optional.of(offer)));
+  }
+
+  /** Begins an exchange whose data the base downloads. Another thread reads {@code content}. */
+  public void offer(T offer, Manifest manifest, Manifest.Content content) {
+    offer(offer);
+    OpenReport served = pending.orElseThrow();
+    served.stopServing =
+        transport.serve(
+            base.orElseThrow().author(),
+            manifest,
+            (offset, length) -> {
+              served.onRead(offset + length);
+              return content.read(offset, length);
+            });
+  }
+
+  public boolean awaitsReceipt() {
+    return pending.isPresent();
+  }
+
+  /** Returns the offer that awaits its receipt. */
+  public Optional<T> offered() {
+    return pending.flatMap(open -> open.offer);
+  }
+
+  /** Returns how long ago the open exchange began. */
+  public long ageMillis() {
+    return clock.getAsLong() - pending.orElseThrow().startMillis;
+  }
+
+  /** Returns the summary in the latest report. */
+  public SourceSummary reported() {
+    return reported;
+  }
+
+  public long reportedMillis() {
+    return reportedMillis;
+  }
+
+  /**
+   * Returns whether a receipt answers the latest report, and if so records its hold. The report is
+   * repeated until the source calls {@link #end}.
+   */
+  public boolean accept(Author from, long serial, CollectHold hold) {
+    Optional<OpenReport> answered =
+        pending.filter(open -> open.serial == serial && base.orElseThrow().author().equals(from));
+    answered.ifPresent(open -> open.hold = source.kind().known(hold));
+    return answered.isPresent();
+  }
+
+  /**
+   * Sends a report if one is due, and returns the time of the next one.
+   *
+   * @param report the source's present state, with the open offer
+   * @param receiptNeededMillis when the source needs a new receipt even if nothing has changed
+   */
+  public long step(SourceReport report, long receiptNeededMillis) {
+    if (base.isEmpty()) {
+      return Long.MAX_VALUE;
+    }
+    long due =
+        pending.isPresent()
+            ? repeatMillis(pending.get())
+            : Math.min(receiptNeededMillis, refreshMillis(report.getSummary()));
+    if (!hasNews && clock.getAsLong() < due) {
+      return due;
+    }
+    OpenReport open = pending.orElseGet(() -> new OpenReport(Optional.empty()));
+    pending = Optional.of(open);
+    reported = report.getSummary();
+    reportedMillis = clock.getAsLong();
+    hasNews = false;
+    notes.send(
+        base.get().author(),
+        CollectNote.newBuilder()
+            .setSource(source.name())
+            .setSerial(open.serial)
+            .setReport(report)
+            .build());
+    return repeatMillis(open);
+  }
+
+  private long repeatMillis(OpenReport open) {
+    long progress = open.progressMillis;
+    long retry =
+        Math.max(reportedMillis, progress)
+            + base.orElseThrow().retryPauseMillis(reportedMillis - progress, open.hold);
+    return progress > reportedMillis ? Math.min(retry, reportedMillis + REFRESH_MILLIS) : retry;
+  }
+
+  private long refreshMillis(SourceSummary summary) {
+    if (summary.getHold() != reported.getHold()
+        || !SourceFaults.kinds(summary).equals(SourceFaults.kinds(reported))) {
+      return reportedMillis;
+    }
+    boolean stale = summary.getWaitingFiles() != reported.getWaitingFiles();
+    return reportedMillis
+        + (stale && !base.orElseThrow().isCostly() ? REFRESH_MILLIS : IDLE_REPORT_MILLIS);
+  }
+
+  /** Returns what keeps waiting data from moving. */
+  public CollectHold hold() {
+    if (!mayOffer()) {
+      return base.isEmpty() ? CollectHold.NO_ROUTE : CollectHold.METERED;
+    }
+    CollectHold hold = pending.map(open -> open.hold).orElse(CollectHold.NOT_HELD);
+    long silentMillis = pending.map(open -> clock.getAsLong() - open.progressMillis).orElse(0L);
+    return hold == CollectHold.NOT_HELD && silentMillis > base.orElseThrow().answerMillisMax()
+        ? CollectHold.NO_ANSWER
+        : hold;
+  }
+
+  /** Reports again with a new serial, because answers to the earlier reports do not apply. */
+  public void restart() {
+    end();
+    hasNews = true;
+  }
+
+  /** Stops repeating the report and serving its data. */
+  public void end() {
+    pending.ifPresent(open -> open.stopServing.run());
+    pending = Optional.empty();
+  }
+}

@@ -1,0 +1,147 @@
+package io.echofield.swarmkit.feature.collect.files.base;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.data.io.TreePaths;
+import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.wire.collect.StreamPosition;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The receiver's hidden folder for one source, with its position and the data that is still
+ * arriving. Not thread-safe.
+ *
+ * <p>The inbox is on the same disk as the collected files, so restoring or replacing that disk also
+ * resets the position. The position is stored as the name of an empty folder, so it survives jobs
+ * that move all files away.
+ */
+public final class SourceInbox {
+  private static final String ROOT = ".echofield";
+  private static final Pattern MARKER = Pattern.compile("stored-([0-9]{1,18})-([0-9a-f]{64})");
+
+  private final FileTree tree;
+  private final String station;
+  private final String source;
+  private final String folder;
+
+  public SourceInbox(FileTree tree, String station, String source) {
+    this.tree = tree;
+    this.station = station;
+    this.source = source;
+    this.folder = workFolder(station) + "/" + source;
+  }
+
+  /** Returns the parent of all inboxes of a station. */
+  static String workFolder(String station) {
+    return ROOT + "/" + station;
+  }
+
+  /** Whether a path is a downloaded piece. Only the unpacked files count towards the quota. */
+  static boolean isDownload(String path) {
+    return path.startsWith(ROOT)
+        && path.chars().filter(c -> c == '/').count() > 2
+        && TreePaths.name(path).startsWith(PieceTransport.PIECE_FILE);
+  }
+
+  /** Returns the path of a file in this inbox. */
+  String path(String name) {
+    return folder + "/" + name;
+  }
+
+  /** Returns where a file of the source is finally stored. */
+  String destination(String sourcePath) {
+    return station + "/" + source + "/" + sourcePath;
+  }
+
+  /** Durably creates the inbox if it is missing, and returns its absolute path. */
+  public Path create(StationQuota quota) throws IOException {
+    for (String path : List.of(ROOT, workFolder(station), folder)) {
+      if (tree.stat(path).isEmpty()) {
+        quota.chargeFile(0);
+        tree.createFolder(path);
+        tree.syncFolder(TreePaths.parent(path));
+      }
+    }
+    return tree.locate(folder);
+  }
+
+  /**
+   * Returns the stream position. Restoring a backup over the folder can leave several position
+   * markers, in which case the earliest applies.
+   */
+  public StreamPosition position() throws IOException {
+    return markers().stream()
+        .min(Comparator.comparingLong(StreamPosition::getNumber))
+        .orElse(StreamPosition.getDefaultInstance());
+  }
+
+  FailureMarkers failures() {
+    return new FailureMarkers(tree, folder);
+  }
+
+  /** Durably replaces the position. */
+  public void advanceTo(StreamPosition next) throws IOException {
+    List<StreamPosition> old = markers();
+    for (int i = 1; i < old.size(); i++) {
+      tree.delete(markerPath(old.get(i)));
+    }
+    if (old.isEmpty()) {
+      tree.createFolder(markerPath(next));
+    } else {
+      tree.rename(markerPath(old.get(0)), markerPath(next));
+    }
+    tree.syncFolder(folder);
+  }
+
+  /** Deletes all data that has not arrived completely. The position stays. */
+  void deletePartialData() throws IOException {
+    for (String path : tree.entries(folder)) {
+      if (tree.stat(path).filter(FileTree.Stat::isFile).isPresent()) {
+        tree.delete(path);
+      }
+    }
+  }
+
+  /** Returns where the segments of a file that needs several pieces are joined. */
+  String partialPath() {
+    return path("file.part");
+  }
+
+  /** Throws if no file at all can be stored for this source. */
+  void requireWritable() throws IOException {
+    String nearest = "";
+    for (String path : List.of(station, station + "/" + source)) {
+      Optional<FileTree.Stat> stat = tree.stat(path);
+      if (stat.isPresent() && !stat.get().isFolder()) {
+        throw new IOException(tree.locate(path) + " must be a folder, not a file or a link");
+      }
+      nearest = stat.isPresent() ? path : nearest;
+    }
+    tree.requireWritable(nearest);
+  }
+
+  private List<StreamPosition> markers() throws IOException {
+    return tree.entries(folder).stream()
+        .map(path -> MARKER.matcher(TreePaths.name(path)))
+        .filter(Matcher::matches)
+        .map(
+            name ->
+                StreamPosition.newBuilder()
+                    .setNumber(Long.parseLong(name.group(1)))
+                    .setPiece(ProtoBytes.proto(Bytes.ofHex(name.group(2))))
+                    .build())
+        .toList();
+  }
+
+  private String markerPath(StreamPosition position) {
+    return path(
+        "stored-" + position.getNumber() + "-" + ProtoBytes.bytes(position.getPiece()).hex());
+  }
+}

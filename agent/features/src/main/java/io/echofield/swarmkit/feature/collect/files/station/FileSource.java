@@ -1,0 +1,294 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.delivery.NoteSender;
+import io.echofield.swarmkit.data.delivery.station.BaseContact;
+import io.echofield.swarmkit.data.delivery.station.Source;
+import io.echofield.swarmkit.data.delivery.station.SourceExchange;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.feature.collect.files.PieceFormat;
+import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.PieceOffer;
+import io.echofield.swarmkit.wire.collect.PieceReceipt;
+import io.echofield.swarmkit.wire.collect.PlannedPiece;
+import io.echofield.swarmkit.wire.collect.SourceFault;
+import io.echofield.swarmkit.wire.collect.SourceReport;
+import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Offers the pieces of a {@link FolderStream} to links and carriers. Each parcel has one piece, and
+ * the ranges of the shipment are the numbers of pieces. Times are those of the stream's clock.
+ */
+public final class FileSource implements Source, AutoCloseable {
+  // The piece size grows while delivery is fast. On a slow link it stays small, so that the first
+  // files arrive early.
+  private static final int PIECE_BYTES_MIN = 32 * 1_024;
+  private static final int PIECE_BYTES_FIRST = 256 * 1_024;
+  private static final long QUICK_PIECE_MILLIS = 10_000;
+  private static final long SLOW_PIECE_MILLIS = 60_000;
+
+  private static final int CARRIED_PIECE_BYTES_MIN = 256 * 1_024;
+
+  /** Maximum size of a carried report or receipt, with room for a failure of every fixed piece. */
+  public static final int STATUS_BYTES_MAX = 160 * FixedPieces.COUNT_MAX;
+
+  private final FolderStream stream;
+  private final SourceExchange<PlannedPiece> exchange;
+  private final Supplier<FileTree> folderForServing;
+
+  private Optional<SourceFault> folderFault = Optional.empty();
+  private int pieceBytes = PIECE_BYTES_FIRST;
+
+  /** {@code folderForServing} returns a tree of the source's folder for use on another thread. */
+  FileSource(
+      CollectSource source,
+      FolderStream stream,
+      PieceTransport transport,
+      NoteSender notes,
+      Supplier<FileTree> folderForServing,
+      RandomGenerator random) {
+    this.stream = stream;
+    this.folderForServing = folderForServing;
+    this.exchange = new SourceExchange<>(source, transport, notes, stream::now, random);
+  }
+
+  /**
+   * Updates the contact with the base and the folder's error state.
+   *
+   * @param contact the contact with the base; empty while the base is unreachable
+   * @param fault the error that makes the folder unusable, if any; no file is accessed while it
+   *     persists
+   */
+  void update(Optional<BaseContact> contact, Optional<SourceFault> fault) {
+    if (fault.isPresent() != folderFault.isPresent()) {
+      exchange.restart();
+    }
+    if (!contact.map(BaseContact::route).equals(exchange.base().map(BaseContact::route))) {
+      pieceBytes = Math.min(pieceBytes, PIECE_BYTES_FIRST);
+    }
+    exchange.setBase(contact);
+    folderFault = fault;
+  }
+
+  /**
+   * Handles a verified receipt. Receipts that do not match the latest report may be stale, and are
+   * ignored.
+   */
+  @Override
+  public void onReceipt(Author from, CollectNote note) throws IOException {
+    PieceReceipt receipt = note.getReceipt();
+    if (!exchange.accept(from, note.getSerial(), receipt.getHold())) {
+      return;
+    }
+    Optional<PlannedPiece> answered = exchange.offered();
+    if (receipt.getHold() == CollectHold.BUDGET
+        && answered.filter(piece -> piece.getSize() > 2 * PIECE_BYTES_FIRST).isPresent()) {
+      // A smaller piece may still fit into the budget.
+      receipt = receipt.toBuilder().setDiscard(true).build();
+      pieceBytes = Math.min(pieceBytes, PIECE_BYTES_FIRST);
+    }
+
+    if (!receipt.hasPosition()) {
+      return;
+    }
+    Optional<PieceOffer> offered = answered.map(stream::offer);
+    if (folderFault.isEmpty()) {
+      stream.accept(from, receipt);
+    }
+    if (answered.isEmpty()) {
+      exchange.end();
+    } else if (!stream.next().map(stream::offer).equals(offered)) {
+      adaptPieceSize(answered.get(), receipt.getDiscard());
+      exchange.restart();
+    }
+    // Use half of the receiver's free space, to allow for the header and partly filled blocks.
+    pieceBytes = (int) Math.max(PIECE_BYTES_MIN, Math.min(pieceBytes, receipt.getRoomBytes() / 2));
+  }
+
+  private void adaptPieceSize(PlannedPiece piece, boolean discarded) {
+    long millis = exchange.ageMillis();
+    int size =
+        Math.max(piece.getSize(), piece.getHeader().getSegmentsCount() * PieceFormat.BLOCK_BYTES);
+    if (discarded || millis > SLOW_PIECE_MILLIS) {
+      pieceBytes = Math.max(PIECE_BYTES_MIN, pieceBytes / 2);
+    } else if (millis < QUICK_PIECE_MILLIS) {
+      pieceBytes = Math.max(pieceBytes, Math.min(PieceFormat.CONTENT_BYTES_MAX, 4 * size));
+    }
+  }
+
+  @Override
+  public long step() throws IOException {
+    if (folderFault.isEmpty()) {
+      stream.advance();
+      offerNextPiece();
+    }
+    SourceReport.Builder report = report();
+    exchange.offered().map(stream::offer).ifPresent(report::setOffer);
+    long wakeMillis = exchange.step(report.build(), receiptNeededMillis(report.getSummary()));
+    if (folderFault.isEmpty()) {
+      wakeMillis = Math.min(wakeMillis, stream.nextAdvanceMillis());
+    }
+    return Math.max(0, wakeMillis - stream.now());
+  }
+
+  private void offerNextPiece() throws IOException {
+    if (exchange.mayOffer() && exchange.offered().isEmpty()) {
+      if (stream.next().isEmpty()) {
+        stream.plan(exchange.base().orElseThrow().route().slow() ? PIECE_BYTES_MIN : pieceBytes);
+      }
+      stream
+          .next()
+          .ifPresent(piece -> exchange.offer(piece, PieceFormat.manifest(piece), contentOf(piece)));
+    }
+  }
+
+  private SourceReport.Builder report() {
+    return SourceReport.newBuilder().setSummary(summary()).setConfirmed(stream.confirmed());
+  }
+
+  private long receiptNeededMillis(SourceSummary summary) {
+    if (summary.getWaitingFiles() == 0 && exchange.reported().getWaitingFiles() > 0) {
+      return stream.now();
+    }
+    // Files are deleted only on a new receipt, because the base may have been restored meanwhile.
+    return folderFault.isPresent() ? Long.MAX_VALUE : stream.nextDeleteMillis();
+  }
+
+  /** Returns the bytes of a piece, which any thread may read. */
+  private Manifest.Content contentOf(PlannedPiece piece) {
+    FileTree folder = folderForServing.get();
+    PieceContent content = new PieceContent(folder, piece.getHeader());
+    return (offset, length) -> {
+      synchronized (content) {
+        try (folder) {
+          return content.read(offset, length);
+        }
+      }
+    };
+  }
+
+  @Override
+  public SourceSummary summary() {
+    SourceSummary.Builder summary =
+        stream.summary().setHold(stream.hasDataToSend() ? exchange.hold() : CollectHold.NOT_HELD);
+    // Report only the folder error, because all other errors would follow from it.
+    folderFault.ifPresent(fault -> summary.clearFaults().addFaults(fault));
+    return summary.build();
+  }
+
+  @Override
+  public boolean pollArrival() {
+    return stream.pollArrival();
+  }
+
+  @Override
+  public long revision() {
+    return Objects.hash(stream.serial(), stream.readyCount());
+  }
+
+  @Override
+  public CollectNote carriedReport(Author base) throws IOException {
+    prepare(base);
+    boolean awaitsReceipt = stream.hasDataToSend() || stream.nextDeleteMillis() != Long.MAX_VALUE;
+    return CollectNote.newBuilder()
+        .setSerial(stream.serial())
+        .setReport(report().setAwaitsReceipt(awaitsReceipt))
+        .build();
+  }
+
+  @Override
+  public Range unconfirmed(Author base) throws IOException {
+    prepare(base);
+    return new Range(stream.confirmed().getNumber(), Long.MAX_VALUE);
+  }
+
+  private void prepare(Author base) throws IOException {
+    if (stream.restartIfReplaced(base)) {
+      exchange.restart();
+    }
+    if (folderFault.isEmpty()) {
+      stream.advance();
+    }
+  }
+
+  @Override
+  public Optional<Shipment.Packed> pack(Author base, long start, int bytesMax) throws IOException {
+    if (folderFault.isPresent() || stream.isHeldBack(start + 1)) {
+      return Optional.empty();
+    }
+    if (stream.outstanding().isPresent()) {
+      exchange.restart();
+    }
+    return stream
+        .fixedPiece(
+            base,
+            start + 1,
+            Math.max(CARRIED_PIECE_BYTES_MIN, bytesMax - PieceFormat.HEADER_BYTES_MAX))
+        .map(
+            piece ->
+                new Shipment.Packed(
+                    start,
+                    start + 1,
+                    ProtoBytes.encode(PieceFormat.offer(piece).setFixed(true).build()),
+                    PieceFormat.manifest(piece),
+                    contentOf(piece)));
+  }
+
+  /**
+   * Returns the parcel that lets the receiver skip a piece. The source checks for itself, because a
+   * van may lie.
+   */
+  @Override
+  public Optional<Shipment.Packed> substitute(Shipment.Packed lost) throws IOException {
+    if (folderFault.isPresent() || isIntact(lost)) {
+      return Optional.empty();
+    }
+    PieceOffer skip =
+        PieceOffer.parseFrom(lost.details().toArray()).toBuilder().setSkip(true).build();
+    return Optional.of(
+        Shipment.Packed.of(lost.start(), lost.end(), ProtoBytes.encode(skip), Bytes.EMPTY));
+  }
+
+  private static boolean isIntact(Shipment.Packed packed) {
+    try {
+      return Manifest.of(packed.manifest().size(), packed.content()).equals(packed.manifest());
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public boolean isObsolete(Parcel parcel) {
+    return PieceFormat.offerOf(parcel).filter(stream::isWorthCarrying).isEmpty();
+  }
+
+  @Override
+  public boolean onCarriedReceipt(Author base, CollectNote note) throws IOException {
+    if (folderFault.isPresent()) {
+      return false;
+    }
+    stream.advance();
+    if (note.getReceipt().hasPosition() && stream.acceptCarried(base, note)) {
+      exchange.restart();
+    }
+    return true;
+  }
+
+  @Override
+  public void close() {
+    exchange.end();
+  }
+}

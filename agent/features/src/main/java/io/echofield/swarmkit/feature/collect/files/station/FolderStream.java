@@ -1,0 +1,529 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import com.google.protobuf.ByteString;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.feature.collect.files.PieceFailures;
+import io.echofield.swarmkit.feature.collect.files.PieceFormat;
+import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.FileSegment;
+import io.echofield.swarmkit.wire.collect.PieceFailure;
+import io.echofield.swarmkit.wire.collect.PieceOffer;
+import io.echofield.swarmkit.wire.collect.PieceReceipt;
+import io.echofield.swarmkit.wire.collect.PlannedPiece;
+import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
+import io.echofield.swarmkit.wire.collect.SourceSummary;
+import io.echofield.swarmkit.wire.collect.StreamPosition;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+/**
+ * Turns one folder into a sequence of pieces, and marks files as delivered when receipts arrive.
+ * Not thread-safe. After an exception it must be closed and opened again.
+ *
+ * <p>Over a link, one piece is <i>outstanding</i> at a time, and is planned again if it fails. For
+ * a carrier, the stream runs ahead of its receipts. Those pieces are <i>fixed</i>: later ones build
+ * on them, so the receiver moves past their failures and lists them.
+ */
+final class FolderStream implements Closeable {
+  /**
+   * Interval at which the source's clock is saved while a deadline depends on it. A crash loses at
+   * most this much time.
+   */
+  private static final long CLOCK_SAVE_MILLIS = 600_000;
+
+  private final CollectSource source;
+  private final LongSupplier monoClock;
+  private final long clockOffsetMillis;
+  private final CheckpointFile checkpoint;
+  private final PieceHistory history;
+  private final FixedPieces fixed;
+  private final RandomGenerator random;
+  private final FileTracker tracker;
+  private final FolderScanner scanner;
+  private final PiecePlanner planner;
+  private Optional<PlannedPiece> outstanding = Optional.empty();
+  private boolean hasArrival;
+
+  /** Whether the receiver has been ahead of this stream since it was opened. */
+  private boolean wasOvertaken;
+
+  /** A fixed piece whose content the receiver could not get. */
+  private Optional<StreamPosition> unavailable = Optional.empty();
+
+  /** The position at which a whole journey has delivered nothing, for lack of room. */
+  private Optional<StreamPosition> heldAt = Optional.empty();
+
+  /**
+   * Opens the stream, without touching the source's folder.
+   *
+   * @param state the folder for the stream's own files
+   * @param watcher starts to watch a folder for changes, and returns false if it cannot
+   */
+  FolderStream(
+      CollectSource source,
+      FileTree folder,
+      FileTree state,
+      Predicate<String> watcher,
+      LongSupplier monoClock,
+      RandomGenerator random)
+      throws IOException {
+    this.source = source;
+    this.monoClock = monoClock;
+    this.random = random;
+    this.fixed = new FixedPieces(state);
+    this.checkpoint = new CheckpointFile(state);
+    this.clockOffsetMillis = checkpoint.get().getClock() - monoClock.getAsLong();
+    this.history = new PieceHistory(state);
+    this.tracker = new FileTracker(source, folder, state, this::now, random);
+    this.scanner = new FolderScanner(folder, tracker, watcher, this::now);
+    this.planner = new PiecePlanner(folder, tracker, random);
+    try {
+      recover(checkpoint.get());
+    } catch (IOException | RuntimeException e) {
+      tracker.close();
+      throw e;
+    }
+  }
+
+  private void recover(SourceCheckpoint saved) throws IOException {
+    // The index can be ahead of the checkpoint if the checkpoint was damaged, or was backed up
+    // before the index.
+    tracker.rewindTo(saved.getPosition().getNumber());
+    tracker.setConfirmedPiece(confirmed().getNumber());
+    if (saved.hasConfirmed() && !fixed.load(saved.getConfirmed(), saved.getPosition())) {
+      continueFrom(saved.getReceiver(), saved.getConfirmed());
+    } else if (saved.hasPiece()
+        && PieceFormat.positionOf(saved.getPiece()).equals(saved.getPosition())) {
+      recordDelivery(saved.getPiece());
+    } else if (saved.hasPiece()) {
+      outstanding = Optional.of(saved.getPiece());
+    }
+  }
+
+  /** Returns the source's clock: its total running time in milliseconds, across restarts. */
+  long now() {
+    return monoClock.getAsLong() + clockOffsetMillis;
+  }
+
+  FolderScanner scanner() {
+    return scanner;
+  }
+
+  /** Scans the folder and checks the files that are due. */
+  void advance() throws IOException {
+    scanner.scanIfDue();
+    tracker.settle();
+    if (now() >= checkpoint.get().getClock() + CLOCK_SAVE_MILLIS) {
+      saveClock();
+    }
+  }
+
+  long nextAdvanceMillis() {
+    return Math.min(scanner.nextScanMillis(), tracker.nextSettleMillis());
+  }
+
+  long nextDeleteMillis() {
+    return tracker.nextDeleteMillis();
+  }
+
+  /** Returns the piece that awaits its receipt. */
+  Optional<PlannedPiece> outstanding() {
+    return outstanding;
+  }
+
+  /** Returns the last position for which the receiver has signed. */
+  StreamPosition confirmed() {
+    return checkpoint.get().hasConfirmed()
+        ? checkpoint.get().getConfirmed()
+        : checkpoint.get().getPosition();
+  }
+
+  /** Returns the serial for a report on a carrier. */
+  long serial() {
+    return checkpoint.get().getSerial();
+  }
+
+  boolean isFixed(StreamPosition position) {
+    return fixed.contains(position);
+  }
+
+  /**
+   * Whether a piece stays off carriers. While the receiver has no room, they get only the next one,
+   * or this source would keep them full.
+   */
+  boolean isHeldBack(long number) {
+    return heldAt.equals(Optional.of(confirmed())) && number > confirmed().getNumber() + 1;
+  }
+
+  /** Whether a carrier should keep a piece. */
+  boolean isWorthCarrying(PieceOffer offer) {
+    StreamPosition position = PieceFormat.positionOf(offer);
+    boolean waitsInVain =
+        heldAt.isPresent() && unavailable.equals(Optional.of(position)) && !offer.getSkip();
+    return isFixed(position) && !isHeldBack(position.getNumber()) && !waitsInVain;
+  }
+
+  /** Returns the piece that follows the confirmed position, if there is one yet. */
+  Optional<PlannedPiece> next() throws IOException {
+    return fixed.isEmpty() ? outstanding : Optional.of(fixed.get(confirmed().getNumber() + 1));
+  }
+
+  PieceOffer offer(PlannedPiece piece) {
+    StreamPosition position = PieceFormat.positionOf(piece);
+    return PieceFormat.offer(piece)
+        .setMetered(source.metered())
+        .setFixed(isFixed(position))
+        .setSkip(unavailable.equals(Optional.of(position)))
+        .build();
+  }
+
+  boolean hasDataToSend() {
+    return !fixed.isEmpty() || outstanding.isPresent() || hasDataToPlan();
+  }
+
+  long readyCount() {
+    return tracker.readyCount();
+  }
+
+  /** Returns whether the receiver has confirmed a file since the last call. */
+  boolean pollArrival() {
+    boolean result = hasArrival;
+    hasArrival = false;
+    return result;
+  }
+
+  private boolean hasDataToPlan() {
+    return tracker.hasReady() || checkpoint.get().hasUnfinished();
+  }
+
+  /** Plans a piece, unless one is outstanding or no file is ready. */
+  void plan(int bytesMax) throws IOException {
+    while (outstanding.isEmpty() && hasDataToPlan()) {
+      outstanding = planner.plan(checkpoint.get(), bytesMax);
+      if (outstanding.isPresent()) {
+        checkpoint.save(changed());
+      } else if (checkpoint.get().hasUnfinished()) {
+        checkpoint.save(changed().clearUnfinished());
+      }
+    }
+  }
+
+  /**
+   * Returns the fixed piece with a number, and plans it if it is the next one; empty if no file is
+   * ready.
+   */
+  Optional<PlannedPiece> fixedPiece(Author receiver, long number, int bytesMax) throws IOException {
+    if (number == checkpoint.get().getPosition().getNumber() + 1
+        && fixed.count() < FixedPieces.COUNT_MAX) {
+      plan(bytesMax);
+      if (outstanding.isPresent()) {
+        fix(receiver);
+      }
+    }
+    return fixed.position(number).isPresent() ? Optional.of(fixed.get(number)) : Optional.empty();
+  }
+
+  private void fix(Author receiver) throws IOException {
+    fixed.add(
+        outstanding.orElseThrow().toBuilder()
+            .setWaitingSince(tracker.tally().oldestMillis(now()))
+            .build());
+    complete(changed().setConfirmed(confirmed()), receiver);
+  }
+
+  /**
+   * Starts from the beginning if the base is another than before, and returns whether it is. Asking
+   * it would take a whole journey.
+   */
+  boolean restartIfReplaced(Author receiver) throws IOException {
+    ByteString known = checkpoint.get().getReceiver();
+    boolean replaced = !known.isEmpty() && !known.equals(ProtoBytes.proto(receiver.bytes()));
+    if (replaced) {
+      continueFrom(ProtoBytes.proto(receiver.bytes()), StreamPosition.getDefaultInstance());
+    }
+    return replaced;
+  }
+
+  /**
+   * Applies a verified receipt of any age, and returns false if it is outdated. One that confirms
+   * nothing new must have the present serial.
+   */
+  boolean acceptCarried(Author receiver, CollectNote note) throws IOException {
+    if (note.getSerial() != serial() && !isFixed(note.getReceipt().getPosition())) {
+      return false;
+    }
+    heldAt =
+        note.getReceipt().getHold() == CollectHold.NOT_HELD
+            ? Optional.empty()
+            : Optional.of(confirmed());
+    accept(receiver, note.getReceipt());
+    checkpoint.save(changed().setSerial(random.nextLong()));
+    return true;
+  }
+
+  /** Applies a verified receipt that has a position and answers the source's latest report. */
+  void accept(Author receiver, PieceReceipt receipt) throws IOException {
+    resendAfterLateFailures(receipt);
+    StreamPosition position = receipt.getPosition();
+    if (outstanding.map(PieceFormat::positionOf).equals(Optional.of(position))) {
+      if (fixed.isEmpty()
+          && receipt.getFailuresUntil() == 0
+          && PieceFailures.of(receipt, position.getNumber()).isEmpty()) {
+        complete(changed().setSerial(random.nextLong()), receiver);
+        hasArrival |= !checkpoint.get().hasUnfinished();
+      } else {
+        // The station was restored to a moment before it fixed this piece.
+        fix(receiver);
+        confirm(receiver, receipt);
+      }
+    } else if (isFixed(position)) {
+      confirm(receiver, receipt);
+    } else if (!position.equals(confirmed())) {
+      continueFrom(ProtoBytes.proto(receiver.bytes()), position);
+    } else if (!fixed.isEmpty()) {
+      if (receipt.getChanged() || isHeldInVain(receipt)) {
+        unavailable = fixed.position(position.getNumber() + 1);
+      }
+    } else if (outstanding.isPresent() && (receipt.getDiscard() || isHeldInVain(receipt))) {
+      discard(receipt);
+    }
+    tracker.deleteDue();
+  }
+
+  /**
+   * Applies a receipt for fixed pieces. Missed files are durably queued again before their pieces
+   * count as confirmed.
+   */
+  private void confirm(Author receiver, PieceReceipt receipt) throws IOException {
+    long first = confirmed().getNumber() + 1;
+    long last = PieceFailures.lastCovered(receipt);
+    if (last < first) {
+      return;
+    }
+    SourceCheckpoint.Builder next =
+        changed()
+            .setConfirmed(fixed.position(last).orElseThrow())
+            .setReceiver(ProtoBytes.proto(receiver.bytes()))
+            .setSerial(random.nextLong());
+    for (long number = first; number <= last; number++) {
+      for (PieceFailure failure : PieceFailures.of(receipt, number)) {
+        requeueMissed(number, failure, next.setLastFailure(number));
+      }
+    }
+    tracker.sync();
+    checkpoint.save(next.getConfirmed().equals(next.getPosition()) ? next.clearConfirmed() : next);
+    tracker.setConfirmedPiece(last);
+    for (long number = first; number <= last; number++) {
+      for (FileSegment segment : fixed.get(number).getHeader().getSegmentsList()) {
+        tracker.markConfirmed(segment.getPath(), number);
+        hasArrival |= PieceFormat.completesFile(segment);
+      }
+    }
+    fixed.releaseThrough(last);
+  }
+
+  /**
+   * Sends files again if a confirmed piece has failed since. A restored receiver can catch up from
+   * a late carrier, so its position does not show the restore.
+   */
+  private void resendAfterLateFailures(PieceReceipt receipt) throws IOException {
+    for (PieceFailure failure : receipt.getFailuresList()) {
+      if (checkpoint.get().getLastFailure() < failure.getLast()
+          && failure.getLast() <= confirmed().getNumber()) {
+        tracker.resendAfter(failure.getFirst() - 1, fixed.oldestMillis(now()));
+        checkpoint.save(changed().setLastFailure(confirmed().getNumber()));
+        scanner.requestScan();
+      }
+    }
+  }
+
+  private void requeueMissed(long number, PieceFailure failure, SourceCheckpoint.Builder next)
+      throws IOException {
+    PlannedPiece piece = fixed.get(number);
+    List<FileSegment> segments = piece.getHeader().getSegmentsList();
+    for (int i = 0; i < segments.size(); i++) {
+      FileSegment segment = segments.get(i);
+      if (!PieceFailures.includes(failure, i)) {
+        continue;
+      }
+      if (PieceFormat.completesFile(segment)) {
+        tracker.markMissed(segment, number, piece.getWaitingSince(), failure.getRefused());
+      } else if (outstanding.isEmpty()
+          && next.getUnfinished().getPath().equals(segment.getPath())
+          && number >= next.getUnfinishedSince()) {
+        // The rest of this file would be rejected too.
+        next.clearUnfinished();
+        tracker.requeue(segment.getPath(), true);
+      }
+    }
+  }
+
+  /**
+   * Moves the position past the outstanding piece. The checkpoint is saved first, so the index
+   * never names a piece whose number may be reused.
+   */
+  private void complete(SourceCheckpoint.Builder next, Author receiver) throws IOException {
+    PlannedPiece piece = outstanding.orElseThrow();
+    next.setPosition(PieceFormat.positionOf(piece))
+        .setReceiver(ProtoBytes.proto(receiver.bytes()))
+        .clearUnfinished();
+    FileSegment first = piece.getHeader().getSegments(0);
+    if (first.getOffset() == first.getBase()) {
+      next.setUnfinishedSince(next.getPosition().getNumber());
+    }
+    if (!PieceFormat.completesFile(first)) {
+      next.setUnfinished(first).setUnfinishedFingerprint(piece.getFingerprints(0));
+    }
+    checkpoint.save(next);
+    tracker.setConfirmedPiece(confirmed().getNumber());
+    outstanding = Optional.empty();
+    recordDelivery(piece);
+  }
+
+  private void recordDelivery(PlannedPiece piece) {
+    StreamPosition position = checkpoint.get().getPosition();
+    history.add(position);
+    for (int i = 0; i < piece.getFingerprintsCount(); i++) {
+      FileSegment segment = piece.getHeader().getSegments(i);
+      if (PieceFormat.completesFile(segment)) {
+        tracker.markDelivered(
+            segment.getPath(),
+            new TrackedFile.Delivered(
+                position.getNumber(),
+                segment.getSize(),
+                segment.getModified(),
+                piece.getFingerprints(i),
+                ProtoBytes.bytes(segment.getHash())));
+      }
+    }
+    tracker.sync();
+  }
+
+  /**
+   * Whether the receiver waits for room for a piece whose files are gone. It cannot notice that.
+   */
+  private boolean isHeldInVain(PieceReceipt receipt) throws IOException {
+    return receipt.getHold() != CollectHold.NOT_HELD
+        && !next().orElseThrow().getHeader().getSegmentsList().stream()
+            .allMatch(planner::mayContinue);
+  }
+
+  /** Queues the files of the outstanding piece again, with a backoff for those that spoiled it. */
+  private void discard(PieceReceipt receipt) throws IOException {
+    PlannedPiece piece = outstanding.orElseThrow();
+    BitSet rejected = BitSet.valueOf(receipt.getRejected().toByteArray());
+    BitSet refused = BitSet.valueOf(receipt.getRefused().toByteArray());
+    outstanding = Optional.empty();
+    checkpoint.save(
+        rejected.isEmpty() && refused.isEmpty() ? changed() : changed().clearUnfinished());
+    if (checkpoint.get().hasUnfinished()) {
+      return;
+    }
+    for (int i = 0; i < piece.getFingerprintsCount(); i++) {
+      FileSegment segment = piece.getHeader().getSegments(i);
+      String path = segment.getPath();
+      if (refused.get(i)) {
+        tracker.markRefused(path, receipt.getRefusal());
+      } else if (rejected.get(i) && segment.getBase() > 0) {
+        tracker.requeue(path, true);
+      } else if (rejected.get(i) || (receipt.getChanged() && piece.getFingerprintsCount() == 1)) {
+        tracker.markChanged(path);
+      } else {
+        tracker.requeue(path, false);
+      }
+    }
+  }
+
+  /**
+   * Adopts the receiver's position after a mismatch, which occurs when either side was restored or
+   * replaced.
+   */
+  private void continueFrom(ByteString receiverId, StreamPosition position) throws IOException {
+    tracker.resendAfter(lastPieceAtReceiver(receiverId, position), fixed.oldestMillis(now()));
+    wasOvertaken |= position.getNumber() > confirmed().getNumber();
+    history.clear();
+    outstanding = Optional.empty();
+    checkpoint.save(
+        changed()
+            .setPosition(position)
+            .setReceiver(receiverId)
+            .clearUnfinished()
+            .clearConfirmed()
+            .setLastFailure(position.getNumber())
+            .setSerial(random.nextLong()));
+    fixed.releaseThrough(Long.MAX_VALUE);
+    tracker.setConfirmedPiece(position.getNumber());
+    history.add(position);
+    scanner.requestScan();
+  }
+
+  /** Returns the number of the last delivered piece that a receiver at this position still has. */
+  private long lastPieceAtReceiver(ByteString receiverId, StreamPosition position) {
+    long own = confirmed().getNumber();
+    if (position.getNumber() <= own) {
+      return history.contains(position) ? position.getNumber() : 0;
+    }
+    // A receiver that is ahead may have been restored too, so all is sent again. If that recurs
+    // without a restart, a clone is sending, and the two would repeat their files for ever. This
+    // guess is good enough to skip a transfer, but not to delete files.
+    boolean hasClone = wasOvertaken && receiverId.equals(checkpoint.get().getReceiver());
+    return hasClone && source.deleteMillis().isEmpty() ? own : 0;
+  }
+
+  /** Returns the checkpoint with the present times and the outstanding piece. */
+  private SourceCheckpoint.Builder changed() {
+    SourceCheckpoint.Builder next =
+        checkpoint.get().toBuilder().setClock(now()).setProduced(producedMillis()).clearPiece();
+    outstanding.ifPresent(next::setPiece);
+    return next;
+  }
+
+  private long producedMillis() {
+    return Math.max(checkpoint.get().getProduced(), tracker.producedMillis());
+  }
+
+  /** Saves the clock if a waiting file, a deletion or {@code expect} depends on it. */
+  void saveClock() throws IOException {
+    if (tracker.tally().waitingFiles() > 0
+        || !fixed.isEmpty()
+        || nextDeleteMillis() != Long.MAX_VALUE
+        || source.expectMillis().isPresent()) {
+      checkpoint.save(changed());
+    }
+  }
+
+  /** Returns a summary of the source's backlog and errors. */
+  SourceSummary.Builder summary() {
+    long now = now();
+    FileTally tally = tracker.tally();
+    FileSegment unfinished = checkpoint.get().getUnfinished();
+    long sentBytes = PieceFormat.end(unfinished) - unfinished.getBase();
+    long waitedMillis =
+        Math.max(0, now - Math.min(tally.oldestMillis(now), fixed.oldestMillis(now)));
+    SourceSummary.Builder summary =
+        SourceSummary.newBuilder()
+            .setWaitingFiles(
+                Math.max(tally.waitingFiles() + fixed.files(), fixed.isEmpty() ? 0 : 1))
+            .setWaitingBytes(Math.max(0, tally.waitingBytes() - sentBytes) + fixed.bytes())
+            .setOldestAgeSeconds(waitedMillis / 1_000)
+            .addAllFaults(tracker.faults());
+    scanner.fault().ifPresent(summary::addFaults);
+    return summary.addAllFaults(SourceFaults.overdue(source, waitedMillis, now - producedMillis()));
+  }
+
+  @Override
+  public void close() throws IOException {
+    tracker.close();
+  }
+}

@@ -1,0 +1,154 @@
+package io.echofield.swarmkit.feature.collect.messages.base;
+
+import io.echofield.swarmkit.data.delivery.SourceKey;
+import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.feature.MachineBrokers;
+import io.echofield.swarmkit.feature.collect.messages.MessageBatch;
+import io.echofield.swarmkit.link.mqtt.BrokerMessage;
+import io.echofield.swarmkit.link.mqtt.OrderedPublisher;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.wire.collect.BatchOffer;
+import io.echofield.swarmkit.wire.collect.BatchReceipt;
+import io.echofield.swarmkit.wire.collect.CollectedMessage;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Publishes the batches of one source on the base, each message once and in order, by whichever way
+ * they come. Not thread-safe.
+ */
+final class BatchPublisher {
+  private static final Logger LOG = LoggerFactory.getLogger(BatchPublisher.class);
+
+  /** The position is written after this many messages, so a killed base repeats no more. */
+  private static final int GROUP_MESSAGES_MAX = 250;
+
+  private final SourceKey key;
+  private final FileTree tree;
+  private final MessageOutlet outlet;
+  private final SourceRegistry registry;
+  private final LongSupplier clock;
+  private final PublishedPositions positions;
+  private long offeredStream;
+  private long nextSyncMillis = Long.MIN_VALUE;
+
+  BatchPublisher(
+      SourceKey key,
+      FileTree tree,
+      MessageOutlet outlet,
+      SourceRegistry registry,
+      LongSupplier clock)
+      throws IOException {
+    this.key = key;
+    this.tree = tree;
+    this.outlet = outlet;
+    this.registry = registry;
+    this.clock = clock;
+    this.positions = new PublishedPositions(tree, folder());
+  }
+
+  String folder() {
+    return key.station() + "/" + key.source();
+  }
+
+  boolean hasPublished(BatchOffer offer) {
+    return positions.covers(offer);
+  }
+
+  /**
+   * Takes note of an offer, and returns whether its content is needed. Throws if it is, but the
+   * broker is away.
+   */
+  boolean consider(BatchOffer offer) throws IOException {
+    offeredStream = offer.getStream();
+    if (positions.covers(offer)) {
+      registry.recordPublished(key, offer.getEnd(), false);
+    }
+    if (!positions.needs(offer)) {
+      return false;
+    }
+    outlet.requireConnection();
+    return true;
+  }
+
+  /** Publishes the new messages of a batch, if it is their turn. */
+  void publish(MessageBatch batch) throws IOException {
+    BatchOffer offer = batch.offer();
+    if (!consider(offer)) {
+      return;
+    }
+    List<CollectedMessage> messages =
+        batch
+            .messages()
+            .orElseThrow(() -> new IOException("a batch of " + folder() + " is malformed"));
+    long next = Math.max(offer.getFirst(), positions.endOf(offer.getStream()));
+    long end = offer.getFirst() + messages.size();
+    // Fail before publishing if the disk cannot record it. Otherwise each retry would repeat
+    // messages.
+    positions.advance(offer.getStream(), next);
+    while (next < end) {
+      OrderedPublisher.Progress progress =
+          outlet.publish(
+              LongStream.range(next, end)
+                  .limit(GROUP_MESSAGES_MAX)
+                  .mapToObj(
+                      number ->
+                          outgoing(offer, number, messages.get((int) (number - offer.getFirst()))))
+                  .toList());
+      setAside(progress.refused());
+      next += progress.count();
+      positions.advance(offer.getStream(), next);
+      if (progress.failure().isPresent()) {
+        throw new IOException(progress.failure().get());
+      }
+    }
+    if (next < offer.getEnd()) {
+      positions.advance(offer.getStream(), offer.getEnd());
+    }
+    registry.recordPublished(key, offer.getEnd(), true);
+  }
+
+  private BrokerMessage outgoing(BatchOffer offer, long number, CollectedMessage message) {
+    return new BrokerMessage(
+        MachineBrokers.COLLECTED_ROOT + "/" + key.station() + "/" + message.getTopic(),
+        ProtoBytes.bytes(message.getPayload()),
+        message.getRetained(),
+        List.of(
+            Map.entry("time", Instant.ofEpochMilli(message.getTime()).toString()),
+            Map.entry("stream", HexFormat.of().toHexDigits(offer.getStream())),
+            Map.entry("number", Long.toString(number))));
+  }
+
+  private void setAside(List<BrokerMessage> refused) {
+    if (refused.isEmpty()) {
+      return;
+    }
+    registry.recordRefused(key, refused.size());
+    try {
+      RefusedMessages.append(tree, folder(), refused);
+    } catch (IOException e) {
+      LOG.warn("collect={} refused=not-saved reason=\"{}\"", folder(), FileErrors.of(e));
+    }
+  }
+
+  /**
+   * Returns a receipt with synced positions. Unless {@code current} is set, they may be some
+   * seconds behind, which saves flushes.
+   */
+  BatchReceipt.Builder receipt(boolean current) throws IOException {
+    if (current || clock.getAsLong() >= nextSyncMillis) {
+      positions.sync();
+      nextSyncMillis = clock.getAsLong() + MessageBatch.SYNC_MILLIS;
+    }
+    return BatchReceipt.newBuilder().addAllSynced(positions.synced(offeredStream));
+  }
+}

@@ -1,0 +1,330 @@
+package io.echofield.swarmkit.feature.collect.messages.station;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.io.ByteRanges;
+import io.echofield.swarmkit.data.io.CheckedRecord;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.feature.collect.messages.MessageBatch;
+import io.echofield.swarmkit.setting.ValueReader;
+import io.echofield.swarmkit.wire.collect.BatchOffer;
+import io.echofield.swarmkit.wire.collect.CollectedMessage;
+import io.echofield.swarmkit.wire.collect.MessagePosition;
+import io.echofield.swarmkit.wire.collect.SpoolCheckpoint;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * The messages of a source that the base has not confirmed, in append-only segments. Not
+ * thread-safe.
+ *
+ * <p>Messages may be sent before they are synced, so a power cut lets numbers be used again, as a
+ * restore does. Each instance therefore writes a new stream.
+ */
+final class MessageSpool implements Closeable {
+
+  private static final long SAVE_CLOCK_MILLIS = 600_000;
+  private static final String CHECKPOINT = "spool-state";
+
+  /** One sector, overwritten in place. If it is lost, confirmed messages are offered again. */
+  private static final int CHECKPOINT_BYTES = 512;
+
+  /**
+   * The spool may have this size even within the disk's reserve, so that a working link loses
+   * nothing.
+   */
+  private static final long BYTES_MIN = 1_000_000;
+
+  private static final int NEARLY_FULL_PERCENT = 80;
+
+  /** The partly filled disk block at the end of a segment. */
+  private static final int SEGMENT_OVERHEAD_BYTES = 4_096;
+
+  private final FileTree tree;
+  private final long bytesMax;
+  private final LongSupplier clock;
+  private final long clockOffset;
+  private final long stream;
+
+  // Durable. A segment ends where the next begins.
+  private final NavigableMap<Long, SpoolSegment> segments = new TreeMap<>();
+  private final SpoolCheckpoint.Builder state;
+  private long end = 1;
+  private long bytes;
+
+  private Optional<FileTree.Handle> appending = Optional.empty();
+  private long capacityBytes;
+  private long syncMillis = Long.MAX_VALUE;
+  private long countedDamageEnd;
+
+  MessageSpool(FileTree tree, long bytesMax, LongSupplier clock, RandomGenerator random)
+      throws IOException {
+    this.tree = tree;
+    this.bytesMax = bytesMax;
+    this.clock = clock;
+    this.stream = random.nextLong() | 1;
+    try (FileTree.Handle file = tree.openToWrite(CHECKPOINT, FileTree.PRIVATE)) {
+      ByteRanges.allocate(file, file.size(), CHECKPOINT_BYTES);
+      state =
+          CheckedRecord.read(file, 0, CHECKPOINT_BYTES, SpoolCheckpoint.parser())
+              .orElse(SpoolCheckpoint.getDefaultInstance())
+              .toBuilder();
+    }
+    tree.list("", path -> SpoolSegment.at(tree, path).ifPresent(this::add));
+    if (!segments.isEmpty()) {
+      recoverLastSegment();
+    }
+    clockOffset = Math.max(state.getClock(), state.getProduced()) - clock.getAsLong();
+    end = Math.max(end, oldest());
+    state.setOldest(Math.max(oldest(), segments.isEmpty() ? end : segments.firstKey()));
+    save(true);
+    deleteReleased();
+    tree.syncFolder("");
+    measureCapacity();
+  }
+
+  private void add(SpoolSegment segment) {
+    segments.put(segment.first(), segment);
+    bytes += segment.bytes();
+  }
+
+  private void delete(SpoolSegment segment) throws IOException {
+    tree.delete(segment.path());
+    segments.remove(segment.first());
+    bytes -= segment.bytes();
+  }
+
+  private SpoolSegment last() {
+    return segments.lastEntry().getValue();
+  }
+
+  /** Finds the end of the spool. All earlier segments were synced before this one was created. */
+  private void recoverLastSegment() throws IOException {
+    SpoolSegment last = last();
+    List<CollectedMessage> intact =
+        last.read(tree, last.first(), Long.MAX_VALUE, Integer.MAX_VALUE);
+    end = last.first() + intact.size();
+    if (intact.isEmpty()) {
+      delete(last);
+    } else {
+      last.sync(tree);
+      state.setProduced(Math.max(state.getProduced(), intact.get(intact.size() - 1).getClock()));
+    }
+  }
+
+  /** Returns for how many milliseconds the source has been running, summed over restarts. */
+  long now() {
+    return clockOffset + clock.getAsLong();
+  }
+
+  /** Returns the number of the first message that is neither confirmed nor dropped. */
+  long oldest() {
+    return state.getOldest();
+  }
+
+  /** Returns the number that the next message will get. */
+  long end() {
+    return end;
+  }
+
+  SpoolCheckpoint state() {
+    return state.build();
+  }
+
+  /** Estimates the size of the messages from this one on. */
+  long bytesFrom(long number) {
+    return number >= end ? 0 : bytes * (end - number) / (end - segments.firstKey());
+  }
+
+  boolean isNearlyFull() {
+    return diskBytes() + SpoolSegment.FULL_BYTES > capacityBytes / 100 * NEARLY_FULL_PERCENT;
+  }
+
+  /** Returns what limits the spool, for people. */
+  String limitText() {
+    return capacityBytes < bytesMax
+        ? "the disk is nearly full"
+        : "the spool holds only " + ValueReader.sizeText(bytesMax);
+  }
+
+  private long diskBytes() {
+    return bytes + (long) segments.size() * SEGMENT_OVERHEAD_BYTES;
+  }
+
+  /** A disk that others have filled stops the spool from growing, but does not shrink it. */
+  private void measureCapacity() throws IOException {
+    long spare = tree.space().spareBytes();
+    capacityBytes =
+        Math.min(
+            bytesMax,
+            Math.max(
+                BYTES_MIN,
+                spare > 0
+                    ? diskBytes() + spare
+                    : Math.max(
+                        diskBytes(),
+                        Math.min(capacityBytes, diskBytes() + SpoolSegment.FULL_BYTES))));
+  }
+
+  /**
+   * Writes a message, which then survives the end of the process. The spool stays usable if this
+   * fails.
+   */
+  void append(CollectedMessage message) throws IOException {
+    if (appending.isEmpty()
+        || last().bytes() >= SpoolSegment.FULL_BYTES
+        || end - last().first() >= MessageBatch.MESSAGES_MAX) {
+      beginSegment();
+    }
+    Bytes record = CheckedRecord.encode(message.toBuilder().setClock(now()).build());
+    last().append(appending.orElseThrow(), record);
+    bytes += record.size();
+    end++;
+    state.setProduced(now());
+    syncSoon();
+  }
+
+  private void beginSegment() throws IOException {
+    sync();
+    close();
+    deleteReleased();
+    measureCapacity();
+    while (!segments.isEmpty() && diskBytes() + SpoolSegment.FULL_BYTES > capacityBytes) {
+      long next = endOf(segments.firstEntry().getValue());
+      countDropped(next - oldest(), limitText());
+      state.setOldest(next);
+      deleteReleased();
+    }
+    SpoolSegment segment = new SpoolSegment(end, stream, 0);
+    appending = Optional.of(tree.openToWrite(segment.path(), FileTree.PRIVATE));
+    add(segment);
+    tree.syncFolder("");
+  }
+
+  void countDropped(long count, String reason) {
+    state
+        .setDropped(state.getDropped() + count)
+        .setLastDrop(now())
+        .setDropReason(SourceFaults.printable(reason));
+    syncSoon();
+  }
+
+  private long endOf(SpoolSegment segment) {
+    return Objects.requireNonNullElse(segments.higherKey(segment.first()), end);
+  }
+
+  private SpoolSegment segmentOf(long number) {
+    return segments.floorEntry(number).getValue();
+  }
+
+  /**
+   * Returns a batch that begins with a waiting message, and has about {@code batchBytesMax} before
+   * compression.
+   */
+  MessageBatch batch(long first, int batchBytesMax) throws IOException {
+    SpoolSegment segment = segmentOf(first);
+    List<CollectedMessage> messages = segment.read(tree, first, endOf(segment), batchBytesMax);
+    long batchEnd = messages.isEmpty() ? endOf(segment) : first + messages.size();
+    if (messages.isEmpty() && batchEnd > countedDamageEnd) {
+      countedDamageEnd = batchEnd;
+      countDropped(batchEnd - first, "a file of the spool is damaged");
+    }
+    return MessageBatch.of(
+        BatchOffer.newBuilder()
+            .setStream(segment.stream())
+            .setFirst(first)
+            .setEnd(batchEnd)
+            .setPreviousStream(first > oldest() ? segmentOf(first - 1).stream() : 0)
+            .build(),
+        messages);
+  }
+
+  /** Returns when a waiting message came, by {@link #now}. */
+  long receivedMillis(long number) throws IOException {
+    return segmentOf(number).read(tree, number, number + 1, 0).stream()
+        .findFirst()
+        .map(CollectedMessage::getClock)
+        .orElse(now());
+  }
+
+  /** Releases the messages up to a position that the base has signed, however long ago. */
+  void confirm(MessagePosition position) throws IOException {
+    Optional<Long> confirmed =
+        segments.headMap(position.getEnd(), false).descendingMap().values().stream()
+            .filter(segment -> segment.stream() == position.getStream())
+            .findFirst()
+            .map(segment -> Math.min(position.getEnd(), endOf(segment)));
+    if (confirmed.isPresent() && confirmed.get() > oldest()) {
+      state.setOldest(confirmed.get()).setConfirmed(confirmed.get());
+      save(false);
+      deleteReleased();
+    }
+  }
+
+  private void deleteReleased() throws IOException {
+    List<SpoolSegment> released =
+        segments.values().stream()
+            .limit(segments.size() - (appending.isPresent() ? 1L : 0L))
+            .takeWhile(segment -> endOf(segment) <= oldest())
+            .toList();
+    if (!released.isEmpty()) {
+      // A power cut may bring back any of these files.
+      save(true);
+    }
+    for (SpoolSegment segment : released) {
+      delete(segment);
+    }
+  }
+
+  private void syncSoon() {
+    syncMillis = Math.min(syncMillis, now() + MessageBatch.SYNC_MILLIS);
+  }
+
+  /** Makes all messages durable. */
+  void sync() throws IOException {
+    if (syncMillis != Long.MAX_VALUE && appending.isPresent()) {
+      last().sync(tree);
+    }
+    syncMillis = Long.MAX_VALUE;
+    save(false);
+  }
+
+  /** Syncs if that is due, and returns the milliseconds until it is due again. */
+  long syncIfDue() throws IOException {
+    if (now() >= nextSyncMillis()) {
+      sync();
+      measureCapacity();
+    }
+    return nextSyncMillis() - now();
+  }
+
+  private long nextSyncMillis() {
+    return Math.min(syncMillis, state.getClock() + SAVE_CLOCK_MILLIS);
+  }
+
+  private void save(boolean durably) throws IOException {
+    try (FileTree.Handle file = tree.openToWrite(CHECKPOINT, FileTree.PRIVATE)) {
+      file.write(0, CheckedRecord.encode(state.setClock(now()).build()));
+      if (durably) {
+        file.sync();
+      }
+    }
+  }
+
+  /** Closes the current segment without syncing it. */
+  @Override
+  public void close() throws IOException {
+    Optional<FileTree.Handle> open = appending;
+    appending = Optional.empty();
+    if (open.isPresent()) {
+      open.get().close();
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.echofield.swarmkit.feature.collect.messages.station;
+
+import io.echofield.swarmkit.data.delivery.NoteSender;
+import io.echofield.swarmkit.data.delivery.station.BaseContact;
+import io.echofield.swarmkit.data.delivery.station.RetiredSources;
+import io.echofield.swarmkit.data.delivery.station.Source;
+import io.echofield.swarmkit.data.delivery.station.SourceInput;
+import io.echofield.swarmkit.data.io.RealFileTree;
+import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.driver.Worker;
+import io.echofield.swarmkit.feature.MachineBrokers;
+import io.echofield.swarmkit.feature.collect.setting.TopicSource;
+import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** Feeds a {@link MessageSource} with the messages of a real broker. */
+public final class TopicInput implements SourceInput {
+  /** How often an idle source checks its time limits. */
+  private static final long CHECK_MILLIS = 10_000;
+
+  private final TopicSource source;
+  private final MachineBrokers brokers;
+  private final String clientId;
+  private final RealFileTree state;
+  private final PieceTransport transport;
+  private final NoteSender notes;
+  private final Worker worker;
+
+  private Optional<Session> session = Optional.empty();
+
+  private record Session(
+      MessageSpool spool, TopicSubscription subscription, MessageSource source) {}
+
+  public TopicInput(
+      TopicSource source,
+      MachineBrokers brokers,
+      String clientId,
+      RealFileTree state,
+      PieceTransport transport,
+      NoteSender notes,
+      Worker worker) {
+    this.source = source;
+    this.brokers = brokers;
+    this.clientId = clientId;
+    this.state = state;
+    this.transport = transport;
+    this.notes = notes;
+    this.worker = worker;
+  }
+
+  @Override
+  public RealFileTree folder() {
+    return state;
+  }
+
+  @Override
+  public Source refresh(Optional<BaseContact> base) throws IOException {
+    if (session.isEmpty()) {
+      session = Optional.of(open());
+    }
+    session.get().source().update(base, session.get().subscription().step());
+    return session.get().source();
+  }
+
+  private Session open() throws IOException {
+    state.delete(RetiredSources.MARKER);
+    RandomGenerator random = new SecureRandom();
+    MessageSpool spool =
+        new MessageSpool(state, source.spoolBytes(), LinkThread::monoMillis, random);
+    return new Session(
+        spool,
+        new TopicSubscription(source, brokers, clientId, state, spool, () -> worker.schedule(0)),
+        new MessageSource(source, spool, transport, notes, random));
+  }
+
+  @Override
+  public long pauseMillisMax(SourceSummary summary) {
+    return CHECK_MILLIS;
+  }
+
+  /** Syncs the spool even after a failure, because the broker does not send its messages again. */
+  @Override
+  public void close(boolean failed) throws IOException {
+    if (session.isPresent()) {
+      Session ended = session.get();
+      session = Optional.empty();
+      ended.source().close();
+      try (TopicSubscription subscription = ended.subscription();
+          MessageSpool spool = ended.spool()) {
+        spool.sync();
+        subscription.finish();
+      }
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.echofield.swarmkit.feature.collect.messages.station;
+
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.feature.MachineBrokers;
+import io.echofield.swarmkit.feature.collect.setting.TopicSource;
+import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.link.mqtt.DurableSubscriber;
+import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
+import io.echofield.swarmkit.wire.collect.SourceFault;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+
+/**
+ * Moves the messages of a source from its broker into the spool. Confined to the source's thread.
+ *
+ * <p>It acknowledges a message once it is written, not once it is synced. HiveMQ delivers nothing
+ * while an acknowledgement is outstanding, so waiting would cost either a flush for each message or
+ * a delay of seconds.
+ */
+final class TopicSubscription implements AutoCloseable {
+  /** Maximum number of messages in one step, so that a flood does not hold up sending. */
+  private static final int STEP_MESSAGES_MAX = 1_000;
+
+  /** A shorter interruption is no problem, because brokers restart. */
+  private static final long GRACE_MILLIS = 60_000;
+
+  private static final long WRITE_RETRY_MILLIS = 30_000;
+
+  private final TopicSource source;
+  private final MachineBrokers brokers;
+  private final String clientId;
+  private final FileTree tree;
+  private final MessageIntake intake;
+  private final KnownFilters filters;
+  private final Runnable wake;
+  private final CompletableFuture<MqttLinkSettings> broker;
+
+  private Optional<DurableSubscriber> subscriber = Optional.empty();
+  private OptionalLong downMillis = OptionalLong.empty();
+  private Optional<IOException> writeError = Optional.empty();
+  private long retryMillis = Long.MIN_VALUE;
+
+  TopicSubscription(
+      TopicSource source,
+      MachineBrokers brokers,
+      String clientId,
+      FileTree tree,
+      MessageSpool spool,
+      Runnable wake)
+      throws IOException {
+    this.source = source;
+    this.brokers = brokers;
+    this.clientId = clientId;
+    this.tree = tree;
+    this.wake = wake;
+    this.intake = new MessageIntake(spool, brokers.ownTopicPrefixes());
+    this.filters = new KnownFilters(tree, source.topics());
+    this.broker = brokers.clientSettings(source.broker(), new LinkName("collect"));
+    Future<?> unused = broker.thenRun(wake);
+  }
+
+  /** Spools the messages that have arrived, and returns what keeps further ones from arriving. */
+  Optional<SourceFault> step() {
+    long now = LinkThread.monoMillis();
+    if (subscriber.isEmpty() && broker.isDone() && now >= retryMillis) {
+      subscriber =
+          Optional.of(
+              DurableSubscriber.start(
+                  broker.join(),
+                  clientId + "-" + source.name(),
+                  source.topics(),
+                  filters.saved(),
+                  wake));
+    }
+    try {
+      if (subscriber.isPresent()) {
+        drain(subscriber.get());
+      }
+    } catch (IOException e) {
+      // The broker keeps the messages meanwhile, and the backlog can still leave.
+      writeError = Optional.of(e);
+      retryMillis = now + WRITE_RETRY_MILLIS;
+      close();
+    }
+    return writeError
+        .map(error -> SourceFaults.notRecorded(tree, error))
+        .or(
+            () ->
+                brokerFailure(now)
+                    .map(reason -> SourceFaults.of(SourceFault.Kind.NO_BROKER, 1, reason)));
+  }
+
+  private void drain(DurableSubscriber from) throws IOException {
+    long now = LinkThread.monoMillis();
+    filters.setSubscribed(from.failure().isEmpty(), now);
+    for (int i = 0; i < STEP_MESSAGES_MAX; i++) {
+      Optional<DurableSubscriber.Received> next = from.poll();
+      if (next.isEmpty()) {
+        filters.onDrained(now);
+        return;
+      }
+      intake.accept(next.get().message(), System.currentTimeMillis());
+      filters.onSpooled(next.get().message().retained());
+      next.get().acknowledge().run();
+      writeError = Optional.empty();
+    }
+    wake.run();
+  }
+
+  /** Saves what an interrupted step has left unsaved. */
+  void finish() throws IOException {
+    filters.finish();
+  }
+
+  private Optional<String> brokerFailure(long now) {
+    if (source.broker().isEmpty() && !brokers.hasEmbedded()) {
+      return Optional.of("it has no embedded broker");
+    }
+    Optional<String> failure =
+        subscriber
+            .map(DurableSubscriber::failure)
+            .orElse(Optional.of("the embedded broker has not started"));
+    downMillis = failure.isEmpty() ? OptionalLong.empty() : OptionalLong.of(downMillis.orElse(now));
+    return now - downMillis.orElse(now) < GRACE_MILLIS ? Optional.empty() : failure;
+  }
+
+  @Override
+  public void close() {
+    subscriber.ifPresent(DurableSubscriber::close);
+    subscriber = Optional.empty();
+  }
+}

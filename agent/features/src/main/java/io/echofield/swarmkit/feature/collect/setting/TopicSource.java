@@ -1,0 +1,54 @@
+package io.echofield.swarmkit.feature.collect.setting;
+
+import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.data.delivery.SourceKind;
+import io.echofield.swarmkit.setting.BrokerAddress;
+import io.echofield.swarmkit.setting.ValueReader;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An item of the setting {@code collect} whose MQTT messages are sent to the base.
+ *
+ * @param topics filters that do not overlap
+ * @param broker empty for the embedded broker
+ * @param spoolBytes the disk space for waiting messages
+ */
+public record TopicSource(
+    String name,
+    List<String> topics,
+    Optional<BrokerAddress> broker,
+    long spoolBytes,
+    long maxWaitMillis,
+    Optional<Long> expectMillis,
+    boolean metered,
+    boolean shared)
+    implements SourceSetting {
+  public TopicSource {
+    topics = List.copyOf(topics);
+  }
+
+  @Override
+  public TopicSource asShared() {
+    return new TopicSource(
+        name, topics, broker, spoolBytes, maxWaitMillis, expectMillis, metered, true);
+  }
+
+  @Override
+  public String text() {
+    return "topics "
+        + String.join(" ", topics)
+        + broker.map(address -> " at " + address.text()).orElse("")
+        + ", spool "
+        + ValueReader.sizeText(spoolBytes)
+        + ", max_wait "
+        + Spans.text(maxWaitMillis)
+        + expectMillis.map(millis -> ", expect " + Spans.text(millis)).orElse("")
+        + (metered ? ", metered" : "");
+  }
+
+  @Override
+  public SourceKind kind() {
+    return SourceKind.MESSAGES;
+  }
+}

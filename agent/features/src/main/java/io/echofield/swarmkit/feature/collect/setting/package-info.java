@@ -1,0 +1,2 @@
+/** The items of the setting {@code collect}. */
+package io.echofield.swarmkit.feature.collect.setting;

@@ -1,0 +1,160 @@
+package io.echofield.swarmkit.feature.collect.status;
+
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.problem.ReadingReasons;
+import io.echofield.swarmkit.core.health.CollectReading;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.text.NaturalOrder;
+import io.echofield.swarmkit.data.cargo.CarrierRow;
+import io.echofield.swarmkit.data.cargo.Carriers;
+import io.echofield.swarmkit.data.delivery.SourceRow;
+import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes sources for {@code file.list}. Has no side effects. */
+public final class SourceList {
+  /** An older report of a backlog is shown with its time. On a costly link, reports are rare. */
+  private static final long FRESH_MILLIS = 600_000;
+
+  private static final Comparator<SourceRow> ORDER =
+      Comparator.comparing((SourceRow row) -> row.problems().isEmpty())
+          .thenComparing(SourceRow::isIdle)
+          .thenComparing(SourceRow::node, NaturalOrder.NAMES)
+          .thenComparing(SourceRow::source);
+
+  private SourceList() {}
+
+  /**
+   * Returns the rows: first those with problems, then those with waiting files.
+   *
+   * @param stations the peers that send to this node. Their readings also show the problems of
+   *     sources that cannot report.
+   */
+  public static List<SourceRow> of(
+      CollectStatus status,
+      List<PeerView> stations,
+      Function<String, List<Carriers.Loaded>> carriersOfOwn) {
+    Set<String> present = new HashSet<>(Set.of(status.self()));
+    Map<List<String>, KnownSource> sources = new HashMap<>();
+    Map<List<String>, Set<CollectReading>> problems = new HashMap<>();
+    for (KnownSource source : status.sources()) {
+      List<String> key = List.of(source.getStation(), source.getSource());
+      sources.put(key, source);
+      problems.put(key, new TreeSet<>(status.problemsOf(source).keySet()));
+    }
+    for (PeerView station : stations) {
+      if (station.state().isReachable()) {
+        present.add(station.label());
+      }
+      for (Reading reading : station.readings()) {
+        Optional<CollectReading> kind = CollectReading.kindOf(reading);
+        if (kind.isPresent() && !kind.get().isOfReceiver()) {
+          String name = kind.get().source(reading);
+          List<String> key = List.of(station.label(), name);
+          sources.putIfAbsent(
+              key, KnownSource.newBuilder().setStation(station.label()).setSource(name).build());
+          problems.computeIfAbsent(key, absent -> new TreeSet<>()).add(kind.get());
+        }
+      }
+    }
+    List<SourceRow> rows = new ArrayList<>();
+    sources.forEach(
+        (key, source) ->
+            rows.add(
+                row(
+                    status,
+                    source,
+                    problems.get(key),
+                    present.contains(source.getStation()) && !source.hasCarried(),
+                    source.getStation().equals(status.self())
+                            && source.getSummary().getWaitingFiles() > 0
+                        ? CarrierRow.of(carriersOfOwn.apply(source.getSource()))
+                        : Optional.empty())));
+    rows.sort(ORDER);
+    return rows;
+  }
+
+  private static SourceRow row(
+      CollectStatus status,
+      KnownSource source,
+      Set<CollectReading> problems,
+      boolean present,
+      Optional<List<CarrierRow>> carriers) {
+    Optional<SourceSummary> summary =
+        source.hasSummary() ? Optional.of(source.getSummary()) : Optional.empty();
+    CollectHold hold = SourceProblems.hold(source);
+    boolean outdated =
+        !present
+            || (source.getSummary().getWaitingFiles() > 0
+                && status.nowMillis() - source.getReported() > FRESH_MILLIS);
+    String obstacles =
+        Stream.concat(
+                problems.stream().map(CollectReading::text),
+                Documents.unlessEmpty(holdText(source, carriers)).stream())
+            .distinct()
+            .collect(Collectors.joining(", "));
+    Optional<SourceSummary> ofMessages = summary.filter(SourceSummary::hasMessages);
+    return new SourceRow(
+        source.getStation(),
+        source.getSource(),
+        summary.filter(known -> !known.hasMessages()).map(SourceSummary::getWaitingFiles),
+        ofMessages.map(SourceSummary::getWaitingFiles),
+        ofMessages.map(known -> known.getMessages().getDropped() + source.getRefusedMessages()),
+        summary.map(SourceSummary::getWaitingBytes),
+        status.oldestAgeSeconds(source),
+        Documents.knownTime(source.getLastArrival()),
+        outdated ? Documents.knownTime(source.getReported()) : Optional.empty(),
+        hold == CollectHold.NOT_HELD
+            ? Optional.empty()
+            : Optional.of(hold.name().toLowerCase(Locale.ROOT)),
+        problems.stream()
+            .map(
+                kind ->
+                    ReadingReasons.of(source.getStation(), kind.of(source.getSource()))
+                        .code()
+                        .word())
+            .toList(),
+        obstacles.isEmpty() ? progress(source, present) : obstacles,
+        carriers,
+        Documents.unlessFalse(source.hasCarried()));
+  }
+
+  /** The lack of a link is no obstacle to a source that carriers serve. */
+  private static String holdText(KnownSource source, Optional<List<CarrierRow>> carriers) {
+    CollectHold hold = SourceProblems.hold(source);
+    return switch (hold) {
+      case NO_ROUTE, NO_ANSWER, METERED, BUDGET, NOT_HELD, UNRECOGNIZED ->
+          carriers
+              .map(CarrierRow::places)
+              .orElse(source.hasCarried() ? "" : SourceProblems.text(hold));
+      case QUOTA_REACHED, RECEIVER_FULL, RECEIVER_FAILED, NOT_PUBLISHED ->
+          SourceProblems.text(hold);
+    };
+  }
+
+  private static String progress(KnownSource source, boolean present) {
+    if (!source.hasSummary()) {
+      return "stopped";
+    } else if (source.getSummary().getWaitingFiles() == 0) {
+      return "up to date";
+    } else if (source.hasCarried()) {
+      return "waits for a carrier";
+    }
+    return present ? "sending" : "not connected";
+  }
+}

@@ -1,0 +1,53 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import io.echofield.swarmkit.data.delivery.Confined;
+import io.echofield.swarmkit.data.delivery.SourceKind;
+import io.echofield.swarmkit.data.delivery.base.SinkExchange;
+import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
+import io.echofield.swarmkit.data.io.SimulatedTree;
+import io.echofield.swarmkit.feature.collect.files.base.FileSink;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.KnownSources;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** A base with a real receiver on a simulated disk. It forgets its sources at each restart. */
+final class CarryBase extends CarryMachine implements Confined<SinkExchange> {
+  final SimulatedTree collected = addDisk();
+  Optional<Long> quotaBytes = Optional.empty();
+  SinkExchange streams;
+  private SourceRegistry registry;
+
+  CarryBase(CarrySimulation sim, String name) {
+    super(sim, name);
+  }
+
+  @Override
+  void open() {
+    registry = new SourceRegistry(KnownSources.getDefaultInstance(), sim::now);
+    streams =
+        new SinkExchange(
+            new FileSink(collected, () -> quotaBytes, registry, sim::now),
+            registry,
+            sim.link,
+            sim.link::sendReceipt,
+            Runnable::run,
+            sim::now);
+  }
+
+  @Override
+  public Optional<Confined<SinkExchange>> sink(SourceKind kind) {
+    return Optional.of(this);
+  }
+
+  @Override
+  public <R> R call(Work<SinkExchange, R> work) throws IOException {
+    return call(() -> streams, work);
+  }
+
+  @Override
+  public List<KnownSource> receivedSources() {
+    return registry.all();
+  }
+}

@@ -1,0 +1,280 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.io.SimulatedTree;
+import io.echofield.swarmkit.feature.carry.parcel.SimulatedCarrier;
+import io.echofield.swarmkit.feature.carry.van.SimulatedVan;
+import io.echofield.swarmkit.machine.FileStep;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Sizes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Random schedules of journeys, changing files and failures. All data arrives once, nothing is
+ * deleted early, and all carriers end empty.
+ */
+@Campaign
+@Needs.Time
+@Gate
+class CarryCrashTest {
+  private static final List<String> CHANGING_PATHS = List.of("a", "b", "day/a");
+  private static final int STEPS = 50;
+  private static final int FINAL_ROUNDS_MAX = 8;
+
+  @TempDir Path folder;
+  private CarrySimulation sim;
+  private CarryAudit audit;
+  private SplittableRandom random;
+  private final List<Event> events = new ArrayList<>();
+  private final List<FileStep> replays = new ArrayList<>();
+  private final Map<CarryMachine, Runnable> backups = new HashMap<>();
+  private final Set<SimulatedCarrier> away = new HashSet<>();
+  private int pictures;
+
+  /** Gets most of the visits and failures, so that they meet. */
+  private CarryStation busyStation;
+
+  private record Event(String name, FileStep action) {}
+
+  static LongStream seeds() {
+    return Sizes.seeds("carry.seeds", 6, 500);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void allDataArrivesOnceAndAllCarriersEndEmpty(long seed) throws IOException {
+    sim = new CarrySimulation(folder, seed);
+    audit = new CarryAudit(sim);
+    random = sim.random;
+    busyStation = sim.any(sim.stations);
+    sim.vans.get(0).repeatsNotes = random.nextBoolean();
+    int severity = Math.floorMod(seed, 3);
+    addJourneyEvents();
+    if (severity > 0) {
+      addDiskEvents();
+    }
+    if (severity > 1) {
+      addRestores();
+    }
+    try {
+      for (int step = 0; step < STEPS; step++) {
+        step();
+      }
+      finish();
+      List<String> copies =
+          audit.copies().stream().filter(path -> path.contains("/picture-")).toList();
+      assertThat(copies)
+          .as("second versions of files that never changed")
+          .noneMatch(path -> path.contains("~"));
+      if (severity == 0) {
+        // After a failure of a disk, a file that was moved away may be stored again.
+        assertThat(copies).doesNotHaveDuplicates();
+      }
+    } catch (AssertionError | IOException | RuntimeException e) {
+      throw new AssertionError(
+          "-Dechofield.carry.seeds=1 -Dechofield.seed=" + seed + ": " + e + "\n" + sim.story(), e);
+    }
+  }
+
+  private void add(int weight, String name, FileStep action) {
+    events.addAll(Collections.nCopies(weight, new Event(name, action)));
+  }
+
+  private void addJourneyEvents() {
+    add(4, "disks and quota recover", this::heal);
+    add(1, "a carrier is lost", () -> carrier().loseAll());
+    add(3, "a parcel is damaged", () -> carrier().damage(random));
+    add(2, "a limit changes", () -> carrier().setLimit(random.nextInt(800_000)));
+    add(1, "a van restarts", () -> sim.any(sim.vans).restart());
+    add(1, "the key changes", () -> sim.base.self.roster.changeKey());
+    add(1, "parcels are copied", () -> replays.add(carrier().recordForReplay()));
+    add(
+        1,
+        "parcels are replayed",
+        () -> {
+          if (!replays.isEmpty()) {
+            sim.any(replays).run();
+          }
+        });
+    add(1, "weeks pass", () -> sim.pass(TimeUnit.DAYS.toSeconds(20)));
+    add(1, "files are moved away", audit::moveFilesAway);
+    add(1, "a link comes", () -> station().linkUp = true);
+    add(3, "a link goes", () -> station().linkUp = false);
+    add(2, "a station will crash", () -> station().crashAfter(random.nextInt(30), false));
+    add(1, "the base restarts", () -> sim.base.stop(false));
+  }
+
+  private void addDiskEvents() {
+    add(3, "a station will lose power", () -> station().crashAfter(random.nextInt(30), true));
+    add(
+        3,
+        "the base will crash",
+        () -> sim.base.crashAfter(random.nextInt(30), random.nextBoolean()));
+    add(1, "a power cut", () -> sim.any(sim.machines()).stop(true));
+    add(1, "a station is full", () -> station().state.full = true);
+    add(1, "the base is full", () -> sim.base.collected.full = true);
+    add(1, "the quota shrinks", () -> sim.base.quotaBytes = Optional.of(random.nextLong(100_000)));
+  }
+
+  private void addRestores() {
+    add(2, "a station is backed up", () -> backups.put(busyStation, busyStation.state.backUp()));
+    add(2, "the base is backed up", () -> backups.put(sim.base, sim.base.collected.backUp()));
+    add(1, "a station is restored", () -> restore(busyStation, busyStation.state));
+    add(
+        1,
+        "the base is lost",
+        () -> {
+          audit.beforeLossOfBase();
+          if (random.nextInt(3) == 0) {
+            sim.replaceBase();
+          } else {
+            restore(sim.base, sim.base.collected);
+          }
+        });
+  }
+
+  private void restore(CarryMachine machine, SimulatedTree disk) {
+    machine.stop(false);
+    sim.link.dropAll();
+    backups.getOrDefault(machine, disk::erase).run();
+  }
+
+  private CarryStation station() {
+    return random.nextBoolean() ? busyStation : sim.any(sim.stations);
+  }
+
+  /** Returns any carrier. The second drive is rare, so its parcels arrive very late. */
+  private SimulatedCarrier carrier() {
+    return sim.carriers.get(random.nextInt(12) == 0 ? 3 : random.nextInt(3));
+  }
+
+  private void step() throws IOException {
+    changeFile(station());
+    Event event = sim.any(events);
+    sim.log(event.name());
+    event.action().run();
+    sim.pass(1 + random.nextInt(1 << random.nextInt(11)));
+    for (int notes = random.nextInt(6); notes > 0; notes--) {
+      sim.link.deliverNext();
+    }
+    SimulatedCarrier carrier = carrier();
+    boolean goesHome = away.contains(carrier) && random.nextInt(3) > 0;
+    if (goesHome) {
+      away.remove(carrier);
+    } else {
+      away.add(carrier);
+    }
+    stop(carrier, goesHome ? sim.base : station());
+  }
+
+  private void stop(SimulatedCarrier carrier, CarryMachine machine) throws IOException {
+    // Parcels may be faster than the entries with a new key or base.
+    if (carrier instanceof SimulatedVan || random.nextInt(5) > 0) {
+      carrier.roster().syncWith(machine.self.roster);
+    }
+    int usualSteps = carrier instanceof SimulatedVan ? 50 : 8;
+    int departure = random.nextInt(4) == 0 ? random.nextInt(usualSteps) : Integer.MAX_VALUE;
+    int surprise = random.nextInt(2 * usualSteps);
+    AtomicInteger steps = new AtomicInteger();
+    sim.stop(
+        carrier,
+        machine,
+        () -> {
+          if (steps.get() == surprise) {
+            actDuringStop(carrier, machine);
+          }
+          return steps.getAndIncrement() < departure;
+        });
+  }
+
+  private void actDuringStop(SimulatedCarrier present, CarryMachine machine) {
+    SimulatedCarrier other = carrier();
+    sim.link.deliverNext();
+    if (machine instanceof CarryStation station && random.nextBoolean()) {
+      changeFile(station);
+    } else if (!other.equals(present)) {
+      try {
+        other.roster().syncWith(machine.self.roster);
+        sim.stop(other, machine, () -> true);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  private void changeFile(CarryStation station) {
+    String path = sim.any(CHANGING_PATHS);
+    Bytes old = station.folder.files().getOrDefault(path, Bytes.EMPTY);
+    // A large file needs several pieces on a small carrier.
+    Bytes fresh = sim.randomBytes(random.nextInt(3_000) + (random.nextInt(50) == 0 ? 270_000 : 0));
+    switch (random.nextInt(11)) {
+      case 0, 1, 2 -> station.write("picture-" + ++pictures, fresh);
+      case 3, 4, 5 -> station.write(path, old.concat(fresh));
+      case 6 -> station.write(path, fresh);
+      case 7 -> station.write(path, sim.randomBytes(old.size()));
+      case 8 -> station.write(path, old.slice(0, old.size() / 2));
+      case 9 -> station.write(path, old);
+      default -> station.remove(path);
+    }
+  }
+
+  private void heal() {
+    sim.stations.forEach(station -> station.state.full = false);
+    sim.base.collected.full = false;
+    sim.base.quotaBytes = Optional.empty();
+  }
+
+  /** Lets one carrier deliver the rest. The others return only after that. */
+  private void finish() throws IOException {
+    sim.log("all failures end");
+    heal();
+    sim.stations.forEach(station -> station.linkUp = false);
+    sim.machines().forEach(machine -> machine.crashAfter(-1, false));
+    List<SimulatedCarrier> carriers = new ArrayList<>(sim.carriers);
+    Collections.rotate(carriers, random.nextInt(carriers.size()));
+    for (SimulatedCarrier carrier : carriers) {
+      carrier.setLimit(4_000_000);
+      sim.drive(carrier, sim.base);
+      for (int round = 0; carrier.usedBytes() > 0 || !unfinished().isEmpty(); round++) {
+        assertThat(round)
+            .as("rounds of %s, with %s unfinished", carrier, unfinished())
+            .isLessThan(FINAL_ROUNDS_MAX);
+        sim.pass(3_600);
+        sim.drive(carrier, sim.machines().toArray(CarryMachine[]::new));
+      }
+    }
+    audit.requireDeletedFiles();
+  }
+
+  private List<String> unfinished() {
+    List<String> all = new ArrayList<>();
+    for (CarryStation station : sim.stations) {
+      all.addAll(audit.unfinished(station));
+      if (station.status().getSummary().getWaitingFiles() > 0) {
+        all.add("the backlog of " + station);
+      }
+    }
+    return all;
+  }
+}

@@ -1,0 +1,105 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.delivery.station.BaseContact;
+import io.echofield.swarmkit.data.delivery.station.RunningSource;
+import io.echofield.swarmkit.data.delivery.station.Source;
+import io.echofield.swarmkit.data.io.SimulatedTree;
+import io.echofield.swarmkit.data.transport.PacketRoute;
+import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** A station with one real source on simulated disks. */
+final class CarryStation extends CarryMachine implements RunningSource {
+  final SimulatedTree folder = addDisk();
+  final SimulatedTree state = addDisk();
+  boolean linkUp;
+  FolderStream stream;
+  FileSource sender;
+  private final CollectSource source;
+
+  CarryStation(CarrySimulation sim, String name, Optional<Long> deleteMillis) {
+    super(sim, name);
+    this.source = CollectSimulation.source(deleteMillis);
+  }
+
+  @Override
+  void open() throws IOException {
+    stream = new FolderStream(source, folder, state, path -> true, sim::now, sim.random);
+    sender =
+        new FileSource(
+            source,
+            stream,
+            sim.link,
+            (to, note) -> sim.link.sendReport(this, note),
+            () -> folder,
+            sim.random);
+  }
+
+  void step() {
+    if (linkUp) {
+      self.roster.syncWith(sim.base.self.roster);
+    }
+    BaseContact contact =
+        new BaseContact(
+            sim.base.self.author(),
+            sim.base.session,
+            new PacketRoute(Optional.empty(), false, false),
+            true);
+    run(
+        () -> {
+          sender.update(linkUp ? Optional.of(contact) : Optional.empty(), Optional.empty());
+          long unused = sender.step();
+        });
+  }
+
+  void write(String path, Bytes content) {
+    sim.log(this + " writes " + content.size() + " bytes to " + path);
+    folder.put(path, content, TimeUnit.MILLISECONDS.toNanos(sim.now()));
+    run(() -> stream.scanner().visit(path));
+  }
+
+  void remove(String path) {
+    sim.log(this + " loses " + path);
+    folder.remove(path);
+    run(() -> stream.scanner().visit(path));
+  }
+
+  /** Returns where the base stores a file of this station. */
+  String pathAtBase(String path) {
+    return this + "/" + source.name() + "/" + path;
+  }
+
+  @Override
+  public List<RunningSource> sources() {
+    return List.of(this);
+  }
+
+  @Override
+  public CollectSource options() {
+    return source;
+  }
+
+  @Override
+  public <R> R call(Work<Source, R> work) throws IOException {
+    R result = call(() -> sender, work);
+    step();
+    return result;
+  }
+
+  @Override
+  public long revision() {
+    return sim.now();
+  }
+
+  @Override
+  public KnownSource status() {
+    return running
+        ? KnownSource.newBuilder().setSummary(sender.summary()).build()
+        : KnownSource.getDefaultInstance();
+  }
+}

@@ -1,0 +1,399 @@
+package io.echofield.swarmkit.feature.collect.messages.station;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.data.cargo.Cargo;
+import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.delivery.SourceKey;
+import io.echofield.swarmkit.data.delivery.base.SinkExchange;
+import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
+import io.echofield.swarmkit.data.delivery.station.BaseContact;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.SimulatedTree;
+import io.echofield.swarmkit.data.transport.PacketRoute;
+import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.feature.collect.messages.MessageBatch;
+import io.echofield.swarmkit.feature.collect.messages.base.MessageOutlet;
+import io.echofield.swarmkit.feature.collect.messages.base.MessageSink;
+import io.echofield.swarmkit.feature.collect.setting.TopicSource;
+import io.echofield.swarmkit.link.mqtt.BrokerMessage;
+import io.echofield.swarmkit.link.mqtt.OrderedPublisher;
+import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.KnownSources;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * A real source of messages and a real base on simulated disks, with a simulated clock, network and
+ * broker. Each payload begins with its own number.
+ */
+final class MessageSimulation implements PieceTransport, MessageOutlet {
+  private static final Author STATION = new Author(Bytes.ofHex("0000000000aa"));
+  private static final Author BASE = new Author(Bytes.ofHex("0000000000bb"));
+  private static final SourceKey KEY = new SourceKey("station", "sensors");
+
+  final SplittableRandom random;
+  final Host station;
+  final Host base;
+
+  /** The messages that the base's broker has taken. */
+  final List<Integer> published = new ArrayList<>();
+
+  /** The messages that must arrive, with the time at which each entered the spool. */
+  final SortedMap<Integer, Long> owed = new TreeMap<>();
+
+  boolean linkUp = true;
+  boolean brokerUp = true;
+  boolean metered;
+  boolean slow;
+  boolean lossy;
+  long longestDelayMillis;
+  MessageSpool spool;
+  MessageSource sender;
+  SourceRegistry registry;
+
+  private final TopicSource source;
+  private final Queue<Scheduled> events =
+      new PriorityQueue<>(Comparator.comparingLong(Scheduled::millis));
+  private final Map<Bytes, Manifest.Content> servedById = new HashMap<>();
+  private SinkExchange receiver;
+  private long now;
+  private long dueMillis;
+  private long syncedMillis = -1;
+  private int produced;
+
+  private record Scheduled(long millis, Runnable action) {}
+
+  private interface Work {
+    void run() throws IOException;
+  }
+
+  private static final class Crash extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /** A process and its disk. */
+  final class Host {
+    final SimulatedTree disk = new SimulatedTree(random);
+    int changesUntilCrash = -1;
+    private boolean running;
+    private long session;
+
+    Host() {
+      disk.beforeChange =
+          () -> {
+            if (changesUntilCrash-- == 0) {
+              throw new Crash();
+            }
+          };
+    }
+
+    void stop(boolean powerCut) {
+      running = false;
+      if (powerCut) {
+        disk.losePower();
+        if (equals(station)) {
+          owed.values().removeIf(millis -> millis > syncedMillis);
+        }
+      }
+    }
+
+    private void run(Work work) {
+      try {
+        if (running) {
+          work.run();
+        }
+      } catch (Crash e) {
+        stop(random.nextBoolean());
+      } catch (IOException e) {
+        assertThat(disk.full).as("a full disk must explain %s", e).isTrue();
+      }
+    }
+  }
+
+  /**
+   * A van or drive, which is loaded and unloaded by the rules of {@link Shipment} and {@link
+   * Cargo}.
+   */
+  final class Courier {
+    final Map<Parcel, Bytes> parcels =
+        new TreeMap<>(Comparator.comparingLong(Parcel::start).thenComparingLong(Parcel::end));
+    private Optional<Bytes> receipt = Optional.empty();
+
+    void visitStation(int parcelsMax) {
+      station.run(
+          () -> {
+            if (receipt.isPresent()) {
+              sender.onCarriedReceipt(BASE, CollectNote.parseFrom(receipt.get().toArray()));
+            }
+            parcels.keySet().removeIf(sender::isObsolete);
+            long position = sender.unconfirmed(BASE).start();
+            for (int i = 0; i < parcelsMax; i++) {
+              for (Parcel present : parcels.keySet()) {
+                position =
+                    present.start() <= position ? Math.max(position, present.end()) : position;
+              }
+              Optional<Shipment.Packed> next =
+                  sender.pack(BASE, position, 1 << random.nextInt(12, 22));
+              if (next.isEmpty()) {
+                return;
+              }
+              Shipment.Packed packed = next.get();
+              int size = (int) packed.manifest().size();
+              parcels.put(
+                  new Parcel(
+                      STATION,
+                      BASE,
+                      "messages/sensors",
+                      packed.start(),
+                      packed.end(),
+                      size,
+                      packed.details(),
+                      0),
+                  packed.content().read(0, size));
+            }
+          });
+    }
+
+    void visitBase(int parcelsMax) {
+      base.run(
+          () -> {
+            for (Parcel parcel : parcels.keySet().stream().limit(parcelsMax).toList()) {
+              Cargo.Need need = receiver.need(KEY, parcel);
+              if (need == Cargo.Need.LATER
+                  || (need == Cargo.Need.NOW
+                      && !receiver.unload(
+                          KEY, parcel, Optional.of(Manifest.readable(parcels.get(parcel)))))) {
+                break;
+              }
+              parcels.remove(parcel);
+            }
+            receipt =
+                receiver.carriedReceipt(
+                    KnownSource.newBuilder()
+                        .setStation(KEY.station())
+                        .setSource(KEY.source())
+                        .build());
+          });
+    }
+  }
+
+  MessageSimulation(long seed, long spoolBytes) {
+    random = new SplittableRandom(seed);
+    station = new Host();
+    base = new Host();
+    source =
+        new TopicSource(
+            "sensors",
+            List.of("sensors/#"),
+            Optional.empty(),
+            spoolBytes,
+            3_600_000,
+            Optional.of(7_200_000L),
+            false,
+            false);
+    startHosts();
+  }
+
+  private static Bytes payload(int id, int size) {
+    byte[] bytes = new byte[size];
+    new SplittableRandom(id).nextBytes(bytes);
+    return Bytes.copyOf(ByteBuffer.wrap(bytes).putInt(id).array());
+  }
+
+  /** The station's clock jumps in both directions. */
+  private static long wallMillis(int id) {
+    return id % 7 * 300_000_000_000L + id;
+  }
+
+  void produce(int count, int size) {
+    station.run(
+        () -> {
+          MessageIntake intake = new MessageIntake(spool, List.of());
+          for (int i = 0; i < count; i++) {
+            int id = produced++;
+            intake.accept(
+                new BrokerMessage("sensors/" + id % 3, payload(id, size), id % 2 == 0, List.of()),
+                wallMillis(id));
+            owed.put(id, now);
+          }
+        });
+  }
+
+  /** Lets time pass. Stopped hosts start again. */
+  void run(long millis) {
+    long end = now + millis;
+    for (int stepsAtOnce = 0; now < end; stepsAtOnce++) {
+      assertThat(stepsAtOnce).as("steps without a pause").isLessThan(100);
+      startHosts();
+      dueMillis = now + 1_000;
+      station.run(this::stepStation);
+      long next =
+          Math.min(Math.min(end, dueMillis), events.isEmpty() ? end : events.element().millis());
+      stepsAtOnce = next > now ? 0 : stepsAtOnce;
+      now = next;
+      while (!events.isEmpty() && events.element().millis() <= now) {
+        events.remove().action().run();
+      }
+    }
+  }
+
+  private void stepStation() throws IOException {
+    BaseContact contact =
+        new BaseContact(
+            BASE,
+            base.session,
+            new PacketRoute(Optional.empty(), metered, slow),
+            !metered && !slow);
+    sender.update(linkUp ? Optional.of(contact) : Optional.empty(), Optional.empty());
+    dueMillis = now + sender.step();
+    syncedMillis = now - MessageBatch.SYNC_MILLIS;
+  }
+
+  private void startHosts() {
+    if (!station.running) {
+      station.running = true;
+      servedById.clear();
+      station.run(
+          () -> {
+            spool = new MessageSpool(station.disk, source.spoolBytes(), () -> now, random);
+            sender =
+                new MessageSource(
+                    source,
+                    spool,
+                    this,
+                    (to, note) ->
+                        transmit(
+                            base, () -> receiver.onReport(STATION, new NodeId("station"), note)),
+                    random);
+          });
+    }
+    if (!base.running) {
+      base.running = true;
+      base.session++;
+      registry = new SourceRegistry(KnownSources.getDefaultInstance(), () -> now);
+      receiver =
+          new SinkExchange(
+              new MessageSink(base.disk, this, registry, () -> now),
+              registry,
+              this,
+              (to, note) -> transmit(station, () -> sender.onReceipt(BASE, note)),
+              Runnable::run,
+              () -> now);
+    }
+  }
+
+  private void transmit(Host addressee, Work delivery) {
+    for (int copies = lossy ? random.nextInt(3) : 1; copies > 0 && linkUp; copies--) {
+      events.add(
+          new Scheduled(
+              now + (slow ? 60_000 : 50) + (lossy ? random.nextInt(1 << random.nextInt(16)) : 0),
+              () -> addressee.run(delivery)));
+    }
+  }
+
+  @Override
+  public void close() {}
+
+  @Override
+  public boolean isStarting() {
+    return false;
+  }
+
+  @Override
+  public void requireConnection() throws IOException {
+    if (!brokerUp) {
+      throw new IOException("connection refused");
+    }
+  }
+
+  @Override
+  public OrderedPublisher.Progress publish(List<BrokerMessage> messages) {
+    boolean breaks = lossy && random.nextInt(5) == 0;
+    int count = breaks ? random.nextInt(messages.size()) : messages.size();
+    for (BrokerMessage message : messages.subList(0, count)) {
+      int id = message.payload().intAt(0);
+      assertThat(message)
+          .isEqualTo(
+              new BrokerMessage(
+                  "collected/station/sensors/" + id % 3,
+                  payload(id, message.payload().size()),
+                  id % 2 == 0,
+                  message.properties()));
+      assertThat(message.properties().get(0))
+          .isEqualTo(Map.entry("time", Instant.ofEpochMilli(wallMillis(id)).toString()));
+      published.add(id);
+      longestDelayMillis = Math.max(longestDelayMillis, now - owed.getOrDefault(id, now));
+    }
+    return new OrderedPublisher.Progress(
+        count, List.of(), breaks ? Optional.of("connection lost") : Optional.empty());
+  }
+
+  @Override
+  public void send(Subject subject, Author to, Bytes note) {
+    throw new AssertionError("notes go through a NoteSender");
+  }
+
+  @Override
+  public Runnable serve(Author reader, Manifest manifest, Manifest.Content content) {
+    servedById.put(manifest.id(), content);
+    return () -> servedById.remove(manifest.id());
+  }
+
+  @Override
+  public Fetching fetch(Wanted piece, Consumer<FetchResult> onEnd) {
+    long session = base.session;
+    Fetching fetching =
+        new Fetching() {
+          private boolean ended;
+
+          @Override
+          public void retry() {
+            transmit(
+                base,
+                () -> {
+                  if (!ended && session == base.session && servedById.containsKey(piece.id())) {
+                    ended = true;
+                    onEnd.accept(new FetchResult(download(piece), "", Bytes.EMPTY));
+                  }
+                });
+          }
+
+          @Override
+          public void close() {
+            ended = true;
+          }
+        };
+    fetching.retry();
+    return fetching;
+  }
+
+  private FetchResult.Kind download(Wanted piece) {
+    try (FileTree.Handle file =
+        base.disk.openToWrite(piece.folder() + "/" + PIECE_FILE, FileTree.PRIVATE)) {
+      file.write(0, servedById.get(piece.id()).read(0, (int) piece.size()));
+      return FetchResult.Kind.COMPLETE;
+    } catch (IOException e) {
+      return FetchResult.Kind.FAILED;
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package io.echofield.swarmkit.feature.collect.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.core.health.CollectReading;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.data.cargo.Carriers;
+import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.delivery.SourceRow;
+import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
+import io.echofield.swarmkit.wire.collect.CarriedContact;
+import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.SourceFault;
+import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class CollectStatusTest {
+  private static final long NOW = 1_800_000_000_000L;
+  private static final long HOUR = 3_600_000;
+
+  private static KnownSource.Builder report(String station, SourceFault.Kind... faults) {
+    SourceSummary.Builder summary =
+        SourceSummary.newBuilder().setWaitingFiles(3).setOldestAgeSeconds(60);
+    for (SourceFault.Kind kind : faults) {
+      summary.addFaults(SourceFaults.of(kind, 1, "/mnt/my disk"));
+    }
+    return KnownSource.newBuilder()
+        .setStation(station)
+        .setSource("camera")
+        .setSummary(summary)
+        .setReported(NOW);
+  }
+
+  private static CollectStatus station(boolean openSwarm, int sources, SourceFault.Kind... faults) {
+    Map<SourceSetting, KnownSource> own = new LinkedHashMap<>();
+    for (int i = 0; i < sources; i++) {
+      String name = "the-longest-name-" + (100 + i);
+      own.put(
+          new CollectSource(
+              name,
+              "/mnt/my disk",
+              List.of(),
+              1_000,
+              Optional.of(HOUR),
+              HOUR,
+              Optional.empty(),
+              false,
+              false),
+          report("van", faults).setSource(name).build());
+    }
+    return new CollectStatus("van", openSwarm, own, List.of(), NOW);
+  }
+
+  private static CollectStatus base(long nowMillis, KnownSource.Builder... reports) {
+    return new CollectStatus(
+        "base",
+        false,
+        Map.of(),
+        Stream.of(reports).map(KnownSource.Builder::build).toList(),
+        nowMillis);
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"OTHER", "UNRECOGNIZED"})
+  void eachFaultIsAReadingAndAProblemWithANextStep(SourceFault.Kind kind) {
+    CollectStatus status = station(false, 1, kind);
+    Reason problem = status.problems("/data").get(0);
+    assertThat(problem.code().name()).isEqualTo("COLLECT_" + kind);
+    assertThat(status.readings())
+        .extracting(Reading::name)
+        .containsExactly(problem.text("reading"));
+    assertThat(MessageCatalog.of(problem)).contains("the-longest-name-100");
+    assertThat(MessageCatalog.of(problem, "next")).isNotEmpty();
+    assertThat(MessageCatalog.of(problem, "command"))
+        .matches("|echofield file list|[^']* '/mnt/my disk'");
+  }
+
+  @Test
+  void aSourceWithoutFaultsHasAReadingOnlyInAnOpenSwarm() {
+    assertThat(station(false, 1).readings()).isEmpty();
+    assertThat(station(true, 1).readings())
+        .containsExactly(CollectReading.NO_BASE.of("the-longest-name-100"));
+  }
+
+  @Test
+  void ofTooManyReadingsEachSourceKeepsItsFirst() {
+    assertThat(station(false, 16, SourceFault.Kind.SILENT, SourceFault.Kind.UNREADABLE).readings())
+        .hasSize(16)
+        .allMatch(reading -> reading.name().endsWith("_unreadable"));
+  }
+
+  @Test
+  void aFullDiskIsOneProblemOfTheBaseWhileStationsAreRefused() {
+    KnownSource.Builder one = report("a").setHold(CollectHold.RECEIVER_FULL);
+    KnownSource.Builder other = report("b").setHold(CollectHold.RECEIVER_FULL);
+    assertThat(base(NOW, one, other).readings())
+        .extracting(Reading::name)
+        .containsExactly("collected_dir_full");
+    assertThat(base(NOW + 3 * HOUR, one, other).readings()).isEmpty();
+  }
+
+  @Test
+  void problemsAreListedFirstAndTheDataOfAnAbsentStationKeepsAgeing() {
+    List<SourceRow> rows =
+        SourceList.of(
+            base(NOW + HOUR, report("s-10"), report("s-9"), report("z", SourceFault.Kind.LATE)),
+            List.of(),
+            name -> List.of());
+    assertThat(rows).extracting(SourceRow::node).containsExactly("z", "s-9", "s-10");
+    assertThat(rows.get(1).oldestAgeS()).contains(3_660L);
+    assertThat(rows.get(1).asOf()).contains(Documents.time(NOW));
+  }
+
+  @Test
+  void aCarriedSourceWaitsForItsCarrierAndNotForALink() {
+    KnownSource.Builder carried =
+        report("a").setHold(CollectHold.NO_ROUTE).setCarried(CarriedContact.getDefaultInstance());
+    SourceRow row = SourceList.of(base(NOW, carried), List.of(), name -> List.of()).get(0);
+    assertThat(row.text()).isEqualTo("waits for a carrier");
+    assertThat(row.asOf()).contains(Documents.time(NOW));
+  }
+
+  @Test
+  void aStationNamesTheCarriersOfItsSource() {
+    List<Carriers.Loaded> carriers =
+        List.of(
+            new Carriers.Loaded(Optional.empty(), NOW, false),
+            new Carriers.Loaded(Optional.of("van-1"), NOW, true));
+    assertThat(SourceList.of(station(false, 1), List.of(), name -> carriers))
+        .extracting(SourceRow::text)
+        .containsExactly("on van-1 and partly on a USB drive");
+  }
+}
