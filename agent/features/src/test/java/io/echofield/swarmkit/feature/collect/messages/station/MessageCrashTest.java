@@ -2,10 +2,12 @@ package io.echofield.swarmkit.feature.collect.messages.station;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.testing.Seeded;
+import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
+import io.echofield.swarmkit.testing.Sizes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,12 +15,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Messages under random crashes, power cuts, restores, full disks, bad links and late carriers. */
+@Campaign
+@Shortened
+@Needs.Time
+@Gate
 class MessageCrashTest {
-  @Seeded(count = 200)
-  @Needs.Time
-  @Gate
+  static LongStream seeds() {
+    return Sizes.seeds("message.seeds", Sizes.shortened(50, 200), 1_000);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
   @Shows("Y-17")
   void syncedMessagesArriveInOrderAndRepeatOnlyIfTheBaseFails(long seed) {
     MessageSimulation world = new MessageSimulation(seed, 100_000_000);

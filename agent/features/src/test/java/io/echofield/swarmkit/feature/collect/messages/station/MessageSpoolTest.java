@@ -6,16 +6,12 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.RealFileTree;
-import io.echofield.swarmkit.feature.collect.status.SourceProblems;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,24 +21,6 @@ class MessageSpoolTest {
 
   private List<SourceFault.Kind> faults() throws IOException {
     return SourceFaults.kinds(world.sender.summary());
-  }
-
-  @Test
-  void aMessageASecondArrivesWithinTwoSecondsAndIsFlushedEveryTen() {
-    world.produce(1, 20);
-    world.run(1_000);
-    List<Set<Object>> syncedStates = List.of(new HashSet<>(), new HashSet<>());
-    for (int i = 0; i < 60; i++) {
-      world.produce(1, 20);
-      world.run(1_000);
-      syncedStates.get(0).add(world.station.disk.syncedFiles());
-      syncedStates.get(1).add(world.base.disk.syncedFiles());
-    }
-    world.run(2_000);
-
-    assertThat(world.published).hasSize(61);
-    assertThat(world.longestDelayMillis).isLessThan(2_000);
-    syncedStates.forEach(states -> assertThat(states.size()).isBetween(6, 7));
   }
 
   @Test
@@ -62,19 +40,6 @@ class MessageSpoolTest {
     assertThat(world.published).isSorted().endsWith(30).hasSize(19);
     assertThat(world.spool.state().getDropped()).isEqualTo(12);
     assertThat(faults()).isEmpty();
-  }
-
-  @Test
-  void aDriveDeliversWhatTheSpoolHasDroppedSince() {
-    MessageSimulation.Courier drive = world.new Courier();
-    for (int i = 0; i < 3; i++) {
-      world.produce(10, 50_000);
-      drive.visitStation(100);
-    }
-    drive.visitBase(100);
-
-    assertThat(world.spool.state().getDropped()).isPositive();
-    assertThat(world.published).isSorted().hasSize(30);
   }
 
   @Test
@@ -98,37 +63,6 @@ class MessageSpoolTest {
 
     assertThat(world.published).containsExactly(0, 1, 6, 7);
     assertThat(world.spool.state().getDropped()).isEqualTo(4);
-  }
-
-  @Test
-  void aBatchThatTakesMinutesOnASlowLineIsNotShownAsUnanswered() throws IOException {
-    world.slow = true;
-    world.produce(1, 30_000);
-    world.run(150_000);
-    assertThat(world.sender.summary().getWaitingFiles()).isOne();
-    assertThat(world.sender.summary().getHold()).isEqualTo(CollectHold.NOT_HELD);
-
-    world.run(60_000);
-    assertThat(world.sender.summary().getWaitingFiles()).isZero();
-  }
-
-  @Test
-  void messagesWaitForAFreeLinkAndForTheBasesBroker() throws IOException {
-    world.metered = true;
-    world.brokerUp = false;
-    world.produce(3, 20);
-    world.run(8_000_000);
-    assertThat(world.sender.summary().getHold()).isEqualTo(CollectHold.METERED);
-    assertThat(faults()).containsExactly(SourceFault.Kind.LATE, SourceFault.Kind.SILENT);
-
-    world.metered = false;
-    world.run(10_000);
-    assertThat(world.registry.all().get(0).getHold()).isEqualTo(CollectHold.NOT_PUBLISHED);
-
-    world.brokerUp = true;
-    world.run(10_000);
-    assertThat(world.published).containsExactly(0, 1, 2);
-    assertThat(SourceProblems.hold(world.registry.all().get(0))).isEqualTo(CollectHold.NOT_HELD);
   }
 
   @Test

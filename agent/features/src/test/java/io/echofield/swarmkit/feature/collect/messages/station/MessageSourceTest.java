@@ -1,0 +1,80 @@
+package io.echofield.swarmkit.feature.collect.messages.station;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.feature.collect.status.SourceProblems;
+import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.SourceFault;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class MessageSourceTest {
+  private final MessageSimulation world = new MessageSimulation(1, 1_000_000);
+
+  @Test
+  void aMessageASecondArrivesWithinTwoSecondsAndIsFlushedEveryTen() {
+    world.produce(1, 20);
+    world.run(1_000);
+    List<Set<Object>> syncedStates = List.of(new HashSet<>(), new HashSet<>());
+    for (int i = 0; i < 60; i++) {
+      world.produce(1, 20);
+      world.run(1_000);
+      syncedStates.get(0).add(world.station.disk.syncedFiles());
+      syncedStates.get(1).add(world.base.disk.syncedFiles());
+    }
+    world.run(2_000);
+
+    assertThat(world.published).hasSize(61);
+    assertThat(world.longestDelayMillis).isLessThan(2_000);
+    syncedStates.forEach(states -> assertThat(states.size()).isBetween(6, 7));
+  }
+
+  @Test
+  void aBatchThatTakesMinutesOnASlowLineIsNotShownAsUnanswered() throws IOException {
+    world.slow = true;
+    world.produce(1, 30_000);
+    world.run(150_000);
+    assertThat(world.sender.summary().getWaitingFiles()).isOne();
+    assertThat(world.sender.summary().getHold()).isEqualTo(CollectHold.NOT_HELD);
+
+    world.run(60_000);
+    assertThat(world.sender.summary().getWaitingFiles()).isZero();
+  }
+
+  @Test
+  void messagesWaitForAFreeLinkAndForTheBasesBroker() throws IOException {
+    world.metered = true;
+    world.brokerUp = false;
+    world.produce(3, 20);
+    world.run(8_000_000);
+    assertThat(world.sender.summary().getHold()).isEqualTo(CollectHold.METERED);
+    assertThat(SourceFaults.kinds(world.sender.summary()))
+        .containsExactly(SourceFault.Kind.LATE, SourceFault.Kind.SILENT);
+
+    world.metered = false;
+    world.run(10_000);
+    assertThat(world.registry.all().get(0).getHold()).isEqualTo(CollectHold.NOT_PUBLISHED);
+
+    world.brokerUp = true;
+    world.run(10_000);
+    assertThat(world.published).containsExactly(0, 1, 2);
+    assertThat(SourceProblems.hold(world.registry.all().get(0))).isEqualTo(CollectHold.NOT_HELD);
+  }
+
+  @Test
+  void aDriveDeliversWhatTheSpoolHasDroppedSince() {
+    MessageSimulation.Courier drive = world.new Courier();
+    for (int i = 0; i < 3; i++) {
+      world.produce(10, 50_000);
+      drive.visitStation(100);
+    }
+    drive.visitBase(100);
+
+    assertThat(world.spool.state().getDropped()).isPositive();
+    assertThat(world.published).isSorted().hasSize(30);
+  }
+}
