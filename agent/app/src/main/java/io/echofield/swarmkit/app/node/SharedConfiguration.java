@@ -58,17 +58,17 @@ final class SharedConfiguration implements NodeConfiguration {
 
   @Override
   public SplitText split(String yaml) {
-    return NewerKeys.split(MaskedKeys.SINCE_0_3.mask(ScriptList.withActionNames(yaml)));
+    return NewerKeys.split(MaskedKeys.ALL.mask(ScriptList.withActionNames(yaml)));
   }
 
   @Override
   public String unmask(String yaml) {
-    return MaskedKeys.SINCE_0_3.unmask(yaml);
+    return MaskedKeys.ALL.unmask(yaml);
   }
 
   @Override
-  public List<String> maskedKeys(String yaml) {
-    return MaskedKeys.SINCE_0_3.foundIn(yaml);
+  public SortedMap<String, String> maskedKeys(String yaml) {
+    return MaskedKeys.ALL.foundIn(yaml);
   }
 
   @Override
@@ -107,9 +107,9 @@ final class SharedConfiguration implements NodeConfiguration {
       if (layers.actsByRepairConsent(text)) {
         phrases.add(RolloutRemarks.REPAIRS);
       }
-      if (!maskedKeys(text.yaml()).isEmpty()) {
-        phrases.add(RolloutRemarks.READ_MASKED);
-      }
+      maskedKeys(text.yaml())
+          .keySet()
+          .forEach(release -> phrases.add(RolloutRemarks.readMasked(release)));
       phrases.addAll(layers.remarks(text));
       remarks.put(text, phrases);
     }

@@ -40,14 +40,17 @@ public interface NodeConfiguration {
   CheckResult check(
       String file, SharedContent content, Predicate<String> existsElsewhere, boolean allowsSecrets);
 
-  /** Splits a text that has no fault, and masks as comments the keys that 0.2.0 would refuse. */
+  /**
+   * Splits a text that has no fault, and masks as comments the keys that earlier releases would
+   * refuse.
+   */
   SplitText split(String yaml);
 
   /** Returns a text with its masked keys as they were written. */
   String unmask(String yaml);
 
-  /** Returns the keys of a text that releases up to 0.2.0 do not see. */
-  List<String> maskedKeys(String yaml);
+  /** Describes the masked settings of a text, by the first release that sees them, such as 0.3. */
+  SortedMap<String, String> maskedKeys(String yaml);
 
   /** Describes the schedule features in a settings file that release 3775dedd does not support. */
   List<String> unsupportedFeatures(String yaml);

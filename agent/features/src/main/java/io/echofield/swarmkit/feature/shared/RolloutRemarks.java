@@ -17,9 +17,6 @@ public final class RolloutRemarks {
   /** The first remark about settings whose rules are enabled by {@code accept.repairs}. */
   public static final String REPAIRS = "accepted repairs run";
 
-  /** The remark that a machine has seen the keys which are masked for earlier releases. */
-  public static final String READ_MASKED = "settings of 0.3 read";
-
   /**
    * Marker that starts the detail if the settings have scripts or schedules, which earlier releases
    * never see.
@@ -32,6 +29,14 @@ public final class RolloutRemarks {
   private static final String TRUNCATION_SUFFIX = "..; echofield config check there has the rest";
 
   private RolloutRemarks() {}
+
+  /**
+   * Returns the remark that a machine has seen the settings which are masked for releases before
+   * this one.
+   */
+  public static String readMasked(String release) {
+    return "settings of " + release + " read";
+  }
 
   /** Returns the remark that a machine accepts none of the shared scripts and schedules. */
   public static String allRejected(List<ActionName> scripts, boolean schedules, String why) {
@@ -70,10 +75,10 @@ public final class RolloutRemarks {
     return phrases(answer).anyMatch(READ_ALL_MARKER::equals);
   }
 
-  /** Whether the machine has applied a text without seeing any masked keys. */
-  static boolean skippedMasked(MemberAnswer answer) {
+  /** Whether the machine has applied a text without seeing the masked settings of a release. */
+  static boolean skippedMasked(MemberAnswer answer, String release) {
     return answer.state() == MemberAnswer.State.APPLIED
-        && phrases(answer).noneMatch(READ_MASKED::equals);
+        && phrases(answer).noneMatch(readMasked(release)::equals);
   }
 
   static boolean runsRepairs(MemberAnswer answer) {
@@ -90,7 +95,8 @@ public final class RolloutRemarks {
   /** Returns the answer's detail text without its machine-readable markers. */
   static String displayText(MemberAnswer answer) {
     return phrases(answer)
-        .filter(one -> !List.of(READ_ALL_MARKER, REPAIRS, READ_MASKED).contains(one))
+        .filter(one -> !List.of(READ_ALL_MARKER, REPAIRS).contains(one))
+        .filter(one -> !one.matches(readMasked("[0-9.]+")))
         .collect(Collectors.joining(SEPARATOR));
   }
 

@@ -43,10 +43,10 @@ final class SharedReport {
    */
   private final Map<String, List<Row>> firstReleaseRowsByYaml = new HashMap<>();
 
-  /**
-   * By text: the machines that have applied it without any {@link NodeConfiguration#maskedKeys}.
-   */
-  private final Map<String, List<Row>> withoutMaskedKeys = new HashMap<>();
+  /** The rows of the machines that have answered, by settings text. */
+  private final Map<String, List<AnsweredRow>> answeredRowsByYaml = new HashMap<>();
+
+  private record AnsweredRow(Row row, MemberAnswer answer) {}
 
   /**
    * Reads the node's state. Call on the driver thread.
@@ -83,14 +83,21 @@ final class SharedReport {
     firstReleaseRowsByYaml.forEach(
         (yaml, rows) ->
             configuration.unsupportedFeatures(yaml).forEach(phrase -> addDetail(rows, phrase)));
-    withoutMaskedKeys.forEach(
-        (yaml, rows) -> {
-          List<String> keys = configuration.maskedKeys(yaml);
-          if (!keys.isEmpty()) {
-            addDetail(rows, "lacks " + String.join(", ", keys) + ": upgrade it to 0.3.0 or later");
-          }
-        });
+    answeredRowsByYaml.forEach(
+        (yaml, rows) ->
+            configuration
+                .maskedKeys(yaml)
+                .forEach((release, keys) -> addLacking(rows, release, keys)));
     return Documents.of("config.shared").with("settings", settings).with("ignored", ignored);
+  }
+
+  private static void addLacking(List<AnsweredRow> rows, String release, String keys) {
+    addDetail(
+        rows.stream()
+            .filter(one -> RolloutRemarks.skippedMasked(one.answer(), release))
+            .map(AnsweredRow::row)
+            .toList(),
+        "lacks " + keys + ": upgrade it to " + release + ".0 or later");
   }
 
   private static void addDetail(List<Row> rows, String phrase) {
@@ -175,8 +182,10 @@ final class SharedReport {
         && answer.filter(RolloutRemarks::hasReadAll).isPresent()) {
       firstReleaseRowsByYaml.computeIfAbsent(content.yaml(), any -> new ArrayList<>()).add(row);
     }
-    if (answer.filter(RolloutRemarks::skippedMasked).isPresent()) {
-      withoutMaskedKeys.computeIfAbsent(content.yaml(), yaml -> new ArrayList<>()).add(row);
+    if (answer.isPresent()) {
+      answeredRowsByYaml
+          .computeIfAbsent(content.yaml(), yaml -> new ArrayList<>())
+          .add(new AnsweredRow(row, answer.get()));
     }
     return row.with("node", member.name().text())
         .with("state", state)

@@ -17,10 +17,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The expected values were written by release 3775dedd. */
+/** The expected values were written by releases 3775dedd and 0.3.0. */
 class ReleasedRolloutsTest {
   private static final TaskKey KEY = new TaskKey(Bytes.ofHex("1122334455667788"));
   private static final ActionName SCRIPT = new ActionName("hi");
+
+  @Test
+  void aMachineNamesEachReleaseWhoseMaskedSettingsItHasRead() {
+    MemberAnswer answer = RolloutRemarks.applied(false, List.of(RolloutRemarks.readMasked("0.3")));
+
+    assertThat(answer.note()).isEqualTo("applied: settings of 0.3 read");
+    assertThat(RolloutRemarks.skippedMasked(answer, "0.3")).isFalse();
+    assertThat(RolloutRemarks.skippedMasked(answer, "0.4")).isTrue();
+    assertThat(RolloutRemarks.displayText(answer)).isEmpty();
+  }
 
   @Test
   void aHeadKeepsItsBytes() {

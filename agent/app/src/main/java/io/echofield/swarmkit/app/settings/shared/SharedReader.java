@@ -124,8 +124,7 @@ public final class SharedReader {
       Faults faults) {
     Result read = new Result(new Layer(), new TreeMap<>(), new ArrayList<>());
     known.forEach(action -> read.actions().put(action.name().text(), Optional.of(action)));
-    Optional<Yaml.Mapping> content =
-        YamlReader.read(source, MaskedKeys.SINCE_0_3.unmask(yaml), faults);
+    Optional<Yaml.Mapping> content = YamlReader.read(source, MaskedKeys.ALL.unmask(yaml), faults);
     if (content.isEmpty()) {
       return read;
     }
@@ -163,7 +162,7 @@ public final class SharedReader {
         read(file, ScriptList.withActionNames(content.yaml()), known, existsElsewhere, faults);
     List<ScriptList.Script> scripts = ScriptList.parse(file, content.yaml());
     if (faults.isEmpty()) {
-      MaskedKeys.SINCE_0_3.check(file, content.yaml(), faults);
+      MaskedKeys.ALL.check(file, content.yaml(), faults);
       NewerKeys.check(file, content.yaml(), faults);
       checkSensors(read.checks(), faults);
       checkSources(read.sources(), faults);

@@ -421,7 +421,7 @@ class SharedLayersTest {
         over(
                 "accept: {files: [/data]}\ncollect: [{folder: /own/a}]",
                 "collect: [{folder: /data/a}, {folder: /data/b}, {folder: /data}, {folder: /data2}, {folder: /etc}]",
-                MaskedKeys.SINCE_0_3.mask("collect: [{folder: /data/new/b}]"))
+                MaskedKeys.ALL.mask("collect: [{folder: /data/new/b}]"))
             .settings();
 
     assertThat(settings.features().get(CollectModule.SOURCES))

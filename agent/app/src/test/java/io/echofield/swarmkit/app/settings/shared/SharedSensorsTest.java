@@ -30,7 +30,7 @@ class SharedSensorsTest {
 
   private Settings over(String own) {
     SharedText text =
-        new SharedText("id", 1L, "", "base", MaskedKeys.SINCE_0_3.mask(SHARED), new TreeMap<>());
+        new SharedText("id", 1L, "", "base", MaskedKeys.ALL.mask(SHARED), new TreeMap<>());
     return SharedLayers.apply(new SettingsFixture(folder).settings(own), List.of(text));
   }
 
@@ -56,7 +56,7 @@ class SharedSensorsTest {
   void releasedNodesSeeTheRest() {
     assertThat(
             NewerKeys.toFlowMapping(
-                NewerKeys.entries(MaskedKeys.SINCE_0_3.mask(SHARED), new Faults()).stream()))
+                NewerKeys.entries(MaskedKeys.ALL.mask(SHARED), new Faults()).stream()))
         .isEqualTo("{health: {checks: {reach: {web: \"127.0.0.1\"}}}}");
   }
 
