@@ -13,6 +13,8 @@ import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.app.settings.shared.MaskedKeys;
+import io.echofield.swarmkit.app.settings.shared.NewSetting;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Checkout;
 import io.echofield.swarmkit.tools.it.harness.InLab;
@@ -148,6 +150,50 @@ abstract class WithEarlierRelease extends InLab {
       String unused = forgetATask(base, van);
       assertThat(van.ask("swarm.keep", Map.of()).number("keep")).isEqualTo(100);
     }
+  }
+
+  /**
+   * Gives the release a shared file that it refuses unless it is masked, and returns its effective
+   * settings.
+   */
+  final Map<String, String> applyLaterSettings() throws Exception {
+    MaskedKeys keys =
+        new MaskedKeys(
+            NewSetting.key("0.3", "collect"),
+            NewSetting.key("9.9", "later"),
+            NewSetting.key("9.9", "collect.later"),
+            NewSetting.value("9.9", "collect.delete", "later"));
+    Path sources = Files.createDirectory(folder.resolve("sources"));
+    String yaml =
+        """
+        collect:
+          - {folder: SOURCES/plain, delete: 7d}
+          - folder: SOURCES/new-key   # the camera
+            only: "*.jpg"
+            later:
+              - "*.db"
+            delete: true
+          - {folder: SOURCES/new-value, delete: later, settle: 5s}
+        later: 14d
+        health: {interval: 7s}
+        """
+            .replace("SOURCES", sources.toString());
+    Path config =
+        Files.writeString(folder.resolve("base.yaml"), "accept: {files: ['" + sources + "']}");
+    Lab.Node base = start(then, "base", " --config " + config);
+    base.ask("swarm.create", Map.of("title", "Sea", "no_broker", true));
+    assertThat(base.calls().call("config.share", Map.of("text", yaml)).rows("faults")).isNotEmpty();
+
+    base.ask("config.share", Map.of("text", keys.mask(yaml)));
+    await(Lab.START_MAX)
+        .untilAsserted(
+            () ->
+                assertThat(base.ask("config.shared", Map.of()).docs("settings"))
+                    .flatMap(file -> file.docs("nodes"))
+                    .extracting(row -> row.text("state"))
+                    .containsExactly("applied"));
+    return base.ask("config.show", Map.of("effective", true)).docs("settings").stream()
+        .collect(Collectors.toMap(row -> row.text("setting"), row -> row.text("value")));
   }
 
   /** The script needs several parts. */
