@@ -25,14 +25,16 @@ import io.echofield.swarmkit.feature.carry.parcel.LedgerFacts;
 import io.echofield.swarmkit.feature.carry.parcel.LoadRecords;
 import io.echofield.swarmkit.feature.carry.parcel.ParcelSigner;
 import io.echofield.swarmkit.feature.carry.parcel.SignedParcel;
+import io.echofield.swarmkit.feature.carry.parcel.Staging;
 import io.echofield.swarmkit.feature.carry.van.CarryLimit;
 import io.echofield.swarmkit.feature.carry.van.PlaceTracker;
 import io.echofield.swarmkit.feature.carry.van.VanPlace;
 import io.echofield.swarmkit.feature.carry.van.VanRunner;
 import io.echofield.swarmkit.feature.carry.van.VanStops;
 import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.wire.carry.CarryNote;
-import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -40,13 +42,15 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connects parcels to the node. Its parts are created when the node first sends, receives or
  * carries any. Thread-safe.
  */
 public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
+  private static final Logger LOG = LoggerFactory.getLogger(ParcelFeature.class);
 
   private static final String RECORDS_FILE = "carry/loaded";
 
@@ -109,14 +113,14 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
     }
   }
 
-  /**
-   * Deletes what a crash has left of parcels from drives. Downloads from vans are in subfolders,
-   * and continue.
-   */
   private void deleteUnloadedCopies() {
-    Stream.ofNullable(node.dataDir().resolve(Depot.STAGING_FOLDER).toFile().listFiles())
-        .flatMap(Stream::of)
-        .forEach(File::delete);
+    try {
+      if (Files.exists(node.dataDir().resolve(Staging.FOLDER))) {
+        Staging.in(node.dataDir()).deleteLeftovers();
+      }
+    } catch (IOException e) {
+      LOG.warn("carry=failed reason=\"{}\"", FileErrors.of(e));
+    }
   }
 
   @Override
@@ -232,8 +236,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
     if (node.swarmTitle().isEmpty()) {
       return Optional.empty();
     }
-    Carrier carrier =
-        new DriveCarrier(drive, node.swarmId(), keys, node.dataDir().resolve(Depot.STAGING_FOLDER));
+    Carrier carrier = new DriveCarrier(drive, node.swarmId(), keys, Staging.in(node.dataDir()));
     return Optional.of(new CarrierStop(carrier, depot(), LinkThread::monoMillis));
   }
 

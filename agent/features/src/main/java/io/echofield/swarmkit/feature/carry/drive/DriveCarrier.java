@@ -4,60 +4,56 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
-import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.feature.carry.parcel.Carrier;
 import io.echofield.swarmkit.feature.carry.parcel.ParcelFile;
 import io.echofield.swarmkit.feature.carry.parcel.SignedParcel;
+import io.echofield.swarmkit.feature.carry.parcel.Staging;
 import io.echofield.swarmkit.feature.carry.parcel.StagingException;
-import io.echofield.swarmkit.link.drop.SharedPermissions;
-import io.echofield.swarmkit.security.PrivateText;
-import io.echofield.swarmkit.store.AtomicFile;
-import io.echofield.swarmkit.store.FolderSync;
 import io.echofield.swarmkit.wire.AesSiv;
 import io.echofield.swarmkit.wire.KeyPurpose;
 import io.echofield.swarmkit.wire.carry.ParcelRoute;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Stream;
 
 /**
  * The parcels on a USB drive, for as long as it stays mounted. They are encrypted, because a drive
- * gets lost more easily than a machine.
+ * gets lost more easily than a machine. Nothing stays open between two calls, so that the drive can
+ * be unmounted.
  */
 public final class DriveCarrier implements Carrier {
-  private static final String DRAFT = "parcel.tmp";
+  /** The mode of a new file, before the umask applies. */
+  private static final int FILE_MODE = 0666;
 
   /** Free space that data leaves for reports and receipts. */
   private static final long STATUS_BYTES = 256 * 1_024;
 
   private final ParcelDrive drive;
-  private final Path folder;
-  private final Path staging;
+  private final FileTree tree;
+  private final String folder;
+  private final String draft;
+  private final Staging staging;
 
   private final DriveKeys keys;
-  private final Map<Path, KnownFile> known = new HashMap<>();
+  private final Map<String, KnownFile> known = new HashMap<>();
   private final Map<Bytes, AesSiv> cipherByKeyId = new HashMap<>();
   private int fileCount;
 
   private record KnownFile(SignedParcel parcel, Bytes keyId) {}
 
-  /** {@code staging} is a local folder for the parcel that is being unloaded. */
-  public DriveCarrier(ParcelDrive drive, SwarmId swarm, DriveKeys keys, Path staging) {
+  public DriveCarrier(ParcelDrive drive, SwarmId swarm, DriveKeys keys, Staging staging) {
     this.drive = drive;
-    this.folder = drive.folder().resolve("parcels-" + swarm.bytes().slice(0, 4).hex());
+    this.tree = drive.tree();
+    this.folder = "parcels-" + swarm.bytes().slice(0, 4).hex();
+    this.draft = TreePaths.child(folder, "parcel.tmp");
     this.staging = staging;
 
     this.keys = keys;
@@ -70,37 +66,37 @@ public final class DriveCarrier implements Carrier {
 
   @Override
   public List<SignedParcel> list() throws IOException {
-    Set<Path> files = new LinkedHashSet<>();
-    if (hasFolder()) {
-      delete(folder.resolve(DRAFT));
-      try (Stream<Path> all = Files.list(folder)) {
-        all.filter(ParcelFile::isParcel).limit(PARCELS_MAX).forEach(files::add);
+    Set<String> files = new LinkedHashSet<>();
+    try (tree) {
+      if (hasFolder()) {
+        delete(draft);
+        tree.list(
+            folder,
+            path -> {
+              if (files.size() < PARCELS_MAX && ParcelFile.isParcel(tree, path)) {
+                files.add(path);
+              }
+            });
       }
-    }
-    known.keySet().retainAll(files);
-    fileCount = files.size();
-    for (Path file : files) {
-      if (!known.containsKey(file)) {
-        read(file);
+      known.keySet().retainAll(files);
+      fileCount = files.size();
+      for (String file : files) {
+        if (!known.containsKey(file)) {
+          read(file);
+        }
       }
     }
     return known.values().stream().map(KnownFile::parcel).toList();
   }
 
-  private boolean hasFolder() {
-    return Files.isDirectory(drive.folder(), LinkOption.NOFOLLOW_LINKS)
-        && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS);
+  private boolean hasFolder() throws IOException {
+    return drive.hasTree() && tree.stat(folder).filter(FileTree.Stat::isFolder).isPresent();
   }
 
   /** Reads a label. A damaged file is deleted, so that its origin writes it again. */
-  private void read(Path file) throws IOException {
+  private void read(String file) throws IOException {
     drive.onProgress();
-    Optional<ParcelFile.Trailer> trailer = Optional.empty();
-    try {
-      trailer = ParcelFile.readTrailer(file);
-    } catch (IOException e) {
-      ParcelFile.rethrowUnlessDamaged(file, e);
-    }
+    Optional<ParcelFile.Trailer> trailer = ParcelFile.readTrailer(tree, file);
     if (trailer.isPresent()) {
       Bytes keyId = trailer.get().keyId();
       Optional<AesSiv> cipher = cipher(keyId);
@@ -144,70 +140,96 @@ public final class DriveCarrier implements Carrier {
   @Override
   public Loading load(SignedParcel parcel, Shipment.Packed packed) throws IOException {
     long room = parcel.isStatus() ? drive.freeBytes() : roomBytes();
-    LoadResult result =
-        drive.isReadOnly() || fileCount >= PARCELS_MAX || parcel.diskBytes() > room
-            ? LoadResult.NO_ROOM
-            : write(parcel, packed);
-    return () -> result;
+    if (drive.isReadOnly() || fileCount >= PARCELS_MAX || parcel.diskBytes() > room) {
+      return () -> LoadResult.NO_ROOM;
+    }
+    try (tree) {
+      LoadResult result = store(parcel, packed);
+      return () -> result;
+    }
   }
 
-  private LoadResult write(SignedParcel parcel, Shipment.Packed packed) throws IOException {
+  private LoadResult store(SignedParcel parcel, Shipment.Packed packed) throws IOException {
     if (!hasFolder()) {
-      SharedPermissions.share(Files.createDirectory(folder));
-      FolderSync.force(drive.folder());
+      tree.createFolder(folder);
+      tree.syncFolder("");
     }
+    tree.requireWritable(folder);
     Bytes keyId = KeyPurpose.idOf(keys.newest());
+    String path = ParcelFile.path(folder, parcel);
+    tree.delete(draft);
+    try {
+      if (!writeDraft(parcel, packed, keyId)) {
+        return LoadResult.CHANGED;
+      }
+      tree.rename(draft, path);
+    } finally {
+      tree.delete(draft);
+    }
+    tree.syncFolder(folder);
+    known.put(path, new KnownFile(parcel, keyId));
+    fileCount++;
+    return LoadResult.STORED;
+  }
+
+  /** Returns false if the content no longer matches the label. */
+  private boolean writeDraft(SignedParcel parcel, Shipment.Packed packed, Bytes keyId)
+      throws IOException {
     AesSiv cipher = cipher(keyId).orElseThrow();
-    Path path = ParcelFile.path(folder, parcel);
-    try (AtomicFile file = new AtomicFile(folder.resolve(DRAFT))) {
+    try (FileTree.Handle file = tree.openToWrite(draft, FILE_MODE)) {
+      long written = 0;
       for (long at = 0;
           !parcel.isInline() && at < packed.manifest().size();
           at += ParcelFile.BLOCK_BYTES) {
         drive.onProgress();
         Optional<Bytes> block = ParcelFile.intactBlock(packed, at);
         if (block.isEmpty()) {
-          return LoadResult.CHANGED;
+          return false;
         }
-        file.out().write(cipher.encrypt(Bytes.EMPTY, block.get()).toArray());
+        file.write(written, cipher.encrypt(Bytes.EMPTY, block.get()));
+        written += block.get().size() + AesSiv.TAG_BYTES;
       }
       Bytes stored =
           ProtoBytes.encode(
               parcel.stored().toBuilder().setLoaded(System.currentTimeMillis()).build());
-      file.out()
-          .write(
-              new ParcelFile.Trailer(cipher.encrypt(Bytes.EMPTY, stored), keyId)
-                  .encode()
-                  .toArray());
-      SharedPermissions.makeFileReadable(file.path());
-      file.commit(path);
+      file.write(
+          written, new ParcelFile.Trailer(cipher.encrypt(Bytes.EMPTY, stored), keyId).encode());
+      drive.makeReadable(draft);
+      file.sync();
+      return true;
     }
-    known.put(path, new KnownFile(parcel, keyId));
-    fileCount++;
-    return LoadResult.STORED;
   }
 
   /** Syncs the deletions, because the drive may be pulled out next. */
   @Override
   public void onLoadedAll() throws IOException {
-    if (hasFolder() && !drive.isReadOnly()) {
-      FolderSync.force(folder);
+    try (tree) {
+      if (hasFolder() && !drive.isReadOnly()) {
+        tree.syncFolder(folder);
+      }
     }
   }
 
   @Override
-  public Optional<Path> fetch(SignedParcel parcel) throws IOException {
-    Path path = ParcelFile.path(folder, parcel);
-    AesSiv cipher = cipher(known.get(path).keyId()).orElseThrow();
-    Path copy = staging.resolve(UUID.randomUUID().toString());
-    StagingException.onFailureOf(
-        () -> {
-          PrivateText.ensureFolder(staging);
-          OpenFolder.requireSpace(staging, parcel.diskBytes(), parcel.diskBytes());
-          Files.createFile(copy);
-        });
+  public Optional<FileTree.Handle> fetch(SignedParcel parcel) throws IOException {
+    FileTree.Handle copy = staging.create(parcel);
     boolean intact = false;
-    try (FileChannel file = ParcelFile.open(path);
-        FileChannel out = FileChannel.open(copy, StandardOpenOption.WRITE)) {
+    try {
+      intact = decrypt(parcel, copy);
+      return intact ? Optional.of(copy) : Optional.empty();
+    } finally {
+      if (!intact) {
+        copy.close();
+      }
+    }
+  }
+
+  /** Returns false if the content is damaged. */
+  private boolean decrypt(SignedParcel parcel, FileTree.Handle copy) throws IOException {
+    String path = ParcelFile.path(folder, parcel);
+    AesSiv cipher = cipher(known.get(path).keyId()).orElseThrow();
+    try (tree;
+        FileTree.Handle file = tree.openToRead(path)) {
       Manifest.Builder manifest = new Manifest.Builder(parcel.label().getSize());
       for (long at = 0; manifest.remaining() > 0; at += ParcelFile.BLOCK_BYTES + AesSiv.TAG_BYTES) {
         drive.onProgress();
@@ -215,38 +237,38 @@ public final class DriveCarrier implements Carrier {
             (int) Math.min(ParcelFile.BLOCK_BYTES, manifest.remaining()) + AesSiv.TAG_BYTES;
         Optional<Bytes> block = Optional.empty();
         try {
-          block = cipher.decrypt(Bytes.EMPTY, Manifest.readable(file).read(at, length));
+          block = cipher.decrypt(Bytes.EMPTY, file.read(at, length));
         } catch (IOException e) {
-          ParcelFile.rethrowUnlessDamaged(path, e);
+          ParcelFile.rethrowUnlessDamaged(tree, path, e);
         }
         if (block.isEmpty()) {
-          return Optional.empty();
+          return false;
         }
-        Bytes plain = block.get();
-        StagingException.onFailureOf(() -> OpenFolder.writeAt(out, manifest.offset(), plain));
-        manifest.add(plain);
+        try {
+          copy.write(manifest.offset(), block.get());
+        } catch (IOException e) {
+          throw new StagingException(e);
+        }
+        manifest.add(block.get());
       }
-      intact = manifest.build().id().equals(parcel.fileId());
-      return intact ? Optional.of(copy) : Optional.empty();
-    } finally {
-      if (!intact) {
-        Files.deleteIfExists(copy);
-      }
+      return manifest.build().id().equals(parcel.fileId());
     }
   }
 
   @Override
   public void remove(SignedParcel parcel) throws IOException {
     drive.onProgress();
-    Path path = ParcelFile.path(folder, parcel);
-    delete(path);
+    String path = ParcelFile.path(folder, parcel);
+    try (tree) {
+      delete(path);
+    }
     known.remove(path);
     fileCount--;
   }
 
-  private void delete(Path file) throws IOException {
+  private void delete(String file) throws IOException {
     if (!drive.isReadOnly()) {
-      Files.deleteIfExists(file);
+      tree.delete(file);
     }
   }
 }

@@ -2,9 +2,9 @@ package io.echofield.swarmkit.feature.carry.parcel;
 
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.wire.carry.ParcelRoute;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,10 +59,10 @@ public interface Carrier {
   void onLoadedAll() throws IOException;
 
   /**
-   * Copies the content of a parcel into a local file, which the caller deletes; empty if it does
-   * not match the label.
+   * Copies the content of a parcel into a local file, which is deleted when the caller closes it;
+   * empty if it does not match the label.
    */
-  Optional<Path> fetch(SignedParcel parcel) throws IOException;
+  Optional<FileTree.Handle> fetch(SignedParcel parcel) throws IOException;
 
   void remove(SignedParcel parcel) throws IOException;
 }

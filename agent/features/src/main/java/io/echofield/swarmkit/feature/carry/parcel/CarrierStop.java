@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.carry.parcel;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import java.io.IOException;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.function.LongSupplier;
 public final class CarrierStop {
   private static final long RETRY_MILLIS_MIN = 500;
   private static final long RETRY_MILLIS_MAX = 60_000;
+  private static final int RETRY_DIVISOR = 8;
 
   /**
    * Pause before a carrier that stays gets the new data of a continuous shipment. It grows with
@@ -113,6 +115,7 @@ public final class CarrierStop {
 
   private long retryMillis() {
     long now = clock.getAsLong();
-    return now + Math.max(RETRY_MILLIS_MIN, Math.min(RETRY_MILLIS_MAX, (now - newsMillis) / 8));
+    return now
+        + Backoff.afterWaiting(now - newsMillis, RETRY_DIVISOR, RETRY_MILLIS_MIN, RETRY_MILLIS_MAX);
   }
 }

@@ -17,8 +17,6 @@ import java.util.stream.Collectors;
 
 /** This node as the origin and destination of parcels. All its stops share it. Thread-safe. */
 public final class Depot {
-  /** Where parcels are unloaded, in the data folder. */
-  public static final String STAGING_FOLDER = "carry/unloading";
 
   private final ParcelSigner signer;
   private final SwarmFacts facts;

@@ -3,19 +3,15 @@ package io.echofield.swarmkit.feature.carry.parcel;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.store.Crc;
 import io.echofield.swarmkit.wire.KeyPurpose;
 import io.echofield.swarmkit.wire.carry.StoredParcel;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
-import java.nio.channels.FileChannel;
-import java.nio.file.FileSystemException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -27,6 +23,7 @@ public final class ParcelFile {
   public static final Bytes NO_KEY = Bytes.copyOf(new byte[KeyPurpose.ID_BYTES]);
 
   private static final String SUFFIX = ".parcel";
+  private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}" + Pattern.quote(SUFFIX));
   private static final int FOOTER_BYTES = KeyPurpose.ID_BYTES + 2 * Integer.BYTES;
   private static final int STORED_BYTES_MAX = 16 * 1_024;
 
@@ -41,25 +38,25 @@ public final class ParcelFile {
     }
   }
 
-  public static Path path(Path folder, SignedParcel parcel) {
-    return folder.resolve(parcel.id().hex() + SUFFIX);
+  public static String path(String folder, SignedParcel parcel) {
+    return TreePaths.child(folder, parcel.id().hex() + SUFFIX);
   }
 
   /** Whether a path is a regular file with the name of a parcel. */
-  public static boolean isParcel(Path file) {
-    return file.getFileName().toString().matches("[0-9a-f]{16}" + Pattern.quote(SUFFIX))
-        && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
+  public static boolean isParcel(FileTree tree, String path) throws IOException {
+    return NAME.matcher(TreePaths.name(path)).matches()
+        && tree.stat(path).filter(FileTree.Stat::isFile).isPresent();
   }
 
-  public static FileChannel open(Path file) throws IOException {
-    return FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
-  }
-
-  /** Returns the trailer of a file; empty if it is damaged. */
-  public static Optional<Trailer> readTrailer(Path path) throws IOException {
-    try (FileChannel file = open(path)) {
+  /**
+   * Returns the trailer of a file; empty if it is damaged. A file that cannot be opened is an
+   * error.
+   */
+  public static Optional<Trailer> readTrailer(FileTree tree, String path) throws IOException {
+    FileTree.Handle file = tree.openToRead(path);
+    try (file) {
       int tailBytes = (int) Math.min(file.size(), STORED_BYTES_MAX + FOOTER_BYTES);
-      Bytes tail = Manifest.readable(file).read(file.size() - tailBytes, tailBytes);
+      Bytes tail = file.read(file.size() - tailBytes, tailBytes);
       int footer = tailBytes - FOOTER_BYTES;
       int length = footer < 0 ? -1 : tail.intAt(footer + KeyPurpose.ID_BYTES);
       if (length < 0 || length > footer) {
@@ -72,17 +69,19 @@ public final class ParcelFile {
       return trailer.encode().equals(tail.slice(footer - length, tailBytes))
           ? Optional.of(trailer)
           : Optional.empty();
+    } catch (IOException e) {
+      rethrowUnlessDamaged(tree, path, e);
+      return Optional.empty();
     }
   }
 
   /**
-   * Tells a bad sector or a truncated file from an interrupt, a drive that was pulled out, or a
-   * file that cannot be opened.
+   * After a failed read, tells a bad sector or a truncated file from an interrupt or a drive that
+   * was pulled out.
    */
-  public static void rethrowUnlessDamaged(Path file, IOException error) throws IOException {
-    if (error instanceof ClosedChannelException
-        || error instanceof FileSystemException
-        || !Files.isReadable(file)) {
+  public static void rethrowUnlessDamaged(FileTree tree, String path, IOException error)
+      throws IOException {
+    if (error instanceof ClosedChannelException || tree.stat(path).isEmpty()) {
       throw error;
     }
   }
@@ -90,10 +89,10 @@ public final class ParcelFile {
   /**
    * Reads a decrypted {@link StoredParcel}; empty if it is malformed, or belongs into another file.
    */
-  public static Optional<SignedParcel> parse(Path file, Bytes stored) {
+  public static Optional<SignedParcel> parse(String file, Bytes stored) {
     return ProtoBytes.decode(stored, StoredParcel.parser())
         .flatMap(SignedParcel::read)
-        .filter(parcel -> path(file.getParent(), parcel).equals(file));
+        .filter(parcel -> path(TreePaths.parent(file), parcel).equals(file));
   }
 
   /**

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.feature.carry.parcel;
 
 import io.echofield.swarmkit.machine.FileErrors;
-import io.echofield.swarmkit.machine.FileStep;
 import java.io.IOException;
 
 /**
@@ -15,12 +14,7 @@ public final class StagingException extends IOException {
     super(message);
   }
 
-  /** Runs a step on this node's own disk. */
-  public static void onFailureOf(FileStep step) throws StagingException {
-    try {
-      step.run();
-    } catch (IOException e) {
-      throw new StagingException(FileErrors.of(e));
-    }
+  public StagingException(IOException cause) {
+    super(FileErrors.of(cause), cause);
   }
 }

@@ -3,12 +3,10 @@ package io.echofield.swarmkit.feature.carry.parcel;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -105,7 +103,7 @@ final class Unloader {
                       parcel, Manifest.readable(ProtoBytes.bytes(signed.label().getContent()))))
           .orElse(false);
     }
-    Optional<Path> copy;
+    Optional<FileTree.Handle> copy;
     try {
       copy = carrier.fetch(signed);
     } catch (StagingException e) {
@@ -115,9 +113,8 @@ final class Unloader {
     if (copy.isEmpty()) {
       return discardDamaged(cargo, parcel);
     }
-    try (FileChannel file =
-        FileChannel.open(copy.get(), StandardOpenOption.READ, StandardOpenOption.DELETE_ON_CLOSE)) {
-      return result.attempt(() -> cargo.unload(parcel, Manifest.readable(file))).orElse(false);
+    try (FileTree.Handle file = copy.get()) {
+      return result.attempt(() -> cargo.unload(parcel, file)).orElse(false);
     }
   }
 

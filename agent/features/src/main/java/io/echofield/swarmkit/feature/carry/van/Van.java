@@ -100,7 +100,7 @@ final class Van implements AutoCloseable {
 
   private void removeOld(long wallMillis) throws IOException {
     memory.countTime(wallMillis);
-    store.dropDownloadsOlderThan(DOWNLOAD_MILLIS_MAX);
+    store.dropDownloadsOlderThan(DOWNLOAD_MILLIS_MAX, wallMillis);
     List<SignedParcel> old =
         store.all().stream()
             .filter(

@@ -4,13 +4,14 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.feature.carry.parcel.Carrier;
 import io.echofield.swarmkit.feature.carry.parcel.SignedParcel;
+import io.echofield.swarmkit.feature.carry.parcel.Staging;
 import io.echofield.swarmkit.feature.carry.parcel.StagingException;
 import io.echofield.swarmkit.link.LinkThread;
-import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.wire.carry.CarryNote;
 import io.echofield.swarmkit.wire.carry.ParcelRoute;
 import io.echofield.swarmkit.wire.carry.RouteList;
@@ -49,7 +50,7 @@ public final class VanClient implements Carrier, AutoCloseable {
 
   private final Member van;
   private final PieceTransport transport;
-  private final Path staging;
+  private final Staging staging;
   private final UnaryOperator<Set<ParcelRoute>> chooseRoutes;
   private final BlockingQueue<CarryNote> answers = new ArrayBlockingQueue<>(64);
   private long serial = new SecureRandom().nextLong();
@@ -64,13 +65,12 @@ public final class VanClient implements Carrier, AutoCloseable {
   /**
    * Creates a client.
    *
-   * @param staging a local folder for the parcel that is being unloaded
    * @param chooseRoutes returns those of the van's routes for which this node uses it
    */
   VanClient(
       Member van,
       PieceTransport transport,
-      Path staging,
+      Staging staging,
       UnaryOperator<Set<ParcelRoute>> chooseRoutes) {
     this.van = van;
     this.transport = transport;
@@ -177,25 +177,25 @@ public final class VanClient implements Carrier, AutoCloseable {
   }
 
   @Override
-  public Optional<Path> fetch(SignedParcel parcel) throws IOException {
+  public Optional<FileTree.Handle> fetch(SignedParcel parcel) throws IOException {
     CarryNote.Builder serve = CarryNote.newBuilder().setServe(ProtoBytes.proto(parcel.id()));
     BlockingQueue<PieceTransport.FetchResult> ended = new LinkedBlockingQueue<>();
     if (call(serve).getResult() != VanAnswer.Result.DONE) {
       // The van has lost this parcel, which must not end the stop.
       return Optional.empty();
     }
-    StagingException.onFailureOf(() -> PrivateText.ensureFolder(staging));
+    Path folder = staging.downloadFolder(van.author());
     PieceTransport.Fetching started =
         transport.fetch(
             new PieceTransport.Wanted(
-                van.author(), parcel.fileId(), parcel.label().getSize(), false, staging),
+                van.author(), parcel.fileId(), parcel.label().getSize(), false, folder),
             ended::add);
     fetching = Optional.of(started);
     for (long waited = 0; waited < PARCEL_MILLIS_MAX; waited += RESEND_MILLIS) {
       Optional<PieceTransport.FetchResult> result = poll(ended);
       if (result.isPresent()) {
         return switch (result.get().kind()) {
-          case COMPLETE -> Optional.of(staging.resolve(PieceTransport.PIECE_FILE));
+          case COMPLETE -> Optional.of(staging.takeDownload(van.author()));
           case CHANGED -> Optional.empty();
           case METERED, BUDGET -> throw new IOException("the link is metered");
           case FAILED -> throw new StagingException(result.get().detail());

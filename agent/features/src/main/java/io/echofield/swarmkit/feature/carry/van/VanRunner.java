@@ -2,6 +2,8 @@ package io.echofield.swarmkit.feature.carry.van;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.TransferServices;
@@ -12,7 +14,6 @@ import io.echofield.swarmkit.feature.carry.parcel.SwarmFacts;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.wire.carry.CarryNote;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,7 @@ public final class VanRunner implements AutoCloseable {
   private final FeatureContext node;
   private final TransferServices transfers;
   private final Optional<CarryLimit> limit;
+  private final FileTree tree;
   private final Worker timer = new Worker("van", this::run);
   private final Queue<Consumer<Van>> work = new LinkedBlockingQueue<>();
   private final AtomicBoolean ledgerChanged = new AtomicBoolean(true);
@@ -57,6 +59,7 @@ public final class VanRunner implements AutoCloseable {
     this.node = node;
     this.transfers = transfers;
     this.limit = limit;
+    this.tree = newTree();
   }
 
   public void moveTo(VanPlace place) {
@@ -95,17 +98,27 @@ public final class VanRunner implements AutoCloseable {
     timer.schedule(0);
   }
 
+  private FileTree newTree() {
+    return RealFileTree.creatingPrivate(node.dataDir().resolve(FOLDER));
+  }
+
   private synchronized void run() throws IOException {
-    Path folder = node.dataDir().resolve(FOLDER);
+    try (tree) {
+      step();
+    }
+  }
+
+  @GuardedBy("this")
+  private void step() throws IOException {
     if (limit.isEmpty()) {
-      VanStore store = new VanStore(folder);
-      store.dropDownloadsOlderThan(0);
+      VanStore store = new VanStore(tree, this::newTree);
+      store.dropDownloadsOlderThan(0, System.currentTimeMillis());
       for (SignedParcel parcel : store.all()) {
         store.remove(parcel);
       }
       return;
     }
-    Van open = van.isPresent() ? van.get() : open(folder, limit.get());
+    Van open = van.isPresent() ? van.get() : open(limit.get());
     van = Optional.of(open);
     newPlace
         .getAndSet(Optional.empty())
@@ -123,10 +136,10 @@ public final class VanRunner implements AutoCloseable {
     }
   }
 
-  private Van open(Path folder, CarryLimit accepted) throws IOException {
-    VanStore store = new VanStore(folder);
+  private Van open(CarryLimit accepted) throws IOException {
+    VanStore store = new VanStore(tree, this::newTree);
     parcels = store.view();
-    VanMemory memory = new VanMemory(folder.resolve("state"), node.name().text());
+    VanMemory memory = new VanMemory(tree.locate("state"), node.name().text());
     SwarmFacts facts = new LedgerFacts(node);
     ParcelSigner signer = new ParcelSigner(node.swarmId(), node.signer());
     return new Van(

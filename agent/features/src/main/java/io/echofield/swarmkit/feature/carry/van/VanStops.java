@@ -13,6 +13,7 @@ import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.feature.carry.parcel.CarrierStop;
 import io.echofield.swarmkit.feature.carry.parcel.Depot;
 import io.echofield.swarmkit.feature.carry.parcel.SignedParcel;
+import io.echofield.swarmkit.feature.carry.parcel.Staging;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.machine.FileErrors;
@@ -176,11 +177,7 @@ public final class VanStops implements AutoCloseable {
       this.van = van;
       this.number = number;
       this.client =
-          new VanClient(
-              van,
-              transfers.transport(),
-              node.dataDir().resolve(Depot.STAGING_FOLDER).resolve(van.author().toString()),
-              this::choose);
+          new VanClient(van, transfers.transport(), Staging.in(node.dataDir()), this::choose);
       this.thread = Daemons.thread("stop-" + van.name(), this::exchange);
     }
 

@@ -2,21 +2,17 @@ package io.echofield.swarmkit.feature.carry.van;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
-import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.feature.carry.parcel.Carrier;
 import io.echofield.swarmkit.feature.carry.parcel.ParcelFile;
 import io.echofield.swarmkit.feature.carry.parcel.SignedParcel;
-import io.echofield.swarmkit.machine.FolderListing;
-import io.echofield.swarmkit.security.PrivateText;
-import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,6 +22,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * The parcels on a van's own disk. They are not encrypted, because the swarm's key is on the same
@@ -38,45 +36,63 @@ public final class VanStore {
   /** The least room for them, which is enough for a few. */
   private static final long STATUS_BYTES_MIN = 64 * 1_024;
 
-  private final Path folder;
-  private final Path arriving;
+  private static final String PARCELS = "parcels";
+  private static final String ARRIVING = "arriving";
+
+  private final FileTree tree;
+  private final Supplier<FileTree> readers;
   private final NavigableMap<Bytes, SignedParcel> byId = new ConcurrentSkipListMap<>();
   private final Map<Author, Integer> countByDestination = new HashMap<>();
 
   /** The space kept for the incomplete download from each origin, by its folder. */
-  private final Map<Path, Long> reservedBytes = new HashMap<>();
+  private final Map<String, Long> reservedBytes = new HashMap<>();
 
   private long parcelBytes;
 
-  /** Opens the store, and deletes damaged files. */
-  VanStore(Path root) throws IOException {
-    this.folder = root.resolve("parcels");
-    this.arriving = root.resolve("arriving");
-    PrivateText.ensureFolder(folder);
-    for (Path file : FolderListing.of(folder)) {
-      Optional<SignedParcel> parcel = ParcelFile.isParcel(file) ? read(file) : Optional.empty();
-      if (parcel.isPresent()) {
-        index(parcel.get());
-      } else {
-        boolean unused = file.toFile().delete();
-      }
+  /**
+   * Opens the store, and deletes damaged files.
+   *
+   * @param tree the van's folder, which the caller closes
+   * @param readers returns a further tree of that folder, for another thread
+   */
+  VanStore(FileTree tree, Supplier<FileTree> readers) throws IOException {
+    this.tree = tree;
+    this.readers = readers;
+    if (tree.stat(PARCELS).isEmpty()) {
+      tree.createFolders(PARCELS);
     }
-    for (Path download : FolderListing.orEmpty(arriving)) {
-      reservedBytes.put(
-          download,
-          FolderListing.orEmpty(download).stream().mapToLong(file -> file.toFile().length()).sum());
+    for (String file : tree.entries(PARCELS)) {
+      read(file).ifPresentOrElse(this::index, () -> deleteIfPossible(file));
+    }
+    for (String download : tree.entries(ARRIVING)) {
+      long bytes = 0;
+      for (String file : filesOf(download)) {
+        bytes += tree.stat(file).map(FileTree.Stat::size).orElse(0L);
+      }
+      reservedBytes.put(download, bytes);
     }
   }
 
-  /** Returns the parcel in a file; empty if that is damaged or cannot be read. */
-  private static Optional<SignedParcel> read(Path file) throws IOException {
+  private void deleteIfPossible(String path) {
     try {
-      return ParcelFile.readTrailer(file)
-          .flatMap(trailer -> ParcelFile.parse(file, trailer.stored()));
+      tree.delete(path);
     } catch (IOException e) {
-      ParcelFile.rethrowUnlessDamaged(file, e);
-      return Optional.empty();
+      // A stray folder or a read-only disk must not keep the van from delivering.
     }
+  }
+
+  private List<String> filesOf(String download) throws IOException {
+    return tree.stat(download).filter(FileTree.Stat::isFolder).isPresent()
+        ? tree.entries(download)
+        : List.of();
+  }
+
+  /** Returns the parcel in a file; empty if that is damaged or gone. */
+  private Optional<SignedParcel> read(String file) throws IOException {
+    return ParcelFile.isParcel(tree, file)
+        ? ParcelFile.readTrailer(tree, file)
+            .flatMap(trailer -> ParcelFile.parse(file, trailer.stored()))
+        : Optional.empty();
   }
 
   private void index(SignedParcel parcel) {
@@ -113,16 +129,19 @@ public final class VanStore {
     return parcelBytes + reservedBytes.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  long limitBytes(CarryLimit limit) {
-    return limit.bytesFor(folder.toFile().getUsableSpace() + usedBytes());
-  }
-
   /** Returns how much more an origin may load. Its next download replaces its incomplete one. */
   long roomBytes(CarryLimit limit, Author origin, boolean forStatus) {
-    long max = limitBytes(limit);
-    long free = folder.toFile().getUsableSpace();
+    FileTree.Space space;
+    try {
+      space = tree.space();
+    } catch (IOException e) {
+      return 0;
+    }
+    long max = limit.bytesFor(space.freeBytes() + usedBytes());
     if (forStatus) {
-      return byId.size() >= Carrier.PARCELS_MAX ? 0 : Math.min(max - usedBytes(), free);
+      return byId.size() >= Carrier.PARCELS_MAX
+          ? 0
+          : Math.min(max - usedBytes(), space.freeBytes());
     }
     long left =
         Math.min(
@@ -130,7 +149,7 @@ public final class VanStore {
                 - statusBytes(max)
                 - usedBytes()
                 + reservedBytes.getOrDefault(downloadFolder(origin), 0L),
-            free - OpenFolder.reserveBytes(folder.toFile().getTotalSpace()));
+            space.spareBytes());
     return byId.size() >= Carrier.PARCELS_MAX - Carrier.STATUS_PLACES ? 0 : Math.max(0, left);
   }
 
@@ -138,56 +157,69 @@ public final class VanStore {
     return Math.max(STATUS_BYTES_MIN, limitBytes / STATUS_SHARE_DIVISOR);
   }
 
-  private Path downloadFolder(Author origin) {
-    return arriving.resolve(origin.toString());
+  private static String downloadFolder(Author origin) {
+    return TreePaths.child(ARRIVING, origin.toString());
+  }
+
+  private static String pieceIn(String download) {
+    return TreePaths.child(download, PieceTransport.PIECE_FILE);
   }
 
   /** Reserves the space for a parcel, and returns the folder into which it is downloaded. */
   Path reserve(SignedParcel parcel) throws IOException {
-    Path download = downloadFolder(parcel.origin());
-    PrivateText.ensureFolder(download);
-    Files.deleteIfExists(download.resolve(PieceTransport.PIECE_FILE));
+    String download = downloadFolder(parcel.origin());
+    if (tree.stat(download).isEmpty()) {
+      tree.createFolders(download);
+    }
+    tree.delete(pieceIn(download));
     reservedBytes.put(download, parcel.diskBytes());
-    return download;
+    return tree.locate(download);
   }
 
   /** Durably adds a parcel whose content is in its label or has been downloaded. */
   void add(SignedParcel parcel) throws IOException {
     Bytes trailer =
         new ParcelFile.Trailer(ProtoBytes.encode(parcel.stored()), ParcelFile.NO_KEY).encode();
-    Path path = ParcelFile.path(folder, parcel);
+    String path = ParcelFile.path(PARCELS, parcel);
     if (parcel.isInline()) {
-      AtomicFile.write(folder.resolve("parcel.tmp"), path, trailer.toArray());
+      tree.replace(TreePaths.child(PARCELS, "parcel.tmp"), path, trailer);
     } else {
-      Path content = downloadFolder(parcel.origin()).resolve(PieceTransport.PIECE_FILE);
-      try (FileChannel file = FileChannel.open(content, StandardOpenOption.WRITE)) {
-        OpenFolder.writeAt(file, parcel.label().getSize(), trailer);
-        file.force(true);
+      String download = downloadFolder(parcel.origin());
+      if (tree.stat(pieceIn(download)).isEmpty()) {
+        throw new NoSuchFileException(tree.locate(pieceIn(download)).toString());
       }
-      AtomicFile.rename(content, path);
-      reservedBytes.put(content.getParent(), 0L);
+      try (FileTree.Handle file = tree.openToWrite(pieceIn(download), FileTree.PRIVATE)) {
+        file.write(parcel.label().getSize(), trailer);
+        file.sync();
+      }
+      tree.rename(pieceIn(download), path);
+      tree.syncFolder(PARCELS);
+      reservedBytes.put(download, 0L);
     }
     index(parcel);
   }
 
   /** Returns the manifest of a parcel's content; empty if its file is damaged or gone. */
   Optional<Manifest> manifest(SignedParcel parcel) throws IOException {
-    Path file = ParcelFile.path(folder, parcel);
-    return Files.exists(file)
-        ? read(file)
-            .map(
-                found ->
-                    new Manifest(
-                        found.label().getSize(), ProtoBytes.bytes(found.stored().getHashes())))
-        : Optional.empty();
+    return read(ParcelFile.path(PARCELS, parcel))
+        .map(
+            found ->
+                new Manifest(
+                    found.label().getSize(), ProtoBytes.bytes(found.stored().getHashes())));
   }
 
+  /** Returns the content of a parcel, which any thread may read. */
   Manifest.Content content(SignedParcel parcel) {
-    return Manifest.readable(ParcelFile.path(folder, parcel));
+    return (offset, length) -> {
+      try (FileTree reader = readers.get();
+          FileTree.Handle file = reader.openToRead(ParcelFile.path(PARCELS, parcel))) {
+        return file.read(offset, length);
+      }
+    };
   }
 
   void remove(SignedParcel parcel) throws IOException {
-    Files.deleteIfExists(ParcelFile.path(folder, parcel));
+    tree.delete(ParcelFile.path(PARCELS, parcel));
     if (byId.remove(parcel.id()) != null) {
       parcelBytes -= parcel.diskBytes();
       countByDestination.computeIfPresent(
@@ -200,19 +232,20 @@ public final class VanStore {
   }
 
   /** Deletes the incomplete downloads that have not changed for this long. */
-  void dropDownloadsOlderThan(long millis) throws IOException {
-    for (Path download : List.copyOf(reservedBytes.keySet())) {
-      if (Math.abs(System.currentTimeMillis() - download.toFile().lastModified()) >= millis) {
+  void dropDownloadsOlderThan(long millis, long wallMillis) throws IOException {
+    for (String download : List.copyOf(reservedBytes.keySet())) {
+      long modifiedNanos = tree.stat(download).map(FileTree.Stat::modifiedNanos).orElse(0L);
+      if (Math.abs(wallMillis - TimeUnit.NANOSECONDS.toMillis(modifiedNanos)) >= millis) {
         dropDownload(download);
       }
     }
   }
 
-  private void dropDownload(Path download) throws IOException {
-    for (Path file : FolderListing.orEmpty(download)) {
-      Files.deleteIfExists(file);
+  private void dropDownload(String download) throws IOException {
+    for (String file : filesOf(download)) {
+      tree.delete(file);
     }
-    Files.deleteIfExists(download);
+    tree.delete(download);
     reservedBytes.remove(download);
   }
 }

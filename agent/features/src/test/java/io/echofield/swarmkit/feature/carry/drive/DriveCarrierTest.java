@@ -10,7 +10,6 @@ import io.echofield.swarmkit.feature.carry.parcel.SimulatedMember;
 import io.echofield.swarmkit.feature.carry.parcel.StopResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,8 +49,8 @@ class DriveCarrierTest {
   void itsFinderReadsNeitherContentNorLabels() throws IOException {
     load(SMALL, LARGE);
     assertThat(drive.files()).hasSize(2);
-    for (Path file : drive.files()) {
-      assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
+    for (String file : drive.files()) {
+      assertThat(new String(drive.read(file), StandardCharsets.ISO_8859_1))
           .doesNotContain(
               "SECRET",
               "pictures",
@@ -60,7 +59,7 @@ class DriveCarrierTest {
     drive.visit(base);
     assertThat(atBase.received).containsExactly(SMALL, LARGE);
     assertThat(drive.files()).isEmpty();
-    assertThat(base.staging()).isEmptyDirectory();
+    assertThat(base.staging.files()).isEmpty();
   }
 
   @Test
@@ -74,7 +73,7 @@ class DriveCarrierTest {
     drive.visit(base);
     assertThat(atBase.received).isEmpty();
     assertThat(drive.unloaded.damaged()).isOne();
-    assertThat(base.staging()).isEmptyDirectory();
+    assertThat(base.staging.files()).isEmpty();
   }
 
   @Test
@@ -97,8 +96,8 @@ class DriveCarrierTest {
     AtomicInteger blocks = new AtomicInteger();
     drive.stopAt(station, () -> blocks.incrementAndGet() < 2);
     assertThat(drive.files()).hasSize(1);
-    Files.write(drive.files().get(0), new byte[0]);
-    Files.write(drive.parcelFolder().resolve("parcel.tmp"), SMALL.toArray());
+    drive.write(drive.files().get(0), new byte[0]);
+    drive.write(drive.parcelFolder() + "/parcel.tmp", SMALL.toArray());
     drive.visit(station);
     drive.visit(base);
     assertThat(atBase.received).containsExactly(SMALL, LARGE);

@@ -1,18 +1,21 @@
 package io.echofield.swarmkit.feature.carry.drive;
 
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedCarrier;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedMember;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedRoster;
+import io.echofield.swarmkit.feature.carry.parcel.Staging;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 
-/** A folder that acts as a small USB drive, and can be pulled out. */
+/** A small USB drive, which can be pulled out. */
 public final class SimulatedDrive extends SimulatedCarrier implements ParcelDrive {
+  private static final long UNLIMITED = 1L << 30;
+
   private final SimulatedRoster roster = new SimulatedRoster();
-  private final Path folder;
-  private long sizeBytes = 1L << 30;
+  private final String name;
+  private long sizeBytes = UNLIMITED;
   private BooleanSupplier stays = () -> true;
   boolean readOnly;
 
@@ -20,8 +23,8 @@ public final class SimulatedDrive extends SimulatedCarrier implements ParcelDriv
     private static final long serialVersionUID = 1L;
   }
 
-  public SimulatedDrive(Path folder) throws IOException {
-    this.folder = Files.createDirectories(folder);
+  public SimulatedDrive(Path mountPoint) {
+    this.name = mountPoint.getFileName().toString();
   }
 
   @Override
@@ -33,14 +36,15 @@ public final class SimulatedDrive extends SimulatedCarrier implements ParcelDriv
   public void stopAt(SimulatedMember member, BooleanSupplier stays) throws IOException {
     this.stays = stays;
     try {
-      exchange(mountAt(member), member.depot());
+      runUntilCrash(() -> exchange(mountAt(member), member.depot()));
     } catch (PulledOut e) {
       // The test has ended the stop. Any other error fails it.
     }
   }
 
   DriveCarrier mountAt(SimulatedMember member) {
-    return new DriveCarrier(this, SimulatedRoster.SWARM, member.roster, member.staging());
+    return new DriveCarrier(
+        this, SimulatedRoster.SWARM, member.roster, new Staging(member.staging));
   }
 
   @Override
@@ -49,14 +53,22 @@ public final class SimulatedDrive extends SimulatedCarrier implements ParcelDriv
   }
 
   @Override
-  public Path parcelFolder() {
-    return folder.resolve("parcels-00000000");
+  public String parcelFolder() {
+    return "parcels-00000000";
   }
 
   @Override
-  public Path folder() {
-    return folder;
+  public FileTree tree() {
+    return tree;
   }
+
+  @Override
+  public boolean hasTree() {
+    return true;
+  }
+
+  @Override
+  public void makeReadable(String path) {}
 
   @Override
   public boolean isReadOnly() {
@@ -65,7 +77,7 @@ public final class SimulatedDrive extends SimulatedCarrier implements ParcelDriv
 
   @Override
   public long freeBytes() throws IOException {
-    return Math.max(0, sizeBytes - usedBytes());
+    return sizeBytes == UNLIMITED ? UNLIMITED : Math.max(0, sizeBytes - usedBytes());
   }
 
   @Override
@@ -82,6 +94,6 @@ public final class SimulatedDrive extends SimulatedCarrier implements ParcelDriv
 
   @Override
   public String toString() {
-    return folder.getFileName().toString();
+    return name;
   }
 }

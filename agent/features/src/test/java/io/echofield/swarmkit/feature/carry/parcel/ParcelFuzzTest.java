@@ -16,7 +16,6 @@ import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.wire.carry.CarryNote;
 import io.echofield.swarmkit.wire.carry.VanAnswer;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +55,9 @@ class ParcelFuzzTest {
     SimulatedCarrier carrier = isDrive ? new SimulatedDrive(folder.resolve("drive")) : van;
     RecordingCargo atBase = new RecordingCargo(base);
     carrier.visit(station);
-    Map<Path, byte[]> intact = new TreeMap<>();
-    for (Path file : carrier.files()) {
-      intact.put(file, Files.readAllBytes(file));
+    Map<String, byte[]> intact = new TreeMap<>();
+    for (String file : carrier.files()) {
+      intact.put(file, carrier.read(file));
     }
     intact.forEach(
         (file, sample) ->
@@ -68,7 +67,7 @@ class ParcelFuzzTest {
                     List.of(sample),
                     Fuzzer.NoRefusal.class,
                     input -> {
-                      Files.write(file, input);
+                      carrier.write(file, input);
                       carrier.onFilesChanged();
                       carrier.visit(base);
                       assertThat(carrier.files()).isEmpty();

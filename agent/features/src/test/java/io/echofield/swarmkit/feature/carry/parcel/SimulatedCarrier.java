@@ -1,24 +1,84 @@
 package io.echofield.swarmkit.feature.carry.parcel;
 
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.machine.FileStep;
-import io.echofield.swarmkit.machine.FolderListing;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-/** A van or a drive with real files, whose stops run on the calling thread. */
+/** A van or a drive with a simulated disk, whose stops run on the calling thread. */
 public abstract class SimulatedCarrier {
   /** What the latest complete stop has left undone. */
   public StopResult unloaded = new StopResult();
 
   public StopResult loaded = new StopResult();
+
+  /** Decides what a power cut leaves. */
+  public RandomGenerator luck = new SplittableRandom(0);
+
+  public final SimulatedTree disk = new SimulatedTree(() -> luck.nextLong());
+
+  /** The disk as the product sees it, which a test may wrap. */
+  public FileTree tree = disk;
+
+  final Set<Bytes> acknowledged = new HashSet<>();
+
+  private int changesUntilCrash = -1;
+  private boolean losesPower;
+
+  private static final class Crash extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  protected SimulatedCarrier() {
+    disk.beforeChange =
+        () -> {
+          // The count stays at 0, because a dead process cannot clean up either.
+          if (changesUntilCrash == 0) {
+            throw new Crash();
+          }
+          changesUntilCrash--;
+        };
+  }
+
+  /**
+   * Kills the process that writes to the disk; a van starts again. With {@code powerCut}, the van
+   * loses power or the drive is pulled out.
+   */
+  public final void crash(boolean powerCut) throws IOException {
+    changesUntilCrash = -1;
+    if (powerCut) {
+      disk.losePower();
+    }
+    onFilesChanged();
+  }
+
+  /**
+   * Lets {@link #crash} end a stop after this many further changes to the disk; never if that is
+   * negative.
+   */
+  public final void crashAfter(int changes, boolean powerCut) {
+    changesUntilCrash = changes;
+    losesPower = powerCut;
+  }
+
+  protected final void runUntilCrash(FileStep work) throws IOException {
+    try {
+      work.run();
+    } catch (Crash e) {
+      crash(losesPower);
+    }
+  }
 
   public abstract SimulatedRoster roster();
 
@@ -29,7 +89,7 @@ public abstract class SimulatedCarrier {
 
   public abstract void setLimit(long bytes) throws IOException;
 
-  public abstract Path parcelFolder();
+  public abstract String parcelFolder();
 
   /** Called after the test has changed the carrier's files. */
   public void onFilesChanged() throws IOException {}
@@ -43,54 +103,68 @@ public abstract class SimulatedCarrier {
   public final void exchange(Carrier carrier, Depot depot) throws IOException {
     // Time passes with each look at the clock, so that receipts are also loaded halfway.
     AtomicInteger millis = new AtomicInteger();
-    CarrierStop stop = new CarrierStop(carrier, depot, () -> millis.addAndGet(500));
+    CarrierStop stop =
+        new CarrierStop(
+            new AuditedCarrier(carrier, acknowledged), depot, () -> millis.addAndGet(500));
     unloaded = stop.unload();
     loaded = stop.load();
   }
 
-  public final List<Path> files() throws IOException {
-    return FolderListing.orEmpty(parcelFolder());
+  public final List<String> files() throws IOException {
+    return disk.entries(parcelFolder());
+  }
+
+  public final byte[] read(String file) throws IOException {
+    return disk.readAll(file).orElseThrow().toArray();
+  }
+
+  public final void write(String file, byte[] content) {
+    disk.put(file, Bytes.copyOf(content), 0);
+  }
+
+  public final long size(String file) {
+    return disk.stat(file).orElseThrow().size();
   }
 
   public long usedBytes() throws IOException {
-    return files().stream().mapToLong(file -> file.toFile().length()).sum();
+    return files().stream().mapToLong(this::size).sum();
   }
 
   public final void loseAll() throws IOException {
-    for (Path file : files()) {
-      Files.delete(file);
+    for (String file : files()) {
+      disk.remove(file);
     }
     onFilesChanged();
   }
 
   /** Deletes, truncates or changes one parcel. */
   public final void damage(RandomGenerator random) throws IOException {
-    List<Path> files = files();
+    List<String> files = files();
     if (files.isEmpty()) {
       return;
     }
-    Path file = files.get(random.nextInt(files.size()));
-    byte[] bytes = Files.readAllBytes(file);
+    String file = files.get(random.nextInt(files.size()));
+    byte[] bytes = read(file);
     int kind = random.nextInt(5);
     if (kind == 0 || bytes.length == 0) {
-      Files.delete(file);
+      disk.remove(file);
     } else if (kind == 1) {
-      Files.write(file, Arrays.copyOf(bytes, random.nextInt(bytes.length)));
+      write(file, Arrays.copyOf(bytes, random.nextInt(bytes.length)));
     } else {
       bytes[random.nextInt(bytes.length)]++;
-      Files.write(file, bytes);
+      write(file, bytes);
     }
   }
 
   /** Copies the parcels, and returns the action that adds them to the carrier again. */
   public final FileStep recordForReplay() throws IOException {
-    Map<Path, byte[]> copies = new HashMap<>();
-    for (Path file : files()) {
-      copies.put(file, Files.readAllBytes(file));
+    Map<String, byte[]> copies = new HashMap<>();
+    for (String file : files()) {
+      copies.put(file, read(file));
     }
     return () -> {
-      for (Map.Entry<Path, byte[]> copy : copies.entrySet()) {
-        Files.write(copy.getKey(), copy.getValue());
+      for (Map.Entry<String, byte[]> copy : copies.entrySet()) {
+        write(copy.getKey(), copy.getValue());
       }
       onFilesChanged();
     };

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.data.cargo.Cargo;
+import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +23,9 @@ public final class SimulatedMember {
 
   /** The members that it reaches without a carrier. */
   public final Set<Author> near = new HashSet<>();
+
+  /** The disk onto which it unloads. */
+  public final SimulatedTree staging = new SimulatedTree(new SplittableRandom(0));
 
   public final Path folder;
   public final ParcelSigner signer;
@@ -51,10 +55,6 @@ public final class SimulatedMember {
 
   public String name() {
     return member.name().text();
-  }
-
-  public Path staging() {
-    return folder.resolve("unloading");
   }
 
   public Depot depot() {

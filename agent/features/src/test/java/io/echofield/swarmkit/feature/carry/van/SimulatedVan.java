@@ -4,18 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.feature.carry.parcel.Depot;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedCarrier;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedMember;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedRoster;
+import io.echofield.swarmkit.feature.carry.parcel.Staging;
 import io.echofield.swarmkit.wire.carry.CarryNote;
 import io.echofield.swarmkit.wire.carry.RouteList;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ public final class SimulatedVan extends SimulatedCarrier {
 
   // Replaced at each stop.
   private Author host;
+  private FileTree hostDisk;
   private VanClient client;
   private BooleanSupplier stays = () -> true;
   private boolean invited;
@@ -66,7 +68,13 @@ public final class SimulatedVan extends SimulatedCarrier {
 
   /** Starts the van's process again, with nothing but its disk. */
   public void restart() throws IOException {
-    store = new VanStore(self.folder);
+    runUntilCrash(this::start);
+  }
+
+  private void start() throws IOException {
+    served.clear();
+    vanThread.clear();
+    store = new VanStore(tree, () -> tree);
     VanMemory memory = new VanMemory(self.folder.resolve("state"), self.name());
     van =
         new Van(
@@ -86,6 +94,10 @@ public final class SimulatedVan extends SimulatedCarrier {
   @Override
   public void stopAt(SimulatedMember member, BooleanSupplier stays) throws IOException {
     this.stays = stays;
+    runUntilCrash(() -> stopAt(member));
+  }
+
+  private void stopAt(SimulatedMember member) throws IOException {
     long allowedBytes = Math.max(limitBytes, store.usedBytes());
     Depot depot = member.depot();
     try (VanClient open = arriveAt(member)) {
@@ -108,9 +120,8 @@ public final class SimulatedVan extends SimulatedCarrier {
 
   public VanClient arriveAt(SimulatedMember member) throws IOException {
     host = member.author();
-    client =
-        new VanClient(
-            self.member, transport, member.staging().resolve(self.name()), routes -> routes);
+    hostDisk = member.staging;
+    client = new VanClient(self.member, transport, new Staging(member.staging), routes -> routes);
     invited = false;
     boolean atHome = member.member.hasAuthority();
     van.moveTo(
@@ -160,8 +171,8 @@ public final class SimulatedVan extends SimulatedCarrier {
   }
 
   @Override
-  public Path parcelFolder() {
-    return self.folder.resolve("parcels");
+  public String parcelFolder() {
+    return "parcels";
   }
 
   @Override
@@ -205,16 +216,20 @@ public final class SimulatedVan extends SimulatedCarrier {
                           && one.manifest().id().equals(wanted.id()))
               .findAny()
               .orElseThrow();
-      Path partial = wanted.folder().resolve(PIECE_FILE + ".part");
+      FileTree target = wanted.source().equals(host) ? tree : hostDisk;
+      String path = TreePaths.child(wanted.folder().toString(), PIECE_FILE);
+      String partial = path + ".part";
       try {
         if (!isConnected()) {
-          Files.write(partial, new byte[(int) wanted.size() / 2]);
+          try (FileTree.Handle file = target.openToWrite(partial, FileTree.PRIVATE)) {
+            file.truncate(0);
+            file.write(0, Bytes.copyOf(new byte[(int) wanted.size() / 2]));
+          }
           return this;
         }
         Optional<Bytes> content = intactContent(piece);
         if (content.isPresent()) {
-          Files.deleteIfExists(partial);
-          Files.write(wanted.folder().resolve(PIECE_FILE), content.get().toArray());
+          target.replace(partial, path, content.get());
         }
         if (isConnected()) {
           onEnd.accept(
@@ -223,10 +238,10 @@ public final class SimulatedVan extends SimulatedCarrier {
                   "",
                   piece.manifest().hashes()));
         }
-        return this;
       } catch (IOException e) {
-        throw new UncheckedIOException(e);
+        onEnd.accept(new FetchResult(FetchResult.Kind.FAILED, e.getMessage(), Bytes.EMPTY));
       }
+      return this;
     }
 
     private static Optional<Bytes> intactContent(Served piece) {

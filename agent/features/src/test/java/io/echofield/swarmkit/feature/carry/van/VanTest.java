@@ -12,7 +12,6 @@ import io.echofield.swarmkit.feature.carry.parcel.StopResult;
 import io.echofield.swarmkit.wire.carry.ParcelLabel;
 import io.echofield.swarmkit.wire.carry.StoredParcel;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
@@ -66,9 +65,9 @@ class VanTest {
   @Test
   void changedContentIsNeitherStoredNorSkipped() throws IOException {
     load(LARGE);
-    byte[] bytes = Files.readAllBytes(van.files().get(0));
+    byte[] bytes = van.read(van.files().get(0));
     bytes[0]++;
-    Files.write(van.files().get(0), bytes);
+    van.write(van.files().get(0), bytes);
     van.visit(base);
     assertThat(atBase.received).isEmpty();
     assertThat(atBase.damaged).isZero();
@@ -78,8 +77,7 @@ class VanTest {
   @Test
   void aLostParcelDoesNotEndTheStop() throws IOException {
     load(LARGE, SMALL);
-    Files.delete(
-        Collections.max(van.files(), Comparator.comparingLong(file -> file.toFile().length())));
+    van.disk.remove(Collections.max(van.files(), Comparator.comparingLong(van::size)));
     van.visit(base);
     assertThat(atBase.received).containsExactly(SMALL);
   }

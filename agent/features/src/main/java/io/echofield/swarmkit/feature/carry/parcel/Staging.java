@@ -1,0 +1,97 @@
+package io.echofield.swarmkit.feature.carry.parcel;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.RealFileTree;
+import io.echofield.swarmkit.data.io.TreePaths;
+import io.echofield.swarmkit.data.transport.PieceTransport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.UUID;
+
+/**
+ * The folder on this node's own disk into which parcels are unloaded. It is open only during a
+ * call. Not thread-safe.
+ */
+public final class Staging {
+  /** Its path in the data folder. */
+  public static final String FOLDER = "carry/unloading";
+
+  private final FileTree tree;
+
+  public Staging(FileTree tree) {
+    this.tree = tree;
+  }
+
+  public static Staging in(Path dataDir) {
+    return new Staging(RealFileTree.creatingPrivate(dataDir.resolve(FOLDER)));
+  }
+
+  /** Returns an empty file with room for a parcel. Closing it frees its space. */
+  public FileTree.Handle create(SignedParcel parcel) throws StagingException {
+    String path = UUID.randomUUID().toString();
+    try (tree) {
+      requireSpace(parcel.diskBytes());
+      return unlink(path, tree.openToWrite(path, FileTree.PRIVATE));
+    } catch (IOException e) {
+      throw new StagingException(e);
+    }
+  }
+
+  private void requireSpace(long size) throws IOException {
+    FileTree.Space space = tree.space();
+    long reserve = size <= 1_000_000 ? 2 * size : space.freeBytes() - space.spareBytes();
+    if (space.freeBytes() - size < reserve) {
+      throw new IOException(
+          Texts.format(
+              "no room for %s in %s: %s are free, and %s must stay free",
+              Texts.size(size),
+              tree.locate(""),
+              Texts.size(space.freeBytes()),
+              Texts.size(reserve)));
+    }
+  }
+
+  /** Returns the folder for downloads from a van, and creates it if it is missing. */
+  public Path downloadFolder(Author van) throws StagingException {
+    try (tree) {
+      if (tree.stat(van.toString()).isEmpty()) {
+        tree.createFolders(van.toString());
+      }
+      return tree.locate(van.toString());
+    } catch (IOException e) {
+      throw new StagingException(e);
+    }
+  }
+
+  /** Opens the complete download from a van. Closing it frees its space. */
+  public FileTree.Handle takeDownload(Author van) throws IOException {
+    String path = TreePaths.child(van.toString(), PieceTransport.PIECE_FILE);
+    try (tree) {
+      return unlink(path, tree.openToRead(path));
+    }
+  }
+
+  private FileTree.Handle unlink(String path, FileTree.Handle file) throws IOException {
+    try {
+      tree.delete(path);
+      return file;
+    } catch (IOException | RuntimeException e) {
+      file.close();
+      throw e;
+    }
+  }
+
+  /** Deletes the copies that a crash has left. Incomplete downloads stay, because they continue. */
+  public void deleteLeftovers() throws IOException {
+    try (tree) {
+      for (String path : tree.entries("")) {
+        if (tree.stat(path).filter(FileTree.Stat::isFolder).isEmpty()
+            || tree.entries(path).isEmpty()) {
+          tree.delete(path);
+        }
+      }
+    }
+  }
+}
