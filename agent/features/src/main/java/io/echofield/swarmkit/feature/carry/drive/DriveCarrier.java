@@ -69,6 +69,11 @@ public final class DriveCarrier implements Carrier {
     Set<String> files = new LinkedHashSet<>();
     try (tree) {
       if (hasFolder()) {
+        if (known.isEmpty() && !drive.isReadOnly()) {
+          // A killed process may have left names unsynced, and this node relies on what it finds.
+          tree.syncFolder("");
+          tree.syncFolder(folder);
+        }
         delete(draft);
         tree.list(
             folder,
@@ -200,9 +205,18 @@ public final class DriveCarrier implements Carrier {
     }
   }
 
-  /** Syncs the deletions, because the drive may be pulled out next. */
   @Override
   public void onLoadedAll() throws IOException {
+    syncRemovals();
+  }
+
+  @Override
+  public void onUnloadedAll() throws IOException {
+    syncRemovals();
+  }
+
+  /** The drive may be pulled out next. */
+  private void syncRemovals() throws IOException {
     try (tree) {
       if (hasFolder() && !drive.isReadOnly()) {
         tree.syncFolder(folder);

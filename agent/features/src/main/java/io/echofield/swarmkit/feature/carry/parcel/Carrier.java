@@ -58,6 +58,9 @@ public interface Carrier {
   /** Called when this node has nothing more to load for now. */
   void onLoadedAll() throws IOException;
 
+  /** Called when this node has nothing more to unload for now. */
+  default void onUnloadedAll() throws IOException {}
+
   /**
    * Copies the content of a parcel into a local file, which is deleted when the caller closes it;
    * empty if it does not match the label.

@@ -59,6 +59,7 @@ final class Unloader {
       }
     }
     new Loader(carrier, contents, depot).loadStatus(unanswered);
+    carrier.onUnloadedAll();
     return result;
   }
 

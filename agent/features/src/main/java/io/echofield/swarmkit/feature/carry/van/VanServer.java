@@ -105,6 +105,7 @@ final class VanServer implements AutoCloseable {
         case LOADED_ALL -> {
           client.stopFetching();
           store.dropDownload(member);
+          store.sync();
         }
         case INVITATION, ANSWER, BODY_NOT_SET -> answer.setResult(Result.REFUSED);
       }

@@ -58,13 +58,15 @@ public final class VanStore {
   VanStore(FileTree tree, Supplier<FileTree> readers) throws IOException {
     this.tree = tree;
     this.readers = readers;
-    if (tree.stat(PARCELS).isEmpty()) {
-      tree.createFolders(PARCELS);
-    }
+    tree.createFolders(PARCELS);
     for (String file : tree.entries(PARCELS)) {
       read(file).ifPresentOrElse(this::index, () -> deleteIfPossible(file));
     }
+    // A killed process may have left a parcel unsynced, and its origin will rely on finding it.
+    sync();
     for (String download : tree.entries(ARRIVING)) {
+      // After a power cut, this can be a second name of a parcel that was added.
+      deleteIfPossible(pieceIn(download));
       long bytes = 0;
       for (String file : filesOf(download)) {
         bytes += tree.stat(file).map(FileTree.Stat::size).orElse(0L);
@@ -193,7 +195,7 @@ public final class VanStore {
         file.sync();
       }
       tree.rename(pieceIn(download), path);
-      tree.syncFolder(PARCELS);
+      sync();
       reservedBytes.put(download, 0L);
     }
     index(parcel);
@@ -227,6 +229,11 @@ public final class VanStore {
     }
   }
 
+  /** Makes removals durable. Until then, a power cut can bring those parcels back. */
+  void sync() throws IOException {
+    tree.syncFolder(PARCELS);
+  }
+
   void dropDownload(Author origin) throws IOException {
     dropDownload(downloadFolder(origin));
   }
@@ -245,7 +252,10 @@ public final class VanStore {
     for (String file : filesOf(download)) {
       tree.delete(file);
     }
-    tree.delete(download);
+    if (tree.stat(download).isPresent()) {
+      tree.delete(download);
+      tree.syncFolder(ARRIVING);
+    }
     reservedBytes.remove(download);
   }
 }

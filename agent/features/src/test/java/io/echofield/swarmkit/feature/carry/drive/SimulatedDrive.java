@@ -42,7 +42,7 @@ public final class SimulatedDrive extends SimulatedCarrier implements ParcelDriv
     }
   }
 
-  DriveCarrier mountAt(SimulatedMember member) {
+  public DriveCarrier mountAt(SimulatedMember member) {
     return new DriveCarrier(
         this, SimulatedRoster.SWARM, member.roster, new Staging(member.staging));
   }

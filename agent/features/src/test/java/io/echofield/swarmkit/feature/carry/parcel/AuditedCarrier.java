@@ -72,4 +72,9 @@ final class AuditedCarrier implements Carrier {
   public Optional<FileTree.Handle> fetch(SignedParcel parcel) throws IOException {
     return carrier.fetch(parcel);
   }
+
+  @Override
+  public void onUnloadedAll() throws IOException {
+    carrier.onUnloadedAll();
+  }
 }

@@ -10,12 +10,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** A cargo that sends fixed ranges to one member, and records what it gets. */
 public final class RecordingCargo implements Cargo {
   public final List<Bytes> received = new ArrayList<>();
   private final List<Shipment> shipments = new ArrayList<>();
   public int damaged;
+  public Function<Parcel, Need> needs = parcel -> Need.NOW;
+
+  /** Runs before a parcel is stored, and may refuse it. */
+  StopResult.FeatureCall<Boolean> stores = () -> true;
 
   public RecordingCargo(SimulatedMember owner) {
     owner.cargoes.add(this);
@@ -37,11 +42,15 @@ public final class RecordingCargo implements Cargo {
   }
 
   public void send(SimulatedMember to, List<Bytes> ranges) {
+    send(to, "pictures", ranges);
+  }
+
+  void send(SimulatedMember to, String name, List<Bytes> ranges) {
     shipments.add(
         new Shipment() {
           @Override
           public Shipment.Heading heading() {
-            return RecordingCargo.heading(to, "pictures");
+            return RecordingCargo.heading(to, name);
           }
 
           @Override
@@ -84,12 +93,12 @@ public final class RecordingCargo implements Cargo {
 
   @Override
   public Need need(Parcel parcel) {
-    return Need.NOW;
+    return needs.apply(parcel);
   }
 
   @Override
   public boolean unload(Parcel parcel, Manifest.Content content) throws IOException {
-    return received.add(content.read(0, parcel.size()));
+    return stores.get() && received.add(content.read(0, parcel.size()));
   }
 
   @Override

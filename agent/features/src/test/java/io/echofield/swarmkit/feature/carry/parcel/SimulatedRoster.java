@@ -24,6 +24,9 @@ public final class SimulatedRoster implements SwarmFacts, DriveKeys {
   private final Set<Author> removed = new HashSet<>();
   private int newestKey;
 
+  /** How many parcels were compared with the ledger. */
+  public long comparedParcels;
+
   public void add(Member member) {
     members.put(member.author(), member);
   }
@@ -61,6 +64,7 @@ public final class SimulatedRoster implements SwarmFacts, DriveKeys {
 
   @Override
   public List<SignedParcel> ended(List<SignedParcel> parcels) {
+    comparedParcels += parcels.size();
     return parcels.stream().filter(parcel -> removed.stream().anyMatch(parcel::concerns)).toList();
   }
 

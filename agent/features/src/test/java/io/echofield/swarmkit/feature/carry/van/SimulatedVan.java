@@ -17,6 +17,7 @@ import io.echofield.swarmkit.feature.carry.parcel.Staging;
 import io.echofield.swarmkit.wire.carry.CarryNote;
 import io.echofield.swarmkit.wire.carry.RouteList;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -143,6 +144,11 @@ public final class SimulatedVan extends SimulatedCarrier {
       van.onRequest(host, note, clock.getAsLong());
       while (!vanThread.isEmpty()) {
         vanThread.remove().run();
+      }
+      try {
+        step();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
     }
   }
