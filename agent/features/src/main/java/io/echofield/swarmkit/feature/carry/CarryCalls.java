@@ -8,7 +8,6 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Lookup;
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -48,6 +47,15 @@ public final class CarryCalls implements AgentCalls {
   private final NodeClient client;
   private final EntryWire codec;
   private final CarryKeys keys;
+
+  /** The answer to {@code sync.maker}. */
+  record BundleMaker(String node, boolean readable, String state, Optional<String> key) {}
+
+  /** The answer to {@code sync.take}. */
+  record TakenEntries(int entries, long new_, Optional<List<Object>> arrivals) {}
+
+  /** The answer to {@code sync.lacking}. */
+  record LackingEntries(List<Object> arrivals, long next) {}
 
   CarryCalls(FeatureContext context, CarryKeys keys) {
     this.context = context;
@@ -99,19 +107,17 @@ public final class CarryCalls implements AgentCalls {
     }
     Author author = new Author(Bytes.ofHex(arguments.text("maker")));
     boolean readable = arguments.optionalText("key_id").isEmpty() || key(arguments).isPresent();
-    return client.query(
-        node -> {
-          Row document =
-              Documents.of("sync.maker")
-                  .with("node", node.nameOf(author))
-                  .with("readable", readable);
-          boolean open = node.roster().isOpen();
-          document.put("state", membershipState(node, author));
-          if (!open) {
-            node.roster().publicKey(author).ifPresent(key -> document.put("key", key.hex()));
-          }
-          return document.ok();
-        });
+    BundleMaker maker =
+        client.query(
+            node ->
+                new BundleMaker(
+                    node.nameOf(author),
+                    readable,
+                    membershipState(node, author),
+                    node.roster().isOpen()
+                        ? Optional.empty()
+                        : node.roster().publicKey(author).map(Bytes::hex)));
+    return Documents.of("sync.maker", maker).ok();
   }
 
   private static String membershipState(SwarmNode node, Author author) {
@@ -142,7 +148,9 @@ public final class CarryCalls implements AgentCalls {
     }
     BundlePiece piece = ((Decoded.Accepted<BundlePiece>) decoded).value();
     if (arguments.flag("count_only")) {
-      return Documents.of("sync.take").with("entries", piece.entries().size()).with("new", 0).ok();
+      return Documents.of(
+              "sync.take", new TakenEntries(piece.entries().size(), 0, Optional.empty()))
+          .ok();
     } else if (key.isPresent()) {
       keys.onEncryptedFileRead();
     }
@@ -164,11 +172,11 @@ public final class CarryCalls implements AgentCalls {
         return ApiAnswer.error(Exit.CANNOT_CREATE, refused.reason(), "then import the file again");
       }
     }
-    Row document = Documents.of("sync.take").with("entries", entries.size()).with("new", fresh);
-    if (link.isPresent() && !entries.isEmpty()) {
-      document.put("arrivals", Ranges.toDocument(client.query(node -> arrivals(node, entries))));
-    }
-    return document.ok();
+    Optional<List<Object>> arrivals =
+        link.isPresent() && !entries.isEmpty()
+            ? Optional.of(Ranges.toDocument(client.query(node -> arrivals(node, entries))))
+            : Optional.empty();
+    return Documents.of("sync.take", new TakenEntries(entries.size(), fresh, arrivals)).ok();
   }
 
   /**
@@ -226,9 +234,9 @@ public final class CarryCalls implements AgentCalls {
                   .forEach(entry -> lacking.add(entry.arrival())));
       next = entries.get(entries.size() - 1).arrival();
     }
-    return Documents.of("sync.lacking")
-        .with("arrivals", Ranges.toDocument(SeqRanges.ofAscending(lacking)))
-        .with("next", next)
+    return Documents.of(
+            "sync.lacking",
+            new LackingEntries(Ranges.toDocument(SeqRanges.ofAscending(lacking)), next))
         .ok();
   }
 }

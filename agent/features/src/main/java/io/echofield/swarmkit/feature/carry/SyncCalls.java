@@ -22,6 +22,15 @@ final class SyncCalls {
   private final InboxStore store;
   private final Inboxes inboxes;
 
+  /** The answer to {@code sync.inbox}. */
+  record AddedInbox(String name, String folder, boolean new_, boolean running) {}
+
+  /** The answer to {@code sync.inboxes}, with rows as in {@code link.list}. */
+  record InboxList(List<Map<String, Object>> links) {}
+
+  /** The answer to {@code sync.now}. */
+  record StartedSync(int links) {}
+
   SyncCalls(FeatureContext node, InboxStore store, Inboxes inboxes) {
     this.node = node;
     this.store = store;
@@ -66,11 +75,8 @@ final class SyncCalls {
     if (isNew && node.isLive()) {
       inboxes.add(name, folder);
     }
-    return Documents.of("sync.inbox")
-        .with("name", name.text())
-        .with("folder", folder.toString())
-        .with("new", isNew)
-        .with("running", node.isLive());
+    return Documents.of(
+        "sync.inbox", new AddedInbox(name.text(), folder.toString(), isNew, node.isLive()));
   }
 
   private Path knownPath(Path requested) {
@@ -107,22 +113,23 @@ final class SyncCalls {
     if (links.isError()) {
       throw new CallRefusal(links.exit(), links.text("error"), "");
     }
-    return Documents.of("sync.inboxes")
-        .with(
-            "links",
+    return Documents.of(
+        "sync.inboxes",
+        new InboxList(
             node.isLive()
                 ? links.rows("links").stream()
                     .filter(link -> "inbox".equals(link.get("kind")))
                     .toList()
-                : stoppedRows(store.all(), links.rows("links")));
+                : stoppedRows(store.all(), links.rows("links"))));
   }
 
   /**
    * Returns the inbox rows of a stopped node. {@code links} are the rows from the store, which lack
    * live values.
    */
-  static List<Object> stoppedRows(Map<LinkName, Path> stored, List<Map<String, Object>> links) {
-    List<Object> rows = new ArrayList<>();
+  static List<Map<String, Object>> stoppedRows(
+      Map<LinkName, Path> stored, List<Map<String, Object>> links) {
+    List<Map<String, Object>> rows = new ArrayList<>();
     stored.forEach(
         (name, folder) -> {
           Row row = new Row().with("name", name.text()).with("kind", "inbox");
@@ -144,6 +151,6 @@ final class SyncCalls {
     }
     inboxes.pollAsync();
     node.driver().reintroduce();
-    return Documents.of("sync.now").with("links", node.driver().links().size());
+    return Documents.of("sync.now", new StartedSync(node.driver().links().size()));
   }
 }
