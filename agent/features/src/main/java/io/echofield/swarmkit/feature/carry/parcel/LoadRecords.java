@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.carry.parcel;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.data.cargo.Carriers;
@@ -10,11 +11,13 @@ import io.echofield.swarmkit.wire.carry.LoadedShipment;
 import io.echofield.swarmkit.wire.carry.LoadedShipments;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /**
  * Remembers which carriers have this node's shipments, for display only. Drives cannot be told
@@ -26,23 +29,33 @@ public final class LoadRecords {
 
   private final Path file;
   private final LongSupplier wallClock;
-  private volatile List<LoadedShipment> records;
+
+  /** Oldest first. Its own lock is never held during a write to the disk. */
+  private final Map<Key, LoadedShipment> records =
+      Collections.synchronizedMap(new LinkedHashMap<>());
 
   @GuardedBy("this")
   private boolean unsaved;
 
+  private record Key(String van, ByteString destination, String shipment) {
+    static Key of(LoadedShipment one) {
+      return new Key(one.getVan(), one.getDestination(), one.getShipment());
+    }
+  }
+
   public LoadRecords(Path file, LongSupplier wallClock) {
     this.file = file;
     this.wallClock = wallClock;
-    this.records =
-        StateFile.read(file, LoadedShipments.parser())
-            .map(LoadedShipments::getShipmentsList)
-            .orElse(List.of());
+
+    StateFile.read(file, LoadedShipments.parser())
+        .map(LoadedShipments::getShipmentsList)
+        .orElse(List.of())
+        .forEach(this::put);
   }
 
   /** Returns the carriers of a shipment. Never blocks. */
   public List<Carriers.Loaded> of(Author destination, String shipment) {
-    return records.stream()
+    return List.copyOf(records.values()).stream()
         .filter(one -> isAbout(one, destination, shipment))
         .map(
             one ->
@@ -54,42 +67,41 @@ public final class LoadRecords {
   /** Records that a carrier has got a part of a shipment. The next {@link #replace} saves that. */
   synchronized void add(Optional<String> van, ShipmentKey key) {
     LoadedShipment found = findOrCreate(van, key);
-    if (!records.contains(found)) {
-      records = Stream.concat(records.stream(), Stream.of(found)).toList();
-      unsaved = true;
-    }
+    unsaved |= records.putIfAbsent(Key.of(found), found) == null;
   }
 
   /** Records all that a carrier has from this node. */
   synchronized void replace(
       Optional<String> van, Set<ShipmentKey> present, Set<ShipmentKey> complete) {
-    List<LoadedShipment> next = new ArrayList<>(records);
+    List<LoadedShipment> next = new ArrayList<>(records.values());
     next.removeIf(one -> one.getVan().equals(van.orElse("")));
     present.forEach(
         key ->
             next.add(
                 findOrCreate(van, key).toBuilder().setComplete(complete.contains(key)).build()));
-    if (unsaved || !Set.copyOf(next).equals(Set.copyOf(records))) {
-      records = List.copyOf(next.subList(Math.max(0, next.size() - RECORDS_MAX), next.size()));
-      StateFile.write(file, LoadedShipments.newBuilder().addAllShipments(records).build());
+    if (unsaved || !Set.copyOf(next).equals(Set.copyOf(records.values()))) {
+      synchronized (records) {
+        records.clear();
+        next.subList(Math.max(0, next.size() - RECORDS_MAX), next.size()).forEach(this::put);
+      }
+      StateFile.write(file, LoadedShipments.newBuilder().addAllShipments(records.values()).build());
       unsaved = false;
     }
   }
 
+  private void put(LoadedShipment one) {
+    records.put(Key.of(one), one);
+  }
+
   private LoadedShipment findOrCreate(Optional<String> van, ShipmentKey key) {
-    return records.stream()
-        .filter(
-            one ->
-                isAbout(one, key.destination(), key.name()) && one.getVan().equals(van.orElse("")))
-        .findFirst()
-        .orElseGet(
-            () ->
-                LoadedShipment.newBuilder()
-                    .setDestination(ProtoBytes.proto(key.destination().bytes()))
-                    .setShipment(key.name())
-                    .setVan(van.orElse(""))
-                    .setSince(wallClock.getAsLong())
-                    .build());
+    LoadedShipment created =
+        LoadedShipment.newBuilder()
+            .setDestination(ProtoBytes.proto(key.destination().bytes()))
+            .setShipment(key.name())
+            .setVan(van.orElse(""))
+            .setSince(wallClock.getAsLong())
+            .build();
+    return records.getOrDefault(Key.of(created), created);
   }
 
   private static boolean isAbout(LoadedShipment one, Author destination, String shipment) {

@@ -30,6 +30,12 @@ final class Van implements AutoCloseable {
   /** For how long after a meeting a member is invited although there is no parcel for it. */
   private static final long GREETING_MILLIS = 20_000;
 
+  /**
+   * The pause between two comparisons with the ledger grows with the parcels, as their cost does.
+   * During a stop, each delivered parcel may change the ledger.
+   */
+  private static final long COMPARISON_MILLIS_PER_PARCEL = 5;
+
   private final VanStore store;
   private final VanMemory memory;
   private final VanServer server;
@@ -37,6 +43,8 @@ final class Van implements AutoCloseable {
   private final Reminders invitations = new Reminders();
   private final Map<Author, Long> greetingEndByMember = new HashMap<>();
   private long ageingMillis = Long.MIN_VALUE;
+  private long comparisonMillis = Long.MIN_VALUE;
+  private boolean ledgerChanged = true;
 
   Van(VanStore store, VanMemory memory, VanServer server, SwarmFacts facts) {
     this.store = store;
@@ -75,6 +83,10 @@ final class Van implements AutoCloseable {
     memory.onSupplied(van, nowMillis);
   }
 
+  void onLedgerChange() {
+    ledgerChanged = true;
+  }
+
   /** Deletes the parcels that the ledger shows to be useless. */
   void removeEnded() throws IOException {
     for (SignedParcel parcel : facts.ended(store.all())) {
@@ -84,6 +96,11 @@ final class Van implements AutoCloseable {
 
   /** Performs any due work, and returns when to call again. */
   long step(long nowMillis, long wallMillis) throws IOException {
+    if (ledgerChanged && nowMillis >= comparisonMillis) {
+      removeEnded();
+      ledgerChanged = false;
+      comparisonMillis = nowMillis + COMPARISON_MILLIS_PER_PARCEL * store.view().size();
+    }
     if (store.usedBytes() > 0 && nowMillis >= ageingMillis) {
       ageingMillis = nowMillis + AGEING_MILLIS;
       removeOld(wallMillis);
@@ -95,7 +112,8 @@ final class Van implements AutoCloseable {
     sessions.keySet().retainAll(awaited);
     invitations.due(sessions, nowMillis).forEach(server::invite);
     return Math.min(
-        invitations.nextMillis(), store.usedBytes() > 0 ? ageingMillis : Long.MAX_VALUE);
+        Math.min(invitations.nextMillis(), ledgerChanged ? comparisonMillis : Long.MAX_VALUE),
+        store.usedBytes() > 0 ? ageingMillis : Long.MAX_VALUE);
   }
 
   private void removeOld(long wallMillis) throws IOException {

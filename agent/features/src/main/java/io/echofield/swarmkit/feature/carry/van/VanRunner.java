@@ -43,7 +43,7 @@ public final class VanRunner implements AutoCloseable {
   private final FileTree tree;
   private final Worker timer = new Worker("van", this::run);
   private final Queue<Consumer<Van>> work = new LinkedBlockingQueue<>();
-  private final AtomicBoolean ledgerChanged = new AtomicBoolean(true);
+  private final AtomicBoolean ledgerChanged = new AtomicBoolean();
   private final AtomicReference<Optional<VanPlace>> newPlace =
       new AtomicReference<>(Optional.empty());
   private volatile Collection<SignedParcel> parcels = List.of();
@@ -124,7 +124,7 @@ public final class VanRunner implements AutoCloseable {
         .getAndSet(Optional.empty())
         .ifPresent(place -> open.moveTo(place, LinkThread.monoMillis()));
     if (ledgerChanged.getAndSet(false)) {
-      open.removeEnded();
+      open.onLedgerChange();
     }
     for (int left = work.size(); left > 0; left--) {
       work.remove().accept(open);

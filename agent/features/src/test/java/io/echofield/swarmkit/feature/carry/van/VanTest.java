@@ -197,4 +197,33 @@ class VanTest {
     load(SMALL);
     assertThat(van.files()).isEmpty();
   }
+
+  @Test
+  void aLedgerThatChangesWithEachRequestCostsAFewComparisonsForEachParcel() throws IOException {
+    int parcels = 60;
+    load(Collections.nCopies(parcels, SMALL).toArray(Bytes[]::new));
+    van.roster().comparedParcels = 0;
+    van.stopAt(
+        base,
+        () -> {
+          now += 5;
+          van.van.onLedgerChange();
+          return true;
+        });
+    assertThat(atBase.received).hasSize(parcels);
+    assertThat(van.roster().comparedParcels).isLessThan(5L * parcels);
+  }
+
+  @Test
+  void aPostponedComparisonWithTheLedgerIsMadeUpFor() throws IOException {
+    load(SMALL);
+    van.restart();
+    long unused = van.van.step(now, now);
+    van.roster().remove(station.author());
+    van.van.onLedgerChange();
+    long next = van.van.step(now, now);
+    assertThat(next).isLessThan(1_000);
+    assertThat(van.van.step(next, next)).isEqualTo(Long.MAX_VALUE);
+    assertThat(van.files()).isEmpty();
+  }
 }
