@@ -71,8 +71,7 @@ public final class PrivateFiles {
   public static void write(Path file, Bytes content) throws KeyException {
     Path folder = folderOf(file);
     ensureFolder(folder);
-    try (AtomicFile draft =
-        AtomicFile.beside(file, UnixPermissions.creationAttributes(file, "rw-------"))) {
+    try (AtomicFile draft = AtomicFile.privateBeside(file)) {
       draft.out().write(content.toArray());
       draft.commit(file);
     } catch (IOException e) {

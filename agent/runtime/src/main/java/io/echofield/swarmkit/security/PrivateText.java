@@ -56,7 +56,7 @@ public final class PrivateText {
 
   /** Replaces a file without syncing its folder, so a power cut may bring the old text back. */
   public static void writeCache(Path file, String text) throws IOException {
-    try (AtomicFile draft = createTemporary(file)) {
+    try (AtomicFile draft = AtomicFile.privateBeside(file)) {
       draft.out().write(text.getBytes(StandardCharsets.UTF_8));
       draft.commitWithoutFolderSync(file);
     }
@@ -97,14 +97,10 @@ public final class PrivateText {
    * which keeps its inode when it is moved into place.
    */
   public static void write(Path file, TextSupplier supplier) throws IOException {
-    try (AtomicFile draft = createTemporary(file)) {
+    try (AtomicFile draft = AtomicFile.privateBeside(file)) {
       draft.out().write(supplier.text(draft.path()).getBytes(StandardCharsets.UTF_8));
       draft.commit(file);
     }
-  }
-
-  private static AtomicFile createTemporary(Path file) throws IOException {
-    return AtomicFile.beside(file, UnixPermissions.creationAttributes(file, "rw-------"));
   }
 
   /**

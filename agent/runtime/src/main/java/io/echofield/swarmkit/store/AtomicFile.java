@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -39,6 +40,15 @@ public final class AtomicFile implements Closeable {
   /** Creates the temporary file {@code FILE.new}. */
   public static AtomicFile beside(Path file, FileAttribute<?>... attributes) throws IOException {
     return new AtomicFile(file.resolveSibling(file.getFileName() + ".new"), attributes);
+  }
+
+  /** Like {@link #beside}, with mode 0600 if the file system supports permissions. */
+  public static AtomicFile privateBeside(Path file) throws IOException {
+    return file.getFileSystem().supportedFileAttributeViews().contains("posix")
+        ? beside(
+            file,
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
+        : beside(file);
   }
 
   /** Replaces a file atomically, using a temporary file in the same folder. */

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerException.Reason;
 import io.echofield.swarmkit.broker.TlsListener;
-import io.echofield.swarmkit.security.UnixPermissions;
 import io.echofield.swarmkit.store.AtomicFile;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -107,8 +106,7 @@ final class BrokerConfiguration {
    * @throws BrokerException if the file cannot be written or fails verification
    */
   static void write(Path file, NavigableMap<String, String> values) throws BrokerException {
-    try (AtomicFile draft =
-        AtomicFile.beside(file, UnixPermissions.creationAttributes(file, "rw-------"))) {
+    try (AtomicFile draft = AtomicFile.privateBeside(file)) {
       OutputStream out = new BufferedOutputStream(draft.out());
       writeTo(out, values);
       out.flush();

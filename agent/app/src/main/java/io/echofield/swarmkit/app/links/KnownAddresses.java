@@ -6,10 +6,7 @@ import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.RosterState;
-import io.echofield.swarmkit.machine.FileErrors;
-import io.echofield.swarmkit.machine.KernelFiles;
-import io.echofield.swarmkit.security.PrivateText;
-import java.io.IOException;
+import io.echofield.swarmkit.store.state.SavedFile;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
@@ -20,8 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Remembers which shared addresses have worked and which members serve their keys, even after the
@@ -35,9 +30,9 @@ public final class KnownAddresses {
    */
   public static final String FILE_NAME = "shared-links";
 
-  private static final Logger LOG = LoggerFactory.getLogger(KnownAddresses.class);
+  private static final int FILE_BYTES_MAX = 4 << 20;
 
-  private final Path file;
+  private final SavedFile file;
 
   // Persistent state, guarded by this.
   private long listNumber;
@@ -48,16 +43,9 @@ public final class KnownAddresses {
   @GuardedBy("this")
   private final Map<String, List<String>> pinsByMember = new TreeMap<>();
 
-  @GuardedBy("this")
-  private String savedText;
-
-  @GuardedBy("this")
-  private boolean lastWriteFailed;
-
   KnownAddresses(Path keys) {
-    file = keys.resolve(FILE_NAME);
-    savedText = KernelFiles.readAll(file);
-    for (String line : savedText.lines().toList()) {
+    file = SavedFile.at(keys.resolve(FILE_NAME), FILE_BYTES_MAX);
+    for (String line : file.readText(text -> text.lines().toList()).orElse(List.of())) {
       List<String> words = List.of(line.split(" ", -1));
       if (line.matches("list [0-9]{1,9}")) {
         listNumber = Long.parseLong(words.get(1));
@@ -137,18 +125,6 @@ public final class KnownAddresses {
     keptUrls.forEach(url -> lines.append("keep " + url + "\n"));
     pinsByMember.forEach(
         (member, pins) -> lines.append("member " + member + " " + String.join(" ", pins) + "\n"));
-    String text = lines.toString();
-    try {
-      if (!text.equals(savedText)) {
-        PrivateText.write(file, text);
-      }
-      savedText = text;
-      lastWriteFailed = false;
-    } catch (IOException e) {
-      if (!lastWriteFailed) {
-        LOG.warn("file={} state=unwritten reason=\"{}\"", file, FileErrors.of(e));
-      }
-      lastWriteFailed = true;
-    }
+    file.save(lines.toString());
   }
 }

@@ -7,14 +7,14 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.machine.FileErrors;
-import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.state.SavedFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,14 +30,14 @@ final class AuditLog {
   private static final int FILE_BYTES_MAX = 1 << 20;
   private static final String UNKNOWN_RESULT = "no answer";
 
-  private final Path file;
+  private final SavedFile file;
 
   /** Rows by request ID, oldest first. Loaded on first use. Guarded by this object's monitor. */
   @GuardedBy("this")
   private Map<String, Map<String, Object>> rows;
 
   AuditLog(Path dataDir) {
-    this.file = dataDir.resolve("page-audit");
+    this.file = SavedFile.at(dataDir.resolve("page-audit"), FILE_BYTES_MAX);
   }
 
   /** Records a request; returns false if it was recorded before and not refused. */
@@ -98,7 +98,7 @@ final class AuditLog {
     if (rows == null) {
       rows = BoundedMap.fifo(ROWS_MAX);
       try {
-        String text = Files.exists(file) ? PrivateText.read(file, FILE_BYTES_MAX) : "";
+        String text = file.readText(all -> all).orElse("");
         for (String line : text.lines().toList()) {
           Map<String, Object> row = JSON.std.mapFrom(line);
           if (row != null && row.get("request") instanceof String request) {
@@ -118,14 +118,9 @@ final class AuditLog {
    */
   @GuardedBy("this")
   private void save() {
-    try {
-      StringBuilder text = new StringBuilder();
-      for (Map<String, Object> row : rows.values()) {
-        text.append(JSON.std.asString(row)).append('\n');
-      }
-      PrivateText.write(file, text.toString());
-    } catch (IOException e) {
-      LOG.warn("page=audit-not-kept reason=\"{}\"", FileErrors.of(e));
-    }
+    file.save(
+        rows.values().stream()
+            .map(row -> SavedFile.json(row) + "\n")
+            .collect(Collectors.joining()));
   }
 }

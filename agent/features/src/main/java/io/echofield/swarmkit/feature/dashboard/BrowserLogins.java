@@ -9,10 +9,9 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.machine.FileErrors;
-import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.AtomicFile;
+import io.echofield.swarmkit.store.state.SavedFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -27,8 +26,6 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores the logged-in browsers and the one-time login codes. The file contains only hashes, so a
@@ -38,7 +35,6 @@ import org.slf4j.LoggerFactory;
  * epoch, and cannot know which logins were revoked after its backup.
  */
 final class BrowserLogins {
-  private static final Logger LOG = LoggerFactory.getLogger(BrowserLogins.class);
 
   static final Duration CODE_LIFETIME = Duration.ofMinutes(10);
   static final Duration IDLE_TIMEOUT = Duration.ofDays(90);
@@ -71,7 +67,7 @@ final class BrowserLogins {
    */
   private record Code(String name, Instant expiresAt, long createdNanos) {}
 
-  private final Path file;
+  private final SavedFile file;
   private final InstantSource clock;
   private final LongSupplier epoch;
 
@@ -90,15 +86,12 @@ final class BrowserLogins {
   BrowserLogins(Path dataDir, InstantSource clock, LongSupplier epoch, boolean restored) {
     this.epoch = epoch;
     this.epochOfLogins = restored ? -1 : epoch.getAsLong();
-    this.file = dataDir.resolve("page-logins");
+    this.file = SavedFile.at(dataDir.resolve("page-logins"), FILE_BYTES_MAX);
     this.clock = clock;
-    if (Files.exists(file)) {
-      try {
-        PrivateText.read(file, FILE_BYTES_MAX).lines().forEach(this::read);
-        saveIfPossible(); // Adds the epoch to an older file.
-      } catch (IOException e) {
-        LOG.warn("page=logins-lost reason=\"{}\"", FileErrors.of(e));
-      }
+    Optional<String> saved = file.readText(text -> text);
+    if (saved.isPresent()) {
+      saved.get().lines().forEach(this::read);
+      saveIfPossible(); // Adds the epoch to an older file.
     }
   }
 
@@ -202,12 +195,12 @@ final class BrowserLogins {
       // Delete the file, so that a revoked login is not restored at the next start. The other
       // browsers must then log in again.
       try {
-        AtomicFile.delete(file);
+        AtomicFile.delete(file.path());
       } catch (IOException e) {
         throw new CallRefusal(
             Exit.CANNOT_CREATE,
             "the login is revoked only until the node restarts: " + FileErrors.of(e),
-            "make the data folder writable, and delete " + file,
+            "make the data folder writable, and delete " + file.path(),
             e);
       }
     }
@@ -225,13 +218,7 @@ final class BrowserLogins {
       text.append(login.hash()).append(' ').append(login.createdAt().getEpochSecond()).append(' ');
       text.append(login.lastUsed().getEpochSecond()).append(' ').append(login.name()).append('\n');
     }
-    try {
-      PrivateText.write(file, text.toString());
-      return true;
-    } catch (IOException e) {
-      LOG.warn("page=logins-not-kept reason=\"{}\"", FileErrors.of(e));
-      return false;
-    }
+    return file.save(text.toString());
   }
 
   /** Returns random bytes as a URL-safe string. */

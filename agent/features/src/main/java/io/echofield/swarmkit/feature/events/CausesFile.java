@@ -6,55 +6,47 @@ import io.echofield.swarmkit.api.problem.FleetHistory.StatePeriod;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.state.SavedFile;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores when each machine and link entered its state, and each machine's last link, in a JSON file
  * that is replaced atomically. The node also works without the file. Not thread-safe.
  */
 public final class CausesFile {
-  private static final Logger LOG = LoggerFactory.getLogger(CausesFile.class);
 
   /** Maximum file size: twice what the maximum number of peers needs. */
   private static final int BYTES_MAX = 4 << 20;
 
-  private final Path file;
-  private String lastWritten = "";
-  private boolean writeFailing;
+  private final SavedFile file;
 
   public CausesFile(Path file) {
-    this.file = file;
+    this.file = SavedFile.at(file, BYTES_MAX, SavedFile.Trait.CACHE);
   }
 
   /** Returns the stored data, which is empty if the file is missing or damaged. */
   public SavedState read() {
+    return file.readText(CausesFile::parse)
+        .orElseGet(() -> new SavedState(new TreeMap<>(), new TreeMap<>()));
+  }
+
+  private static SavedState parse(String text) throws IOException {
     SavedState saved = new SavedState(new TreeMap<>(), new TreeMap<>());
-    try {
-      Map<String, Object> document = JSON.std.mapFrom(PrivateText.read(file, BYTES_MAX));
-      ((Map<?, ?>) document.get("states"))
-          .forEach(
-              (key, spell) -> saved.periods().put((String) key, parseStatePeriod((List<?>) spell)));
-      ((Map<?, ?>) document.get("last_links"))
-          .forEach(
-              (key, link) ->
-                  saved
-                      .lastLinks()
-                      .put(new Author(Bytes.ofHex((String) key)), new LinkName((String) link)));
-      return saved;
-    } catch (NoSuchFileException e) {
-      return saved;
-    } catch (IOException | RuntimeException e) {
-      LOG.info("causes=not-read file={} reason=\"{}\"", file, e.getClass().getSimpleName());
-      return new SavedState(new TreeMap<>(), new TreeMap<>());
-    }
+    Map<String, Object> document = JSON.std.mapFrom(text);
+    ((Map<?, ?>) document.get("states"))
+        .forEach(
+            (key, spell) -> saved.periods().put((String) key, parseStatePeriod((List<?>) spell)));
+    ((Map<?, ?>) document.get("last_links"))
+        .forEach(
+            (key, link) ->
+                saved
+                    .lastLinks()
+                    .put(new Author(Bytes.ofHex((String) key)), new LinkName((String) link)));
+    return saved;
   }
 
   private static StatePeriod parseStatePeriod(List<?> parts) {
@@ -62,7 +54,6 @@ public final class CausesFile {
         parts.get(0).toString(), ((Number) parts.get(1)).longValue(), (Boolean) parts.get(2));
   }
 
-  /** Replaces the content if it differs; the first failure is logged. */
   void write(SavedState saved) {
     Map<String, Object> states = new TreeMap<>();
     saved
@@ -72,18 +63,6 @@ public final class CausesFile {
                 states.put(key, List.of(one.state(), one.sinceMillis(), one.startObserved())));
     Map<String, Object> links = new TreeMap<>();
     saved.lastLinks().forEach((machine, link) -> links.put(machine.toString(), link.text()));
-    try {
-      String text = JSON.std.asString(new TreeMap<>(Map.of("states", states, "last_links", links)));
-      if (!text.equals(lastWritten)) {
-        PrivateText.writeCache(file, text);
-        lastWritten = text;
-      }
-      writeFailing = false;
-    } catch (IOException e) {
-      if (!writeFailing) {
-        LOG.info("causes=not-kept file={} reason=\"{}\"", file, e.toString());
-      }
-      writeFailing = true;
-    }
+    file.save(SavedFile.json(new TreeMap<>(Map.of("states", states, "last_links", links))));
   }
 }

@@ -1,24 +1,19 @@
 package io.echofield.swarmkit.feature.schedules;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.echofield.swarmkit.machine.FileErrors;
-import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.state.SavedFile;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Stores the state of a machine's schedules as one JSON object, which is replaced atomically. */
 final class ScheduleFile implements Scheduler.Store {
-  private static final Logger LOG = LoggerFactory.getLogger(ScheduleFile.class);
   private static final int BYTES_MAX = 1 << 20;
 
-  private final Path file;
+  private final SavedFile file;
 
   ScheduleFile(Path dataDir) {
-    this.file = dataDir.resolve("schedules.json");
+    this.file = SavedFile.at(dataDir.resolve("schedules.json"), BYTES_MAX);
   }
 
   /**
@@ -27,19 +22,12 @@ final class ScheduleFile implements Scheduler.Store {
    */
   @Override
   public Map<?, ?> read() {
-    try {
-      return asMap(JSON.std.anyFrom(PrivateText.read(file, BYTES_MAX)));
-    } catch (NoSuchFileException e) {
-      return Map.of();
-    } catch (IOException e) {
-      LOG.warn("schedules=not-read file={} reason=\"{}\"", file, FileErrors.of(e));
-      return Map.of();
-    }
+    return file.readText(JSON.std::mapFrom).orElse(Map.of());
   }
 
   @Override
   public void write(Map<String, Object> state) throws IOException {
-    PrivateText.write(file, JSON.std.asString(state));
+    file.write(SavedFile.json(state));
   }
 
   static Map<?, ?> asMap(Object stored) {

@@ -471,9 +471,6 @@ final class Scheduler {
       storeError = Optional.empty();
       dirty = false;
     } catch (IOException e) {
-      if (storeError.isEmpty()) {
-        LOG.warn("schedules=not-kept reason=\"{}\"", FileErrors.of(e));
-      }
       storeError = Optional.of(FileErrors.of(e));
       dirty = true;
     }

@@ -2,17 +2,14 @@ package io.echofield.swarmkit.feature.shared;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.Arguments;
-import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.state.SavedFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The stored known-good shared settings, with which a node starts. New settings are stored only
@@ -21,7 +18,6 @@ import org.slf4j.LoggerFactory;
  * @param unfinishedTrials the number of unfinished trials, by settings ID
  */
 public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> unfinishedTrials) {
-  private static final Logger LOG = LoggerFactory.getLogger(SharedFile.class);
 
   /**
    * Maximum file size: the settings for all machines and for 17 labels, with every character
@@ -45,27 +41,24 @@ public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> unfi
    * settings from its ledger.
    */
   public static SharedFile read(Path dataDir) {
-    Path file = pathIn(dataDir);
-    try {
-      if (Files.exists(file)) {
-        Map<String, Object> content = JSON.std.mapFrom(PrivateText.read(file, BYTES_MAX));
-        SortedMap<String, Integer> unfinishedTrials = new TreeMap<>();
-        new Arguments(content == null ? Map.of() : content)
-            .stringMap("tries")
-            .forEach((id, count) -> unfinishedTrials.put(id, Integer.valueOf(count)));
-        return new SharedFile(
-            SharedText.of(content == null ? null : content.get("texts")), unfinishedTrials);
-      }
-    } catch (IOException | IllegalArgumentException e) {
-      LOG.debug("shared-settings=not-read reason=\"{}\"", e.getMessage());
-    }
-    return new SharedFile(List.of(), new TreeMap<>());
+    return SavedFile.at(pathIn(dataDir), BYTES_MAX)
+        .readText(SharedFile::parse)
+        .orElseGet(() -> new SharedFile(List.of(), new TreeMap<>()));
+  }
+
+  private static SharedFile parse(String text) throws IOException {
+    Map<String, Object> content = JSON.std.mapFrom(text);
+    SortedMap<String, Integer> unfinishedTrials = new TreeMap<>();
+    new Arguments(content)
+        .stringMap("tries")
+        .forEach((id, count) -> unfinishedTrials.put(id, Integer.valueOf(count)));
+    return new SharedFile(SharedText.of(content.get("texts")), unfinishedTrials);
   }
 
   /** Writes the file, blocking until it is durable. */
   void write(Path dataDir) throws IOException {
     List<Map<String, Object>> documents = texts.stream().map(SharedText::document).toList();
-    PrivateText.write(
-        pathIn(dataDir), JSON.std.asString(Map.of("texts", documents, "tries", unfinishedTrials)));
+    SavedFile.at(pathIn(dataDir), BYTES_MAX)
+        .write(SavedFile.json(Map.of("texts", documents, "tries", unfinishedTrials)));
   }
 }

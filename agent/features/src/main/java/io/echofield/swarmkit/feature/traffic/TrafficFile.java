@@ -4,9 +4,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.feature.traffic.TrafficMeter.SavedUsage;
-import io.echofield.swarmkit.security.PrivateText;
-import java.io.IOException;
-import java.nio.file.NoSuchFileException;
+import io.echofield.swarmkit.store.state.SavedFile;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -36,27 +34,17 @@ final class TrafficFile {
   private static final String SLOWDOWN_KEY = "slower";
   private static final String DAYS_KEY = "days";
 
-  private final Path file;
-  private boolean writeFailing;
+  private final SavedFile file;
 
   TrafficFile(Path file) {
-    this.file = file;
+    this.file = SavedFile.at(file, BYTES_MAX, SavedFile.Trait.CACHE);
   }
 
   SortedMap<LinkName, SavedUsage> read() {
     SortedMap<LinkName, SavedUsage> accounts = new TreeMap<>();
-    try {
-      JSON.std
-          .mapFrom(PrivateText.read(file, BYTES_MAX))
-          .forEach((link, account) -> read(link, account, accounts));
-    } catch (NoSuchFileException e) {
-      // Nothing was counted yet.
-    } catch (IOException e) {
-      LOG.warn(
-          "traffic=not-read file={} reason=\"{}\" next=\"counting begins again\"",
-          file,
-          String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
-    }
+    file.readText(JSON.std::mapFrom)
+        .orElse(Map.of())
+        .forEach((link, account) -> read(link, account, accounts));
     return accounts;
   }
 
@@ -74,7 +62,7 @@ final class TrafficFile {
         | NullPointerException
         | DateTimeException
         | IllegalArgumentException e) {
-      LOG.warn("link={} traffic=not-read file={} reason=\"{}\"", link, file, e.toString());
+      LOG.warn("link={} traffic=not-read file={} reason=\"{}\"", link, file.path(), e.toString());
     }
   }
 
@@ -96,23 +84,11 @@ final class TrafficFile {
     return number;
   }
 
-  /**
-   * Saves the usage and returns whether that succeeded. Only the first of consecutive failures is
-   * logged.
-   */
+  /** Saves the usage and returns whether that succeeded. */
   boolean write(Map<LinkName, SavedUsage> accounts) {
     Map<String, Object> document = new LinkedHashMap<>();
     accounts.forEach((link, usage) -> document.put(link.text(), document(usage)));
-    try {
-      PrivateText.writeCache(file, JSON.std.asString(document));
-      writeFailing = false;
-    } catch (IOException e) {
-      if (!writeFailing) {
-        LOG.warn("traffic=not-kept file={} reason=\"{}\"", file, e.toString());
-      }
-      writeFailing = true;
-    }
-    return !writeFailing;
+    return file.save(SavedFile.json(document));
   }
 
   private static Map<String, Object> document(SavedUsage usage) {

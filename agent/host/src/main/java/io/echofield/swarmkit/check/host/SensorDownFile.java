@@ -1,16 +1,9 @@
 package io.echofield.swarmkit.check.host;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.echofield.swarmkit.machine.FileErrors;
-import io.echofield.swarmkit.machine.FileText;
-import io.echofield.swarmkit.store.AtomicFile;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import io.echofield.swarmkit.store.state.SavedFile;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Remembers across restarts that a sensor is down. Otherwise each start would end its alert until
@@ -18,10 +11,9 @@ import org.slf4j.LoggerFactory;
  * settings. Thread-safe.
  */
 final class SensorDownFile {
-  private static final Logger LOG = LoggerFactory.getLogger(SensorDownFile.class);
   private static final int BYTES_MAX = 8_192;
 
-  private final Path file;
+  private final SavedFile file;
   private final String content;
 
   /** Empty until the file has been read. */
@@ -29,7 +21,12 @@ final class SensorDownFile {
   private Optional<Boolean> down = Optional.empty();
 
   SensorDownFile(Path dataFolder, String name, MqttSensor sensor) {
-    this.file = dataFolder.resolve("sensors").resolve(name + ".down");
+    this.file =
+        SavedFile.at(
+            dataFolder.resolve("sensors").resolve(name + ".down"),
+            BYTES_MAX,
+            SavedFile.Trait.CREATES_FOLDER,
+            SavedFile.Trait.NOT_PRIVATE);
     this.content = new MqttSensor(sensor.source(), sensor.withinMillis(), SensorLimits.NONE).text();
   }
 
@@ -40,15 +37,11 @@ final class SensorDownFile {
   }
 
   private boolean load() {
-    try {
-      boolean hasSameSettings = FileText.read(file, BYTES_MAX).equals(content);
-      if (!hasSameSettings) {
-        Files.delete(file);
-      }
-      return hasSameSettings;
-    } catch (IOException e) {
-      return false; // Usually there is no file.
+    boolean hasSameSettings = file.readText(content::equals).orElse(false);
+    if (!hasSameSettings && !file.isEmpty()) {
+      file.delete();
     }
+    return hasSameSettings;
   }
 
   synchronized void set(boolean isDownNow) {
@@ -56,18 +49,10 @@ final class SensorDownFile {
       return;
     }
     down = Optional.of(isDownNow);
-    try {
-      if (isDownNow) {
-        AtomicFile.createFolders(file.getParent());
-        AtomicFile.write(
-            file.resolveSibling(file.getFileName() + ".new"),
-            file,
-            content.getBytes(StandardCharsets.UTF_8));
-      } else {
-        boolean unused = AtomicFile.delete(file);
-      }
-    } catch (IOException e) {
-      LOG.warn("sensor file={} state=unsaved reason=\"{}\"", file, FileErrors.of(e));
+    if (isDownNow) {
+      file.save(content);
+    } else {
+      file.delete();
     }
   }
 }
