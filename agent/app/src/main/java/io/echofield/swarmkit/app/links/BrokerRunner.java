@@ -8,11 +8,11 @@ import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.LocalBroker;
+import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.machine.Daemons;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  */
 final class BrokerRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BrokerRunner.class);
-  private static final long RETRY_SECONDS_MAX = 30;
+  private static final long RETRY_MILLIS_MIN = 1_000;
+  private static final long RETRY_MILLIS_MAX = 30_000;
 
   private final LocalBroker broker;
   private final CompletableFuture<BrokerEndpoints> listening = new CompletableFuture<>();
@@ -131,7 +132,7 @@ final class BrokerRunner implements AutoCloseable {
 
   private void run() {
     boolean up = false;
-    long retrySeconds = 1;
+    int failures = 0;
     while (!up && closing.getCount() > 0) {
       try {
         BrokerEndpoints endpoints = broker.start(state -> onStateChanged(state));
@@ -147,11 +148,13 @@ final class BrokerRunner implements AutoCloseable {
         statusText = BrokerPhase.BROKEN.because(e.getMessage());
         failure = Optional.of(e);
         firstStart.completeExceptionally(e);
-        Daemons.await(closing, TimeUnit.SECONDS.toMillis(RETRY_SECONDS_MAX));
+        Daemons.await(closing, RETRY_MILLIS_MAX);
       } catch (BrokerException e) {
+        long retryMillis = Backoff.delayMillis(++failures, RETRY_MILLIS_MIN, RETRY_MILLIS_MAX);
         boolean shouldLog = firstStart.isDone() || e.reason() == BrokerException.Reason.FAILED;
         if (shouldLog && closing.getCount() > 0) {
-          LOG.warn("broker state=failed reason=\"{}\" retry_s={}", e.getMessage(), retrySeconds);
+          LOG.warn(
+              "broker state=failed reason=\"{}\" retry_s={}", e.getMessage(), retryMillis / 1_000);
         }
         statusText = BrokerPhase.FAILED.because(e.getMessage());
         failure = Optional.of(e);
@@ -159,8 +162,7 @@ final class BrokerRunner implements AutoCloseable {
         if (e.reason() == BrokerException.Reason.NOT_INSTALLED) {
           return;
         }
-        Daemons.await(closing, TimeUnit.SECONDS.toMillis(retrySeconds));
-        retrySeconds = Math.min(RETRY_SECONDS_MAX, 2 * retrySeconds);
+        Daemons.await(closing, retryMillis);
       }
     }
   }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.node.event.HealthDocument;
+import io.echofield.swarmkit.core.time.Backoff;
 import java.util.Optional;
 
 /**
@@ -22,7 +23,7 @@ final class OwnDocumentRepair {
   /** The backoff is reset if the document stays intact for this long beyond the next delay. */
   private static final long BACKOFF_RESET_MILLIS = 30_000;
 
-  private long delayMillis = DELAY_MILLIS_MIN;
+  private int overwrites;
   private long backoffResetMono = Long.MIN_VALUE;
   private long dueMono = NEVER;
 
@@ -35,10 +36,8 @@ final class OwnDocumentRepair {
         && document.second() >= own.second()) {
       dueMono = NEVER;
     } else if (dueMono == NEVER) {
-      delayMillis =
-          nowMono >= backoffResetMono
-              ? DELAY_MILLIS_MIN
-              : Math.min(2 * delayMillis, DELAY_MILLIS_MAX);
+      overwrites = nowMono >= backoffResetMono ? 1 : overwrites + 1;
+      long delayMillis = Backoff.delayMillis(overwrites, DELAY_MILLIS_MIN, DELAY_MILLIS_MAX);
       dueMono = nowMono + delayMillis;
       backoffResetMono = dueMono + 2 * delayMillis + BACKOFF_RESET_MILLIS;
     }

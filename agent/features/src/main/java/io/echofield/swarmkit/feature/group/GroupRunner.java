@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.order.RollStop;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ final class GroupRunner implements AutoCloseable {
   private volatile List<Reason> problems = List.of();
 
   @GuardedBy("this")
-  private long pollMillis = POLL_MILLIS_MIN;
+  private int unchangedPolls;
 
   /** Creates a runner. A machine that is missing for {@code silentAfterMillis} stops a roll. */
   GroupRunner(
@@ -111,8 +112,8 @@ final class GroupRunner implements AutoCloseable {
   synchronized void begin(GroupReader group) {
     ActiveGroup active = unfinished.computeIfAbsent(group.key(), key -> new ActiveGroup(group));
     if (context.isLive()) {
-      pollMillis = POLL_MILLIS_MIN;
-      timer.schedule(pollMillis);
+      unchangedPolls = 0;
+      timer.schedule(POLL_MILLIS_MIN);
     }
     step(active);
   }
@@ -159,14 +160,14 @@ final class GroupRunner implements AutoCloseable {
   private void run() {
     recover();
     synchronized (this) {
-      pollMillis = Math.min(POLL_MILLIS_MAX, 2 * pollMillis);
+      unchangedPolls++;
       for (ActiveGroup active : unfinished.values()) {
         step(active);
       }
       problems =
           unfinished.values().stream().flatMap(active -> problem(active.group).stream()).toList();
       if (!unfinished.isEmpty()) {
-        timer.schedule(pollMillis);
+        timer.schedule(Backoff.delayMillis(unchangedPolls + 1, POLL_MILLIS_MIN, POLL_MILLIS_MAX));
       }
     }
   }
@@ -204,7 +205,7 @@ final class GroupRunner implements AutoCloseable {
     }
     Roll roll = group.read();
     if (!active.lastRoll.equals(Optional.of(roll))) {
-      pollMillis = POLL_MILLIS_MIN;
+      unchangedPolls = 0;
     }
     if (group.checksResults()) {
       followResults(active, roll);

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.link.meshtastic;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatusRecorder;
@@ -36,7 +37,7 @@ public final class MeshtasticLink extends RecordingLink {
   // Confined to the link's thread.
   private LinkEvents events;
 
-  private long retryMillis = RETRY_MILLIS_MIN;
+  private int failures;
 
   public MeshtasticLink(MeshtasticSettings settings) {
     super(new LinkStatusRecorder(settings.name(), "meshtastic", settings.address().text()));
@@ -106,9 +107,8 @@ public final class MeshtasticLink extends RecordingLink {
       LOG.warn(
           "link={} state=down reason=\"{}\" next=\"{}\"", name(), fault.getMessage(), fault.advice);
     }
-    retryMillis = fault.absent || wasStable ? RETRY_MILLIS_MIN : retryMillis;
-    thread.pause(retryMillis);
-    retryMillis = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
+    failures = fault.absent || wasStable ? 1 : failures + 1;
+    thread.pause(Backoff.delayMillis(failures, RETRY_MILLIS_MIN, RETRY_MILLIS_MAX));
   }
 
   private void endSession(String reason) {

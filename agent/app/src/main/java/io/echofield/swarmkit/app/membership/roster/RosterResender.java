@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.sync.FrameCodec;
+import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.core.time.TokenBucket;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import io.echofield.swarmkit.wire.EnrolWire;
@@ -106,7 +107,7 @@ public final class RosterResender {
   private boolean caughtUpByRequest;
   private long nextRequestMono = NEVER;
   private long lastRequestMono = -BACKOFF_MILLIS_MAX;
-  private long backoffMillis = BACKOFF_MILLIS;
+  private int unansweredRequests;
   private boolean removed;
   private volatile long answerDeadlineMono = NEVER;
 
@@ -158,7 +159,7 @@ public final class RosterResender {
   void onKeyChanged(long nowMono) {
     sawUnreadableFrames = false;
     caughtUpByRequest = false;
-    backoffMillis = BACKOFF_MILLIS;
+    unansweredRequests = 0;
     nextRequestMono = NEVER;
     lastRequestMono = nowMono;
   }
@@ -274,11 +275,11 @@ public final class RosterResender {
       unreadableFrameCount = count;
       sawUnreadableFrames = true;
       if (nextRequestMono == NEVER) {
-        boolean quiet = mono - lastRequestMono > 2 * backoffMillis;
-        backoffMillis = quiet ? BACKOFF_MILLIS : backoffMillis;
+        boolean quiet = mono - lastRequestMono > 2 * backoffMillis();
+        unansweredRequests = quiet ? 0 : unansweredRequests;
         nextRequestMono =
-            Math.max(mono + FIRST_REQUEST_DELAY_MILLIS, lastRequestMono + backoffMillis);
-        if (!removed && (backoffMillis > BACKOFF_MILLIS || node.ledger().isOperator(node.self()))) {
+            Math.max(mono + FIRST_REQUEST_DELAY_MILLIS, lastRequestMono + backoffMillis());
+        if (!removed && (unansweredRequests > 0 || node.ledger().isOperator(node.self()))) {
           sendMembershipProof(port, node);
         }
       }
@@ -293,7 +294,7 @@ public final class RosterResender {
       answerDeadlineMono = mono + ANSWER_TIMEOUT_MILLIS;
       nextRequestMono = NEVER;
       lastRequestMono = mono;
-      backoffMillis = Math.min(BACKOFF_MILLIS_MAX, 2 * backoffMillis);
+      unansweredRequests++;
       int version = (int) node.roster().version();
       LOG.info("frames=unreadable action=ask-for-roster after_version={}", version);
       port.postAll(EnrolWire.encode(requests.create(version, node.roster().itemCount(), random)));
@@ -376,5 +377,9 @@ public final class RosterResender {
           }
         });
     unsentMessagesByLink.values().removeIf(Deque::isEmpty);
+  }
+
+  private long backoffMillis() {
+    return Backoff.delayMillis(unansweredRequests + 1, BACKOFF_MILLIS, BACKOFF_MILLIS_MAX);
   }
 }

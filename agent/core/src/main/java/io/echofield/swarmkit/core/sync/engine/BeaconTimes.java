@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.sync.engine;
 
 import io.echofield.swarmkit.core.sync.SyncSettings;
 import io.echofield.swarmkit.core.sync.pace.BeaconPace;
+import io.echofield.swarmkit.core.time.Backoff;
 
 /**
  * Computes the beacon intervals for a link that is not a radio, in milliseconds.
@@ -33,7 +34,7 @@ final class BeaconTimes {
    */
   private static final long SLOW_REPAIR_MILLIS = 20_000;
 
-  private static final int DOUBLINGS_MAX = 10;
+  private static final int REPAIR_FACTOR_MAX = 1_024;
 
   /**
    * Time for batching ledger changes on a metered link. Peers compare ledgers after about a minute.
@@ -185,7 +186,8 @@ final class BeaconTimes {
   long repairMillis(int attempts) {
     long first = link.onSlowLine() ? SLOW_REPAIR_MILLIS : METERED_REPAIR_MILLIS;
     return link.limits.metered()
-        ? Math.min(first << Math.min(attempts, DOUBLINGS_MAX), intervalMillis())
+        ? Backoff.delayMillis(
+            attempts + 1, first, Math.min(REPAIR_FACTOR_MAX * first, intervalMillis()))
         : settings().beaconMillis();
   }
 

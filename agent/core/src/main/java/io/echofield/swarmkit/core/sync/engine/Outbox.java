@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.PendingEntries;
 import io.echofield.swarmkit.core.sync.frames.Packer;
 import io.echofield.swarmkit.core.sync.peers.ReachablePeers;
+import io.echofield.swarmkit.core.time.Backoff;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -97,7 +98,7 @@ final class Outbox implements MessageSender {
   private long confirmMono = NEVER;
   private long sliceMono = -NEVER;
   private long pausedUntilMono;
-  private long pauseMillis = REFUSED_PAUSE_MILLIS;
+  private int refusals;
   private long burstMono = -NEVER / 2;
   // The arrival number after which the current burst starts.
   private long burstFrom;
@@ -126,7 +127,7 @@ final class Outbox implements MessageSender {
       lastSentArrival = cursor;
     }
     pausedUntilMono = nowMono;
-    pauseMillis = REFUSED_PAUSE_MILLIS;
+    refusals = 0;
     burstBytesMax = link.limits.burstBytes();
     sentBatches.clear();
   }
@@ -206,8 +207,8 @@ final class Outbox implements MessageSender {
       if (nowMono - burstMono < REFUSED_PAUSE_MILLIS) {
         lastSentArrival = Math.min(lastSentArrival, Math.max(cursor, burstFrom));
       }
-      pausedUntilMono = nowMono + pauseMillis;
-      pauseMillis = Math.min(2 * pauseMillis, REFUSED_PAUSE_MILLIS_MAX);
+      pausedUntilMono =
+          nowMono + Backoff.delayMillis(++refusals, REFUSED_PAUSE_MILLIS, REFUSED_PAUSE_MILLIS_MAX);
       burstBytesMax = Math.min(burstBytesMax, link.limits.frameBytesMax());
     }
   }
@@ -425,7 +426,7 @@ final class Outbox implements MessageSender {
 
   /** Resets the backoff and doubles the burst size after the link has accepted an entire burst. */
   private void onBurstAccepted() {
-    pauseMillis = REFUSED_PAUSE_MILLIS;
+    refusals = 0;
     burstBytesMax = Math.min(2 * burstBytesMax, link.limits.burstBytes());
   }
 

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.sync.engine;
 
 import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.time.Backoff;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
  * #unansweredCount}. Not thread-safe. Times are monotonic milliseconds.
  */
 final class WantScheduler {
-  private static final int DOUBLINGS_MAX = 5;
+  private static final int BACKOFF_FACTOR_MAX = 32;
 
   /** Shared state for all logs that have not been requested yet. Never modified. */
   private static final RequestState INITIAL_STATE = new RequestState();
@@ -114,8 +115,11 @@ final class WantScheduler {
     if (state.allGapsRequested && state.allForksRequested) {
       state.allGapsRequested = false;
       state.allForksRequested = false;
-      state.nextMono = nowMono + (pauseMillis << Math.min(DOUBLINGS_MAX, state.unansweredCount));
       state.unansweredCount++;
+      state.nextMono =
+          nowMono
+              + Backoff.delayMillis(
+                  state.unansweredCount, pauseMillis, BACKOFF_FACTOR_MAX * pauseMillis);
     } else {
       state.nextMono = nowMono + pauseMillis;
     }

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.api.task.TaskWhy;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.order.CommandInput;
+import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.remedy.host.OneLine;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
@@ -161,9 +162,8 @@ public final class TaskWait {
       ApiAnswer first, BiFunction<AgentCalls, ApiAnswer, ApiAnswer> decorator) {
     GroupProgress progress = new GroupProgress(globals);
     ApiAnswer answer = first;
-    for (long pause = POLL_MILLIS_MIN;
-        isUnderWay(read(answer));
-        pause = Math.min(2 * pause, POLL_MILLIS_MAX)) {
+    for (int polls = 1; isUnderWay(read(answer)); polls++) {
+      long pause = Backoff.delayMillis(polls, POLL_MILLIS_MIN, POLL_MILLIS_MAX);
       TaskShow group = read(decorator.apply(agent, answer));
       progress.show(group, pause == POLL_MILLIS_MAX);
       // Poll large groups less often: the agent reads every task for each answer.
@@ -189,7 +189,8 @@ public final class TaskWait {
       long runningPauseMillis) {
     ApiAnswer answer = first;
     List<String> printedReasons = List.of();
-    for (long pause = POLL_MILLIS_MIN; ; pause = Math.min(2 * pause, POLL_MILLIS_MAX)) {
+    for (int polls = 1; ; polls++) {
+      long pause = Backoff.delayMillis(polls, POLL_MILLIS_MIN, POLL_MILLIS_MAX);
       TaskShow task = read(answer);
       reportSilence(task);
       if (isDone.test(task)) {
