@@ -9,13 +9,11 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -35,7 +33,6 @@ public final class ValueReader {
   public static final String PER_CENT = SPACES + "%";
 
   private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,9}(\\.[0-9]{1,3})?");
-  private static final Pattern SIZE = Pattern.compile("([0-9]{1,6}(?:\\.[0-9]{1,3})?) *([MGT])B?");
   private static final Pattern INTEGER = Pattern.compile("[0-9]{1,9}");
   private static final Pattern TOPIC_PREFIX = Pattern.compile("[^\\p{C}+#$][^\\p{C}+#]{0,199}");
   private static final Pattern LEVEL = Pattern.compile("[a-z0-9-]+");
@@ -66,13 +63,9 @@ public final class ValueReader {
 
   /** Parses a size such as {@code 500MB} or {@code 1.5GB}, and returns it in bytes. */
   public static Decoded<Long> size(String text, int minMegabytes) {
-    Matcher size = SIZE.matcher(text.toUpperCase(Locale.ROOT));
-    if (size.matches()) {
-      int zeros = 6 + 3 * "MGT".indexOf(size.group(2));
-      long bytes = new BigDecimal(size.group(1)).movePointRight(zeros).longValue();
-      if (bytes >= minMegabytes * 1_000_000L) {
-        return new Decoded.Accepted<>(bytes);
-      }
+    long bytes = SizeSyntax.DISK_SPACE.parse(text).orElse(-1L);
+    if (bytes >= minMegabytes * 1_000_000L) {
+      return new Decoded.Accepted<>(bytes);
     }
     return refused(
         "a size of at least " + minMegabytes + "MB, not " + Wording.quote(text),

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.show;
 
 import io.echofield.swarmkit.api.node.LinkRow;
+import io.echofield.swarmkit.core.text.Texts;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,7 +63,7 @@ final class DataUseLines {
   private static String amount(long bytes) {
     long tenths = (bytes + TENTH_MEGABYTE / 2) / TENTH_MEGABYTE;
     if (tenths < 10) {
-      return Lists.bytes(bytes);
+      return Texts.size(bytes);
     }
     return tenths % 10 == 0 || tenths >= 1_000
         ? (tenths + 5) / 10 + " MB"

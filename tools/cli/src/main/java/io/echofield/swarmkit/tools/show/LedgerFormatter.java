@@ -55,7 +55,7 @@ public final class LedgerFormatter {
   /** Shows a snapshot that was written. */
   public static List<String> snapshot(AnswerFields answer) {
     String entries = answer.formatCount("entries", "entry");
-    return List.of(answer.fill("{file}: ") + entries + ", " + bytes(answer.number("bytes")));
+    return List.of(answer.fill("{file}: ") + entries + ", " + Texts.size(answer.number("bytes")));
   }
 
   /** Shows what a repair did, and the check after it. */
@@ -69,11 +69,8 @@ public final class LedgerFormatter {
   public static List<String> formatCompaction(AnswerFields answer) {
     return List.of(
         "%s before, %s now"
-            .formatted(bytes(answer.number("bytes_before")), bytes(answer.number("bytes_after"))));
-  }
-
-  /** Formats a size like {@link Texts#size}, but gigabytes with two decimals. */
-  static String bytes(long bytes) {
-    return bytes < 1_000_000_000 ? Texts.size(bytes) : Texts.format("%.2f GB", bytes / 1e9);
+            .formatted(
+                Texts.size(answer.number("bytes_before")),
+                Texts.size(answer.number("bytes_after"))));
   }
 }

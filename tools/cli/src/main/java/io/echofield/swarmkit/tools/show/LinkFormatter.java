@@ -28,7 +28,7 @@ public final class LinkFormatter {
     LinkDetails details = answer.as(LinkDetails.class);
     LinkRow link = details.link();
     LinkRow.Activity activity = link.activity();
-    String carries = "up to " + Lists.bytes(details.frameBytesMax()) + " per frame";
+    String carries = "up to " + Texts.size(details.frameBytesMax()) + " per frame";
     String retains = details.retained() ? ", and stores retained messages" : "";
     String unknown = "not known yet: it has not been up since the node started";
     Optional<Long> silentSeconds = answer.as(AlertFields.class).silentAfterS();
@@ -85,7 +85,7 @@ public final class LinkFormatter {
     String own = ", added by EchoField; to remove it, stop the agent and run";
     String busy = radio.busyPct() + " %, sent " + radio.sentPct() + " % of the last hour";
     String frames = radio.framesPerHour() + " full frames an hour";
-    String skipped = Lists.bytes(radio.skippedBytes()) + " of log text or junk, ";
+    String skipped = Texts.size(radio.skippedBytes()) + " of log text or junk, ";
     return new Lines()
         .add("  radio     " + radio.device(), "  air       " + radio.air())
         .add(
@@ -113,7 +113,7 @@ public final class LinkFormatter {
       lines.add("Nothing is pending on the link " + outbox.link() + ".");
     } else {
       String entries = (outbox.complete() ? "" : "at least ") + Plural.of(pending, "entry");
-      String waits = Lists.bytes(outbox.bytes()) + (pending == 1 ? ", waits" : ", wait");
+      String waits = Texts.size(outbox.bytes()) + (pending == 1 ? ", waits" : ", wait");
       String link = " for the link " + outbox.link() + ": " + outbox.reason().orElse("");
       lines.add(entries + ", " + waits + link);
       for (OutboxDetails.LaggingPeer peer : outbox.peers()) {
@@ -162,7 +162,7 @@ public final class LinkFormatter {
   private static List<String> refusedFrameLines(List<SetAside> refused, Colours colours) {
     Lines lines = new Lines();
     for (SetAside aside : refused) {
-      String size = Plural.of(aside.frames(), "frame") + ", " + Lists.bytes(aside.bytes());
+      String size = Plural.of(aside.frames(), "frame") + ", " + Texts.size(aside.bytes());
       String why = Table.printable(Lines.joinNonEmpty("; ", aside.reason(), aside.next()));
       lines.addSection(List.of(colours.red("set aside") + ": " + size + ": " + why));
     }
@@ -170,6 +170,6 @@ public final class LinkFormatter {
   }
 
   private static String traffic(long bytes, long frames) {
-    return Lists.bytes(bytes) + " in " + Plural.of(frames, "frame");
+    return Texts.size(bytes) + " in " + Plural.of(frames, "frame");
   }
 }

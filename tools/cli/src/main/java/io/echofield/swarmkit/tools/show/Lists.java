@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.node.LinkRow;
 import io.echofield.swarmkit.api.node.NodeList;
 import io.echofield.swarmkit.api.node.NodeRow;
 import io.echofield.swarmkit.api.node.OutboxList;
+import io.echofield.swarmkit.core.text.Texts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -135,8 +136,8 @@ public final class Lists {
           link.state(),
           TimeText.age(activity.since(), now),
           link.resync() ? "resync" : link.owed(),
-          bytes(activity.sentBytes()),
-          bytes(activity.receivedBytes()),
+          Texts.size(activity.sentBytes()),
+          Texts.size(activity.receivedBytes()),
           activity.refusedFrames(),
           link.listeners().isEmpty() ? "-" : String.join(" ", link.listeners()),
           link.address().orElse(""));
@@ -171,13 +172,5 @@ public final class Lists {
 
   static String orDash(Optional<?> value) {
     return value.map(Object::toString).filter(text -> !text.isEmpty()).orElse("-");
-  }
-
-  /** Formats a size in whole decimal units: {@code 812 B}, {@code 14 kB}, {@code 3 MB}. */
-  static String bytes(long bytes) {
-    if (bytes < 10_000) {
-      return bytes + " B";
-    }
-    return bytes < 10_000_000 ? bytes / 1_000 + " kB" : bytes / 1_000_000 + " MB";
   }
 }

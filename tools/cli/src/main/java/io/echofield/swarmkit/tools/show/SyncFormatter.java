@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.show;
 
 import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.core.text.Texts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,9 +22,7 @@ public final class SyncFormatter {
   public static List<String> formatExport(AnswerFields answer) {
     List<String> files = answer.texts("files");
     String size =
-        answer.formatCount("entries", "entry")
-            + ", "
-            + LedgerFormatter.bytes(answer.number("bytes"));
+        answer.formatCount("entries", "entry") + ", " + Texts.size(answer.number("bytes"));
     String what =
         answer.has("for") && answer.number("entries") == 0
             ? answer.fill(

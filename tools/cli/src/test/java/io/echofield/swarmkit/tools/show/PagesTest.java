@@ -119,7 +119,7 @@ class PagesTest {
             """);
     assertThat(LinkFormatter.outbox(outbox, PLAIN, NOW))
         .containsExactly(
-            "25 entries, 4200 B, wait for the link mast: no other node is heard on this link",
+            "25 entries, 4.2 kB, wait for the link mast: no other node is heard on this link",
             "",
             " AGE  BYTES  TASK      KIND    BY  TEXT",
             "30 s    132  9f86d081  create  a   noop on any",
@@ -173,7 +173,7 @@ class PagesTest {
             "",
             "ON WIRE   TODAY  THIS MONTH  AT THIS PACE  BUDGET     LEFT  PAUSES",
             "lte      1.2 MB     24.1 MB       48.2 MB   50 MB  25.9 MB  twice as long",
-            "mast     9000 B      9000 B             -       -        -  as usual");
+            "mast     9.0 kB      9.0 kB             -       -        -  as usual");
   }
 
   @Test
@@ -187,7 +187,7 @@ class PagesTest {
                 + " between reports; tasks go out as always");
     assertThat(LinkFormatter.link(doc(shown.formatted(json(links.get(1)))), PLAIN, NOW))
         .contains(
-            "  on wire   about 9000 B today, 9000 B this month; a monthly estimate needs a"
+            "  on wire   about 9.0 kB today, 9.0 kB this month; a monthly estimate needs a"
                 + " few hours of data")
         .noneMatch(line -> line.contains("budget"));
   }

@@ -11,9 +11,9 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.tls.PemFile;
 import io.echofield.swarmkit.remedy.YesNo;
+import io.echofield.swarmkit.setting.SizeSyntax;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Locale;
@@ -32,12 +32,6 @@ public final class LinkTexts {
   private static final Pattern ALPN = Pattern.compile("[!-+\\--~]{1,255}");
   private static final Pattern RATE =
       Pattern.compile("([0-9]{1,8}(?:\\.[0-9]{1,3})?)\\s*(?:(k)?(?:bps|bit/s))?");
-
-  /** A monthly data budget. Group 1 is the number, and group 2 the unit prefix: k, m or g. */
-  private static final Pattern MONTHLY_BUDGET =
-      Pattern.compile(
-          "([0-9]{1,9}(?:\\.[0-9]{1,3})?)[\\s\\p{Zs}]*([kmg])b"
-              + "(?:\\s*/\\s*month|\\s+(?:an?|per|each|every)\\s+month|\\s+monthly)?");
 
   private static final int RADIO_FRAME_BYTES_MAX = 4_096;
   private static final int RATE_MIN = 50;
@@ -101,18 +95,9 @@ public final class LinkTexts {
     if (yes.isPresent()) {
       return new Decoded.Accepted<>(yes.get() ? Optional.of(Tariff.OPEN) : Optional.empty());
     }
-    Matcher form = MONTHLY_BUDGET.matcher(text.strip().toLowerCase(Locale.ROOT));
-    if (form.matches()) {
-      int digits =
-          switch (form.group(2)) {
-            case "k" -> 3;
-            case "m" -> 6;
-            default -> 9;
-          };
-      long bytes = new BigDecimal(form.group(1)).movePointRight(digits).longValueExact();
-      if (bytes > 0) {
-        return new Decoded.Accepted<>(Optional.of(new Tariff(bytes)));
-      }
+    long bytes = SizeSyntax.MONTHLY_BUDGET.parse(text.strip()).orElse(0L);
+    if (bytes > 0) {
+      return new Decoded.Accepted<>(Optional.of(new Tariff(bytes)));
     }
     return new Decoded.Rejected<>(
         "must be true, false or a monthly budget, not "
