@@ -15,7 +15,7 @@ final class NodeCarryKeys implements CarryKeys {
   private final AgentNode node;
 
   // Confined to the driver thread.
-  private int rosterItems = -1;
+  private int rosterRevision = -1;
   private Optional<KeyChain> chain = Optional.empty();
 
   NodeCarryKeys(AgentNode node) {
@@ -51,8 +51,8 @@ final class NodeCarryKeys implements CarryKeys {
     return new NodeClient(node.driver())
         .query(
             core -> {
-              if (core.roster().itemCount() != rosterItems) {
-                rosterItems = core.roster().itemCount();
+              if (core.roster().revision() != rosterRevision) {
+                rosterRevision = core.roster().revision();
                 chain = Optional.of(node.identity().keyChain(core.roster()));
               }
               return chain.orElseThrow();

@@ -87,7 +87,7 @@ public final class AlertIndex {
   /** The arrival number of the last entry that was read; -1: the tasks were not read yet. */
   private long lastArrival = -1;
 
-  private int rosterItems;
+  private int rosterRevision;
 
   /** Whether older tasks were not yet indexed when the tasks were listed. */
   private boolean partial;
@@ -149,14 +149,14 @@ public final class AlertIndex {
     long newest = ledger.arrivals();
     // A store failure may have rolled back entries, so the newest arrival number can decrease.
     if (lastArrival > newest
-        || rosterItems != node.roster().itemCount()
+        || rosterRevision != node.roster().revision()
         || (partial && ledger.index().unreadEntries() == 0)) {
       lastArrival = -1;
       partial = false;
     }
     if (lastArrival < 0 || newest - lastArrival > ENTRIES_MAX) {
       rebuiltIndex = lastArrival < 0 ? Optional.of(new AlertIndex()) : Optional.empty();
-      rosterItems = node.roster().itemCount();
+      rosterRevision = node.roster().revision();
       changedAfterArrival = lastArrival;
       actionsToList.addAll(AlertTasks.ACTIONS);
     } else if (newest > lastArrival) {

@@ -74,7 +74,7 @@ final class UnsentAlerts {
   /** The arrival number of the last entry that was read; -1: the tasks were not read yet. */
   private long lastArrival = -1;
 
-  private int rosterItems;
+  private int rosterRevision;
   private boolean backlogSeen;
 
   /** Whether older tasks were not yet indexed when the tasks were listed. */
@@ -103,7 +103,7 @@ final class UnsentAlerts {
     long newest = ledger.arrivals();
     // A store failure may have rolled back entries, so the newest arrival number can decrease.
     if (lastArrival > newest
-        || rosterItems != node.roster().itemCount()
+        || rosterRevision != node.roster().revision()
         || (partial && ledger.index().unreadEntries() == 0)) {
       lastArrival = -1;
     }
@@ -138,7 +138,7 @@ final class UnsentAlerts {
   private void findInLists(SwarmNode node) {
     backlogSeen = true;
     partial = (partial && lastArrival >= 0) || node.ledger().index().unreadEntries() > 0;
-    rosterItems = node.roster().itemCount();
+    rosterRevision = node.roster().revision();
     sendsSinceMillis = sendsSinceMillis(node);
     unreadTasks.addAll(unsentByTask.keySet());
     List<TaskFilter> lists = new ArrayList<>();

@@ -119,7 +119,7 @@ final class FloorService implements AutoCloseable {
     List<Object> now =
         client.query(
             core ->
-                List.of(KeepPoll.of(core).questions(), core.epoch(), core.roster().itemCount()));
+                List.of(KeepPoll.of(core).questions(), core.epoch(), core.roster().revision()));
     if (!now.equals(lastPollInputs)) {
       client
           .query(core -> KeepPoll.of(core).dueAnswer())

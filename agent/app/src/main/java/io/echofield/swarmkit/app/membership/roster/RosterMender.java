@@ -50,7 +50,7 @@ public final class RosterMender implements AfterCommitHook {
 
   // Mutable state, not persisted.
   private Optional<RosterComposer> composer = Optional.empty();
-  private int lastItemCount;
+  private int lastRevision;
   private int lastLogCount;
   private long dueMono = NEVER;
   private long lastRepairMono;
@@ -74,8 +74,8 @@ public final class RosterMender implements AfterCommitHook {
       return NEVER;
     }
     long mono = now.monoMillis();
-    if (roster.itemCount() != lastItemCount || node.ledger().logs().size() != lastLogCount) {
-      lastItemCount = roster.itemCount();
+    if (roster.revision() != lastRevision || node.ledger().logs().size() != lastLogCount) {
+      lastRevision = roster.revision();
       lastLogCount = node.ledger().logs().size();
       backoffExponent = mono - lastRepairMono > BACKOFF_RESET_MILLIS ? 0 : backoffExponent;
       dueMono =

@@ -24,7 +24,7 @@ public final class RosterWatch implements AfterCommitHook {
   private final RosterResender resender;
 
   // State observed at the previous call.
-  private int lastItemCount = -1;
+  private int lastRevision = -1;
   private Optional<Boolean> wasEncrypted = Optional.empty();
   private List<Member> lastMembers = List.of();
 
@@ -40,8 +40,8 @@ public final class RosterWatch implements AfterCommitHook {
 
   /** Applies any roster change, and returns the monotonic time of the next call. */
   public long attend(RosterPort port, SwarmNode node, Now now) {
-    if (node.roster().itemCount() != lastItemCount) {
-      lastItemCount = node.roster().itemCount();
+    if (node.roster().revision() != lastRevision) {
+      lastRevision = node.roster().revision();
       applyRoster(port, node.roster(), now.monoMillis());
     }
     if (keys.switchIfDue(now.monoMillis())) {

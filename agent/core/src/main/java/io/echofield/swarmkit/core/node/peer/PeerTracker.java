@@ -35,7 +35,7 @@ public final class PeerTracker {
   private final NodeContext node;
   private final Predicate<LinkName> isRadio;
   private final Map<Author, Long> lastWriteMonoByPeer = new TreeMap<>();
-  private int rosterItems;
+  private int rosterRevision;
   private List<Member> members = List.of();
   private SortedSet<Author> revoked = new TreeSet<>();
 
@@ -47,10 +47,10 @@ public final class PeerTracker {
 
   /** Drops the peers that a new roster removed, and expects the new members. */
   public void syncWithRoster() {
-    if (rosterItems == node.roster.itemCount()) {
+    if (rosterRevision == node.roster.revision()) {
       return;
     }
-    rosterItems = node.roster.itemCount();
+    rosterRevision = node.roster.revision();
     if (!members.equals(node.roster.members()) || !revoked.equals(node.roster.revoked().keySet())) {
       dropRemoved();
     }
