@@ -180,9 +180,9 @@ class AgentIT {
   }
 
   private static long owed(AgentCalls agent) {
-    return rows(agent.call("outbox.list", Map.of()), "links").stream()
-        .mapToLong(row -> (Long) row.get("owed"))
-        .sum();
+    var links = rows(agent.call("outbox.list", Map.of()), "links");
+    assertThat(links).allMatch(row -> Boolean.TRUE.equals(row.get("counted")));
+    return links.stream().mapToLong(row -> (Long) row.get("owed")).sum();
   }
 
   @SuppressWarnings("unchecked")

@@ -51,7 +51,8 @@ final class LinkRows {
         view.pending(),
         view.cursor(),
         view.resync(),
-        oldest);
+        oldest,
+        Optional.of(!info.live() || node.countedLinks().contains(view.name())));
   }
 
   /** Returns the largest number of pending entries on any link in {@link #rows}. */

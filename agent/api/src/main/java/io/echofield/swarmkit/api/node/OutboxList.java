@@ -9,6 +9,8 @@ public record OutboxList(List<Outbox> links) {
    * The pending entries of one link.
    *
    * @param owed the same as {@code pending}, under the older name that all versions send
+   * @param counted whether the node's number of pending entries takes this link into account; empty
+   *     before 0.4.0
    */
   public record Outbox(
       String name,
@@ -17,5 +19,6 @@ public record OutboxList(List<Outbox> links) {
       long pending,
       long cursor,
       boolean resync,
-      Optional<Long> oldestS) {}
+      Optional<Long> oldestS,
+      Optional<Boolean> counted) {}
 }

@@ -462,6 +462,11 @@ public final class SwarmNode {
     return node.engine.pending();
   }
 
+  /** Returns the links that {@link #pendingEntries} takes into account. */
+  public List<LinkName> countedLinks() {
+    return node.engine.countedLinks();
+  }
+
   /**
    * Whether this node was restored from a backup and is waiting for peers to resend its lost
    * entries (C-19).

@@ -147,6 +147,7 @@ class SwarmTest {
     node.add(swarm.node(1), "noop");
     swarm.run(2 * MINUTE);
     assertThat(node.link(nearby).pending()).isPositive();
+    assertThat(node.core().countedLinks()).containsExactly(node.link(swarm.cell(0)).name());
     assertThat(node.core().pendingEntries()).isZero();
   }
 

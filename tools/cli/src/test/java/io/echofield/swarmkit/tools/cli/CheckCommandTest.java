@@ -98,4 +98,16 @@ class CheckCommandTest {
     assertThat(agent.run("check", "outbox")).isZero();
     assertThat(agent.out()).contains("owed=214;;;0 oldest=90s");
   }
+
+  @Test
+  void theAgentSaysWhichLinksAreCounted() throws IOException {
+    agent.answers(
+        "outbox.list",
+        """
+        {"links":[{"name":"mast","owed":215,"oldest_s":90,"counted":true},
+                  {"name":"nearby","owed":3,"oldest_s":86400,"counted":false}]}
+        """);
+    assertThat(agent.run("check", "outbox")).isZero();
+    assertThat(agent.out()).contains("owed=215;;;0 oldest=90s");
+  }
 }

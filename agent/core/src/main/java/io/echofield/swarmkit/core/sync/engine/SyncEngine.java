@@ -462,27 +462,29 @@ public final class SyncEngine {
     return context.heads().hash();
   }
 
-  /**
-   * Returns the highest number of pending entries on any link. Ignores links that are up but have
-   * no reachable peer to confirm entries, and fallback links that are down, unless there are no
-   * other links.
-   */
+  /** Returns the highest number of pending entries on any of the {@link #countedLinks}. */
   public long pending() {
     long most = 0;
-    long withoutPeers = 0;
-    boolean anyOther = false;
+    for (LinkName name : countedLinks()) {
+      most = Math.max(most, links.get(name).outbox.backlog());
+    }
+    return most;
+  }
+
+  /**
+   * Returns the links whose pending entries matter. Leaves out idle links, unless there are no
+   * others: those that are up but have no reachable peer to confirm entries, and fallback links
+   * that are down.
+   */
+  public List<LinkName> countedLinks() {
+    List<LinkName> inUse = new ArrayList<>();
+    List<LinkName> idle = new ArrayList<>();
     for (LinkSession link : links.values()) {
-      if (isUncounted(link.name)) {
-        continue;
-      }
-      long pending = link.outbox.backlog();
-      if (link.up ? link.peers.count() == 0 : OwnLinks.isFallback(link.name)) {
-        withoutPeers = Math.max(withoutPeers, pending);
-      } else {
-        most = Math.max(most, pending);
-        anyOther = true;
+      if (!isUncounted(link.name)) {
+        boolean isIdle = link.up ? link.peers.count() == 0 : OwnLinks.isFallback(link.name);
+        (isIdle ? idle : inUse).add(link.name);
       }
     }
-    return anyOther ? most : withoutPeers;
+    return inUse.isEmpty() ? idle : inUse;
   }
 }

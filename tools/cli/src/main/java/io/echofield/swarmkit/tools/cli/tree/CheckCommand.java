@@ -223,14 +223,18 @@ final class CheckCommand extends Subcommand {
   }
 
   private int checkOutbox(Overview overview, AgentCalls agent) {
-    long pending = overview.owed();
-    long oldest =
-        AnswerFields.of(agent, "outbox.list").as(OutboxList.class).links().stream()
-            // A longer backlog is on a link that is not counted, such as an idle nearby port.
-            .filter(link -> link.owed() <= pending)
-            .mapToLong(link -> link.oldestS().orElse(0L))
-            .max()
-            .orElse(0);
+    List<OutboxList.Outbox> links =
+        AnswerFields.of(agent, "outbox.list").as(OutboxList.class).links();
+    // An agent before 0.4.0 does not say which links it counts, but none of them exceeds its total.
+    List<OutboxList.Outbox> counted =
+        links.stream()
+            .filter(link -> link.counted().orElse(link.owed() <= overview.owed()))
+            .toList();
+    long pending =
+        links.stream().anyMatch(link -> link.counted().isPresent())
+            ? counted.stream().mapToLong(OutboxList.Outbox::owed).max().orElse(0)
+            : overview.owed();
+    long oldest = counted.stream().mapToLong(link -> link.oldestS().orElse(0L)).max().orElse(0);
     State finalState = result.evaluate("owed", pending, "", State.OK);
     result.addData("oldest", oldest + "s;;;0");
     return report(
