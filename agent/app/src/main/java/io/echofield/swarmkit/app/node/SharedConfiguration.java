@@ -48,12 +48,7 @@ final class SharedConfiguration implements NodeConfiguration {
             .toList();
     SharedReader.Result read =
         SharedReader.check(file, content, known, elsewhere, allowsSecrets, faults);
-    return new CheckResult(
-        faults.inOrder().stream().map(ConfigDocument::of).toList(),
-        read.checks().size(),
-        read.rules().size(),
-        read.scheduleCount(),
-        read.sources().size());
+    return result(read, faults.inOrder());
   }
 
   @Override
@@ -85,8 +80,9 @@ final class SharedConfiguration implements NodeConfiguration {
   public CheckResult count(String yaml) {
     SharedReader.Result read =
         SharedReader.read("", yaml, List.of(), ActionName::isLegal, new Faults());
-    return new CheckResult(
-        List.of(),
+    return result(read, List.of()); }
+
+private static CheckResult result(SharedReader.Result read, List<Fault> faults) { return new CheckResult(faults.stream().map(ConfigDocument::of).toList(),
         read.checks().size(),
         read.rules().size(),
         read.scheduleCount(),
