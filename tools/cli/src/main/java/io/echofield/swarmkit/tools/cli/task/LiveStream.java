@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli.task;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.machine.process.CommandOutput;
 import io.echofield.swarmkit.tools.cli.RemoteStream;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -15,16 +16,21 @@ final class LiveStream {
   private static final int OVERLAP_CHARS = 1_024;
 
   private final RemoteStream target;
-  private Bytes receivedBytes = Bytes.EMPTY;
+  private final ByteArrayOutputStream printedBytes = new ByteArrayOutputStream();
+
+  /** The first bytes of a character whose rest has not arrived. */
+  private Bytes incomplete = Bytes.EMPTY;
 
   LiveStream(RemoteStream target) {
     this.target = target;
   }
 
   void print(Bytes bytes) {
-    int printed = RemoteStream.completeUtf8Length(receivedBytes);
-    receivedBytes = receivedBytes.concat(bytes);
-    target.print(receivedBytes.slice(printed, RemoteStream.completeUtf8Length(receivedBytes)));
+    Bytes unprinted = incomplete.concat(bytes);
+    Bytes complete = unprinted.slice(0, RemoteStream.completeUtf8Length(unprinted));
+    incomplete = unprinted.slice(complete.size(), unprinted.size());
+    printedBytes.writeBytes(complete.toArray());
+    target.print(complete);
   }
 
   /**
@@ -32,7 +38,7 @@ final class LiveStream {
    * does not start with the live output.
    */
   boolean finish(Bytes finalOutput) {
-    Bytes printed = receivedBytes.slice(0, RemoteStream.completeUtf8Length(receivedBytes));
+    Bytes printed = Bytes.copyOf(printedBytes.toByteArray());
     try (target) {
       if (finalOutput.startsWith(printed)) {
         target.print(finalOutput.slice(printed.size(), finalOutput.size()));
