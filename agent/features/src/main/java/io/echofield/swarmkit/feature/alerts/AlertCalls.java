@@ -6,9 +6,9 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.api.node.Senders;
-import io.echofield.swarmkit.feature.DashboardAddress;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.web.DashboardAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,12 @@ final class AlertCalls {
     List<Map<String, Object>> rows =
         dispatcher.test(
             new Alert(
-                name, TEST_TEXT, "", Instant.now(), false, DashboardAddress.link(node, List.of())));
+                name,
+                TEST_TEXT,
+                "",
+                Instant.now(),
+                false,
+                DashboardAddress.link(node.setting(DashboardAddress.SETTING), List.of())));
     Optional<Map<String, Object>> alive = heartbeat.get().map(HeartbeatService::test);
     return Documents.of("notices.test")
         .with("node", name)

@@ -14,12 +14,12 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.driver.Clocks;
 import io.echofield.swarmkit.driver.NodeDriver;
-import io.echofield.swarmkit.feature.DashboardAddress;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.notice.Alert;
 import io.echofield.swarmkit.notice.AlertText;
+import io.echofield.swarmkit.web.DashboardAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -259,7 +259,7 @@ public final class AlertService implements AutoCloseable {
         // Use the same time for each retry, so that services recognise duplicates.
         firstAttemptByKey.computeIfAbsent(alert.key(), key -> now),
         alert.stage() == DueAlert.Stage.BEGUN,
-        DashboardAddress.link(context, machines));
+        DashboardAddress.link(context.setting(DashboardAddress.SETTING), machines));
   }
 
   private void recordSent(DueAlert alert, Alert outgoing) {

@@ -7,9 +7,9 @@ import io.echofield.swarmkit.core.alert.RuleWatch;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Now;
-import io.echofield.swarmkit.feature.DashboardAddress;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.web.DashboardAddress;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -109,7 +109,9 @@ final class RuleAlertService {
     List<String> machines =
         alerts.stream().map(RuleAlert::machine).map(node::nameOf).distinct().toList();
     Alert alert = texts.format(alerts, node::nameOf, now);
-    return new Message(alerts, alert.withLink(DashboardAddress.link(context, machines)));
+    return new Message(
+        alerts,
+        alert.withLink(DashboardAddress.link(context.setting(DashboardAddress.SETTING), machines)));
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.feature.encryption;
 
-import io.echofield.swarmkit.feature.PolledMember;
+import io.echofield.swarmkit.api.node.PolledMember;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.feature.retention;
 
-import io.echofield.swarmkit.feature.PolledMember;
+import io.echofield.swarmkit.api.node.PolledMember;
 import java.util.List;
 import java.util.Optional;
 

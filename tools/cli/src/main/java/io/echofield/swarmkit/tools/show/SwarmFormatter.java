@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.node.PolledMember;
 import io.echofield.swarmkit.app.membership.answers.BrokerStart;
 import io.echofield.swarmkit.app.membership.answers.FormerSwarm;
 import io.echofield.swarmkit.app.membership.answers.InvitationRow;
@@ -22,7 +23,6 @@ import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.LockedOut;
 import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.Reconnection;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.feature.PolledMember;
 import io.echofield.swarmkit.feature.encryption.EncryptionState;
 import io.echofield.swarmkit.feature.retention.RetentionState;
 import java.nio.file.Path;

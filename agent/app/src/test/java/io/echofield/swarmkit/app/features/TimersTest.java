@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.feature;
+package io.echofield.swarmkit.app.features;
 
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;

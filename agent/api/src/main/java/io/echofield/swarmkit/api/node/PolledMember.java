@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.feature;
+package io.echofield.swarmkit.api.node;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.feature;
+package io.echofield.swarmkit.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -30,8 +30,8 @@ public final class DashboardAddress {
   }
 
   /** Returns the link to the problems of these machines; empty if the address is not set. */
-  public static String link(FeatureContext node, List<String> machines) {
-    String url = node.setting(SETTING);
+  public static String link(String url, List<String> machines) {
+
     String view =
         machines.size() == 1 ? "node/" + URLEncoder.encode(machines.get(0), UTF_8) : "fleet";
     return url.isEmpty() ? "" : url + "/#" + view;

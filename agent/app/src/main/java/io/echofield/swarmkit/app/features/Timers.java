@@ -1,7 +1,8 @@
-package io.echofield.swarmkit.feature;
+package io.echofield.swarmkit.app.features;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.driver.Worker;
+import io.echofield.swarmkit.feature.FeatureContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

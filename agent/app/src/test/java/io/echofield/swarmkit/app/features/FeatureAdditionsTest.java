@@ -1,10 +1,11 @@
-package io.echofield.swarmkit.feature;
+package io.echofield.swarmkit.app.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.echofield.swarmkit.api.node.LinkList;
 import io.echofield.swarmkit.api.node.NodeStatus.Suggestion;
+import io.echofield.swarmkit.feature.Feature;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

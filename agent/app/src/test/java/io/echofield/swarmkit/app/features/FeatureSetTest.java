@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.feature;
+package io.echofield.swarmkit.app.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.feature.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.feature;
+package io.echofield.swarmkit.app.features;
 
 import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.Row;
@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.feature.Feature;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
