@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature;
 
 import io.echofield.swarmkit.check.HealthCheck;
+import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
@@ -25,6 +26,14 @@ public interface ExecutionHook {
   /** Like {@link #handler(Action, RemediationHandler)}, for a hook that must know the job. */
   default RemediationHandler handler(Action action, Job.RunAction job, RemediationHandler handler) {
     return handler(action, handler);
+  }
+
+  /**
+   * Returns what the feature adds to a health cycle that has just ended. The health history does
+   * not record it. Called on the driver thread.
+   */
+  default Optional<Findings> findings() {
+    return Optional.empty();
   }
 
   /** Returns the runner of checks and actions to use in place of {@code jobs}. */

@@ -43,7 +43,6 @@ public final class Features {
         new CollectModule(),
         // Must stop before the features whose data it carries.
         new CarryModule(),
-        // Must start after history, which would otherwise record run times as measurements.
         new SchedulesModule(),
         new SharedSettingsModule(),
         new LinkFeatureModule(LinkFeatures::nearby),

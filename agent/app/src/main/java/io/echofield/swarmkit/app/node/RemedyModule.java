@@ -6,6 +6,7 @@ import com.google.inject.Provides;
 import com.google.inject.multibindings.MapBinder;
 import com.google.inject.multibindings.Multibinder;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.features.JobsWithFindings;
 import io.echofield.swarmkit.app.jobs.AgentJobs;
 import io.echofield.swarmkit.app.jobs.HostJobs;
 import io.echofield.swarmkit.app.jobs.KeptOutput;
@@ -235,7 +236,7 @@ final class RemedyModule extends AbstractModule {
     for (ExecutionHook hook : hooks) {
       jobs = hook.jobs(jobs);
     }
-    return jobs;
+    return new JobsWithFindings(jobs, hooks);
   }
 
   private Optional<RemediationHandler> handler(

@@ -14,7 +14,6 @@ import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.driver.Jobs;
-import io.echofield.swarmkit.feature.AddedFindings;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -101,13 +100,12 @@ final class SchedulesFeature implements Feature, ExecutionHook {
   }
 
   private List<String> readingNames() {
-    return findings().readings().stream().map(Reading::name).toList();
+    return findings().stream().flatMap(all -> all.readings().stream()).map(Reading::name).toList();
   }
 
-  private Findings findings() {
-    return scheduler.statuses().stream()
-        .map(ScheduleStatus::findings)
-        .reduce(Findings.of(List.of()), Findings::and);
+  @Override
+  public Optional<Findings> findings() {
+    return scheduler.statuses().stream().map(ScheduleStatus::findings).reduce(Findings::and);
   }
 
   @Override
@@ -124,7 +122,7 @@ final class SchedulesFeature implements Feature, ExecutionHook {
                   && event.apply(now()) instanceof Event.ActionFinished end) {
                 onJobFinished(remedy, end);
               }
-              ended.accept(time -> withReadings(event.apply(time)));
+              ended.accept(event);
             });
       }
 
@@ -172,13 +170,6 @@ final class SchedulesFeature implements Feature, ExecutionHook {
           new Scheduler.Completion(
               job.task(), job.action(), job.parameters(), result, job.resumed()));
     }
-  }
-
-  private Event withReadings(Event event) {
-    if (!(event instanceof Event.CheckFinished checked) || scheduler.statuses().isEmpty()) {
-      return event;
-    }
-    return AddedFindings.to(checked, findings());
   }
 
   @Override
