@@ -208,11 +208,6 @@ final class LedgerWriter {
     long provenSeq = node.ledger.log(entry.log()).verifiedSeq();
     node.proofs.retry(entry).ifPresent(log -> onSigned(log, provenSeq, from));
     if (merged.trustChanged()) {
-      if (!merged.task().equals(Optional.of(TaskKey.ROSTER))) {
-        // Reset the stored roster version, so that an interrupted task scan is repeated after a
-        // restart even though the roster is unchanged.
-        node.out.counter(Write.Counter.Name.ROSTER_VERSION, 0);
-      }
       runner.onRosterChanged(merged.affectsKnownTasks());
       scheduleSigning(node.now.monoMillis() + SIGN_DELAY_MILLIS);
     }

@@ -34,6 +34,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** After members come and go, all nodes agree, and tasks are evaluated under the new roster. */
 @Shortened
@@ -228,10 +230,12 @@ class RosterChangeTest {
     return x.acknowledgedTasks.stream().max(Comparator.comparing(TaskId::key)).orElseThrow();
   }
 
-  @Test
+  /** Version 1 is already in force, as after a takeover from an old recovery file. */
+  @ParameterizedTest(name = "version {0}")
+  @ValueSource(ints = {1, 2})
   @Shows("C-13")
   @Needs.Time
-  void aCrashWhileTasksAreReevaluatedLosesNone() {
+  void aCrashWhileTasksAreReevaluatedLosesNone(int version) {
     for (int i = 0; i < 2 * TaskRunner.TASKS_PER_EVENT_MAX; i++) {
       x.add(x, "noop");
     }
@@ -239,14 +243,14 @@ class RosterChangeTest {
     assertThat(x.core().dueTasks()).isZero();
     TaskId last = x.acknowledgedTasks.stream().max(Comparator.comparing(TaskId::key)).orElseThrow();
     x.cut(cell);
-    List<Entry> roster = operator(OPERATOR);
+    List<Entry> roster = operator(OPERATOR, version);
     x.importEntries(reopened(last, roster));
     x.crashes.add(CrashPoint.AFTER_COMMIT);
     x.importEntries(roster);
     assertThat(x.isRunning()).isFalse();
     x.start();
     swarm.run(MINUTE);
-    assertThat(x.core().roster().version()).isEqualTo(2);
+    assertThat(x.core().roster().version()).isEqualTo(version);
     assertThat(runs(x, last)).isEqualTo(2);
   }
 
@@ -354,6 +358,10 @@ class RosterChangeTest {
   }
 
   private List<Entry> operator(NodeId name) {
+    return operator(name, 2);
+  }
+
+  private List<Entry> operator(NodeId name, int version) {
     Body.RosterItem.Item item =
         new Body.RosterItem.Member(
             name,
@@ -361,6 +369,6 @@ class RosterChangeTest {
             List.of(Capability.R0, Capability.OPERATOR),
             List.of(),
             0);
-    return List.of(swarm.parts().rosterItem(2, 1, item));
+    return List.of(swarm.parts().rosterItem(version, 1, item));
   }
 }

@@ -152,7 +152,7 @@ public sealed interface Write {
       EPOCH,
       /** Greatest hybrid time used or accepted. */
       HYBRID_TIME,
-      /** Roster version at the last complete scan for due tasks. */
+      /** Roster version at the last complete scan for due tasks; 0 during a scan. */
       ROSTER_VERSION,
       /** Number of this node's last entry in its current epoch. */
       OWN_SEQ,
