@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.ledger.RemovalCut;
 import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.NodeDriver;
@@ -32,7 +33,7 @@ public final class RosterMender implements AfterCommitHook {
    * Limit of the backoff. The maximum delay doubles with each repair, up to 68 minutes, so that two
    * authorities do not keep colliding.
    */
-  private static final int BACKOFF_EXPONENT_MAX = 10;
+  private static final long JITTER_MILLIS_MAX = 4_096_000;
 
   private static final long BACKOFF_RESET_MILLIS = 86_400_000;
   private static final long NEVER = Long.MAX_VALUE;
@@ -54,7 +55,7 @@ public final class RosterMender implements AfterCommitHook {
   private int lastLogCount;
   private long dueMono = NEVER;
   private long lastRepairMono;
-  private int backoffExponent;
+  private int repairs;
 
   public RosterMender(ComposerFactory composerFactory, SwarmKeys keys, RandomGenerator random) {
     this.composerFactory = composerFactory;
@@ -77,15 +78,15 @@ public final class RosterMender implements AfterCommitHook {
     if (roster.revision() != lastRevision || node.ledger().logs().size() != lastLogCount) {
       lastRevision = roster.revision();
       lastLogCount = node.ledger().logs().size();
-      backoffExponent = mono - lastRepairMono > BACKOFF_RESET_MILLIS ? 0 : backoffExponent;
-      dueMono =
-          mono + DELAY_MILLIS_MIN + random.nextLong((2 * DELAY_MILLIS_MIN) << backoffExponent);
+      repairs = mono - lastRepairMono > BACKOFF_RESET_MILLIS ? 0 : repairs;
+      long jitterMillis = Backoff.delayMillis(repairs + 1, 2 * DELAY_MILLIS_MIN, JITTER_MILLIS_MAX);
+      dueMono = mono + DELAY_MILLIS_MIN + random.nextLong(jitterMillis);
     } else if (mono >= dueMono) {
       dueMono = NEVER;
       List<Revoke> missingRevokes = RemovalCut.forUnlistedLogs(node.ledger(), roster);
       if (!missingRevokes.isEmpty() || !roster.keyHolders(node.ledger().reader()).consistent()) {
         lastRepairMono = mono;
-        backoffExponent = Math.min(BACKOFF_EXPONENT_MAX, backoffExponent + 1);
+        repairs++;
         write(RosterChange.remove(missingRevokes), port, node, now);
       }
     }
