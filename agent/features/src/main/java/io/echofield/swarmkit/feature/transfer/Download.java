@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.data.io.FileFailures;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
 import io.echofield.swarmkit.link.LinkThread;
@@ -46,6 +46,9 @@ abstract class Download {
   /** A file up to this size is requested with its hashes, which saves a round trip. */
   private static final int TINY_BYTES_MAX = 4_096;
 
+  /** The size by which a file is ranked until its source has offered it. */
+  private static final long UNKNOWN_SIZE_BYTES = 100_000;
+
   private static final int CARRIED_STEP_BYTES = 128 * 1_024;
 
   private static final String CHANGED = "the file changed during the transfer; try again";
@@ -53,7 +56,8 @@ abstract class Download {
   /** How a download ended; {@code text} is the result, or the reason for the failure. */
   record End(boolean done, String text) {}
 
-  private final TaskKey key;
+  private final Author source;
+  private final StreamId stream;
   private final TransferRouter router;
 
   // State of the file. Its ID is empty until it is known.
@@ -78,41 +82,59 @@ abstract class Download {
 
   private Optional<End> end = Optional.empty();
 
-  Download(TaskKey key, TransferRouter router) {
-    this.key = key;
+  protected Download(Author source, StreamId stream, TransferRouter router) {
+    this.source = source;
+    this.stream = stream;
     this.router = router;
   }
 
-  /** Returns the node that has the file. */
-  abstract Author source();
+  protected abstract boolean mayUseMeteredLinks();
 
-  abstract TransferMessage toSource(Content content);
-
-  abstract boolean mayUseMeteredLinks();
-
-  boolean avoidsSlowLines() {
+  protected boolean avoidsSlowLines() {
     return false;
   }
 
   /** Whether this download has lower priority than downloads requested by an operator. */
-  abstract boolean isBackground();
+  protected abstract boolean isBackground();
 
   /** Returns the timestamp that breaks ties between downloads of equal size. */
-  abstract long orderTime();
+  protected abstract long orderTime();
 
   /** Whether a file that the source offers replaces the expected one. */
-  abstract boolean accepts(Offer offer);
+  protected abstract boolean accepts(Offer offer);
 
-  abstract PartialFile openFile(Manifest manifest) throws IOException;
+  protected abstract PartialFile openFile(Manifest manifest) throws IOException;
 
   /** Renames the complete file to its final name, and returns the result. */
-  abstract End publish(PartialFile complete) throws IOException;
+  protected abstract End publish(PartialFile complete) throws IOException;
 
   /** Returns the reason for the failure if the source no longer has the file. */
-  abstract String goneReason();
+  protected abstract String goneReason();
 
-  final TaskKey key() {
-    return key;
+  /** Called whenever the download may have progressed or ended. */
+  protected abstract void onProgress();
+
+  /** Whether the download sends no requests for now. Read when the set of downloads changes. */
+  protected boolean isHeldBack() {
+    return false;
+  }
+
+  /** Returns whether the end of the source's backoff was requested since the last call. */
+  boolean pollRetry() {
+    return false;
+  }
+
+  final StreamId stream() {
+    return stream;
+  }
+
+  /** Returns the node that has the file. */
+  final Author source() {
+    return source;
+  }
+
+  protected final TransferMessage toSource(Content content) {
+    return stream.message(router.self(), source, 0, content);
   }
 
   final long size() {
@@ -129,13 +151,13 @@ abstract class Download {
   }
 
   /** Sets the ID and size of the file to download. */
-  final void expect(Bytes fileId, long fileSize) {
+  protected final void expect(Bytes fileId, long fileSize) {
     id = fileId;
     size = fileSize;
     hashes = Bytes.EMPTY;
   }
 
-  final void endWith(End result) {
+  protected final void endWith(End result) {
     end = Optional.of(result);
     close();
   }
@@ -165,9 +187,7 @@ abstract class Download {
 
   /** Returns how many bytes are missing, or an estimate while the size is unknown. */
   final long missingBytes() {
-    return id.isEmpty()
-        ? Transfer.UNCONFIRMED_BYTES_MAX
-        : Manifest.hashesBytes(size) + size - nextOffset();
+    return id.isEmpty() ? UNKNOWN_SIZE_BYTES : Manifest.hashesBytes(size) + size - nextOffset();
   }
 
   final long progressMillis() {
@@ -181,7 +201,8 @@ abstract class Download {
     runOrFail(
         () -> {
           if (content instanceof Part part) {
-            window.onPartReceived(key, part.round(), part.offset(), part.bytes().size(), nowMillis);
+            window.onPartReceived(
+                stream, part.round(), part.offset(), part.bytes().size(), nowMillis);
             onPart(part, nowMillis);
           } else if (content instanceof Offer offer) {
             onOffer(offer, window);
@@ -198,7 +219,7 @@ abstract class Download {
     if (reason == Refusal.GONE) {
       throw new IOException(goneReason());
     }
-    window.forget(key);
+    window.forget(stream);
     restart();
   }
 
@@ -209,7 +230,7 @@ abstract class Download {
     if (!offer.file().equals(id) && accepts(offer)) {
       expect(offer.file(), offer.size());
       forgetRefusal();
-      window.forget(key);
+      window.forget(stream);
       close();
     }
   }
@@ -394,7 +415,7 @@ abstract class Download {
         && window.nextLength(link) > 0) {
       int length = (int) Math.min(window.nextLength(link), streamEnd - requestedOffset);
       router.send(Optional.of(nextHop), toSource(newRequest(length, nextHop)));
-      window.onRequestSent(link, key, round, requestedOffset, length, nowMillis);
+      window.onRequestSent(link, stream, round, requestedOffset, length, nowMillis);
       requestedOffset += length;
       hasRequested = true;
       any = true;
@@ -417,7 +438,7 @@ abstract class Download {
   }
 
   /** Runs a step unless the download has ended, and fails the download if the step throws. */
-  final void runOrFail(FileStep work) {
+  protected final void runOrFail(FileStep work) {
     try {
       if (end.isEmpty()) {
         work.run();
@@ -425,7 +446,7 @@ abstract class Download {
     } catch (IOException | InvalidPathException e) {
       // An interrupt closes the file, but the next process continues the download.
       if (!Thread.currentThread().isInterrupted()) {
-        end = Optional.of(new End(false, TransferRunner.reason(e)));
+        end = Optional.of(new End(false, FileFailures.reason(e)));
       }
       close();
     }

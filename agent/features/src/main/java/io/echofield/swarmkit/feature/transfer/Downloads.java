@@ -1,12 +1,10 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,9 +48,9 @@ final class Downloads {
   /**
    * Identifies a download. Its ID alone is not enough, because two vans may bring the same piece.
    */
-  record Key(Author source, TaskKey id) {
+  record Key(Author source, StreamId id) {
     static Key of(Download download) {
-      return new Key(download.source(), download.key());
+      return new Key(download.source(), download.stream());
     }
   }
 
@@ -64,40 +62,34 @@ final class Downloads {
     this.changed = changed;
   }
 
-  Optional<Download> of(Author source, TaskKey id) {
+  Optional<Download> of(Author source, StreamId id) {
     return Optional.ofNullable(all.get(new Key(source, id)));
   }
 
-  /** Replaces the set of downloads. Closes and returns the downloads that were removed. */
-  List<Download> keep(List<Download> downloads, long nowMillis) {
+  /** Replaces the set of downloads. Closes the downloads that were removed. */
+  void keep(List<Download> downloads, long nowMillis) {
     Map<Key, Download> before = new HashMap<>(all);
     all = new HashMap<>();
     sources.values().forEach(source -> source.queue().clear());
-    Map<String, List<TaskDownload>> puts = new HashMap<>();
+
     for (Download download : downloads) {
       all.put(Key.of(download), download);
       Source source =
           sources.computeIfAbsent(
               download.source(),
               author -> new Source(author, new RequestWindow(), new ArrayList<>()));
-      boolean retries = download instanceof PieceDownload piece && piece.pollRetry();
+      boolean retries = download.pollRetry();
       if (!before.remove(Key.of(download), download) || retries) {
         source.window().markActive(nowMillis);
       }
-      if (download instanceof TaskDownload task) {
-        task.endIfReplaced();
-      }
-      if (download instanceof TaskDownload put && put.end().isEmpty() && put.path().isPresent()) {
-        puts.computeIfAbsent(put.path().get(), path -> new ArrayList<>()).add(put);
-      } else {
+      if (!download.isHeldBack()) {
         source.queue().add(download);
       }
     }
-    puts.values().stream().map(this::choose).forEach(one -> sourceOf(one).queue().add(one));
     for (Download gone : before.values()) {
       gone.close();
       open.remove(gone);
-      sourceOf(gone).window().forget(gone.key());
+      sourceOf(gone).window().forget(gone.stream());
     }
     sources
         .keySet()
@@ -105,27 +97,9 @@ final class Downloads {
     if (downloads.isEmpty()) {
       links.clear();
     }
-    return List.copyOf(before.values());
   }
 
-  /**
-   * Chooses which of several puts to the same path runs while the rest wait. The latest put with a
-   * reachable source wins, unless an earlier put has the same content and can continue instead.
-   */
-  private Download choose(Collection<TaskDownload> puts) {
-    List<TaskDownload> reachable =
-        puts.stream().filter(one -> nextHops.apply(one.source()).isPresent()).toList();
-    TaskDownload last =
-        (reachable.isEmpty() ? puts : reachable)
-            .stream().reduce((one, other) -> one.isAfter(other) ? one : other).orElseThrow();
-    return reachable.stream()
-        .filter(last::isAfter)
-        .filter(one -> one.transfer().file().equals(last.transfer().file()))
-        .filter(one -> one.transfer().allowsMetered() == last.transfer().allowsMetered())
-        .reduce(last, (one, other) -> one.isAfter(other) ? other : one);
-  }
-
-  /** Whether the download of any task is unfinished. */
+  /** Whether any download is unfinished, apart from those in the background. */
   boolean anyWaits() {
     return sources.values().stream()
         .flatMap(source -> source.queue().stream())
@@ -151,7 +125,7 @@ final class Downloads {
     boolean waits = false;
     for (Source source : List.copyOf(sources.values())) {
       for (RequestWindow.SentRequest lost : source.window().expire(nowMillis)) {
-        Download download = all.get(new Key(source.author(), lost.task));
+        Download download = all.get(new Key(source.author(), lost.stream));
         if (download.losses() == 0) {
           source.window().resetBackoff(nowMillis);
         }
@@ -218,7 +192,7 @@ final class Downloads {
     changed.accept(download);
     boolean unused = download.isOpen() ? open.add(download) : open.remove(download);
     if (download.end().isPresent()) {
-      sourceOf(download).window().forget(download.key());
+      sourceOf(download).window().forget(download.stream());
     }
   }
 }

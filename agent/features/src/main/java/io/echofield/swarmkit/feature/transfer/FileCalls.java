@@ -2,10 +2,8 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
-import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Lookup;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.ApiServer;
 import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.core.id.Author;
@@ -43,12 +41,24 @@ final class FileCalls {
   private static final int ID_DIGITS = 32;
 
   private final FeatureContext node;
-  private final TransferParts parts;
+  private final Spool spool;
+  private final OutputTexts texts;
+  private final TransferRunner runner;
+  private final TransferRouter router;
   private final TransferList list;
 
-  FileCalls(FeatureContext node, TransferParts parts, TransferList list) {
+  FileCalls(
+      FeatureContext node,
+      Spool spool,
+      OutputTexts texts,
+      TransferRunner runner,
+      TransferRouter router,
+      TransferList list) {
     this.node = node;
-    this.parts = parts;
+    this.spool = spool;
+    this.texts = texts;
+    this.runner = runner;
+    this.router = router;
     this.list = list;
   }
 
@@ -59,16 +69,14 @@ final class FileCalls {
     String raw = arguments.optionalText(ApiServer.RAW_ARGUMENT).orElse("");
     byte[] decoded = Base64.getDecoder().decode(arguments.optionalText("bytes").orElse(""));
     Optional<Bytes> file =
-        parts
-            .spool()
-            .upload(
-                arguments.text("id"),
-                arguments.number("size", 0, 0, TransferMessage.FILE_BYTES_MAX),
-                arguments.number("offset", 0, 0, TransferMessage.FILE_BYTES_MAX),
-                Bytes.copyOf(raw.isEmpty() ? decoded : raw.getBytes(StandardCharsets.ISO_8859_1)),
-                parts.runner().neededFiles());
+        spool.upload(
+            arguments.text("id"),
+            arguments.number("size", 0, 0, TransferMessage.FILE_BYTES_MAX),
+            arguments.number("offset", 0, 0, TransferMessage.FILE_BYTES_MAX),
+            Bytes.copyOf(raw.isEmpty() ? decoded : raw.getBytes(StandardCharsets.ISO_8859_1)),
+            runner.neededFiles());
     if (file.isPresent() || arguments.number("offset", 0, 0, Long.MAX_VALUE) == 0) {
-      parts.runner().wake(); // Wake the runner, so that it deletes the copy if no task follows.
+      runner.wake(); // Wake the runner, so that it deletes the copy if no task follows.
     }
     return new FileUpload(file.map(Bytes::hex), true, true);
   }
@@ -82,9 +90,9 @@ final class FileCalls {
     }
   }
 
-  Row forget(Arguments arguments) throws IOException {
+  FileForget forget(Arguments arguments) throws IOException {
     Files.deleteIfExists(fetchedFile(arguments));
-    return Documents.of("file.forget");
+    return new FileForget();
   }
 
   private Path fetchedFile(Arguments arguments) {
@@ -99,7 +107,7 @@ final class FileCalls {
   }
 
   private Optional<Path> fetchedFile(Transfer transfer) {
-    return Optional.of(parts.spool().fetchedPath(transfer))
+    return Optional.of(spool.fetchedPath(transfer))
         .filter(file -> !transfer.isText() && Files.exists(file));
   }
 
@@ -145,7 +153,7 @@ final class FileCalls {
       return output(task(arguments));
     }
     Optional<String> text =
-        parts.texts().storedOutput(left.get().getFileName().toString().replace(".txt", ""));
+        texts.storedOutput(left.get().getFileName().toString().replace(".txt", ""));
     return new TaskOutput(
         idOf(left.get()),
         ReportedStatus.FORGOTTEN,
@@ -166,19 +174,18 @@ final class FileCalls {
           "this is a group, and each machine has its own output",
           "list its tasks: echofield task show " + task.id().key().brief());
     }
-    Optional<String> stored = parts.texts().storedOutput(task);
-    Optional<Author> runner = task.target().or(task::holder);
+    Optional<String> stored = texts.storedOutput(task);
+    Optional<Author> machine = task.target().or(task::holder);
     Optional<Transfer> transfer = Transfer.of(task);
     String result = OutputTexts.result(task);
-    boolean isOwn = runner.filter(node.signer().author()::equals).isPresent();
+    boolean isOwn = machine.filter(node.signer().author()::equals).isPresent();
     boolean hasMore =
         (result.startsWith(OneLine.TRUNCATION_MARKER)
                 || task.remarks().stream().anyMatch(FileCalls::mayReferToReport))
             && !isOwn
             && transfer.isEmpty()
-            && stored.filter(text -> parts.texts().isFinal(task, text)).isEmpty();
-    String summary =
-        transfer.isPresent() ? parts.spool().arrival(transfer.get()).orElse(result) : result;
+            && stored.filter(text -> texts.isFinal(task, text)).isEmpty();
+    String summary = transfer.isPresent() ? spool.arrival(transfer.get()).orElse(result) : result;
     boolean hasFile = transfer.flatMap(this::fetchedFile).isPresent();
     return node.client()
         .query(
@@ -186,10 +193,10 @@ final class FileCalls {
                 new TaskOutput(
                     task.id().toString(),
                     ReportedStatus.of(task.status()),
-                    runner.map(core::nameOf),
+                    machine.map(core::nameOf),
                     stored.orElse(result),
                     stored.isPresent(),
-                    hasMore && (stored.isEmpty() || isReachable(runner, core)),
+                    hasMore && (stored.isEmpty() || isReachable(machine, core)),
                     hasFile,
                     transfer.flatMap(one -> one.modified(summary)).map(Object::toString),
                     transfer
@@ -199,7 +206,7 @@ final class FileCalls {
   }
 
   private boolean isReachable(Optional<Author> machine, SwarmNode core) {
-    return machine.flatMap(one -> parts.router().hop(one, core)).isPresent();
+    return machine.flatMap(one -> router.hop(one, core)).isPresent();
   }
 
   /**

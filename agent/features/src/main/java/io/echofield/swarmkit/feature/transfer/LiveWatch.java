@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.transfer;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.feature.transfer.RunningOutputs.Attempt;
 import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
 import io.echofield.swarmkit.wire.TransferMessage;
@@ -31,8 +32,10 @@ final class LiveWatch {
   private static final int OVERHEAD_BYTES = 400;
 
   // Maximum backoff for unanswered requests: by default, and on a metered or slow link.
-  private static final int RETRY_SECONDS_MAX = 4;
-  private static final int COSTLY_RETRY_SECONDS_MAX = 32;
+  private static final long RETRY_MILLIS_MAX = 4_000;
+  private static final long COSTLY_RETRY_MILLIS_MAX = 32_000;
+
+  private static final long RETRY_MILLIS_MIN = 1_000;
 
   // Set at construction.
   private final Author self;
@@ -73,9 +76,12 @@ final class LiveWatch {
   @GuardedBy("this")
   private Optional<Refusal> refusal = Optional.empty();
 
-  /** The current retry delay; 0 while no request is outstanding. */
+  /** Number of requests since the last part. */
   @GuardedBy("this")
-  private int retrySeconds;
+  private int unanswered;
+
+  @GuardedBy("this")
+  private long retryMillis;
 
   LiveWatch(Author self, Author runner, Attempt attempt, TransferRouter router, long nowMillis) {
     this.self = self;
@@ -101,7 +107,7 @@ final class LiveWatch {
     bufferOffset = offset;
     lastPollMillis = nowMillis;
     bufferBytesMax = bytesMax;
-    if (retrySeconds == 0 || nowMillis - requestedMillis >= 1_000L * retrySeconds) {
+    if (unanswered == 0 || nowMillis - requestedMillis >= retryMillis) {
       request(nowMillis);
     }
     return buffer;
@@ -116,7 +122,7 @@ final class LiveWatch {
       refusal = Optional.of(why);
     } else if (message.content() instanceof Part part
         && part.offset() == bufferEnd()
-        && retrySeconds > 0) {
+        && unanswered > 0) {
       if (part.bytes().size() >= lengthBytes) {
         lengthBytes =
             nowMillis - requestedMillis < FAST_REPLY_MILLIS
@@ -125,7 +131,7 @@ final class LiveWatch {
       }
       buffer = buffer.concat(part.bytes());
       refusal = Optional.empty();
-      retrySeconds = 0;
+      unanswered = 0;
       if (nowMillis - lastPollMillis < IDLE_TIMEOUT_MILLIS) {
         request(nowMillis);
       }
@@ -138,15 +144,16 @@ final class LiveWatch {
       return;
     }
     requestedMillis = nowMillis;
-    retrySeconds =
+    unanswered++;
+    retryMillis =
         costly || isTooExpensive()
-            ? Math.min(COSTLY_RETRY_SECONDS_MAX, Math.max(RETRY_SECONDS_MAX, 2 * retrySeconds))
-            : Math.min(RETRY_SECONDS_MAX, Math.max(1, 2 * retrySeconds));
+            ? Backoff.delayMillis(unanswered, RETRY_MILLIS_MAX, COSTLY_RETRY_MILLIS_MAX)
+            : Backoff.delayMillis(unanswered, RETRY_MILLIS_MIN, RETRY_MILLIS_MAX);
     requests++;
     boolean paid = bufferEnd() + requests * OVERHEAD_BYTES < Transfer.UNCONFIRMED_BYTES_MAX;
     // The sender holds the request until the retry arrives, which may have to wait for the next
     // poll.
-    int holdSeconds = retrySeconds + (int) (IDLE_TIMEOUT_MILLIS / 1_000);
+    int holdSeconds = (int) ((retryMillis + IDLE_TIMEOUT_MILLIS) / 1_000);
     Request request =
         new Request(
             Bytes.EMPTY,

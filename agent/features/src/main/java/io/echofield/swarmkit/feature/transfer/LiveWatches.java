@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.transfer.RunningOutputs.Attempt;
 import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
@@ -97,8 +98,11 @@ final class LiveWatches {
             any -> new LiveWatch(self, runner, key.attempt(), router, LinkThread.monoMillis()));
     Optional<NextHop> hop = router.routeTo(runner);
     boolean metered =
-        node.client().query(core -> TransferCheck.route(runner, core, router))
-            == TransferRoute.METERED;
+        !runner.equals(self)
+            && node.client()
+                .query(core -> router.hop(runner, core))
+                .filter(first -> first.cost() == Hop.Cost.MONEY)
+                .isPresent();
     watch.setRoute(hop, metered || hop.filter(NextHop::slow).isPresent());
     return Optional.of(watch);
   }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.io.FileFailures;
 import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.machine.service.ServiceLog;
 import java.io.File;
@@ -53,7 +54,7 @@ final class LogFile {
       try {
         end = readTail(rotated.get(), rotated.get().endsWith(".gz")).concat(end);
       } catch (IOException e) {
-        String why = TransferRunner.reason(e);
+        String why = FileFailures.reason(e);
         return "[... older lines are left out: " + why + " ...]\n" + text(end);
       }
     }

@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.data.transport.PieceTransport;
@@ -31,7 +30,7 @@ final class NoteFragments {
   @GuardedBy("this")
   private final Map<Key, SortedMap<Integer, String>> incomplete = BoundedMap.fifo(INCOMPLETE_MAX);
 
-  private record Key(Author author, TaskId note, int count) {}
+  private record Key(Author author, Bytes note, int count) {}
 
   /** Returns the messages that carry a note over a link with parts of this size. */
   static List<TransferMessage> split(Author from, Author to, Bytes note, int partBytesMax) {
@@ -41,30 +40,26 @@ final class NoteFragments {
     String text = note.base64Url();
     int length = Math.min(Body.REASON_BYTES_MAX, partBytesMax);
     int count = (text.length() + length - 1) / length;
-    TaskId id = PieceExchange.taskId(Bytes.copyOf(SwarmHash.sha256().digest(note.toArray())));
+    Bytes hash = Bytes.copyOf(SwarmHash.sha256().digest(note.toArray()));
     List<TransferMessage> messages = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       String fragment = text.substring(i * length, Math.min(text.length(), (i + 1) * length));
       messages.add(
-          new TransferMessage(
-              from,
-              to,
-              0,
-              id,
-              PieceExchange.ATTEMPT | (count << 8) | i,
-              new TransferMessage.Receipt(fragment)));
+          StreamId.ofNote(hash, (count << 8) | i)
+              .message(from, to, 0, new TransferMessage.Receipt(fragment)));
     }
     return messages;
   }
 
   /** Adds the fragment in a message, and returns the note that it completes. */
   synchronized Optional<Bytes> add(TransferMessage message, String fragment) {
-    int count = (message.attempt() >> 8) & 0xff;
-    int index = message.attempt() & 0xff;
+    StreamId stream = StreamId.of(message);
+    int count = (stream.number() >> 8) & 0xff;
+    int index = stream.number() & 0xff;
     if (index >= count || count > FRAGMENTS_MAX) {
       return Optional.empty();
     }
-    Key key = new Key(message.from(), message.task(), count);
+    Key key = new Key(message.from(), stream.id(), count);
     SortedMap<Integer, String> fragments =
         incomplete.computeIfAbsent(key, unused -> new TreeMap<>());
     fragments.put(index, fragment);

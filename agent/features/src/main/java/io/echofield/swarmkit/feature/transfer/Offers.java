@@ -5,8 +5,8 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Offer;
@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
@@ -32,12 +31,6 @@ import java.util.stream.Collectors;
 final class Offers implements AutoCloseable {
   /** Maximum size of the texts in memory; further transfers wait. */
   private static final int TEXTS_BYTES_MAX = 8 * Program.LONG_OUTPUT_BYTES_MAX;
-
-  /**
-   * Maximum size of a file that is copied before sending, so that changes to the original cannot
-   * fail the fetch.
-   */
-  static final int SNAPSHOT_BYTES_MAX = 16 << 20;
 
   private static final int SNAPSHOT_TRIES = 5;
 
@@ -51,9 +44,9 @@ final class Offers implements AutoCloseable {
    * Prepares texts such as logs. It is separate from the executor that hashes files, so that a
    * large file does not delay a log.
    */
-  private final ExecutorService textExecutor = Daemons.onDemand("transfer-texts");
+  private final Worker textExecutor = new Worker("transfer-texts", () -> {});
 
-  private final ExecutorService fileExecutor = Daemons.onDemand("transfer-hashes");
+  private final Worker fileExecutor = new Worker("transfer-hashes", () -> {});
 
   private final Map<TaskKey, Fetch> fetches = new ConcurrentHashMap<>();
 
@@ -202,7 +195,7 @@ final class Offers implements AutoCloseable {
         TransferTexts.attributes(
             Instant.ofEpochMilli(Files.getLastModifiedTime(Path.of(path)).toMillis()),
             FileAccess.modeForCopy(Path.of(path)));
-    for (int i = 0; i < SNAPSHOT_TRIES && file.size() <= SNAPSHOT_BYTES_MAX; i++) {
+    for (int i = 0; i < SNAPSHOT_TRIES && file.size() <= Spool.SNAPSHOT_BYTES_MAX; i++) {
       Optional<Manifest> copied = snapshot(transfer, file);
       if (copied.isPresent()) {
         close(openFiles.remove(transfer));
@@ -285,8 +278,8 @@ final class Offers implements AutoCloseable {
 
   @Override
   public void close() {
-    textExecutor.shutdownNow();
-    fileExecutor.shutdownNow();
+    textExecutor.close();
+    fileExecutor.close();
     release(any -> true);
   }
 }

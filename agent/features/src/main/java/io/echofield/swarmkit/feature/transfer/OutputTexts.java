@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -41,12 +42,15 @@ final class OutputTexts {
 
   private final FeatureContext node;
   private final LogSource logs;
+  private final Predicate<String> acceptsLog;
   private final AcceptedFolders folders;
   private final TaskOutputs outputs;
 
-  OutputTexts(FeatureContext node, LogSource logs, AcceptedFolders folders) {
+  OutputTexts(
+      FeatureContext node, LogSource logs, Predicate<String> acceptsLog, AcceptedFolders folders) {
     this.node = node;
     this.logs = logs;
+    this.acceptsLog = acceptsLog;
     this.folders = folders;
     this.outputs = new TaskOutputs(node.dataDir());
   }
@@ -107,9 +111,7 @@ final class OutputTexts {
         log.endsWith(UNIT_SUFFIX)
             ? log.substring(0, log.length() - UNIT_SUFFIX.length())
             : log + UNIT_SUFFIX;
-    return Stream.of(log, log.startsWith("/") ? log : other)
-        .filter(name -> TransferModule.acceptsLog(node.setting(TransferModule.LOGS), name))
-        .findFirst();
+    return Stream.of(log, log.startsWith("/") ? log : other).filter(acceptsLog).findFirst();
   }
 
   private String log(Transfer transfer) throws IOException, InterruptedException {

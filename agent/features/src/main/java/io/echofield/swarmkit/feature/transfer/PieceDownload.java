@@ -1,12 +1,9 @@
 package io.echofield.swarmkit.feature.transfer;
 
-import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.data.transport.PieceTransport.FetchResult;
-import io.echofield.swarmkit.wire.TransferMessage;
-import io.echofield.swarmkit.wire.TransferMessage.Content;
 import io.echofield.swarmkit.wire.TransferMessage.Offer;
 import io.echofield.swarmkit.wire.TransferMessage.Refusal;
 import java.io.IOException;
@@ -14,24 +11,17 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/**
- * The download of a piece that belongs to no task. Confined to the thread of the {@link
- * TransferRunner}.
- */
+/** The download of a piece into a folder. Guarded by the {@link DownloadLoop}. */
 final class PieceDownload extends Download {
-  private final Author self;
+
   private final PieceTransport.Wanted piece;
   private final Consumer<FetchResult> onEnd;
   private final AtomicBoolean retryRequested = new AtomicBoolean();
   private boolean reported;
 
-  PieceDownload(
-      Author self,
-      PieceTransport.Wanted piece,
-      TransferRouter router,
-      Consumer<FetchResult> onEnd) {
-    super(PieceExchange.taskId(piece.id()).key(), router);
-    this.self = self;
+  PieceDownload(PieceTransport.Wanted piece, TransferRouter router, Consumer<FetchResult> onEnd) {
+    super(piece.source(), StreamId.ofPiece(piece.id()), router);
+
     this.piece = piece;
     this.onEnd = onEnd;
     expect(piece.id(), piece.size());
@@ -42,7 +32,7 @@ final class PieceDownload extends Download {
     retryRequested.set(true);
   }
 
-  /** Returns whether a retry was requested since the last call. */
+  @Override
   boolean pollRetry() {
     return retryRequested.getAndSet(false);
   }
@@ -51,7 +41,8 @@ final class PieceDownload extends Download {
    * Reports the outcome once the download has ended. A refusal due to link cost is final, because
    * retrying would also cost traffic.
    */
-  void reportIfEnded() {
+  @Override
+  protected void onProgress() {
     Optional<FetchResult.Kind> kind = outcome();
     if (kind.isPresent() && !reported) {
       reported = true;
@@ -74,51 +65,40 @@ final class PieceDownload extends Download {
   }
 
   @Override
-  Author source() {
-    return piece.source();
-  }
-
-  @Override
-  TransferMessage toSource(Content content) {
-    return new TransferMessage(
-        self, source(), 0, PieceExchange.taskId(piece.id()), PieceExchange.ATTEMPT, content);
-  }
-
-  @Override
-  boolean mayUseMeteredLinks() {
+  protected boolean mayUseMeteredLinks() {
     return piece.metered();
   }
 
   @Override
-  boolean isBackground() {
+  protected boolean isBackground() {
     return true;
   }
 
   @Override
-  long orderTime() {
+  protected long orderTime() {
     return 0;
   }
 
   @Override
-  boolean accepts(Offer offer) {
+  protected boolean accepts(Offer offer) {
     return false;
   }
 
   @Override
-  PartialFile openFile(Manifest manifest) throws IOException {
+  protected PartialFile openFile(Manifest manifest) throws IOException {
     String name = PieceTransport.PIECE_FILE;
     return new PartialFile(
         OpenFolder.at(piece.folder()), name + ".part", name, manifest, FileAccess.PRIVATE);
   }
 
   @Override
-  End publish(PartialFile complete) throws IOException {
+  protected End publish(PartialFile complete) throws IOException {
     complete.publish();
     return new End(true, "");
   }
 
   @Override
-  String goneReason() {
+  protected String goneReason() {
     return "the source no longer has the piece";
   }
 }

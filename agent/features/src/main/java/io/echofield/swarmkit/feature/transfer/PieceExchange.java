@@ -2,7 +2,6 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.wire.TransferMessage;
@@ -14,60 +13,43 @@ import java.util.function.Consumer;
 
 /** Carries pieces and notes in the packets of transfers (Y-10). Thread-safe. */
 final class PieceExchange implements PieceTransport {
-  /**
-   * The upper 16 bits of {@code attempt} in all piece and note messages: a generation number that
-   * no task reaches.
-   */
-  static final int ATTEMPT = 0x7fff_0000;
-
-  private final Author self;
   private final TransferRouter router;
   private final Sender sender;
-  private final TransferRunner runner;
+  private final DownloadLoop loop;
   private final BiConsumer<Author, Bytes> noteListener;
   private final NoteFragments fragments = new NoteFragments();
-  private final Map<Reading, Served> served = new ConcurrentHashMap<>();
+  private final Map<Reading, Sender.Served> served = new ConcurrentHashMap<>();
 
-  private record Reading(Author reader, TaskId piece) {}
-
-  private record Served(Manifest manifest, Manifest.Content content) {}
+  private record Reading(Author reader, StreamId piece) {}
 
   PieceExchange(
-      Author self,
       TransferRouter router,
       Sender sender,
-      TransferRunner runner,
+      DownloadLoop loop,
       BiConsumer<Author, Bytes> noteListener) {
-    this.self = self;
+
     this.router = router;
     this.sender = sender;
-    this.runner = runner;
+    this.loop = loop;
     this.noteListener = noteListener;
   }
 
-  /** Whether a message is about a piece or a note, and not about a task. */
-  static boolean concerns(TransferMessage message) {
-    return message.attempt() >= ATTEMPT;
+  /** Handles a request for a piece. Never blocks. */
+  void onRequest(TransferMessage request) {
+    Sender.Served piece = served.get(new Reading(request.from(), StreamId.of(request)));
+    if (piece != null) {
+      sender.servePiece(request, piece);
+    }
   }
 
-  /** Derives a pseudo task ID from a hash, for the {@code task} field of a message. */
-  static TaskId taskId(Bytes hash) {
-    return new TaskId(hash.slice(0, TaskId.BYTES));
-  }
-
-  /** Handles a message for this node. Never blocks. */
-  void receive(TransferMessage message) {
+  /** Handles a fragment of a note, or the reply to a request. Never blocks. */
+  void onMessage(TransferMessage message) {
     if (message.content() instanceof TransferMessage.Receipt fragment) {
       fragments
           .add(message, fragment.error())
           .ifPresent(note -> noteListener.accept(message.from(), note));
-    } else if (message.content() instanceof TransferMessage.Request) {
-      Served piece = served.get(new Reading(message.from(), message.task()));
-      if (piece != null) {
-        sender.servePiece(message, piece.manifest(), piece.content());
-      }
     } else {
-      runner.enqueue(message);
+      loop.enqueue(message);
     }
   }
 
@@ -77,33 +59,34 @@ final class PieceExchange implements PieceTransport {
     boolean metered =
         hop.flatMap(TransferRouter.NextHop::link).filter(link -> link.limits().paid()).isPresent();
     if (hop.isPresent() && !(metered && subject == Subject.CARRY)) {
-      NoteFragments.split(self, to, subject.prefix().concat(note), hop.get().partBytesMax())
+      NoteFragments.split(
+              router.self(), to, subject.prefix().concat(note), hop.get().partBytesMax())
           .forEach(message -> router.send(hop, message));
     }
   }
 
   @Override
   public Runnable serve(Author reader, Manifest manifest, Manifest.Content content) {
-    Reading id = new Reading(reader, taskId(manifest.id()));
-    Served piece = new Served(manifest, content);
+    Reading id = new Reading(reader, StreamId.ofPiece(manifest.id()));
+    Sender.Served piece = new Sender.Served(manifest, content);
     served.put(id, piece);
     return () -> served.remove(id, piece);
   }
 
   @Override
   public Fetching fetch(Wanted piece, Consumer<FetchResult> onEnd) {
-    PieceDownload download = new PieceDownload(self, piece, router, onEnd);
-    runner.addPiece(piece.folder(), download);
+    PieceDownload download = new PieceDownload(piece, router, onEnd);
+    loop.addPiece(piece.folder(), download);
     return new Fetching() {
       @Override
       public void retry() {
         download.requestRetry();
-        runner.wakePieces();
+        loop.wakePieces();
       }
 
       @Override
       public void close() {
-        runner.removePiece(piece.folder(), download);
+        loop.removePiece(piece.folder(), download);
       }
     };
   }

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.feature.transfer;
 
-import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.wire.TransferMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +106,7 @@ final class RequestWindow {
 
   /** A request that is not answered in full. */
   static final class SentRequest {
-    final TaskKey task;
+    final StreamId stream;
     final int round;
     private final long offset;
     private final int length;
@@ -114,8 +114,8 @@ final class RequestWindow {
     private final List<Reservation> reservations = new ArrayList<>();
     private int missing;
 
-    private SentRequest(TaskKey task, int round, long offset, int length, long millis) {
-      this.task = task;
+    private SentRequest(StreamId stream, int round, long offset, int length, long millis) {
+      this.stream = stream;
       this.round = round;
       this.offset = offset;
       this.length = length;
@@ -125,8 +125,8 @@ final class RequestWindow {
   }
 
   static long backoffMillis(long waitedMillis) {
-    return Math.max(
-        SILENCE_MILLIS_MIN, Math.min(BACKOFF_MILLIS_MAX, waitedMillis / BACKOFF_DIVISOR));
+    return Backoff.afterWaiting(
+        waitedMillis, BACKOFF_DIVISOR, SILENCE_MILLIS_MIN, BACKOFF_MILLIS_MAX);
   }
 
   /** Sets whether the route includes a slow link, which repeated requests would only congest. */
@@ -151,19 +151,20 @@ final class RequestWindow {
   }
 
   /** Records a request. One to a silent source does not use the link's shared limit. */
-  void onRequestSent(Limit link, TaskKey task, int round, long offset, int length, long nowMillis) {
+  void onRequestSent(
+      Limit link, StreamId stream, int round, long offset, int length, long nowMillis) {
     lastMessageMillis = outstanding.isEmpty() && !silent ? nowMillis : lastMessageMillis;
-    SentRequest request = new SentRequest(task, round, offset, length, nowMillis);
+    SentRequest request = new SentRequest(stream, round, offset, length, nowMillis);
     request.reservations.add(Reservation.take(sourceLimit, length));
     request.reservations.add(Reservation.take(silent ? new Limit() : link, length));
     outstanding.add(request);
   }
 
   /** Records a received part, even a duplicate. Also call {@link #markActive}. */
-  void onPartReceived(TaskKey task, int round, long offset, int length, long nowMillis) {
+  void onPartReceived(StreamId stream, int round, long offset, int length, long nowMillis) {
     for (SentRequest one : outstanding) {
       long within = offset - one.offset;
-      if (one.task.equals(task) && one.round == round && within >= 0 && within < one.length) {
+      if (one.stream.equals(stream) && one.round == round && within >= 0 && within < one.length) {
         lastProgressMillis = outstanding.indexOf(one) == 0 ? nowMillis : lastProgressMillis;
         onPartReceived(one, Math.min(length, one.missing), Math.max(1, nowMillis - one.millis));
         return;
@@ -201,9 +202,9 @@ final class RequestWindow {
     request.reservations.forEach(reservation -> reservation.release(request.missing));
   }
 
-  /** Forgets the requests of a task. */
-  void forget(TaskKey task) {
-    outstanding.stream().filter(one -> one.task.equals(task)).toList().forEach(this::remove);
+  /** Forgets the requests of a stream. */
+  void forget(StreamId stream) {
+    outstanding.stream().filter(one -> one.stream.equals(stream)).toList().forEach(this::remove);
   }
 
   /** Marks the source as active, because it sent a message or should be retried soon. */
@@ -212,7 +213,7 @@ final class RequestWindow {
     lastMessageMillis = nowMillis;
   }
 
-  /** Resets the backoff, because the source may have ignored only one task. */
+  /** Resets the backoff, because the source may have ignored only one stream. */
   void resetBackoff(long nowMillis) {
     lastMessageMillis = nowMillis;
   }

@@ -29,11 +29,6 @@ public final class RunningOutputs {
     }
   }
 
-  /** Whether a message is about live output, and not about a file. */
-  static boolean isLiveOutput(TransferMessage message) {
-    return message.attempt() < 0;
-  }
-
   /** Returns where a job records its output until {@link #close}; empty if it has no task. */
   public Optional<LiveOutput> open(Job.RunAction job) {
     if (job.term() == Job.RunAction.NO_TASK_TERM) {

@@ -3,9 +3,9 @@ package io.echofield.swarmkit.feature.transfer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
 import io.echofield.swarmkit.link.LinkThread;
-import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.wire.HistoryWire;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Part;
@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -42,15 +41,14 @@ final class Sender implements AutoCloseable {
   private static final long SEND_RETRY_MILLIS = 2;
 
   private final TransferRouter router;
-  private final Offers offers;
-  private final ProgressBoard board;
-  private final ExecutorService executor = Daemons.onDemand("transfer-sender");
+
+  private final Worker executor = new Worker("transfer-sender", () -> {});
 
   /**
    * A separate thread for reading pieces, so that a slow data disk delays neither logs nor
    * forwarded packets.
    */
-  private final ExecutorService pieceThread = Daemons.onDemand("piece-sender");
+  private final Worker pieceThread = new Worker("piece-sender", () -> {});
 
   private final Semaphore queueCapacity = new Semaphore(QUEUED_BYTES_MAX);
   private final Semaphore pieceQueueCapacity = new Semaphore(QUEUED_BYTES_MAX);
@@ -65,20 +63,42 @@ final class Sender implements AutoCloseable {
     void run() throws InterruptedException;
   }
 
-  Sender(TransferRouter router, Offers offers, ProgressBoard board) {
-    this.router = router;
-    this.offers = offers;
-    this.board = board;
+  /** A file whose stream can be requested. */
+  record Served(Manifest manifest, Manifest.Content content) {}
+
+  /** Finds the files of a client. Called on the sender's thread. */
+  interface Catalogue {
+    /**
+     * Returns the file for a request; empty if no parts are to be sent.
+     *
+     * @throws IOException if the file no longer exists
+     */
+    Optional<Served> find(TransferMessage request, NextHop returnHop) throws IOException;
   }
 
-  /** Queues a request addressed to this node, or a message to be forwarded. Never blocks. */
-  void enqueue(TransferMessage message) {
-    submit(executor, queueCapacity, message, () -> handle(message));
+  Sender(TransferRouter router) {
+    this.router = router;
+  }
+
+  /** Queues a message for another node. Never blocks. */
+  void forward(TransferMessage message) {
+    if (message.hops() < HistoryWire.HOPS_MAX) {
+      submit(executor, queueCapacity, message, () -> passOn(message));
+    }
+  }
+
+  /** Queues a request for a file. Never blocks. */
+  void serve(TransferMessage request, Catalogue catalogue) {
+    submit(executor, queueCapacity, request, () -> answer(request, catalogue));
   }
 
   /** Queues a request for a piece. Never blocks. */
-  void servePiece(TransferMessage message, Manifest manifest, Manifest.Content content) {
-    submit(pieceThread, pieceQueueCapacity, message, () -> answerPiece(message, manifest, content));
+  void servePiece(TransferMessage request, Served piece) {
+    submit(
+        pieceThread,
+        pieceQueueCapacity,
+        request,
+        () -> answer(request, (any, hop) -> Optional.of(piece)));
   }
 
   private static void submit(
@@ -105,54 +125,25 @@ final class Sender implements AutoCloseable {
     }
   }
 
-  private void handle(TransferMessage message) throws InterruptedException {
-    if (router.isForThisNode(message)) {
-      serve(message, (Request) message.content());
-    } else if (message.hops() < HistoryWire.HOPS_MAX) {
-      forward(message);
+  private void answer(TransferMessage request, Catalogue catalogue) throws InterruptedException {
+    Optional<NextHop> returnHop = router.returnRouteTo(request.from());
+    if (returnHop.isEmpty()) {
+      return;
     }
-  }
-
-  private void answerPiece(TransferMessage message, Manifest manifest, Manifest.Content content)
-      throws InterruptedException {
-    Optional<NextHop> returnHop = router.returnRouteTo(message.from());
     try {
-      if (returnHop.isPresent()) {
-        answer(message, manifest, content, returnHop.get());
+      Optional<Served> file = catalogue.find(request, returnHop.get());
+      if (file.isPresent()) {
+        sendParts(request, file.get(), returnHop.get());
       }
     } catch (IOException e) {
-      refuseAsGone(message, returnHop);
-    }
-  }
-
-  private void serve(TransferMessage message, Request request) throws InterruptedException {
-    Optional<NextHop> returnHop = router.returnRouteTo(message.from());
-    try {
-      Optional<Offers.Source> source = offers.sourceFor(message);
-      if (source.isEmpty() || returnHop.isEmpty()) {
-        return;
-      } else if (request.file().isEmpty() || !source.get().id().startsWith(request.file())) {
-        router.send(returnHop, offers.offer(source.get()));
-        return;
+      if (!Thread.currentThread().isInterrupted()) {
+        router.send(returnHop, request.reply(Refusal.GONE));
       }
-      long size = source.get().manifest().size();
-      Optional<Refusal> refusal = router.checkCost(returnHop.get(), request);
-      board.update(message.task().key(), size - Math.min(size, request.missing()), size, refusal);
-      answer(message, source.get().manifest(), source.get().content(), returnHop.get());
-    } catch (IOException e) {
-      refuseAsGone(message, returnHop);
-    }
-  }
-
-  private void refuseAsGone(TransferMessage message, Optional<NextHop> returnHop) {
-    if (!Thread.currentThread().isInterrupted()) {
-      router.send(returnHop, message.reply(Refusal.GONE));
     }
   }
 
   /** Sends the requested parts, or the reason why the link may not carry them. */
-  private void answer(
-      TransferMessage message, Manifest manifest, Manifest.Content content, NextHop returnHop)
+  private void sendParts(TransferMessage message, Served file, NextHop returnHop)
       throws IOException, InterruptedException {
     Request request = ((Request) message.content()).withPartLimit(returnHop.partBytesMax());
     Optional<Refusal> refusal = router.checkCost(returnHop, request);
@@ -160,7 +151,7 @@ final class Sender implements AutoCloseable {
       router.send(Optional.of(returnHop), message.reply(refusal.get()));
       return;
     }
-    Bytes bytes = range(manifest, content, request.offset(), request.length());
+    Bytes bytes = range(file.manifest(), file.content(), request.offset(), request.length());
     boolean sent = true;
     for (int at = 0; at < bytes.size() && sent; at += request.partBytes()) {
       Bytes slice = bytes.slice(at, Math.min(bytes.size(), at + request.partBytes()));
@@ -182,7 +173,7 @@ final class Sender implements AutoCloseable {
     return end <= from ? head : head.concat(content.read(from - hashes.size(), (int) (end - from)));
   }
 
-  private void forward(TransferMessage message) throws InterruptedException {
+  private void passOn(TransferMessage message) throws InterruptedException {
     TransferMessage.Content content = message.content();
     boolean answers = content instanceof Part || content instanceof Refusal;
     Optional<NextHop> nextHop =
@@ -204,13 +195,7 @@ final class Sender implements AutoCloseable {
               Math.min(nextHop.get().partBytesMax(), returnHop.get().partBytesMax()));
     }
     TransferMessage passed =
-        new TransferMessage(
-            message.from(),
-            message.to(),
-            message.hops() + 1,
-            message.task(),
-            message.attempt(),
-            content);
+        StreamId.of(message).message(message.from(), message.to(), message.hops() + 1, content);
     boolean unused = nextHop.isPresent() && send(nextHop.get(), passed);
   }
 
@@ -231,7 +216,7 @@ final class Sender implements AutoCloseable {
 
   @Override
   public void close() {
-    executor.shutdownNow();
-    pieceThread.shutdownNow();
+    executor.close();
+    pieceThread.close();
   }
 }

@@ -32,6 +32,12 @@ import java.util.stream.Collectors;
 final class Spool {
   static final String FOLDER = "transfers";
 
+  /**
+   * Maximum size of a file that is copied before sending, so that changes to the original cannot
+   * fail the fetch.
+   */
+  static final int SNAPSHOT_BYTES_MAX = 16 << 20;
+
   /** How long the copy of a sent file is kept for a retry. */
   private static final long PUT_RETENTION_MILLIS = TimeUnit.DAYS.toMillis(1);
 
@@ -153,7 +159,7 @@ final class Spool {
   synchronized FileChannel createSnapshot(Transfer transfer, long size) throws IOException {
     try (OpenFolder directory = open()) {
       // A snapshot is optional, so unlike a fetched log it may never use the disk's reserved space.
-      OpenFolder.requireSpace(folder, Offers.SNAPSHOT_BYTES_MAX, size);
+      OpenFolder.requireSpace(folder, SNAPSHOT_BYTES_MAX, size);
       return directory.write(snapshotPath(transfer).getFileName().toString()).truncate(0);
     }
   }

@@ -6,11 +6,16 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.feature.transfer.StoredPuts.Stamp;
 import io.echofield.swarmkit.wire.TransferMessage;
-import io.echofield.swarmkit.wire.TransferMessage.Content;
 import io.echofield.swarmkit.wire.TransferMessage.Offer;
 import io.echofield.swarmkit.wire.TransferMessage.Receipt;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The download of one attempt of a transfer task. Not thread-safe. */
@@ -22,7 +27,9 @@ final class TaskDownload extends Download {
   private final Destinations destinations;
   private final StoredPuts storedPuts;
   private final Predicate<Offer> isSigned;
+  private final Consumer<TaskDownload> progressListener;
   private String destination = "";
+  private boolean heldBack;
 
   /** Starts a download; {@code isSigned} checks the source's signature of an offer. */
   TaskDownload(
@@ -31,14 +38,16 @@ final class TaskDownload extends Download {
       TransferRouter router,
       Destinations destinations,
       StoredPuts storedPuts,
-      Predicate<Offer> isSigned) {
-    super(transfer.key(), router);
+      Predicate<Offer> isSigned,
+      Consumer<TaskDownload> progressListener) {
+    super(transfer.source(), transfer.stream(), router);
     this.transfer = transfer;
     this.stamp = stamp;
     this.router = router;
     this.destinations = destinations;
     this.storedPuts = storedPuts;
     this.isSigned = isSigned;
+    this.progressListener = progressListener;
     runOrFail(this::begin);
   }
 
@@ -59,22 +68,47 @@ final class TaskDownload extends Download {
     return transfer;
   }
 
-  /** Returns where a put stores its file; empty for a fetch. */
-  Optional<String> path() {
-    return transfer.isPutToPath() ? Optional.of(destination) : Optional.empty();
+  /**
+   * Ends the puts that a later one has replaced, and holds back all but one of the others to each
+   * path (Y-7).
+   */
+  static void orderPuts(Collection<TaskDownload> downloads, Predicate<Author> isReachable) {
+    Map<String, List<TaskDownload>> putsByPath = new HashMap<>();
+    for (TaskDownload one : downloads) {
+      one.runOrFail(() -> one.replacedResult().ifPresent(one::endWith));
+      one.heldBack = one.end().isEmpty() && one.transfer.isPutToPath();
+      if (one.heldBack) {
+        putsByPath.computeIfAbsent(one.destination, path -> new ArrayList<>()).add(one);
+      }
+    }
+    for (List<TaskDownload> puts : putsByPath.values()) {
+      choose(puts, isReachable).heldBack = false;
+    }
   }
 
-  boolean isAfter(TaskDownload other) {
+  /**
+   * Chooses which of several puts to the same path runs while the rest wait. The latest put with a
+   * reachable source wins, unless an earlier put has the same content and can continue instead.
+   */
+  private static TaskDownload choose(List<TaskDownload> puts, Predicate<Author> isReachable) {
+    List<TaskDownload> reachable =
+        puts.stream().filter(one -> isReachable.test(one.source())).toList();
+    TaskDownload last =
+        (reachable.isEmpty() ? puts : reachable)
+            .stream().reduce((one, other) -> one.isAfter(other) ? one : other).orElseThrow();
+    return reachable.stream()
+        .filter(last::isAfter)
+        .filter(one -> one.transfer().file().equals(last.transfer().file()))
+        .filter(one -> one.transfer().allowsMetered() == last.transfer().allowsMetered())
+        .reduce(last, (one, other) -> one.isAfter(other) ? other : one);
+  }
+
+  private boolean isAfter(TaskDownload other) {
     return stamp.isAfter(other.stamp);
   }
 
   void report(ProgressBoard board) {
-    board.update(key(), writtenBytes(), size(), refusal());
-  }
-
-  /** Ends this put if a newer put has already been stored at the same path. */
-  void endIfReplaced() {
-    runOrFail(() -> replacedResult().ifPresent(this::endWith));
+    board.update(transfer.key(), writtenBytes(), size(), refusal());
   }
 
   private Optional<End> replacedResult() throws IOException {
@@ -97,47 +131,37 @@ final class TaskDownload extends Download {
   }
 
   @Override
-  Author source() {
-    return transfer.source();
-  }
-
-  @Override
-  TransferMessage toSource(Content content) {
-    return transfer.toSource(content);
-  }
-
-  @Override
-  boolean mayUseMeteredLinks() {
+  protected boolean mayUseMeteredLinks() {
     return transfer.allowsMetered() || size() <= Transfer.UNCONFIRMED_BYTES_MAX;
   }
 
   @Override
-  boolean avoidsSlowLines() {
+  protected boolean avoidsSlowLines() {
     return transfer.avoidsSlowLines();
   }
 
   @Override
-  boolean isBackground() {
+  protected boolean isBackground() {
     return false;
   }
 
   @Override
-  long orderTime() {
+  protected long orderTime() {
     return stamp.time();
   }
 
   @Override
-  boolean accepts(Offer offer) {
+  protected boolean accepts(Offer offer) {
     return transfer.kind() != TransferKind.PUT && isSigned.test(offer);
   }
 
   @Override
-  PartialFile openFile(Manifest manifest) throws IOException {
+  protected PartialFile openFile(Manifest manifest) throws IOException {
     return destinations.open(transfer, destination, manifest);
   }
 
   @Override
-  End publish(PartialFile complete) throws IOException {
+  protected End publish(PartialFile complete) throws IOException {
     Optional<End> replaced = replacedResult();
     if (replaced.isPresent()) {
       return replaced.get();
@@ -156,12 +180,22 @@ final class TaskDownload extends Download {
   }
 
   @Override
-  String goneReason() {
+  protected String goneReason() {
     if (transfer.isInput()) {
       return "the sender no longer has the input; run the command again";
     }
     return transfer.kind() == TransferKind.PUT
         ? "the sender no longer has the file; put it again"
         : "the file was removed or truncated during the transfer; try again";
+  }
+
+  @Override
+  protected void onProgress() {
+    progressListener.accept(this);
+  }
+
+  @Override
+  protected boolean isHeldBack() {
+    return heldBack;
   }
 }

@@ -240,8 +240,12 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
     };
   }
 
+  StreamId stream() {
+    return new StreamId(task.id().bytes(), attempt());
+  }
+
   TransferMessage toSource(Content content) {
-    return new TransferMessage(reader(), source(), 0, task.id(), attempt(), content);
+    return stream().message(reader(), source(), 0, content);
   }
 
   /** Returns the bytes that the source signs to bind a file ID to this attempt. */

@@ -160,7 +160,8 @@ final class TransferCargo implements Cargo {
   }
 
   private boolean isOver(Transfer transfer) {
-    return transfer.task().isSettled() || runner.isExpired(transfer, System.currentTimeMillis());
+    return transfer.task().isSettled()
+        || TransferGate.isExpired(node, transfer, System.currentTimeMillis());
   }
 
   @Override
@@ -276,7 +277,7 @@ final class TransferCargo implements Cargo {
 
   private void onStatus(Transfer transfer, TransferStatus status) {
     if (status.hasReceipt()) {
-      runner.enqueue(transfer.toSource(new TransferMessage.Receipt(status.getReceipt())));
+      runner.addReceipt(transfer, new TransferMessage.Receipt(status.getReceipt()));
     }
     confirmedBytes.put(
         nameOf(transfer),

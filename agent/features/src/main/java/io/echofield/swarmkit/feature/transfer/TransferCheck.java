@@ -27,11 +27,22 @@ import java.util.stream.Stream;
 /** Handles {@code file.check}, which reports possible obstacles before a user adds a transfer. */
 final class TransferCheck {
   private final FeatureContext node;
-  private final TransferParts parts;
+  private final AcceptedFolders folders;
+  private final Spool spool;
+  private final TransferRunner runner;
+  private final TransferRouter router;
 
-  TransferCheck(FeatureContext node, TransferParts parts) {
+  TransferCheck(
+      FeatureContext node,
+      AcceptedFolders folders,
+      Spool spool,
+      TransferRunner runner,
+      TransferRouter router) {
     this.node = node;
-    this.parts = parts;
+    this.folders = folders;
+    this.spool = spool;
+    this.runner = runner;
+    this.router = router;
   }
 
   FileCheck answer(Arguments arguments) {
@@ -53,7 +64,7 @@ final class TransferCheck {
     if (choice.isSeveral()
         && machines.size() > 1
         && !choice.names().contains(node.name().text())
-        && parts.folders().acceptedFolderOf(path).isEmpty()) {
+        && folders.acceptedFolderOf(path).isEmpty()) {
       machines.remove(core.self());
     }
     boolean operator =
@@ -70,13 +81,13 @@ final class TransferCheck {
     List<FileCheck.Machine> rows =
         machines.stream().map(machine -> machineRow(machine, path, core)).toList();
     Optional<String> same =
-        parts.runner().openTransfers().stream()
+        runner.openTransfers().stream()
             .filter(one -> one.task().creator().equals(core.self()))
             .filter(one -> machines.equals(List.of(one.target())))
             .filter(one -> one.kind().action().text().equals(arguments.text("action")))
             .filter(one -> one.task().spec().parameters().equals(parameters))
             .filter(one -> !one.isExpired(System.currentTimeMillis()))
-            .max(Comparator.comparingLong(one -> parts.spool().arrivalMillis(one).orElse(0L)))
+            .max(Comparator.comparingLong(one -> spool.arrivalMillis(one).orElse(0L)))
             .map(one -> one.task().id().toString());
     boolean leavesOutSelf = machines.size() < matched.machines().size();
     return new FileCheck(
@@ -125,7 +136,7 @@ final class TransferCheck {
     PeerAbilities peer = new PeerAbilities(core, machine);
     Optional<Boolean> isEarlier =
         peer.version().isEmpty() ? Optional.empty() : Optional.of(peer.isFirstRelease());
-    TransferRoute route = route(machine, core, parts.router());
+    TransferRoute route = route(machine, core, router);
     boolean hasLine = route == TransferRoute.FREE || route == TransferRoute.METERED;
     return new FileCheck.Machine(
         core.nameOf(machine),

@@ -80,7 +80,7 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     this.node = node;
     this.partsFactory =
         () ->
-            TransferParts.of(
+            new TransferParts(
                 node, frames.transfers(), dataUse, logs, secrets, runningOutputs, this::onNote);
   }
 
@@ -226,10 +226,10 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
         CallSignature.of(
             "file.upload", id, size, offset, Argument.file("bytes"), Argument.file(RAW_ARGUMENT));
     return List.of(
-        Call.ofRecord(check.forMachines(), given -> new TransferCheck(node, parts()).answer(given)),
+        Call.ofRecord(check.forMachines(), given -> parts().check().answer(given)),
         Call.ofRecord(upload.mutating("store the file"), given -> fileCalls().upload(given)),
         Call.ofRecord(CallSignature.of("file.read", id, offset), given -> fileCalls().read(given)),
-        Call.of(
+        Call.ofRecord(
             CallSignature.of("file.forget", id).mutating("delete the fetched copy"),
             given -> fileCalls().forget(given)),
         Call.ofRecord(
@@ -245,11 +245,11 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   }
 
   private FileCalls fileCalls() {
-    return new FileCalls(node, parts(), list(parts()));
+    return parts().fileCalls(carriers.get());
   }
 
   private TransferList list(TransferParts made) {
-    return new TransferList(node, made, carriers.get());
+    return made.list(carriers.get());
   }
 
   private FileList fileList() {

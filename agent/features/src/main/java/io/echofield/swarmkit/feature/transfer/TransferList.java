@@ -30,12 +30,24 @@ final class TransferList {
   private static final int TASKS_MAX = 250;
 
   private final FeatureContext node;
-  private final TransferParts parts;
+  private final Spool spool;
+  private final ProgressBoard board;
+  private final TransferRunner runner;
+  private final TransferRouter router;
   private final Carriers carriers;
 
-  TransferList(FeatureContext node, TransferParts parts, Carriers carriers) {
+  TransferList(
+      FeatureContext node,
+      Spool spool,
+      ProgressBoard board,
+      TransferRunner runner,
+      TransferRouter router,
+      Carriers carriers) {
     this.node = node;
-    this.parts = parts;
+    this.spool = spool;
+    this.board = board;
+    this.runner = runner;
+    this.router = router;
     this.carriers = carriers;
   }
 
@@ -67,10 +79,10 @@ final class TransferList {
   private TransferRow row(Transfer transfer, SwarmNode core, int step) {
     TaskView task = transfer.task();
     boolean expired = !task.isSettled() && core.isExpired(task, System.currentTimeMillis());
-    Optional<Long> arrived = parts.spool().arrivalMillis(transfer);
+    Optional<Long> arrived = spool.arrivalMillis(transfer);
     boolean open = !task.isSettled() && !expired && arrived.isEmpty();
     Optional<ProgressBoard.Progress> progress =
-        parts.board().of(transfer.key()).filter(known -> open && known.size() > 0);
+        board.of(transfer.key()).filter(known -> open && known.size() > 0);
     Optional<Long> size =
         transfer.kind() == TransferKind.PUT
             ? Optional.of(transfer.numberParameter(Transfer.SIZE, 0, Long.MAX_VALUE))
@@ -154,7 +166,7 @@ final class TransferList {
   /** Returns why a transfer cannot make progress. */
   private Optional<Obstacle> waitReason(Transfer transfer, SwarmNode core) {
     Author other = otherEnd(transfer, core);
-    TransferRoute way = TransferCheck.route(other, core, parts.router());
+    TransferRoute way = TransferCheck.route(other, core, router);
     if (way == TransferRoute.AWAY) {
       return Optional.of(Obstacle.AWAY);
     } else if (way == TransferRoute.NARROW
@@ -167,8 +179,7 @@ final class TransferList {
             && !transfer.allowsMetered()
             && transfer.numberParameter(Transfer.SIZE, 0, Long.MAX_VALUE)
                 > Transfer.UNCONFIRMED_BYTES_MAX;
-    return parts
-        .board()
+    return board
         .of(transfer.key())
         .flatMap(ProgressBoard.Progress::refusal)
         .map(TransferList::obstacle)
@@ -235,7 +246,7 @@ final class TransferList {
    * every change.
    */
   Optional<String> progress(TaskView task, SwarmNode core) {
-    return parts.runner().openTransfers().stream()
+    return runner.openTransfers().stream()
         .filter(one -> one.isRunning() && one.task().id().equals(task.id()))
         .filter(one -> !one.isInput() || delaysCommand(one, core))
         .findFirst()
@@ -255,10 +266,6 @@ final class TransferList {
             .map(why -> why != Obstacle.AWAY)
             .orElseGet(
                 () ->
-                    parts
-                        .board()
-                        .of(input.key())
-                        .flatMap(ProgressBoard.Progress::secondsLeft)
-                        .isPresent());
+                    board.of(input.key()).flatMap(ProgressBoard.Progress::secondsLeft).isPresent());
   }
 }

@@ -3,6 +3,8 @@ package io.echofield.swarmkit.feature.transfer;
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.cargo.Carriers;
+import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.wire.TransferWire;
@@ -14,57 +16,71 @@ import java.util.function.BiConsumer;
 
 /** Creates and connects the components of the transfer feature. */
 final class TransferParts {
+  private final FeatureContext node;
   private final AcceptedFolders folders;
   private final Spool spool;
   private final OutputTexts texts;
-  private final ProgressBoard board;
+  private final ProgressBoard board = new ProgressBoard();
   private final TransferRouter router;
-  private final Sender sender;
+  private final PacketTransport transport;
+  private final Offers offers;
   private final TransferRunner runner;
+  private final TransferCargo cargo;
   private final LiveSender liveSender;
   private final LiveWatches watches;
-  private final PieceExchange pieces;
-  private final TransferCargo cargo;
 
   TransferParts(
-      AcceptedFolders folders,
-      Spool spool,
-      OutputTexts texts,
-      ProgressBoard board,
-      TransferRouter router,
-      Sender sender,
-      TransferRunner runner,
-      LiveSender liveSender,
-      LiveWatches watches,
-      PieceExchange pieces,
-      TransferCargo cargo) {
-    this.folders = folders;
-    this.spool = spool;
-    this.texts = texts;
-    this.board = board;
-    this.router = router;
-    this.sender = sender;
-    this.runner = runner;
-    this.liveSender = liveSender;
-    this.watches = watches;
-    this.pieces = pieces;
-    this.cargo = cargo;
+      FeatureContext node,
+      TransferWire wire,
+      DataUseSource dataUse,
+      LogSource logs,
+      SecretFiles secrets,
+      RunningOutputs running,
+      BiConsumer<Author, Bytes> noteListener) {
+    this.node = node;
+    Author self = node.signer().author();
+    router = new TransferRouter(self, node.name(), node::driver, wire, dataUse);
+    transport = new PacketTransport(router, noteListener);
+
+    folders =
+        new AcceptedFolders(node.setting(TransferModule.FILES), protectedPaths(node, secrets));
+    spool = new Spool(node.dataDir());
+    texts =
+        new OutputTexts(
+            node,
+            logs,
+            log -> TransferModule.acceptsLog(node.setting(TransferModule.LOGS), log),
+            folders);
+    offers = new Offers(node, folders, spool, texts);
+    DownloadLoop loop = transport.loop();
+    runner =
+        new TransferRunner(
+            node, router, loop, offers, new Destinations(folders, spool, texts), board);
+    loop.setClient(runner);
+    cargo = new TransferCargo(node, runner, offers, spool);
+    OfferCatalogue catalogue = new OfferCatalogue(router, offers, board);
+    router.deliverTo(
+        StreamId.Kind.FILE, request -> transport.sender().serve(request, catalogue), loop::enqueue);
+
+    liveSender =
+        new LiveSender(running, router, watcher -> LiveWatches.mayWatch(node, watcher, self));
+    watches = new LiveWatches(node, router);
+    router.deliverTo(StreamId.Kind.LIVE, liveSender::onRequest, watches::onReply);
+  }
+
+  private static List<Path> protectedPaths(FeatureContext node, SecretFiles secrets) {
+    List<Path> protectedPaths = new ArrayList<>(secrets.all());
+    protectedPaths.addAll(node.setting(TransferModule.CONFIGURATION));
+    protectedPaths.add(node.dataDir());
+    protectedPaths.add(Path.of(Orders.FOLDER).getParent());
+    Optional.ofNullable(System.getProperty("echofield.home"))
+        .map(Path::of)
+        .ifPresent(protectedPaths::add);
+    return protectedPaths;
   }
 
   AcceptedFolders folders() {
     return folders;
-  }
-
-  Spool spool() {
-    return spool;
-  }
-
-  OutputTexts texts() {
-    return texts;
-  }
-
-  ProgressBoard board() {
-    return board;
   }
 
   TransferRouter router() {
@@ -79,62 +95,24 @@ final class TransferParts {
     return watches;
   }
 
-  PieceExchange pieces() {
-    return pieces;
-  }
-
   TransferCargo cargo() {
     return cargo;
   }
 
-  static TransferParts of(
-      FeatureContext node,
-      TransferWire wire,
-      DataUseSource dataUse,
-      LogSource logs,
-      SecretFiles secrets,
-      RunningOutputs running,
-      BiConsumer<Author, Bytes> noteListener) {
-    List<Path> protectedPaths = new ArrayList<>(secrets.all());
-    protectedPaths.addAll(node.setting(TransferModule.CONFIGURATION));
-    protectedPaths.add(node.dataDir());
-    protectedPaths.add(Path.of(Orders.FOLDER).getParent());
-    Optional.ofNullable(System.getProperty("echofield.home"))
-        .map(Path::of)
-        .ifPresent(protectedPaths::add);
-    AcceptedFolders folders =
-        new AcceptedFolders(node.setting(TransferModule.FILES), protectedPaths);
-    Spool spool = new Spool(node.dataDir());
-    OutputTexts texts = new OutputTexts(node, logs, folders);
-    ProgressBoard board = new ProgressBoard();
-    TransferRouter router = new TransferRouter(node, wire, dataUse);
-    Offers offers = new Offers(node, folders, spool, texts);
-    Sender sender = new Sender(router, offers, board);
-    TransferRunner runner =
-        new TransferRunner(node, router, offers, new Destinations(folders, spool, texts), board);
-    router.deliverTo(sender::enqueue, runner::enqueue);
-    LiveSender liveSender =
-        new LiveSender(
-            running,
-            router,
-            watcher -> LiveWatches.mayWatch(node, watcher, node.signer().author()));
-    LiveWatches watches = new LiveWatches(node, router);
-    router.deliverLiveTo(liveSender::onRequest, watches::onReply);
-    PieceExchange pieces =
-        new PieceExchange(node.signer().author(), router, sender, runner, noteListener);
-    router.deliverPiecesTo(pieces::receive);
-    return new TransferParts(
-        folders,
-        spool,
-        texts,
-        board,
-        router,
-        sender,
-        runner,
-        liveSender,
-        watches,
-        pieces,
-        new TransferCargo(node, runner, offers, spool));
+  PieceTransport pieces() {
+    return transport.pieces();
+  }
+
+  TransferCheck check() {
+    return new TransferCheck(node, folders, spool, runner, router);
+  }
+
+  TransferList list(Carriers carriers) {
+    return new TransferList(node, spool, board, runner, router, carriers);
+  }
+
+  FileCalls fileCalls(Carriers carriers) {
+    return new FileCalls(node, spool, texts, runner, router, list(carriers));
   }
 
   /** Whether this process has taken part in a transfer. */
@@ -143,8 +121,9 @@ final class TransferParts {
   }
 
   void close() {
-    sender.close();
     liveSender.close();
-    runner.close();
+    transport.close();
+    offers.close();
+    runner.flush();
   }
 }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.api.DataUseSource;
+import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -10,7 +11,6 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.data.transport.Hops;
 import io.echofield.swarmkit.driver.NodeDriver;
-import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkThread;
@@ -18,11 +18,13 @@ import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Refusal;
 import io.echofield.swarmkit.wire.TransferMessage.Request;
 import io.echofield.swarmkit.wire.TransferWire;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Sends, receives and routes transfer messages. A request takes the link on which its addressee is
@@ -47,17 +49,16 @@ final class TransferRouter {
   private static final int OVERHEAD_DIVISOR = 8;
 
   // Set at construction.
-  private final FeatureContext node;
   private final Author self;
+  private final NodeId ownName;
+  private final Supplier<NodeDriver> driver;
   private final TransferWire wire;
   private final DataUseSource dataUse;
 
-  // set before the first message
-  private Consumer<TransferMessage> sender = message -> {};
-  private Consumer<TransferMessage> runner = message -> {};
-  private Consumer<TransferMessage> liveSender = message -> {};
-  private Consumer<TransferMessage> watches = message -> {};
-  private Consumer<TransferMessage> pieces = message -> {};
+  // Set before the first message.
+  private final Map<StreamId.Kind, Consumer<TransferMessage>> handlerByKind =
+      new EnumMap<>(StreamId.Kind.class);
+  private Consumer<TransferMessage> forwarder = message -> {};
 
   private final Map<Author, CachedRoute> routeByNode = new ConcurrentHashMap<>();
   private final Map<Author, NextHop> returnHopByNode = new ConcurrentHashMap<>();
@@ -76,40 +77,34 @@ final class TransferRouter {
 
   private record CachedRoute(Optional<NextHop> nextHop, long monoMillis) {}
 
-  TransferRouter(FeatureContext node, TransferWire wire, DataUseSource dataUse) {
-    this.node = node;
-    this.self = node.signer().author();
+  TransferRouter(
+      Author self,
+      NodeId ownName,
+      Supplier<NodeDriver> driver,
+      TransferWire wire,
+      DataUseSource dataUse) {
+    this.self = self;
+    this.ownName = ownName;
+    this.driver = driver;
     this.wire = wire;
     this.dataUse = dataUse;
   }
 
-  /**
-   * Sets the message handlers. Neither may block.
-   *
-   * @param requestHandler handles requests, and all messages for other nodes
-   * @param replyHandler handles all other messages
-   */
-  void deliverTo(Consumer<TransferMessage> requestHandler, Consumer<TransferMessage> replyHandler) {
-    sender = requestHandler;
-    runner = replyHandler;
+  /** Sets the handlers of one kind of message for this node. Neither may block. */
+  void deliverTo(
+      StreamId.Kind kind, Consumer<TransferMessage> requests, Consumer<TransferMessage> others) {
+    handlerByKind.put(
+        kind,
+        message -> (message.content() instanceof Request ? requests : others).accept(message));
   }
 
-  /** Sets the handlers for live-output requests and replies. Neither may block. */
-  void deliverLiveTo(Consumer<TransferMessage> requests, Consumer<TransferMessage> answers) {
-    liveSender = requests;
-    watches = answers;
+  /** Sets the handler of messages for other nodes. It must not block. */
+  void forwardWith(Consumer<TransferMessage> handler) {
+    forwarder = handler;
   }
 
-  /**
-   * Sets the handler for piece and note messages addressed to this node. The handler must not
-   * block.
-   */
-  void deliverPiecesTo(Consumer<TransferMessage> handler) {
-    pieces = handler;
-  }
-
-  boolean isForThisNode(TransferMessage message) {
-    return message.to().equals(self);
+  Author self() {
+    return self;
   }
 
   /** Handles a packet from a link. Never blocks. */
@@ -130,14 +125,8 @@ final class TransferRouter {
   }
 
   private void deliver(TransferMessage message) {
-    boolean isRequest = message.content() instanceof Request;
-    if (isForThisNode(message) && PieceExchange.concerns(message)) {
-      pieces.accept(message);
-    } else if (isForThisNode(message) && RunningOutputs.isLiveOutput(message)) {
-      (isRequest ? liveSender : watches).accept(message);
-    } else {
-      (isForThisNode(message) && !isRequest ? runner : sender).accept(message);
-    }
+    (message.to().equals(self) ? handlerByKind.get(StreamId.of(message).kind()) : forwarder)
+        .accept(message);
   }
 
   private static int partBytes(Link link) {
@@ -145,7 +134,7 @@ final class TransferRouter {
   }
 
   private Optional<Link> link(LinkName name) {
-    return link(name, node.driver());
+    return link(name, driver.get());
   }
 
   private static Optional<Link> link(LinkName name, NodeDriver driver) {
@@ -158,7 +147,7 @@ final class TransferRouter {
    * Returns the first hop to a member on a link that carries transfers. Call on the driver thread.
    */
   Optional<Hop> hop(Author to, SwarmNode core) {
-    return hop(to, core, node.driver());
+    return hop(to, core, driver.get());
   }
 
   static Optional<Hop> hop(Author to, SwarmNode core, NodeDriver driver) {
@@ -174,12 +163,13 @@ final class TransferRouter {
   /** Returns the route to a member; empty if no broker or HTTP link leads there. */
   Optional<NextHop> routeTo(Author member) {
     if (member.equals(self)) {
-      return Optional.of(new NextHop(Optional.empty(), node.name(), false));
+      return Optional.of(new NextHop(Optional.empty(), ownName, false));
     }
     long now = LinkThread.monoMillis();
     CachedRoute known = routeByNode.get(member);
     if (known == null || now - known.monoMillis() > ROUTE_CACHE_MILLIS) {
-      known = new CachedRoute(node.client().query(core -> nextHop(member, core)), now);
+      known =
+          new CachedRoute(new NodeClient(driver.get()).query(core -> nextHop(member, core)), now);
       put(routeByNode, member, known);
     }
     return known.nextHop();

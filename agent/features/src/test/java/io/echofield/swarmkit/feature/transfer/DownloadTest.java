@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.order.TransferKind;
@@ -57,15 +56,15 @@ class DownloadTest {
   private Destinations destinations;
   private StoredPuts stored;
   private Downloads downloads;
-  private final List<Download> running = new ArrayList<>();
-  private final Map<TaskKey, Bytes> streams = new HashMap<>();
+  private final List<TaskDownload> running = new ArrayList<>();
+  private final Map<StreamId, Bytes> streams = new HashMap<>();
 
   // the line
   private final Queue<Arrival> line = new PriorityQueue<>(Comparator.comparing(Arrival::millis));
   private final SplittableRandom random = new SplittableRandom(1);
   private final Set<Author> away = new HashSet<>();
-  private final Set<TaskKey> ignored = new HashSet<>();
-  private final Set<TaskKey> refused = new HashSet<>();
+  private final Set<StreamId> ignored = new HashSet<>();
+  private final Set<StreamId> refused = new HashSet<>();
   private UnaryOperator<Bytes> damage = bytes -> bytes;
   private int roundTripMillis = 50;
   private boolean slow;
@@ -75,12 +74,12 @@ class DownloadTest {
   private long freeMillis;
 
   // measured
-  private final Map<TaskKey, Integer> requests = new HashMap<>();
+  private final Map<StreamId, Integer> requests = new HashMap<>();
   private long bytes;
   private long queueMillis;
   private long openMax;
 
-  private record Arrival(long millis, Author source, TaskKey task, Content content) {}
+  private record Arrival(long millis, Author source, StreamId task, Content content) {}
 
   @BeforeEach
   void start() throws IOException {
@@ -88,10 +87,11 @@ class DownloadTest {
     node = new TestNode(Files.createDirectory(folder.resolve("data")));
     AcceptedFolders folders = new AcceptedFolders(List.of(maps.toString()), List.of());
     destinations =
-        new Destinations(folders, new Spool(node.dataDir()), new OutputTexts(node, null, folders));
+        new Destinations(
+            folders, new Spool(node.dataDir()), new OutputTexts(node, null, log -> false, folders));
     stored = new StoredPuts(node.dataDir());
     router = node.router();
-    router.deliverTo(this::answer, message -> {});
+    router.forwardWith(this::answer);
     downloads = new Downloads(this::routeTo, any -> {});
   }
 
@@ -107,7 +107,7 @@ class DownloadTest {
   }
 
   private void answer(TransferMessage message) {
-    TaskKey task = message.task().key();
+    StreamId task = StreamId.of(message);
     Request request = (Request) message.content();
     requests.merge(task, 1, Integer::sum);
     bytes += OVERHEAD_BYTES;
@@ -131,11 +131,12 @@ class DownloadTest {
   }
 
   @CanIgnoreReturnValue
-  private Download put(int number, Author source, String name, Bytes content) throws IOException {
+  private TaskDownload put(int number, Author source, String name, Bytes content)
+      throws IOException {
     return put(number, source, name, content, Map.of());
   }
 
-  private Download put(
+  private TaskDownload put(
       int number, Author source, String name, Bytes content, Map<String, String> options)
       throws IOException {
     Manifest manifest =
@@ -145,22 +146,28 @@ class DownloadTest {
     parameters.put(Transfer.FILE, manifest.id().hex());
     parameters.put(Transfer.SIZE, "" + content.size());
     Transfer put = node.put(number, source, parameters, TaskStatus.RUNNING);
-    streams.put(put.key(), manifest.hashes().concat(content));
+    streams.put(put.stream(), manifest.hashes().concat(content));
     StoredPuts.Stamp stamp = StoredPuts.Stamp.of(put.task().create(), "n" + number);
-    Download download = new TaskDownload(put, stamp, router, destinations, stored, offer -> false);
+    TaskDownload download =
+        new TaskDownload(put, stamp, router, destinations, stored, offer -> false, any -> {});
     running.add(download);
     return download;
   }
 
-  /** Does the part of {@link TransferRunner}. */
+  private void schedule() {
+    TaskDownload.orderPuts(running, source -> !away.contains(source));
+    downloads.keep(List.copyOf(running), now);
+  }
+
+  /** Does the part of the download loop. */
   private void runUntil(BooleanSupplier condition) {
-    List<Download> unused = downloads.keep(running, now);
+    schedule();
     while (!condition.getAsBoolean()) {
       assertThat(now).as("simulated time").isLessThan(7_200_000);
       long wakeMillis = downloads.step(now);
       openMax = Math.max(openMax, running.stream().filter(Download::isOpen).count());
       if (running.removeIf(one -> one.end().isPresent())) {
-        unused = downloads.keep(running, now);
+        schedule();
       } else if (line.isEmpty() || line.element().millis() > wakeMillis) {
         now = wakeMillis;
       } else {
@@ -234,7 +241,7 @@ class DownloadTest {
   void transfersThatCannotMoveHoldUpNoOther(String why) throws IOException {
     for (int i = 1; i <= 20; i++) {
       Author source = why.startsWith("unknown") ? BASE : OFFICE;
-      TaskKey task = put(i, source, "stuck" + i, TestNode.random(i, 3_000)).key();
+      StreamId task = put(i, source, "stuck" + i, TestNode.random(i, 3_000)).stream();
       (why.equals("refused") ? refused : ignored).add(task);
     }
     if (why.equals("away")) {
@@ -299,7 +306,7 @@ class DownloadTest {
     for (Download replaced : List.of(first, late)) {
       assertThat(replaced.end())
           .contains(new Download.End(true, "replaced by the later put n3 of " + maps + "/a"));
-      assertThat(requests).doesNotContainKey(replaced.key());
+      assertThat(requests).doesNotContainKey(replaced.stream());
     }
   }
 
@@ -307,7 +314,7 @@ class DownloadTest {
   @ValueSource(strings = {"cancelled", "failed", "away"})
   void anEarlierPutArrivesIfTheLastOneDoesNot(String why) throws IOException {
     Download earlier = put(1, BASE, "a", TestNode.random(1, 10));
-    Download last = put(2, OFFICE, "a", TestNode.random(2, 500_000));
+    TaskDownload last = put(2, OFFICE, "a", TestNode.random(2, 500_000));
     runUntil(() -> now > 1_000);
     assertThat(earlier.end()).isEmpty();
     switch (why) {
@@ -339,7 +346,7 @@ class DownloadTest {
     Download large = put(1, BASE, "large", TestNode.random(1, 110_000), via);
     runUntilEnd(put(2, BASE, "small", TestNode.random(2, 1_000), via));
     runUntilEnd(put(3, BASE, "plain", TestNode.random(3, 120_000)));
-    assertThat(requests).doesNotContainKey(large.key());
+    assertThat(requests).doesNotContainKey(large.stream());
 
     slow = false;
     runUntilEnd(large);
@@ -352,7 +359,7 @@ class DownloadTest {
     Download first = put(1, new Author(Bytes.ofHex("0000000000a1")), "a", content);
     Path other = Files.createDirectory(maps.resolve("other"));
     Download second = put(1, new Author(Bytes.ofHex("0000000000a2")), "other/b", content);
-    assertThat(first.key()).isEqualTo(second.key());
+    assertThat(first.stream()).isEqualTo(second.stream());
 
     runUntil(running::isEmpty);
 

@@ -80,9 +80,13 @@ class FetchTest {
   }
 
   private void startSource() throws IOException {
-    offers = new Offers(node, folders, spool, new OutputTexts(node, null, folders));
-    sender = new Sender(router, offers, new ProgressBoard());
-    router.deliverTo(sender::enqueue, message -> answers.add(message.content()));
+    offers = new Offers(node, folders, spool, new OutputTexts(node, null, log -> false, folders));
+    sender = new Sender(router);
+    OfferCatalogue catalogue = new OfferCatalogue(router, offers, new ProgressBoard());
+    router.deliverTo(
+        StreamId.Kind.FILE,
+        request -> sender.serve(request, catalogue),
+        message -> answers.add(message.content()));
     offers.retainOnly(List.of(fetch));
     offers.prepare(fetch, source -> {});
     await().until(() -> offers.preparedSource(fetch.key()).isPresent());
@@ -99,11 +103,12 @@ class FetchTest {
             fetch,
             StoredPuts.Stamp.of(fetch.task().create(), "fetch"),
             router,
-            new Destinations(folders, spool, new OutputTexts(node, null, folders)),
+            new Destinations(folders, spool, new OutputTexts(node, null, log -> false, folders)),
             new StoredPuts(node.dataDir()),
-            this::isSigned);
+            this::isSigned,
+            any -> {});
     downloads = new Downloads(router::routeTo, any -> {});
-    List<Download> unused = downloads.keep(List.of(download), now);
+    downloads.keep(List.of(download), now);
   }
 
   private boolean isSigned(Offer offer) {
@@ -111,7 +116,7 @@ class FetchTest {
     return new Ed25519Verifier().verify(node.signer().publicKey(), statement, offer.signature());
   }
 
-  /** Does the part of {@link TransferRunner}. */
+  /** Does the part of the download loop. */
   private void runUntil(BooleanSupplier condition) {
     await()
         .pollInSameThread()

@@ -30,7 +30,7 @@ class LiveWatchTest {
     TestNode node = new TestNode(Path.of("unused"));
     Author self = node.signer().author();
     TransferRouter router = node.router();
-    router.deliverLiveTo(requests::add, answer -> {});
+    router.deliverTo(StreamId.Kind.LIVE, requests::add, answer -> {});
     TaskId task = new TaskId(TestNode.random(1, TaskId.BYTES));
     watch = new LiveWatch(self, self, RunningOutputs.Attempt.of(task, 0, 1), router, 0);
     watch.setRoute(router.routeTo(self), false);

@@ -10,18 +10,19 @@ import io.echofield.swarmkit.wire.TransferMessage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NoteFragmentsTest {
-  private static final Author AUTHOR = new Author(TestNode.random(1, 6));
+  private static final Author AUTHOR = new Author(random(1, 6));
 
   @ParameterizedTest(name = "{0} bytes in parts of {1}")
   @CsvSource({"1, 128", "192, 32768", "193, 32768", "2048, 128"})
   @Shows({"Y-10", "Y-11"})
   void aNoteTravelsInReleasedReceiptsInAnyOrder(int size, int partBytes) {
-    Bytes note = TestNode.random(size, size);
+    Bytes note = random(size, size);
     List<TransferMessage> messages =
         new ArrayList<>(NoteFragments.split(AUTHOR, AUTHOR, note, partBytes));
     Collections.reverse(messages);
@@ -30,7 +31,7 @@ class NoteFragmentsTest {
     for (TransferMessage message : messages) {
       String text = ((TransferMessage.Receipt) message.content()).error();
       assertThat(text).hasSizeLessThanOrEqualTo(Math.min(partBytes, Body.REASON_BYTES_MAX));
-      assertThat(PieceExchange.concerns(message)).isTrue();
+      assertThat(StreamId.of(message).kind()).isEqualTo(StreamId.Kind.PIECE);
       fragments.add(message, text).ifPresent(joined::add);
     }
     assertThat(joined).containsExactly(note);
@@ -38,7 +39,13 @@ class NoteFragmentsTest {
 
   @Test
   void junkIsIgnored() {
-    TransferMessage only = NoteFragments.split(AUTHOR, AUTHOR, TestNode.random(1, 9), 128).get(0);
+    TransferMessage only = NoteFragments.split(AUTHOR, AUTHOR, random(1, 9), 128).get(0);
     assertThat(new NoteFragments().add(only, "not Base64!")).isEmpty();
+  }
+
+  private static Bytes random(int seed, int size) {
+    byte[] bytes = new byte[size];
+    new SplittableRandom(seed).nextBytes(bytes);
+    return Bytes.copyOf(bytes);
   }
 }

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.feature.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.wire.TransferMessage;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestWindowTest {
-  private static final TaskKey TASK = new TaskKey(Bytes.copyOf(new byte[TaskKey.BYTES]));
+  private static final StreamId STREAM = new StreamId(Bytes.EMPTY, 1);
   private static final int HASH_BYTES = 32;
   private static final int MEASURED_FROM_MILLIS = 60_000;
   private static final int MEASURED_SECONDS = 60;
@@ -74,7 +73,8 @@ class RequestWindowTest {
       for (Source source : List.copyOf(sources)) {
         while (source.window.nextLength(source.limit) > 0) {
           int length = source.requested == 0 ? HASH_BYTES : source.window.nextLength(source.limit);
-          source.window.onRequestSent(source.limit, TASK, 0, source.requested, length, (long) now);
+          source.window.onRequestSent(
+              source.limit, STREAM, 0, source.requested, length, (long) now);
           for (int at = 0; at < length; at += TransferMessage.PART_BYTES_MAX) {
             int bytes = Math.min(TransferMessage.PART_BYTES_MAX, length - at);
             double millis = source.line.carry(bytes, now) + source.roundTripMillis;
@@ -86,7 +86,7 @@ class RequestWindowTest {
       }
       Part part = parts.remove();
       now = part.millis();
-      part.source().window.onPartReceived(TASK, 0, part.offset(), part.length(), (long) now);
+      part.source().window.onPartReceived(STREAM, 0, part.offset(), part.length(), (long) now);
       part.source().bytesPerSecond +=
           now < MEASURED_FROM_MILLIS ? 0 : (double) part.length() / MEASURED_SECONDS;
     }
@@ -132,7 +132,7 @@ class RequestWindowTest {
   void overASlowLineARequestIsNotRepeatedBeforeItsAnswerCanArrive() {
     RequestWindow window = new RequestWindow();
     window.setSlow(true);
-    window.onRequestSent(link, TASK, 0, 0, window.nextLength(link), 0);
+    window.onRequestSent(link, STREAM, 0, 0, window.nextLength(link), 0);
     assertThat(window.expire(29_000)).isEmpty();
     assertThat(window.expire(30_000)).hasSize(1);
   }

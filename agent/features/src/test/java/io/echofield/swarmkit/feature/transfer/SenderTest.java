@@ -32,6 +32,7 @@ class SenderTest {
   private Spool spool;
   private Offers offers;
   private Sender sender;
+  private OfferCatalogue catalogue;
   private Bytes file;
   private Transfer put;
 
@@ -40,10 +41,11 @@ class SenderTest {
     node = new TestNode(folder);
     spool = new Spool(folder);
     AcceptedFolders folders = new AcceptedFolders(List.of(), List.of());
-    offers = new Offers(node, folders, spool, new OutputTexts(node, null, folders));
+    offers = new Offers(node, folders, spool, new OutputTexts(node, null, log -> false, folders));
     TransferRouter router = node.router();
-    sender = new Sender(router, offers, board);
-    router.deliverTo(sender::enqueue, message -> answers.add(message.content()));
+    sender = new Sender(router);
+    catalogue = new OfferCatalogue(router, offers, board);
+    router.deliverTo(StreamId.Kind.FILE, request -> {}, message -> answers.add(message.content()));
     file = spool.upload("a", CONTENT.size(), 0, CONTENT, Set.of()).orElseThrow();
     put = put(1);
     offers.retainOnly(List.of(put));
@@ -61,7 +63,8 @@ class SenderTest {
 
   private void request(Transfer transfer, Bytes id, long offset, int length) {
     Bytes prefix = id.slice(0, TransferMessage.FILE_PREFIX_BYTES);
-    sender.enqueue(transfer.toSource(new Request(prefix, 7, offset, length, 400, 600, true)));
+    sender.serve(
+        transfer.toSource(new Request(prefix, 7, offset, length, 400, 600, true)), catalogue);
   }
 
   private Content answer() throws InterruptedException {

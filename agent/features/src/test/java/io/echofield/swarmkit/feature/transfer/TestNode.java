@@ -91,7 +91,8 @@ record TestNode(Path dataDir, Signer signer) implements FeatureContext {
   }
 
   TransferRouter router() {
-    return new TransferRouter(this, null, link -> Optional.empty());
+    return new TransferRouter(
+        signer.author(), name(), this::driver, null, link -> Optional.empty());
   }
 
   @Override

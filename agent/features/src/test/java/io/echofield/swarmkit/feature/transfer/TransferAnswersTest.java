@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.JsonRecords;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -45,5 +46,11 @@ class TransferAnswersTest {
         {"entries":[{"name":"a","type":"file","size":0,"modified":"t"},{"name":"/b","type":"folder"}],
         "left_out":0,"odd_names":1,"skipped":2}
         """);
+  }
+
+  @Test
+  void fileForgetHasNoFieldsOfItsOwn() {
+    assertThat(Documents.of("file.forget", new FileForget()))
+        .isEqualTo(Documents.of("file.forget"));
   }
 }
