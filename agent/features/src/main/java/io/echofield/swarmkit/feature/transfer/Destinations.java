@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.data.io.FileAccess;
 import io.echofield.swarmkit.data.io.Manifest;
 import java.io.File;
 import java.io.IOException;

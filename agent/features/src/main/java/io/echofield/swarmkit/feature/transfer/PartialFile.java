@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.data.io.FileAccess;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.link.LinkThread;

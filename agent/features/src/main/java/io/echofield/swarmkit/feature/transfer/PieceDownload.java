@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.transfer;
 
+import io.echofield.swarmkit.data.io.FileAccess;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.data.transport.PieceTransport;

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.io.FileAccess;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.testing.Gate;

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.JsonRecords.Inlined;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.feature.transfer.FileAccess;
+import io.echofield.swarmkit.data.io.FileAccess;
 import io.echofield.swarmkit.feature.transfer.TaskOutput;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;

@@ -1,9 +1,8 @@
-package io.echofield.swarmkit.feature.transfer;
+package io.echofield.swarmkit.data.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.testing.AlsoAsRoot;
 import java.io.IOException;

@@ -1,8 +1,6 @@
-package io.echofield.swarmkit.feature.transfer;
+package io.echofield.swarmkit.data.io;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.data.io.FileModes;
-import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.machine.process.Program;
 import java.io.IOException;
@@ -36,7 +34,7 @@ public final class FileAccess {
   public static final int PRIVATE = 0600;
 
   /** Default mode of a new file, used if the sender's release does not send one. */
-  static final int DEFAULT_MODE = 0644;
+  public static final int DEFAULT_MODE = 0644;
 
   private static final long PROGRAM_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
@@ -73,7 +71,7 @@ public final class FileAccess {
   }
 
   /** Opens or creates a draft. The umask and the folder's default ACL apply to a new file. */
-  static FileChannel open(OpenFolder folder, String draft, String name, int mode)
+  public static FileChannel open(OpenFolder folder, String draft, String name, int mode)
       throws IOException {
     int widest = PRIVATE | (folder.attributes(name).isPresent() ? 0 : mode & 0664);
     Optional<PosixFileAttributes> earlier = folder.attributes(draft);
@@ -89,7 +87,8 @@ public final class FileAccess {
    * @param mode the mode of the source file
    * @return a clause that begins with "; " and names the users who lost access; usually empty
    */
-  static String finish(OpenFolder folder, String draft, String name, int mode) throws IOException {
+  public static String finish(OpenFolder folder, String draft, String name, int mode)
+      throws IOException {
     PosixFileAttributeView view = folder.view(draft);
     Optional<PosixFileAttributes> found =
         folder.attributes(name).filter(PosixFileAttributes::isRegularFile);
