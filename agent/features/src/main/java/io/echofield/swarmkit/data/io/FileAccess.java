@@ -71,7 +71,7 @@ public final class FileAccess {
   }
 
   /** Opens or creates a draft. The umask and the folder's default ACL apply to a new file. */
-  public static FileChannel open(OpenFolder folder, String draft, String name, int mode)
+  static FileChannel open(OpenFolder folder, String draft, String name, int mode)
       throws IOException {
     int widest = PRIVATE | (folder.attributes(name).isPresent() ? 0 : mode & 0664);
     Optional<PosixFileAttributes> earlier = folder.attributes(draft);
@@ -87,8 +87,7 @@ public final class FileAccess {
    * @param mode the mode of the source file
    * @return a clause that begins with "; " and names the users who lost access; usually empty
    */
-  public static String finish(OpenFolder folder, String draft, String name, int mode)
-      throws IOException {
+  static String finish(OpenFolder folder, String draft, String name, int mode) throws IOException {
     PosixFileAttributeView view = folder.view(draft);
     Optional<PosixFileAttributes> found =
         folder.attributes(name).filter(PosixFileAttributes::isRegularFile);

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The files below one folder. All disk access of the data layer goes through it, so that tests can
@@ -94,6 +95,35 @@ public interface FileTree extends Closeable {
 
   /** Returns the absolute form of a path. */
   Path locate(String path);
+
+  /**
+   * Opens or creates the draft of a user's file in the same folder. See {@link FileAccess} for who
+   * may use it.
+   */
+  default Handle openDraft(String draft, String path, int sourceMode) throws IOException {
+    return openToWrite(draft, PRIVATE);
+  }
+
+  /**
+   * Gives an open draft its final owner, mode and ACL, and returns a clause that names who loses
+   * access; usually empty.
+   */
+  default String finishDraft(String draft, String path, int sourceMode) throws IOException {
+    return "";
+  }
+
+  /**
+   * Coarser than {@link #setModified}, but safe even if another user replaces a folder of the path
+   * by a link.
+   */
+  default void setModifiedMillis(String path, long millis) throws IOException {
+    setModified(path, TimeUnit.MILLISECONDS.toNanos(millis));
+  }
+
+  /** Throws if writing the {@code missing} bytes of a file would use the disk's reserve. */
+  default void requireRoom(long size, long missing) throws IOException {
+    OpenFolder.requireSpace(locate(""), space(), size, missing);
+  }
 
   /** Returns the paths in a folder that has few; none if it is missing. */
   default List<String> entries(String folder) throws IOException {

@@ -94,14 +94,14 @@ public record Manifest(long size, Bytes hashes) {
   }
 
   /** Whether the file contains a valid piece at the given offset. */
-  public boolean hasValidPiece(FileChannel file, long offset) throws IOException {
+  public boolean hasValidPiece(FileTree.Handle file, long offset) throws IOException {
     long end = pieceEnd(offset);
     if (file.size() < end) {
       return false;
     }
     MessageDigest digest = SwarmHash.sha256();
     for (long at = offset; at < end; at += PIECE_BYTES_MIN) {
-      readable(file).read(at, (int) Math.min(PIECE_BYTES_MIN, end - at)).into(digest);
+      file.read(at, (int) Math.min(PIECE_BYTES_MIN, end - at)).into(digest);
     }
     return matches(offset, digest.digest());
   }

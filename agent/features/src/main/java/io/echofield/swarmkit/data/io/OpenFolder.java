@@ -174,16 +174,25 @@ public final class OpenFolder implements Closeable {
 
   /** Throws if writing the {@code missing} bytes of a file would use the disk's reserve. */
   public static void requireSpace(Path folder, long size, long missing) throws IOException {
-    long free = folder.toFile().getUsableSpace();
+    requireSpace(folder, space(folder), size, missing);
+  }
 
-    long reserve =
-        size <= SMALL_BYTES_MAX ? 2 * size : reserveBytes(folder.toFile().getTotalSpace());
+  static void requireSpace(Path folder, FileTree.Space space, long size, long missing)
+      throws IOException {
+    long free = space.freeBytes();
+    long reserve = size <= SMALL_BYTES_MAX ? 2 * size : free - space.spareBytes();
     if (missing > 0 && free - missing < reserve) {
       throw new IOException(
           Texts.format(
               "no room for %s in %s: %s are free, and %s must stay free",
               Texts.size(size), folder, Texts.size(free), Texts.size(reserve)));
     }
+  }
+
+  static FileTree.Space space(Path folder) {
+    long total = folder.toFile().getTotalSpace();
+    long free = folder.toFile().getUsableSpace();
+    return new FileTree.Space(total, free, free - reserveBytes(total));
   }
 
   /** Returns the number of bytes to keep free on a disk of the given size. */

@@ -8,7 +8,6 @@ import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.FolderSync;
 import io.echofield.swarmkit.wire.v1.Space;
-import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessMode;
@@ -32,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 public final class RealFileTree implements FileTree {
   private final Path rootPath;
   private final Opener opener;
+  private final boolean cancellable;
   private Optional<Root> root = Optional.empty();
   private volatile long lastUseMillis = LinkThread.monoMillis();
 
@@ -51,7 +51,13 @@ public final class RealFileTree implements FileTree {
     void apply(OpenFolder folder) throws IOException;
   }
 
+  /** Creates a tree that throws {@link CancellationException} on an interrupted thread. */
   public RealFileTree(Path rootPath, Opener opener) {
+    this(rootPath, opener, /* cancellable= */ true);
+  }
+
+  RealFileTree(Path rootPath, Opener opener, boolean cancellable) {
+    this.cancellable = cancellable;
     this.rootPath = rootPath;
     this.opener = opener;
   }
@@ -88,7 +94,7 @@ public final class RealFileTree implements FileTree {
   }
 
   private Root root() throws IOException {
-    if (Thread.currentThread().isInterrupted()) {
+    if (cancellable && Thread.currentThread().isInterrupted()) {
       throw new CancellationException("the node is stopping");
     }
     lastUseMillis = LinkThread.monoMillis();
@@ -190,6 +196,31 @@ public final class RealFileTree implements FileTree {
   }
 
   @Override
+  public Handle openDraft(String draft, String path, int sourceMode) throws IOException {
+    return new ChannelHandle(
+        inFolder(
+            TreePaths.parent(path),
+            folder ->
+                FileAccess.open(folder, TreePaths.name(draft), TreePaths.name(path), sourceMode)));
+  }
+
+  @Override
+  public String finishDraft(String draft, String path, int sourceMode) throws IOException {
+    return inFolder(
+        TreePaths.parent(path),
+        folder ->
+            FileAccess.finish(folder, TreePaths.name(draft), TreePaths.name(path), sourceMode));
+  }
+
+  @Override
+  public void setModifiedMillis(String path, long millis) throws IOException {
+    changeParent(
+        path,
+        folder ->
+            FileAccess.setModified(folder.view(TreePaths.name(path)), FileTime.fromMillis(millis)));
+  }
+
+  @Override
   public void setModified(String path, long nanos) throws IOException {
     // Access the file by path, because an attribute view from an open folder drops the nanoseconds.
     BasicFileAttributeView view =
@@ -246,10 +277,7 @@ public final class RealFileTree implements FileTree {
 
   @Override
   public Space space() throws IOException {
-    File folder = root().folder().path().toFile();
-    long total = folder.getTotalSpace();
-    long free = folder.getUsableSpace();
-    return new Space(total, free, free - OpenFolder.reserveBytes(total));
+    return OpenFolder.space(root().folder().path());
   }
 
   @Override

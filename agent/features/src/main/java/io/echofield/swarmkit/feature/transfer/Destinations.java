@@ -3,19 +3,25 @@ package io.echofield.swarmkit.feature.transfer;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.data.io.FileAccess;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.Manifest;
-import java.io.File;
+import io.echofield.swarmkit.data.io.RealFileTree;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 
 /** Determines where the receiving node stores each kind of transfer. Not thread-safe. */
 final class Destinations {
+  private final FileTrees disk;
   private final AcceptedFolders folders;
   private final Spool spool;
   private final OutputTexts texts;
 
-  Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
+  Destinations(FileTrees disk, AcceptedFolders folders, Spool spool, OutputTexts texts) {
+    this.disk = disk;
     this.folders = folders;
     this.spool = spool;
     this.texts = texts;
@@ -42,7 +48,7 @@ final class Destinations {
     if (transfer.isPutToPath()) {
       spool.recordPartialPath(transfer, partPath(transfer, path));
       return new PartialFile(
-          folders.openForWriting(path),
+          openFolderOf(path),
           partName(transfer),
           AcceptedFolders.nameOf(path),
           manifest,
@@ -50,9 +56,15 @@ final class Destinations {
     } else if (transfer.isText() && manifest.size() > TaskOutputs.TEXT_BYTES_MAX) {
       throw new IOException("the text is too long");
     }
-    String name = spool.fetchedPath(transfer).getFileName().toString();
+    String name = Spool.fetchedName(transfer);
     return new PartialFile(
-        spool.open(), Spool.partName(transfer), name, manifest, FileAccess.PRIVATE);
+        spool.open(), Spool.partName(transfer), name, manifest, FileTree.PRIVATE);
+  }
+
+  private FileTree openFolderOf(String path) {
+    return disk.open(
+        Path.of(AcceptedFolders.folderOf(path)),
+        () -> new RealFileTree.Root(folders.openForWriting(path), Set.of()));
   }
 
   private static String partName(Transfer transfer) {
@@ -65,7 +77,7 @@ final class Destinations {
 
   /** Whether an earlier process has completed a fetch. */
   boolean isFetched(Transfer transfer) throws IOException {
-    return Files.exists(spool.fetchedPath(transfer)) || spool.arrival(transfer).isPresent();
+    return spool.isFetched(transfer);
   }
 
   /**
@@ -90,12 +102,17 @@ final class Destinations {
                 task.filter(one -> one.kind() == TransferKind.PUT)
                     .filter(one -> AcceptedFolders.isPlain(one.parameter(Transfer.PATH)))
                     .map(one -> partPath(one, one.parameter(Transfer.PATH))))
-        .ifPresent(
-            part -> {
-              boolean unused = new File(part).delete();
-            });
+        .ifPresent(this::deletePartial);
     // Keep a complete file even after a cancel: the task still succeeds if its machine had already
     // finished it.
     spool.drop(id, task);
+  }
+
+  private void deletePartial(String part) {
+    try (FileTree folder = disk.open(Path.of(AcceptedFolders.folderOf(part)))) {
+      folder.delete(AcceptedFolders.nameOf(part));
+    } catch (IOException | InvalidPathException e) {
+      // The folder is gone, or no longer open to this node.
+    }
   }
 }

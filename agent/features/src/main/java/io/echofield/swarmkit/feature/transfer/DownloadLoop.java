@@ -175,7 +175,7 @@ final class DownloadLoop implements AutoCloseable {
 
   private synchronized void onProgress(Download download) {
     download.onProgress();
-    if (hasDuplicatePiece && download.end().isPresent()) {
+    if (hasDuplicatePiece && download.isBackground() && download.end().isPresent()) {
       wakePieces();
     }
   }

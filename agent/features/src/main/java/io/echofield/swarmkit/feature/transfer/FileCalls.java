@@ -14,14 +14,13 @@ import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.remedy.ReportTexts;
 import io.echofield.swarmkit.remedy.host.OneLine;
 import io.echofield.swarmkit.wire.TransferMessage;
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,22 +81,23 @@ final class FileCalls {
   }
 
   FileRead read(Arguments arguments) throws IOException {
-    try (FileChannel file = FileChannel.open(fetchedFile(arguments))) {
+    try (FileTree.Handle file = spool.openFetched(fetchedName(arguments))) {
       long offset = arguments.number("offset", 0, 0, file.size());
       int length = (int) Math.min(READ_CHUNK_BYTES, file.size() - offset);
-      byte[] bytes = Manifest.readable(file).read(offset, length).toArray();
+      byte[] bytes = file.read(offset, length).toArray();
       return new FileRead(file.size(), Base64.getEncoder().encodeToString(bytes));
     }
   }
 
   FileForget forget(Arguments arguments) throws IOException {
-    Files.deleteIfExists(fetchedFile(arguments));
+    spool.deleteFetched(fetchedName(arguments));
     return new FileForget();
   }
 
-  private Path fetchedFile(Arguments arguments) {
+  private String fetchedName(Arguments arguments) {
     return fileOfForgottenTask(arguments, Spool.FOLDER, Spool.FETCHED_NAME_PATTERN)
         .or(() -> Transfer.of(task(arguments)).flatMap(this::fetchedFile))
+        .map(file -> file.getFileName().toString())
         .orElseThrow(
             () ->
                 new CallRefusal(

@@ -201,11 +201,7 @@ final class Offers implements AutoCloseable {
       if (copied.isPresent()) {
         close(openFiles.remove(transfer));
         return new Source(
-            transfer,
-            copied.get(),
-            copied.get().id(),
-            Manifest.readable(spool.snapshotPath(transfer)),
-            attributes);
+            transfer, copied.get(), copied.get().id(), spool.snapshot(transfer), attributes);
       }
     }
     Manifest manifest = Manifest.of(file.size(), Manifest.readable(file));
@@ -218,12 +214,11 @@ final class Offers implements AutoCloseable {
    */
   private Optional<Manifest> snapshot(Transfer transfer, FileChannel file) throws IOException {
     long size = file.size();
-    try (FileChannel copy = spool.createSnapshot(transfer, size)) {
-      long copied = copy.transferFrom(file.position(0), 0, size);
-      Manifest manifest = Manifest.of(copied, Manifest.readable(copy));
+    try {
+      Manifest manifest = spool.takeSnapshot(transfer, size, Manifest.readable(file));
       return Optional.of(manifest).filter(Manifest.of(size, Manifest.readable(file))::equals);
     } catch (IOException e) {
-      boolean unused = spool.snapshotPath(transfer).toFile().delete();
+
       return Optional.empty();
     }
   }
@@ -264,8 +259,7 @@ final class Offers implements AutoCloseable {
     Optional<Manifest> known = lastPut.filter(last -> last.id().equals(file)).map(Source::manifest);
     Manifest manifest =
         known.or(() -> spool.manifest(file)).orElseThrow(() -> new IOException("it is gone"));
-    Source source =
-        new Source(transfer, manifest, file, Manifest.readable(spool.copyPath(file)), "");
+    Source source = new Source(transfer, manifest, file, spool.copy(file), "");
     lastPut = Optional.of(source);
     return Optional.of(source);
   }

@@ -2,16 +2,15 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
-import io.echofield.swarmkit.data.io.FileAccess;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
-import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.link.LinkThread;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
+import java.util.Optional;
 
 /**
  * A file being received, under a temporary name next to its destination. The file itself records
@@ -26,7 +25,7 @@ final class PartialFile implements Closeable {
   private static final long SYNC_INTERVAL_MILLIS = 1_000;
 
   // Set at construction.
-  private final OpenFolder folder;
+  private final FileTree folder;
   private final String partName;
   private final String name;
   private final Manifest manifest;
@@ -34,7 +33,7 @@ final class PartialFile implements Closeable {
   private final MessageDigest pieceDigest = SwarmHash.sha256();
 
   /** The existing destination file while it may be identical; after that, the temporary file. */
-  private FileChannel file;
+  private FileTree.Handle file;
 
   private boolean usingExisting;
   private boolean checked;
@@ -50,7 +49,7 @@ final class PartialFile implements Closeable {
    * Opens the file and takes ownership of {@code folder}, closing it on failure. {@code mode} is
    * the source file's mode.
    */
-  PartialFile(OpenFolder folder, String partName, String name, Manifest manifest, int mode)
+  PartialFile(FileTree folder, String partName, String name, Manifest manifest, int mode)
       throws IOException {
     this.mode = mode;
     this.folder = folder;
@@ -58,13 +57,26 @@ final class PartialFile implements Closeable {
     this.name = name;
     this.manifest = manifest;
     try {
-      usingExisting =
-          folder.attributes(name).filter(old -> old.size() == manifest.size()).isPresent()
-              && Files.isReadable(folder.path().resolve(name));
-      file = usingExisting ? folder.read(name) : FileAccess.open(folder, partName, name, mode);
+      Optional<FileTree.Handle> existing = openExisting();
+      usingExisting = existing.isPresent();
+      file = usingExisting ? existing.get() : folder.openDraft(partName, name, mode);
     } catch (IOException e) {
       folder.close();
       throw e;
+    }
+  }
+
+  /** Opens the destination file if it is readable and has the expected size. */
+  private Optional<FileTree.Handle> openExisting() throws IOException {
+    try {
+      return folder
+              .stat(name)
+              .filter(old -> old.isFile() && old.size() == manifest.size())
+              .isPresent()
+          ? Optional.of(folder.openToRead(name))
+          : Optional.empty();
+    } catch (AccessDeniedException e) {
+      return Optional.empty();
     }
   }
 
@@ -74,9 +86,9 @@ final class PartialFile implements Closeable {
       return true;
     } else if (!isComplete() && manifest.hasValidPiece(file, verifiedBytes)) {
       verifiedBytes = manifest.pieceEnd(verifiedBytes);
-    } else if (usingExisting && !isComplete()) {
+    } else if (usingExisting && (!isComplete() || file.size() != manifest.size())) {
       file.close();
-      file = FileAccess.open(folder, partName, name, mode);
+      file = folder.openDraft(partName, name, mode);
       usingExisting = false;
       verifiedBytes = 0;
     } else {
@@ -112,7 +124,7 @@ final class PartialFile implements Closeable {
     for (int at = 0; at < bytes.size() && !isComplete(); ) {
       long end = manifest.pieceEnd(verifiedBytes);
       Bytes slice = bytes.slice(at, (int) Math.min(bytes.size(), at + end - written));
-      OpenFolder.writeAt(file, written, slice);
+      file.write(written, slice);
       slice.into(pieceDigest);
       at += slice.size();
       written += slice.size();
@@ -130,18 +142,18 @@ final class PartialFile implements Closeable {
 
   private void syncIfDue() throws IOException {
     if (LinkThread.monoMillis() - lastSyncMillis >= SYNC_INTERVAL_MILLIS) {
-      file.force(false);
+      file.sync();
       lastSyncMillis = LinkThread.monoMillis();
       requireRoom();
     }
   }
 
   private void requireRoom() throws IOException {
-    OpenFolder.requireSpace(folder.path(), manifest.size(), manifest.size() - verifiedBytes);
+    folder.requireRoom(manifest.size(), manifest.size() - verifiedBytes);
   }
 
   void setModified(FileTime time) throws IOException {
-    FileAccess.setModified(folder.view(usingExisting ? name : partName), time);
+    folder.setModifiedMillis(usingExisting ? name : partName, time.toMillis());
   }
 
   /** Moves the complete file to its final name. */
@@ -149,9 +161,10 @@ final class PartialFile implements Closeable {
     if (usingExisting) {
       folder.delete(partName);
     } else {
-      remark = FileAccess.finish(folder, partName, name, mode);
-      file.force(true);
+      remark = folder.finishDraft(partName, name, mode);
+      file.sync();
       folder.rename(partName, name);
+      folder.syncFolder("");
     }
   }
 

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.feature.transfer;
 
-import io.echofield.swarmkit.data.io.FileAccess;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.Manifest;
-import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.data.transport.PieceTransport.FetchResult;
 import io.echofield.swarmkit.wire.TransferMessage.Offer;
@@ -89,7 +89,7 @@ final class PieceDownload extends Download {
   protected PartialFile openFile(Manifest manifest) throws IOException {
     String name = PieceTransport.PIECE_FILE;
     return new PartialFile(
-        OpenFolder.at(piece.folder()), name + ".part", name, manifest, FileAccess.PRIVATE);
+        FileTrees.REAL.open(piece.folder()), name + ".part", name, manifest, FileTree.PRIVATE);
   }
 
   @Override

@@ -7,19 +7,17 @@ import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.Manifest;
-import io.echofield.swarmkit.data.io.OpenFolder;
-import io.echofield.swarmkit.machine.FolderListing;
-import io.echofield.swarmkit.security.PrivateText;
-import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.data.io.PrivateFolder;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,7 +52,10 @@ final class Spool {
   private static final Pattern COPY_FILE_NAME = Pattern.compile("[0-9a-f]{64}");
   private static final int UPLOADS_MAX = 16;
 
-  private final Path folder;
+  /** Maximum size of a marker, a record of an arrival or a list of hashes. */
+  private static final int RECORD_BYTES_MAX = 64 << 10;
+
+  private final PrivateFolder folder;
 
   /**
    * Uploads in progress, by the name that the command chose. The oldest is evicted. Guarded by
@@ -64,25 +65,44 @@ final class Spool {
   private final Map<String, Manifest.Builder> uploads = BoundedMap.fifo(UPLOADS_MAX);
 
   Spool(Path dataDir) {
-    this.folder = dataDir.resolve(FOLDER);
+    this(FileTrees.REAL, dataDir);
   }
 
-  synchronized OpenFolder open() throws IOException {
-    PrivateText.ensureFolder(folder);
-    return OpenFolder.at(folder);
+  Spool(FileTrees disk, Path dataDir) {
+    this.folder = new PrivateFolder(disk, dataDir.resolve(FOLDER));
+  }
+
+  synchronized FileTree open() throws IOException {
+    return folder.open();
   }
 
   static String partName(Transfer transfer) {
     return transfer.task().id() + ".part";
   }
 
-  /** Returns the path at which a completed fetch is stored. */
-  Path fetchedPath(Transfer transfer) {
+  /** Returns the name under which a completed fetch is stored. */
+  static String fetchedName(Transfer transfer) {
     if (transfer.isInput()) {
-      return input(transfer.task().id(), CommandInput.of(transfer.task()).orElseThrow());
+      return inputName(transfer.task().id(), CommandInput.of(transfer.task()).orElseThrow());
     }
-    return folder.resolve(
-        transfer.task().id() + "-" + transfer.attempt() + (transfer.isText() ? ".gz" : ""));
+    return transfer.task().id() + "-" + transfer.attempt() + (transfer.isText() ? ".gz" : "");
+  }
+
+  Path fetchedPath(Transfer transfer) {
+    return folder.resolve(fetchedName(transfer));
+  }
+
+  /** Whether a fetch is complete. */
+  boolean isFetched(Transfer fetch) throws IOException {
+    return folder.stat(fetchedName(fetch)).isPresent() || arrival(fetch).isPresent();
+  }
+
+  FileTree.Handle openFetched(String name) throws IOException {
+    return folder.openToRead(name);
+  }
+
+  void deleteFetched(String name) throws IOException {
+    folder.delete(name);
   }
 
   /**
@@ -90,19 +110,17 @@ final class Spool {
    * task ends only after the next journey, and the operator may take the file before.
    */
   void recordArrival(Transfer fetch, String summary) throws IOException {
-    PrivateText.write(arrivalPath(fetch), summary);
+    folder.writeText(arrivalName(fetch), summary);
   }
 
   Optional<String> arrival(Transfer fetch) throws IOException {
-    return Files.exists(arrivalPath(fetch))
-        ? Optional.of(Files.readString(arrivalPath(fetch)))
-        : Optional.empty();
+    return folder.readText(arrivalName(fetch), RECORD_BYTES_MAX);
   }
 
   /** Returns when a carrier brought a fetch whose machine has not completed the task. */
   Optional<Long> arrivalMillis(Transfer fetch) {
     return mayAwaitReceipt(fetch)
-        ? Optional.of(arrivalPath(fetch).toFile().lastModified()).filter(millis -> millis > 0)
+        ? Optional.of(folder.modifiedMillis(arrivalName(fetch))).filter(millis -> millis > 0)
         : Optional.empty();
   }
 
@@ -110,8 +128,8 @@ final class Spool {
    * Whether a file records an arrival that the ledger does not show, because the task is open or
    * has expired.
    */
-  private boolean isOnlyProofOfArrival(Path file, Transfer fetch) {
-    return mayAwaitReceipt(fetch) && file.equals(arrivalPath(fetch));
+  private static boolean isOnlyProofOfArrival(String file, Transfer fetch) {
+    return mayAwaitReceipt(fetch) && file.equals(arrivalName(fetch));
   }
 
   private static boolean mayAwaitReceipt(Transfer transfer) {
@@ -120,12 +138,16 @@ final class Spool {
         && (status == TaskStatus.RUNNING || status == TaskStatus.FAILED);
   }
 
-  private Path arrivalPath(Transfer fetch) {
-    return Path.of(fetchedPath(fetch) + ".arrived");
+  private static String arrivalName(Transfer fetch) {
+    return fetchedName(fetch) + ".arrived";
   }
 
   Path input(TaskId command, CommandInput input) {
-    return folder.resolve(command + "-" + input.file().hex() + ".input");
+    return folder.resolve(inputName(command, input));
+  }
+
+  private static String inputName(TaskId command, CommandInput input) {
+    return command + "-" + input.file().hex() + ".input";
   }
 
   /**
@@ -133,34 +155,66 @@ final class Spool {
    * deleted from the ledger.
    */
   synchronized void recordPartialPath(Transfer transfer, String part) throws IOException {
-    try (OpenFolder directory = open();
-        FileChannel mark = directory.write(transfer.task().id() + MARKER_SUFFIX)) {
-      OpenFolder.writeAt(mark, 0, Bytes.copyOf(part.getBytes(StandardCharsets.UTF_8)));
-      mark.force(true);
-      FolderSync.force(folder);
+    try (FileTree tree = open()) {
+      overwrite(
+          tree,
+          transfer.task().id() + MARKER_SUFFIX,
+          Bytes.copyOf(part.getBytes(StandardCharsets.UTF_8)));
+      tree.syncFolder("");
+    }
+  }
+
+  /**
+   * Writes and syncs a file in place, so a crash cannot damage one that has this content already.
+   */
+  private static void overwrite(FileTree tree, String name, Bytes content) throws IOException {
+    try (FileTree.Handle file = tree.openToWrite(name, FileTree.PRIVATE)) {
+      file.write(0, content);
+      file.sync();
     }
   }
 
   Optional<String> partialPath(TaskId task) throws IOException {
-    Path mark = folder.resolve(task + MARKER_SUFFIX);
-    return Optional.of(
-            Files.exists(mark) ? new String(Files.readAllBytes(mark), StandardCharsets.UTF_8) : "")
+    return folder
+        .readText(task + MARKER_SUFFIX, RECORD_BYTES_MAX)
         .filter(part -> part.endsWith("/.echofield-" + task.key() + ".part"));
   }
 
-  /** Returns the path of the file snapshot that this node sends for a fetch. */
-  Path snapshotPath(Transfer transfer) {
-    return folder.resolve(transfer.task().id() + "-" + transfer.attempt() + ".copy");
+  private static String snapshotName(Transfer fetch) {
+    return fetch.task().id() + "-" + fetch.attempt() + ".copy";
+  }
+
+  /** Returns the snapshot that this node sends for a fetch. */
+  Manifest.Content snapshot(Transfer fetch) {
+    return folder.content(snapshotName(fetch));
   }
 
   /**
-   * Creates an empty {@link #snapshotPath}; throws if the disk has no room for {@code size} bytes.
+   * Copies a file to the {@link #snapshot}, and returns the copy's manifest. It is not synced,
+   * because a restart takes a new one.
    */
-  synchronized FileChannel createSnapshot(Transfer transfer, long size) throws IOException {
-    try (OpenFolder directory = open()) {
+  Manifest takeSnapshot(Transfer fetch, long size, Manifest.Content original) throws IOException {
+    try (FileTree.Handle copy = createSnapshot(fetch, size)) {
+      return Manifest.of(
+          size,
+          (offset, length) -> {
+            Bytes bytes = original.read(offset, length);
+            copy.write(offset, bytes);
+            return bytes;
+          });
+    } catch (IOException e) {
+      folder.delete(snapshotName(fetch));
+      throw e;
+    }
+  }
+
+  private synchronized FileTree.Handle createSnapshot(Transfer fetch, long size)
+      throws IOException {
+    try (FileTree tree = open()) {
+      tree.delete(snapshotName(fetch));
       // A snapshot is optional, so unlike a fetched log it may never use the disk's reserved space.
-      OpenFolder.requireSpace(folder, SNAPSHOT_BYTES_MAX, size);
-      return directory.write(snapshotPath(transfer).getFileName().toString()).truncate(0);
+      tree.requireRoom(SNAPSHOT_BYTES_MAX, size);
+      return tree.openToWrite(snapshotName(fetch), FileTree.PRIVATE);
     }
   }
 
@@ -172,7 +226,7 @@ final class Spool {
    */
   synchronized Optional<Bytes> upload(
       String name, long size, long offset, Bytes bytes, Set<Bytes> needed) throws IOException {
-    Path part = folder.resolve(UPLOAD_PREFIX + name);
+    String part = UPLOAD_PREFIX + name;
     if (offset == 0) {
       beginUpload(name, size, needed);
     }
@@ -180,34 +234,32 @@ final class Spool {
     if (builder == null || builder.offset() != offset || bytes.size() > builder.remaining()) {
       throw new IOException("the copy was interrupted; run the command again");
     }
-    try (OpenFolder directory = open();
-        FileChannel file = directory.write(UPLOAD_PREFIX + name)) {
-      OpenFolder.requireSpace(folder, size, builder.remaining());
-      OpenFolder.writeAt(file, offset, bytes);
+    try (FileTree tree = open();
+        FileTree.Handle file = tree.openToWrite(part, FileTree.PRIVATE)) {
+      tree.requireRoom(size, builder.remaining());
+      file.write(offset, bytes);
       builder.add(bytes);
       if (builder.remaining() > 0) {
         return Optional.empty();
       }
-      file.force(true);
+      file.sync();
       Manifest manifest = uploads.remove(name).build();
-      try (FileChannel hashes = directory.write(manifest.id().hex() + HASHES_SUFFIX)) {
-        OpenFolder.writeAt(hashes, 0, manifest.hashes());
-        hashes.force(true);
-      }
-      directory.rename(UPLOAD_PREFIX + name, manifest.id().hex());
+      overwrite(tree, manifest.id().hex() + HASHES_SUFFIX, manifest.hashes());
+      tree.rename(part, manifest.id().hex());
+      tree.syncFolder("");
       return Optional.of(manifest.id());
     } catch (IOException e) {
       uploads.remove(name);
-      Files.deleteIfExists(part);
+      folder.delete(part);
       throw e;
     }
   }
 
   @GuardedBy("this")
   private void beginUpload(String name, long size, Set<Bytes> needed) throws IOException {
-    PrivateText.ensureFolder(folder);
-    try {
-      OpenFolder.requireSpace(folder, size, size);
+    FileTree tree = open();
+    try (tree) {
+      tree.requireRoom(size, size);
     } catch (IOException e) {
       // Free some space, but keep copies from the last minute, whose tasks may be about to be
       // added.
@@ -216,16 +268,17 @@ final class Spool {
     uploads.put(name, new Manifest.Builder(size));
   }
 
-  /** Returns the path of a file's spooled copy. */
-  Path copyPath(Bytes file) {
-    return folder.resolve(file.hex());
+  /** Returns the spooled copy of a file. */
+  Manifest.Content copy(Bytes file) {
+    return folder.content(file.hex());
   }
 
   /** Returns the manifest of a spooled copy; empty if the copy no longer exists. */
   Optional<Manifest> manifest(Bytes file) {
     try {
-      Bytes hashes = Bytes.copyOf(Files.readAllBytes(folder.resolve(file.hex() + HASHES_SUFFIX)));
-      return Optional.of(new Manifest(Files.size(copyPath(file)), hashes))
+      return folder
+          .read(file.hex() + HASHES_SUFFIX, RECORD_BYTES_MAX)
+          .flatMap(hashes -> folder.stat(file.hex()).map(copy -> new Manifest(copy.size(), hashes)))
           .filter(manifest -> manifest.id().equals(file));
     } catch (IOException e) {
       return Optional.empty();
@@ -234,8 +287,8 @@ final class Spool {
 
   /** Returns the tasks that have files here. */
   Set<TaskId> tasks() throws IOException {
-    return FolderListing.orEmpty(folder).stream()
-        .map(file -> TASK_FILE_NAME.matcher(file.getFileName().toString()))
+    return folder.names().stream()
+        .map(TASK_FILE_NAME::matcher)
         .filter(Matcher::matches)
         .map(name -> new TaskId(Bytes.ofHex(name.group(1))))
         .collect(Collectors.toSet());
@@ -243,15 +296,14 @@ final class Spool {
 
   /** Deletes the files of a task, except a fetched file that its operator may still collect. */
   void drop(TaskId task, Optional<Transfer> known) throws IOException {
-    for (Path file : FolderListing.orEmpty(folder)) {
-      String name = file.getFileName().toString();
-      boolean awaited = known.isEmpty() || file.equals(fetchedPath(known.get()));
+    for (String name : folder.names()) {
+      boolean awaited = known.isEmpty() || name.equals(fetchedName(known.get()));
       if (name.startsWith(task.toString())
-          && known.filter(fetch -> isOnlyProofOfArrival(file, fetch)).isEmpty()
+          && known.filter(fetch -> isOnlyProofOfArrival(name, fetch)).isEmpty()
           && !(name.matches(FETCHED_NAME_PATTERN)
               && awaited
-              && !isOlder(file, FETCHED_RETENTION_MILLIS))) {
-        Files.deleteIfExists(file);
+              && !isOlder(name, FETCHED_RETENTION_MILLIS))) {
+        folder.delete(name);
       }
     }
   }
@@ -259,44 +311,51 @@ final class Spool {
   /** Deletes the copies that no task has needed for a day, and the folder if nothing is left. */
   synchronized void cleanUp(Set<Bytes> needed) throws IOException {
     dropUnneeded(needed, PUT_RETENTION_MILLIS);
-    if (uploads.isEmpty() && FolderListing.orEmpty(folder).isEmpty()) {
-      Files.deleteIfExists(folder);
+    if (uploads.isEmpty()) {
+      folder.deleteIfEmpty();
     }
   }
 
   /** Restarts the retention period of a copy. */
   void touch(Bytes file) {
-    boolean unused = copyPath(file).toFile().setLastModified(System.currentTimeMillis());
+    try {
+      folder.setModifiedMillis(file.hex(), System.currentTimeMillis());
+    } catch (IOException e) {
+      // The copy is gone, which its reader will be told.
+    }
   }
 
   @GuardedBy("this")
   private void dropUnneeded(Set<Bytes> needed, long millis) throws IOException {
-    for (Path file : FolderListing.orEmpty(folder)) {
-      String name = file.getFileName().toString();
+    Set<String> names = new TreeSet<>(folder.names());
+    for (String name : names) {
       if (COPY_FILE_NAME.matcher(name).matches()) {
-        if (!needed.contains(Bytes.ofHex(name)) && isOlder(file, millis)) {
-          Files.deleteIfExists(folder.resolve(name + HASHES_SUFFIX));
-          Files.delete(file);
+        if (!needed.contains(Bytes.ofHex(name)) && isOlder(name, millis)) {
+          folder.delete(name + HASHES_SUFFIX);
+          folder.delete(name);
         }
-      } else if (name.startsWith(UPLOAD_PREFIX) && isOlder(file, TimeUnit.MINUTES.toMillis(10))) {
+      } else if (name.startsWith(UPLOAD_PREFIX) && isOlder(name, TimeUnit.MINUTES.toMillis(10))) {
         uploads.remove(name.substring(UPLOAD_PREFIX.length()));
-        Files.delete(file);
-      } else if (name.endsWith(HASHES_SUFFIX)
-          && Files.notExists(folder.resolve(name.replace(HASHES_SUFFIX, "")))) {
-        Files.deleteIfExists(file); // A crash left these hashes without their file.
+        folder.delete(name);
+      } else if (name.endsWith(HASHES_SUFFIX) && !names.contains(name.replace(HASHES_SUFFIX, ""))) {
+        folder.delete(name); // A crash left these hashes without their file.
       }
     }
   }
 
   boolean exists() {
-    return Files.exists(folder);
+    return folder.exists();
   }
 
   /**
    * Whether a file's time differs from now by more than {@code millis} in either direction. A file
    * dated in the future would otherwise stay for years.
    */
-  private static boolean isOlder(Path file, long millis) {
-    return Math.abs(System.currentTimeMillis() - file.toFile().lastModified()) > millis;
+  private boolean isOlder(String name, long millis) {
+    return folder
+        .stat(name)
+        .map(file -> TimeUnit.NANOSECONDS.toMillis(file.modifiedNanos()))
+        .filter(modified -> Math.abs(System.currentTimeMillis() - modified) > millis)
+        .isPresent();
   }
 }

@@ -1,19 +1,18 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.BoundedMap;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.time.HybridTime;
-import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.FileTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Records the latest put stored at each path, so that an earlier put cannot overwrite it (Y-7). The
@@ -31,7 +30,10 @@ final class StoredPuts {
   private static final Pattern LINE =
       Pattern.compile("([0-9]{1,15}) (\\w+) ([0-9]{1,18}) (\\w+) (/[^\t]*)\t");
 
-  private final Path file;
+  private static final String FILE = "stored-puts";
+
+  private final FileTrees disk;
+  private final Path dataDir;
   private Map<String, Stamp> stampByPath = BoundedMap.fifo(PATHS_MAX);
 
   /** Number of lines in the file; -1 until it is loaded. */
@@ -64,7 +66,12 @@ final class StoredPuts {
   }
 
   StoredPuts(Path dataDir) {
-    this.file = dataDir.resolve("stored-puts");
+    this(FileTrees.REAL, dataDir);
+  }
+
+  StoredPuts(FileTrees disk, Path dataDir) {
+    this.disk = disk;
+    this.dataDir = dataDir;
   }
 
   /**
@@ -82,21 +89,23 @@ final class StoredPuts {
   void add(String path, Stamp put) throws IOException {
     load();
     remember(path, put);
-    if (lineCount++ == 0 || lineCount > 2 * stampByPath.size()) {
-      PrivateText.write(
-          file,
-          stampByPath.keySet().stream()
-              .map(one -> line(one, stampByPath.get(one)))
-              .collect(Collectors.joining()));
-      lineCount = stampByPath.size();
-    } else {
-      Files.writeString(
-          file,
-          line(path, put),
-          StandardOpenOption.CREATE,
-          StandardOpenOption.APPEND,
-          StandardOpenOption.DSYNC);
+    try (FileTree tree = disk.open(dataDir)) {
+      if (lineCount++ == 0 || lineCount > 2 * stampByPath.size()) {
+        tree.replace(FILE + ".new", FILE, lines(stampByPath));
+        lineCount = stampByPath.size();
+      } else {
+        try (FileTree.Handle file = tree.openToWrite(FILE, FileTree.PRIVATE)) {
+          file.write(file.size(), lines(Map.of(path, put)));
+          file.sync();
+        }
+      }
     }
+  }
+
+  private static Bytes lines(Map<String, Stamp> stamps) {
+    StringBuilder text = new StringBuilder();
+    stamps.forEach((path, put) -> text.append(line(path, put)));
+    return Bytes.copyOf(text.toString().getBytes(StandardCharsets.UTF_8));
   }
 
   /**
@@ -109,7 +118,10 @@ final class StoredPuts {
 
   private void load() throws IOException {
     if (lineCount < 0) {
-      byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+      byte[] bytes;
+      try (FileTree tree = disk.open(dataDir)) {
+        bytes = tree.readAll(FILE).orElse(Bytes.EMPTY).toArray();
+      }
       lineCount = 0;
       new String(bytes, StandardCharsets.UTF_8).lines().map(LINE::matcher).forEach(this::parseLine);
     }

@@ -3,17 +3,17 @@ package io.echofield.swarmkit.feature.transfer;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.FileTrees;
+import io.echofield.swarmkit.data.io.PrivateFolder;
 import io.echofield.swarmkit.machine.FileErrors;
-import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.machine.process.Program;
-import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -37,7 +37,7 @@ public final class TaskOutputs {
 
   private static final Logger LOG = LoggerFactory.getLogger(TaskOutputs.class);
 
-  private final Path folder;
+  private final PrivateFolder folder;
 
   /**
    * The stored output of a task.
@@ -52,7 +52,7 @@ public final class TaskOutputs {
   }
 
   public TaskOutputs(Path dataDir) {
-    this.folder = dataDir.resolve(FOLDER);
+    this.folder = new PrivateFolder(FileTrees.REAL, dataDir.resolve(FOLDER));
   }
 
   /** Returns the name under which an attempt of a task is stored. */
@@ -75,14 +75,14 @@ public final class TaskOutputs {
    */
   public void write(String name, Output output) throws IOException {
     synchronized (TaskOutputs.class) {
-      PrivateText.ensureFolder(folder);
+      folder.open().close(); // Refuses a folder that others may write to.
       if (output.serviceReport().isEmpty()) {
-        Files.deleteIfExists(serviceFile(name));
+        folder.delete(serviceFile(name));
       } else {
-        PrivateText.write(serviceFile(name), output.service() + "\n" + output.serviceReport());
+        folder.writeText(serviceFile(name), output.service() + "\n" + output.serviceReport());
       }
       dropOldest(Set.of(file(name), serviceFile(name)));
-      PrivateText.write(file(name), output.text());
+      folder.writeText(file(name), output.text());
     }
   }
 
@@ -98,49 +98,43 @@ public final class TaskOutputs {
   /** Returns the output stored under a name; empty if there is none. */
   public Optional<Output> read(String name) throws IOException {
     synchronized (TaskOutputs.class) {
-      if (!Files.exists(file(name))) {
-        return Optional.empty();
-      }
-      String service = Files.exists(serviceFile(name)) ? text(serviceFile(name)) : "";
+      String service = folder.readText(serviceFile(name), TEXT_BYTES_MAX).orElse("");
       int end = service.indexOf('\n');
-      return Optional.of(
-          new Output(
-              text(file(name)),
-              service.substring(0, Math.max(0, end)),
-              service.substring(end + 1)));
+      return folder
+          .readText(file(name), TEXT_BYTES_MAX)
+          .map(
+              text ->
+                  new Output(
+                      text, service.substring(0, Math.max(0, end)), service.substring(end + 1)));
     }
   }
 
   /** Returns when the named output was stored; 0 if there is none. */
   long writtenMillis(String name) {
-    return file(name).toFile().lastModified();
+    return folder.modifiedMillis(file(name));
   }
 
-  private static String text(Path file) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(TEXT_BYTES_MAX), StandardCharsets.UTF_8);
-    }
+  private static String file(String name) {
+    return name + ".txt";
   }
 
-  private Path file(String name) {
-    return folder.resolve(name + ".txt");
+  private static String serviceFile(String name) {
+    return name + ".service.txt";
   }
 
-  private Path serviceFile(String name) {
-    return folder.resolve(name + ".service.txt");
-  }
-
-  private void dropOldest(Set<Path> spared) throws IOException {
-    List<Path> newestFirst =
-        FolderListing.of(folder).stream()
-            .filter(file -> !spared.contains(file))
-            .sorted(Comparator.comparingLong(file -> -file.toFile().lastModified()))
-            .toList();
-    long bytes = 0;
-    for (int i = 0; i < newestFirst.size(); i++) {
-      bytes += Files.size(newestFirst.get(i));
-      if (i >= FILES_MAX || bytes > BYTES_MAX) {
-        Files.delete(newestFirst.get(i));
+  private void dropOldest(Set<String> spared) throws IOException {
+    try (FileTree tree = folder.open()) {
+      List<Map.Entry<String, FileTree.Stat>> newestFirst = new ArrayList<>();
+      tree.list(
+          "", name -> tree.stat(name).ifPresent(file -> newestFirst.add(Map.entry(name, file))));
+      newestFirst.removeIf(file -> spared.contains(file.getKey()));
+      newestFirst.sort(Comparator.comparingLong(file -> -file.getValue().modifiedNanos()));
+      long bytes = 0;
+      for (int i = 0; i < newestFirst.size(); i++) {
+        bytes += newestFirst.get(i).getValue().size();
+        if (i >= FILES_MAX || bytes > BYTES_MAX) {
+          tree.delete(newestFirst.get(i).getKey());
+        }
       }
     }
   }

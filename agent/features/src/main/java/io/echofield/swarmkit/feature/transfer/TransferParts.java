@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.cargo.Carriers;
+import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.remedy.Orders;
@@ -55,7 +56,12 @@ final class TransferParts {
     DownloadLoop loop = transport.loop();
     runner =
         new TransferRunner(
-            node, router, loop, offers, new Destinations(folders, spool, texts), board);
+            node,
+            router,
+            loop,
+            offers,
+            new Destinations(FileTrees.REAL, folders, spool, texts),
+            board);
     loop.setClient(runner);
     cargo = new TransferCargo(node, runner, offers, spool);
     OfferCatalogue catalogue = new OfferCatalogue(router, offers, board);

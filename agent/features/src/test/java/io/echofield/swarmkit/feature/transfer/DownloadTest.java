@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
@@ -88,7 +89,10 @@ class DownloadTest {
     AcceptedFolders folders = new AcceptedFolders(List.of(maps.toString()), List.of());
     destinations =
         new Destinations(
-            folders, new Spool(node.dataDir()), new OutputTexts(node, null, log -> false, folders));
+            FileTrees.REAL,
+            folders,
+            new Spool(node.dataDir()),
+            new OutputTexts(node, null, log -> false, folders));
     stored = new StoredPuts(node.dataDir());
     router = node.router();
     router.forwardWith(this::answer);

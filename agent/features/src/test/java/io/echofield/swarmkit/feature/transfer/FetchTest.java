@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.testing.Shows;
@@ -103,7 +104,8 @@ class FetchTest {
             fetch,
             StoredPuts.Stamp.of(fetch.task().create(), "fetch"),
             router,
-            new Destinations(folders, spool, new OutputTexts(node, null, log -> false, folders)),
+            new Destinations(
+                FileTrees.REAL, folders, spool, new OutputTexts(node, null, log -> false, folders)),
             new StoredPuts(node.dataDir()),
             this::isSigned,
             any -> {});

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.io.FileAccess;
+import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.Manifest;
-import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,8 @@ class PartialFileTest {
     long reached = 0;
     while (Files.notExists(folder.resolve("file"))) {
       try (PartialFile file =
-          new PartialFile(OpenFolder.at(folder), "part", "file", manifest, FileAccess.PRIVATE)) {
+          new PartialFile(
+              FileTrees.REAL.open(folder), "part", "file", manifest, FileAccess.PRIVATE)) {
         while (!file.check()) {
           assertThat(file.written()).isLessThanOrEqualTo(content.length);
         }
@@ -77,5 +79,28 @@ class PartialFileTest {
     assertThat(Manifest.hashesBytes(TransferMessage.FILE_BYTES_MAX)).isEqualTo(32 * 1_024);
     assertThat(Manifest.pieceBytes(1_024L * PIECE)).isEqualTo(PIECE);
     assertThat(Manifest.pieceBytes(1_024L * PIECE + 1)).isEqualTo(2 * PIECE);
+  }
+
+  @Test
+  void aFolderThatIsReplacedByALinkRedirectsNothing() throws IOException {
+    Path accepted = Files.createDirectory(folder.resolve("accepted"));
+    Path other = Files.createDirectory(folder.resolve("other"));
+    Path bystander = Files.writeString(other.resolve("part"), "kept");
+    Bytes content = Bytes.ofHex("0102");
+    Manifest manifest = Manifest.of(content.size(), Manifest.readable(content));
+    FileTime time = FileTime.fromMillis(1_000_123);
+
+    try (PartialFile file =
+        new PartialFile(FileTrees.REAL.open(accepted), "part", "file", manifest, 0644)) {
+      Files.move(accepted, folder.resolve("moved"));
+      Files.createSymbolicLink(accepted, other);
+      assertThat(file.check() && file.append(content)).isTrue();
+      file.setModified(time);
+      file.publish();
+    }
+
+    assertThat(Files.getLastModifiedTime(folder.resolve("moved/file"))).isEqualTo(time);
+    assertThat(Files.getLastModifiedTime(bystander)).isNotEqualTo(time);
+    assertThat(bystander).hasContent("kept");
   }
 }

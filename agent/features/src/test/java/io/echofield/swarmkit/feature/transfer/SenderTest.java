@@ -100,7 +100,7 @@ class SenderTest {
 
   @Test
   void aDeletedCopyIsReportedAsGone() throws Exception {
-    Files.delete(spool.copyPath(file));
+    Files.delete(folder.resolve(Spool.FOLDER).resolve(file.hex()));
     request(put, file, 0, 100);
     assertThat(answer()).isEqualTo(Refusal.GONE);
   }
@@ -109,7 +109,7 @@ class SenderTest {
   void aCopyThatIsDeletedBetweenTwoRequestsIsReportedAsGone() throws Exception {
     request(put, file, 32, 1);
     assertThat(answer()).isInstanceOf(Part.class);
-    Files.delete(spool.copyPath(file));
+    Files.delete(folder.resolve(Spool.FOLDER).resolve(file.hex()));
     request(put, file, 33, 1);
     assertThat(answer()).isEqualTo(Refusal.GONE);
   }
