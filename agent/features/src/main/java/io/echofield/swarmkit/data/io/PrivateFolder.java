@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 public final class PrivateFolder {
   private final FileTrees disk;
   private final Path path;
+  private volatile boolean nameSynced;
 
   public PrivateFolder(FileTrees disk, Path path) {
     this.disk = disk;
@@ -33,6 +34,13 @@ public final class PrivateFolder {
   /** Opens the folder, and creates it if it is missing. */
   public FileTree open() throws IOException {
     disk.createPrivate(path);
+    if (!nameSynced) {
+      // A process may have been killed while it created the folder.
+      try (FileTree parent = openParent()) {
+        parent.syncFolder("");
+      }
+      nameSynced = true;
+    }
     return disk.open(path);
   }
 
@@ -112,9 +120,13 @@ public final class PrivateFolder {
 
   public void deleteIfEmpty() throws IOException {
     if (exists() && names().isEmpty()) {
-      try (FileTree parent = disk.open(path.getParent())) {
+      try (FileTree parent = openParent()) {
         parent.delete(path.getFileName().toString());
       }
     }
+  }
+
+  private FileTree openParent() throws IOException {
+    return disk.open(path.toAbsolutePath().getParent());
   }
 }

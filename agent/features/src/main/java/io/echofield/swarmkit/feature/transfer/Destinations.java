@@ -7,7 +7,9 @@ import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.RealFileTree;
+import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -46,7 +48,12 @@ final class Destinations {
 
   PartialFile open(Transfer transfer, String path, Manifest manifest) throws IOException {
     if (transfer.isPutToPath()) {
-      spool.recordPartialPath(transfer, partPath(transfer, path));
+      String part = partPath(transfer, path);
+      spool
+          .partialPath(transfer.task().id())
+          .filter(earlier -> !earlier.equals(part))
+          .ifPresent(earlier -> deletePartial(earlier, /* marked= */ true));
+      spool.recordPartialPath(transfer, part);
       return new PartialFile(
           openFolderOf(path),
           partName(transfer),
@@ -73,6 +80,30 @@ final class Destinations {
 
   private static String partPath(Transfer put, String path) {
     return AcceptedFolders.folderOf(path) + "/" + partName(put);
+  }
+
+  /**
+   * Whether an earlier process has stored the file of a put, which is then durable. Reads the file
+   * only if the put has begun and has no partial file.
+   */
+  boolean isStored(Transfer put, String path, long size) throws IOException {
+    if (spool.partialPath(put.task().id()).isEmpty()) {
+      return false;
+    }
+    String name = AcceptedFolders.nameOf(path);
+    try (FileTree folder = openFolderOf(path)) {
+      if (folder.stat(partName(put)).isPresent()
+          || folder.stat(name).filter(file -> file.size() == size).isEmpty()) {
+        return false;
+      }
+      try (FileTree.Handle file = folder.openToRead(name)) {
+        file.sync();
+        folder.syncFolder("");
+        return put.file().equals(Optional.of(Manifest.of(size, file).id()));
+      } catch (AccessDeniedException | EOFException e) {
+        return false;
+      }
+    }
   }
 
   /** Whether an earlier process has completed a fetch. */
@@ -102,15 +133,19 @@ final class Destinations {
                 task.filter(one -> one.kind() == TransferKind.PUT)
                     .filter(one -> AcceptedFolders.isPlain(one.parameter(Transfer.PATH)))
                     .map(one -> partPath(one, one.parameter(Transfer.PATH))))
-        .ifPresent(this::deletePartial);
+        .ifPresent(part -> deletePartial(part, marked.isPresent()));
     // Keep a complete file even after a cancel: the task still succeeds if its machine had already
     // finished it.
     spool.drop(id, task);
   }
 
-  private void deletePartial(String part) {
+  private void deletePartial(String part, boolean marked) {
     try (FileTree folder = disk.open(Path.of(AcceptedFolders.folderOf(part)))) {
       folder.delete(AcceptedFolders.nameOf(part));
+      if (marked) {
+        // Otherwise a power cut could bring the file back without its marker.
+        folder.syncFolder("");
+      }
     } catch (IOException | InvalidPathException e) {
       // The folder is gone, or no longer open to this node.
     }

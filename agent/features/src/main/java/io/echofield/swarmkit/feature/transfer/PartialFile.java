@@ -156,16 +156,19 @@ final class PartialFile implements Closeable {
     folder.setModifiedMillis(usingExisting ? name : partName, time.toMillis());
   }
 
-  /** Moves the complete file to its final name. */
+  /** Moves the complete file to its final name, and returns when it is durable. */
   void publish() throws IOException {
     if (usingExisting) {
+      // Another program, or a process that was killed here, may have synced neither content nor
+      // name.
+      file.sync();
       folder.delete(partName);
     } else {
       remark = folder.finishDraft(partName, name, mode);
       file.sync();
       folder.rename(partName, name);
-      folder.syncFolder("");
     }
+    folder.syncFolder("");
   }
 
   /**

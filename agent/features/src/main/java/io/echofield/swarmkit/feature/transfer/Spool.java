@@ -92,9 +92,15 @@ final class Spool {
     return folder.resolve(fetchedName(transfer));
   }
 
-  /** Whether a fetch is complete. */
+  /** Whether a fetch is complete and durable. */
   boolean isFetched(Transfer fetch) throws IOException {
-    return folder.stat(fetchedName(fetch)).isPresent() || arrival(fetch).isPresent();
+    if (folder.stat(fetchedName(fetch)).isEmpty() && arrival(fetch).isEmpty()) {
+      return false;
+    }
+    try (FileTree tree = open()) {
+      tree.syncFolder(""); // A process may have been killed just after the rename.
+    }
+    return true;
   }
 
   FileTree.Handle openFetched(String name) throws IOException {
@@ -170,6 +176,7 @@ final class Spool {
   private static void overwrite(FileTree tree, String name, Bytes content) throws IOException {
     try (FileTree.Handle file = tree.openToWrite(name, FileTree.PRIVATE)) {
       file.write(0, content);
+      file.truncate(content.size());
       file.sync();
     }
   }
@@ -242,6 +249,7 @@ final class Spool {
       if (builder.remaining() > 0) {
         return Optional.empty();
       }
+      file.truncate(size); // An earlier upload of this name may have been longer.
       file.sync();
       Manifest manifest = uploads.remove(name).build();
       overwrite(tree, manifest.id().hex() + HASHES_SUFFIX, manifest.hashes());

@@ -39,6 +39,9 @@ final class StoredPuts {
   /** Number of lines in the file; -1 until it is loaded. */
   private int lineCount = -1;
 
+  /** Whether the file's name is known to be durable. A killed process may not have synced it. */
+  private boolean nameSynced;
+
   /**
    * Orders puts by the time and log position of their entries. {@code task} is the task ID shown to
    * users.
@@ -85,12 +88,18 @@ final class StoredPuts {
         .filter(stored -> stored.log.equals(put.log) || !stored.isAhead() || put.isAhead());
   }
 
+  /** Whether this put or a later one is recorded for a path. */
+  boolean covers(String path, Stamp put) throws IOException {
+    return findLater(path, put).isPresent() || put.equals(stampByPath.get(path));
+  }
+
   /** Records a stored put, blocking until the record is durable. */
   void add(String path, Stamp put) throws IOException {
     load();
     remember(path, put);
     try (FileTree tree = disk.open(dataDir)) {
       if (lineCount++ == 0 || lineCount > 2 * stampByPath.size()) {
+        nameSynced = false;
         tree.replace(FILE + ".new", FILE, lines(stampByPath));
         lineCount = stampByPath.size();
       } else {
@@ -98,7 +107,11 @@ final class StoredPuts {
           file.write(file.size(), lines(Map.of(path, put)));
           file.sync();
         }
+        if (!nameSynced) {
+          tree.syncFolder("");
+        }
       }
+      nameSynced = true;
     }
   }
 
@@ -128,7 +141,8 @@ final class StoredPuts {
   }
 
   private void parseLine(Matcher line) {
-    if (line.matches()) {
+    // A power cut can leave zeros in place of the next record's newline.
+    if (line.lookingAt()) {
       lineCount++;
       long time = Long.parseLong(line.group(1));
       long seq = Long.parseLong(line.group(3));

@@ -58,6 +58,12 @@ final class TaskDownload extends Download {
       expect(
           transfer.file().orElseThrow(() -> new IOException("the task does not specify a file")),
           transfer.numberParameter(Transfer.SIZE, 0, TransferMessage.FILE_BYTES_MAX));
+      // After a crash between the rename and the record, an earlier put could overwrite the file.
+      if (transfer.isPutToPath()
+          && !storedPuts.covers(destination, stamp)
+          && destinations.isStored(transfer, destination, size())) {
+        storedPuts.add(destination, stamp);
+      }
     } else if (destinations.isFetched(transfer)) {
       destinations.onComplete(transfer);
       endWith(new End(true, ""));

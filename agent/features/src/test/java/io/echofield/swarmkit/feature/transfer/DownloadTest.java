@@ -86,17 +86,20 @@ class DownloadTest {
   void start() throws IOException {
     maps = Files.createDirectory(folder.resolve("maps"));
     node = new TestNode(Files.createDirectory(folder.resolve("data")));
-    AcceptedFolders folders = new AcceptedFolders(List.of(maps.toString()), List.of());
-    destinations =
-        new Destinations(
-            FileTrees.REAL,
-            folders,
-            new Spool(node.dataDir()),
-            new OutputTexts(node, null, log -> false, folders));
+    destinations = destinations(node.dataDir());
     stored = new StoredPuts(node.dataDir());
     router = node.router();
     router.forwardWith(this::answer);
     downloads = new Downloads(this::routeTo, any -> {});
+  }
+
+  private Destinations destinations(Path dataDir) {
+    AcceptedFolders folders = new AcceptedFolders(List.of(maps.toString()), List.of());
+    return new Destinations(
+        FileTrees.REAL,
+        folders,
+        new Spool(dataDir),
+        new OutputTexts(node, null, log -> false, folders));
   }
 
   private Optional<TransferRouter.NextHop> routeTo(Author source) {
@@ -362,6 +365,8 @@ class DownloadTest {
     Bytes content = TestNode.random(1, 5_000);
     Download first = put(1, new Author(Bytes.ofHex("0000000000a1")), "a", content);
     Path other = Files.createDirectory(maps.resolve("other"));
+    // Only pieces really share an ID. A spool has one partial file for each task.
+    destinations = destinations(folder);
     Download second = put(1, new Author(Bytes.ofHex("0000000000a2")), "other/b", content);
     assertThat(first.stream()).isEqualTo(second.stream());
 
