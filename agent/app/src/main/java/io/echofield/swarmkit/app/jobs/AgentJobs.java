@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.jobs;
 import io.echofield.swarmkit.check.host.SensorStates;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.node.event.Job;
-import io.echofield.swarmkit.feature.transfer.RunningOutputs;
+import io.echofield.swarmkit.feature.transfer.live.RunningOutputs;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.SafetyGate;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.jobs;
 
 import io.echofield.swarmkit.app.root.RootResults;
 import io.echofield.swarmkit.core.node.event.Job;
-import io.echofield.swarmkit.feature.transfer.TaskOutputs;
+import io.echofield.swarmkit.feature.transfer.output.TaskOutputs;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import java.io.IOException;

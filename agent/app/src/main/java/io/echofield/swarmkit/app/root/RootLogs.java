@@ -2,8 +2,8 @@ package io.echofield.swarmkit.app.root;
 
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.order.TransferKind;
-import io.echofield.swarmkit.feature.transfer.LogSource;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
+import io.echofield.swarmkit.feature.transfer.output.LogSource;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.service.ServiceLog;
 import io.echofield.swarmkit.remedy.RemedyException;

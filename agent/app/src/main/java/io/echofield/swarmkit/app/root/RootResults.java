@@ -7,7 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.text.FailureText;
-import io.echofield.swarmkit.feature.transfer.TaskOutputs;
+import io.echofield.swarmkit.feature.transfer.output.TaskOutputs;
 import io.echofield.swarmkit.feature.upgrade.UpgradeGuard;
 import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.machine.ThisUser;

@@ -17,7 +17,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.node.RepairNote;
-import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.feature.transfer.model.Transfer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.bench;
 
-import io.echofield.swarmkit.feature.transfer.FileList;
+import io.echofield.swarmkit.feature.transfer.answers.FileList;
 import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.TutorialSwarm;

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.bench;
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
 import io.echofield.swarmkit.core.order.TransferKind;
-import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.feature.transfer.model.Transfer;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.tools.field.Build;

@@ -8,7 +8,7 @@ import io.echofield.swarmkit.feature.collect.CollectModule;
 import io.echofield.swarmkit.feature.collect.setting.CollectSource;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.collect.setting.TopicSource;
-import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
+import io.echofield.swarmkit.feature.transfer.storage.AcceptedFolders;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

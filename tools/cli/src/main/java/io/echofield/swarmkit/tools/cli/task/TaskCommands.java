@@ -13,7 +13,7 @@ import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.order.TransferKind;
-import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.feature.transfer.model.Transfer;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.Failure;

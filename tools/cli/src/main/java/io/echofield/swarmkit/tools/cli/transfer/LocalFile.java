@@ -6,7 +6,7 @@ import io.echofield.swarmkit.api.JsonRecords.Inlined;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.io.FileAccess;
-import io.echofield.swarmkit.feature.transfer.TaskOutput;
+import io.echofield.swarmkit.feature.transfer.answers.TaskOutput;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.order.TransferKind;
-import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
-import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.feature.transfer.model.Transfer;
+import io.echofield.swarmkit.feature.transfer.storage.AcceptedFolders;
 import io.echofield.swarmkit.machine.service.ServiceLog;
 import io.echofield.swarmkit.machine.service.Services;
 import io.echofield.swarmkit.tools.cli.Failure;

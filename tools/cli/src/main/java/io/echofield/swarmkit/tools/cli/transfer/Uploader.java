@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.call.ApiServer;
-import io.echofield.swarmkit.feature.transfer.FileUpload;
+import io.echofield.swarmkit.feature.transfer.answers.FileUpload;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import java.io.IOException;
 import java.io.InputStream;

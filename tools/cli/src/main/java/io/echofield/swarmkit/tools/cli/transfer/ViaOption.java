@@ -2,9 +2,9 @@ package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
-import io.echofield.swarmkit.feature.transfer.FileCheck;
-import io.echofield.swarmkit.feature.transfer.Transfer;
-import io.echofield.swarmkit.feature.transfer.TransferRoute;
+import io.echofield.swarmkit.feature.transfer.answers.FileCheck;
+import io.echofield.swarmkit.feature.transfer.answers.TransferRoute;
+import io.echofield.swarmkit.feature.transfer.model.Transfer;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;

@@ -6,7 +6,7 @@ import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.data.delivery.SourceRow;
-import io.echofield.swarmkit.feature.transfer.FileList;
+import io.echofield.swarmkit.feature.transfer.answers.FileList;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.data.delivery.SourceRow;
-import io.echofield.swarmkit.feature.transfer.FileList;
+import io.echofield.swarmkit.feature.transfer.answers.FileList;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
 import io.echofield.swarmkit.link.mqtt.DurableSubscriber;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;

@@ -1,4 +1,0 @@
-package io.echofield.swarmkit.feature.transfer;
-
-/** The answer of {@code file.forget}, which has no fields of its own. */
-public record FileForget() {}

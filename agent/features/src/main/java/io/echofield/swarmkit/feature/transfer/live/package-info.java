@@ -1,0 +1,2 @@
+/** The live output of running scripts. */
+package io.echofield.swarmkit.feature.transfer.live;

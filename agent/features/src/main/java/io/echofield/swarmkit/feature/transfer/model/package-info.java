@@ -1,0 +1,2 @@
+/** The parameters and result texts of transfer tasks. */
+package io.echofield.swarmkit.feature.transfer.model;
