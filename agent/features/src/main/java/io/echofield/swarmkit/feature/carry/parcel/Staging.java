@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.feature.carry.parcel;
 
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.data.io.TreePaths;
@@ -32,24 +31,10 @@ public final class Staging {
   public FileTree.Handle create(SignedParcel parcel) throws StagingException {
     String path = UUID.randomUUID().toString();
     try (tree) {
-      requireSpace(parcel.diskBytes());
+      tree.requireRoom(parcel.diskBytes(), parcel.diskBytes());
       return unlink(path, tree.openToWrite(path, FileTree.PRIVATE));
     } catch (IOException e) {
       throw new StagingException(e);
-    }
-  }
-
-  private void requireSpace(long size) throws IOException {
-    FileTree.Space space = tree.space();
-    long reserve = size <= 1_000_000 ? 2 * size : space.freeBytes() - space.spareBytes();
-    if (space.freeBytes() - size < reserve) {
-      throw new IOException(
-          Texts.format(
-              "no room for %s in %s: %s are free, and %s must stay free",
-              Texts.size(size),
-              tree.locate(""),
-              Texts.size(space.freeBytes()),
-              Texts.size(reserve)));
     }
   }
 
