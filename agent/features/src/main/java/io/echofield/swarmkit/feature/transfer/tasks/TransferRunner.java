@@ -44,7 +44,7 @@ public final class TransferRunner implements DownloadLoop.Client {
   // Guarded by the loop, which holds its monitor when it calls its client.
   private final TransferResults results;
   private final TransferGate gate;
-  private final TaskSources sources;
+  private final OutgoingTransfers sources;
   private final TaskDownloads downloads;
   private final SpoolCleaner cleaner;
   private long nextEvaluationMillis;
@@ -64,7 +64,7 @@ public final class TransferRunner implements DownloadLoop.Client {
     this.results = new TransferResults(node, inputs);
     this.gate = new TransferGate(node, results);
     this.cleaner = new SpoolCleaner(node, destinations, this::neededFiles);
-    this.sources = new TaskSources(router, offers, board, results, this::wake);
+    this.sources = new OutgoingTransfers(router, offers, board, results, this::wake);
     this.downloads = new TaskDownloads(node, router, destinations, board, results, cleaner);
   }
 

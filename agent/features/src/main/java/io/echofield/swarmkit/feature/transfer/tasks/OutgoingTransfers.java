@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  * Prepares the content of the transfers that this node sends, and handles what their readers
  * report. Not thread-safe.
  */
-final class TaskSources {
-  private static final Logger LOG = LoggerFactory.getLogger(TaskSources.class);
+final class OutgoingTransfers {
+  private static final Logger LOG = LoggerFactory.getLogger(OutgoingTransfers.class);
 
   private final TransferRouter router;
   private final Offers offers;
@@ -26,7 +26,7 @@ final class TaskSources {
   private final TransferResults results;
   private final Runnable onPrepared;
 
-  TaskSources(
+  OutgoingTransfers(
       TransferRouter router,
       Offers offers,
       ProgressBoard board,
