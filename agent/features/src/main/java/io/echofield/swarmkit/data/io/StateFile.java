@@ -4,25 +4,21 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.machine.FileErrors;
-import io.echofield.swarmkit.security.PrivateText;
-import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.state.SavedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.slf4j.LoggerFactory;
 
 /**
  * A protobuf message in a {@link SavedFile} of a {@link FileTree}. Use it only for state whose loss
- * costs no data. Not thread-safe.
+ * costs no data. Saving creates a missing folder. Thread-safe.
  */
 public final class StateFile<T extends MessageLite> {
   private final SavedFile file;
   private final Parser<T> parser;
 
-  public StateFile(FileTree tree, String path, Parser<T> parser) {
-    this.file = new SavedFile(new TreeStorage(tree, path));
+  public StateFile(FileTrees disk, Path path, Parser<T> parser) {
+    this.file = new SavedFile(new TreeStorage(disk, path));
     this.parser = parser;
   }
 
@@ -31,50 +27,43 @@ public final class StateFile<T extends MessageLite> {
     return file.read(content -> parser.parseFrom(content.toArray()));
   }
 
-  public static <M> Optional<M> read(Path file, Parser<M> parser) {
-    return SavedFile.at(file, Integer.MAX_VALUE - 1)
-        .read(content -> parser.parseFrom(content.toArray()));
-  }
-
   /** Stores a message durably unless it is unchanged, and returns whether the file has it now. */
   @CanIgnoreReturnValue
   public boolean save(T message) {
     return file.save(Bytes.copyOf(message.toByteArray()));
   }
 
-  public static void write(Path file, MessageLite message) {
-    try {
-      PrivateText.ensureFolder(file.getParent());
-      try (AtomicFile draft = AtomicFile.beside(file)) {
-        message.writeTo(draft.out());
-        draft.commit(file);
-      }
-    } catch (IOException e) {
-      LoggerFactory.getLogger(StateFile.class)
-          .debug("file={} state=not-saved reason=\"{}\"", file, FileErrors.of(e));
-    }
-  }
-
-  private record TreeStorage(FileTree tree, String name) implements SavedFile.Storage {
-    @Override
-    public Path path() {
-      return tree.locate(name);
-    }
-
+  private record TreeStorage(FileTrees disk, Path path) implements SavedFile.Storage {
     @Override
     public Optional<Bytes> read() throws IOException {
-      return tree.readAll(name);
+      if (!disk.exists(path.getParent())) {
+        return Optional.empty();
+      }
+      try (FileTree tree = disk.open(path.getParent())) {
+        return tree.readAll(name());
+      }
     }
 
     @Override
     public void replace(Bytes content) throws IOException {
-      tree.replace(name + ".new", name, content);
+      if (!disk.exists(path.getParent())) {
+        disk.createPrivate(path.getParent());
+      }
+      try (FileTree tree = disk.open(path.getParent())) {
+        tree.replace(name() + ".new", name(), content);
+      }
     }
 
     @Override
     public void delete() throws IOException {
-      tree.delete(name);
-      tree.syncFolder(TreePaths.parent(name));
+      try (FileTree tree = disk.open(path.getParent())) {
+        tree.delete(name());
+        tree.syncFolder("");
+      }
+    }
+
+    private String name() {
+      return path.getFileName().toString();
     }
   }
 }

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.data.io;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.StringValue;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -15,8 +14,9 @@ class StateFileTest {
   private static final StringValue OLD = StringValue.of("old");
   private static final StringValue NEW = StringValue.of("the new state");
 
-  private static StateFile<StringValue> open(FileTree tree) {
-    return new StateFile<>(tree, "state", StringValue.parser());
+  private static StateFile<StringValue> open(SimulatedTree tree) {
+    return new StateFile<>(
+        new SimulatedTrees(tree, Path.of("/")), Path.of("/carry/state"), StringValue.parser());
   }
 
   @Test
@@ -52,12 +52,14 @@ class StateFileTest {
   }
 
   @Test
-  void aStoppingThreadStillSaves(@TempDir Path folder) throws IOException {
-    try (FileTree tree = RealFileTree.creatingPrivate(folder.resolve("carry"))) {
-      Thread.currentThread().interrupt();
-      open(tree).save(NEW);
-      assertThat(Thread.interrupted()).isTrue();
-      assertThat(open(tree).read().orElseThrow()).isEqualTo(NEW);
-    }
+  void aStoppingThreadStillSaves(@TempDir Path folder) {
+    StateFile<StringValue> file =
+        new StateFile<>(FileTrees.REAL, folder.resolve("carry/state"), StringValue.parser());
+    Thread.currentThread().interrupt();
+
+    file.save(NEW);
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(file.read().orElseThrow()).isEqualTo(NEW);
   }
 }

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.data.cargo.Carriers;
+import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.io.StateFile;
 import io.echofield.swarmkit.wire.carry.LoadedShipment;
@@ -27,7 +28,7 @@ public final class LoadRecords {
   /** Maximum number of records. The oldest are dropped. */
   private static final int RECORDS_MAX = 2_048;
 
-  private final Path file;
+  private final StateFile<LoadedShipments> file;
   private final LongSupplier wallClock;
 
   /** Oldest first. Its own lock is never held during a write to the disk. */
@@ -43,14 +44,11 @@ public final class LoadRecords {
     }
   }
 
-  public LoadRecords(Path file, LongSupplier wallClock) {
-    this.file = file;
+  public LoadRecords(Path path, LongSupplier wallClock) {
+    this.file = new StateFile<>(FileTrees.REAL, path, LoadedShipments.parser());
     this.wallClock = wallClock;
 
-    StateFile.read(file, LoadedShipments.parser())
-        .map(LoadedShipments::getShipmentsList)
-        .orElse(List.of())
-        .forEach(this::put);
+    file.read().map(LoadedShipments::getShipmentsList).orElse(List.of()).forEach(this::put);
   }
 
   /** Returns the carriers of a shipment. Never blocks. */
@@ -84,8 +82,7 @@ public final class LoadRecords {
         records.clear();
         next.subList(Math.max(0, next.size() - RECORDS_MAX), next.size()).forEach(this::put);
       }
-      StateFile.write(file, LoadedShipments.newBuilder().addAllShipments(records.values()).build());
-      unsaved = false;
+      unsaved = !file.save(LoadedShipments.newBuilder().addAllShipments(records.values()).build());
     }
   }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.io.StateFile;
 import io.echofield.swarmkit.wire.carry.VanState;
@@ -25,7 +26,7 @@ final class VanMemory {
   /** A member that has been near for this long stands at the same site. */
   private static final long SAME_SITE_MILLIS = 3_600_000;
 
-  private final Path file;
+  private final StateFile<VanState> file;
   private final String ownName;
   private final Set<ByteString> met = new LinkedHashSet<>();
   private final Set<ByteString> declined = new LinkedHashSet<>();
@@ -33,10 +34,10 @@ final class VanMemory {
   private VanState saved;
   private VanPlace place = VanPlace.NOWHERE;
 
-  VanMemory(Path file, String ownName) {
-    this.file = file;
+  VanMemory(FileTrees disk, Path path, String ownName) {
+    this.file = new StateFile<>(disk, path, VanState.parser());
     this.ownName = ownName;
-    this.saved = StateFile.read(file, VanState.parser()).orElse(VanState.getDefaultInstance());
+    this.saved = file.read().orElse(VanState.getDefaultInstance());
     met.addAll(saved.getMetList());
     declined.addAll(saved.getDeclinedList());
   }
@@ -114,12 +115,8 @@ final class VanMemory {
   }
 
   private void save(VanState.Builder state) {
-    VanState next =
-        state.clearMet().addAllMet(met).clearDeclined().addAllDeclined(declined).build();
-    if (!next.equals(saved)) {
-      saved = next;
-      StateFile.write(file, next);
-    }
+    saved = state.clearMet().addAllMet(met).clearDeclined().addAllDeclined(declined).build();
+    file.save(saved);
   }
 
   private static ByteString key(Author member) {

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.carry.van;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -139,7 +140,7 @@ public final class VanRunner implements AutoCloseable {
   private Van open(CarryLimit accepted) throws IOException {
     VanStore store = new VanStore(tree, this::newTree);
     parcels = store.view();
-    VanMemory memory = new VanMemory(tree.locate("state"), node.name().text());
+    VanMemory memory = new VanMemory(FileTrees.REAL, tree.locate("state"), node.name().text());
     SwarmFacts facts = new LedgerFacts(node);
     ParcelSigner signer = new ParcelSigner(node.swarmId(), node.signer());
     return new Van(

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.data.io.SimulatedTrees;
 import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.feature.carry.parcel.Depot;
@@ -76,7 +77,9 @@ public final class SimulatedVan extends SimulatedCarrier {
     served.clear();
     vanThread.clear();
     store = new VanStore(tree, () -> tree);
-    VanMemory memory = new VanMemory(self.folder.resolve("state"), self.name());
+    VanMemory memory =
+        new VanMemory(
+            new SimulatedTrees(disk, self.folder), self.folder.resolve("state"), self.name());
     van =
         new Van(
             store,

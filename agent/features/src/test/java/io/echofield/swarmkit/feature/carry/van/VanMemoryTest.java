@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.data.io.FileTrees;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ class VanMemoryTest {
 
   @BeforeEach
   void restart() {
-    memory = new VanMemory(folder.resolve("state"), "van");
+    memory = new VanMemory(FileTrees.REAL, folder.resolve("state"), "van");
   }
 
   private void meet(Member member) {
