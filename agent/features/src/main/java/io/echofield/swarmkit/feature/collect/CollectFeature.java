@@ -38,7 +38,7 @@ final class CollectFeature implements Feature {
   private volatile Optional<CollectService> service = Optional.empty();
 
   // Confined to the driver thread.
-  private int rosterItems = -1;
+  private int rosterRevision = -1;
   private List<Author> bases = List.of();
 
   CollectFeature(
@@ -92,9 +92,9 @@ final class CollectFeature implements Feature {
     if (!running) {
       return;
     }
-    // A takeover from an old recovery file adds a base without raising the roster's version.
-    if (rosterItems != core.roster().itemCount()) {
-      rosterItems = core.roster().itemCount();
+
+    if (rosterRevision != core.roster().revision()) {
+      rosterRevision = core.roster().revision();
       // The base that took over last comes first, in case a lost one returns.
       bases =
           Stream.concat(core.roster().base().stream(), core.roster().members().stream())
@@ -116,7 +116,7 @@ final class CollectFeature implements Feature {
       carryTarget =
           contact.map(BaseContact::author).or(() -> core.roster().base().map(Member::author));
 
-      service.get().update(new CollectService.Situation(values, rosterItems, isBase, contact));
+      service.get().update(new CollectService.Situation(values, rosterRevision, isBase, contact));
     }
   }
 

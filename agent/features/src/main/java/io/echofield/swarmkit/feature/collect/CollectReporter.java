@@ -6,14 +6,9 @@ import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.core.node.event.Event;
-import io.echofield.swarmkit.core.node.event.Job;
-import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.data.delivery.base.RegistryFile;
-import io.echofield.swarmkit.driver.Jobs;
-import io.echofield.swarmkit.feature.AddedFindings;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -27,8 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Shows the state of {@code collect} in health reports, problems, metrics and {@code file.list}.
@@ -123,26 +116,12 @@ final class CollectReporter implements Feature, ExecutionHook {
   }
 
   @Override
-  public Jobs jobs(Jobs jobs) {
-    return new Jobs() {
-      @Override
-      public void start(Job job, Consumer<Function<Now, Event>> ended) {
-        jobs.start(job, result -> ended.accept(now -> withReadings(result.apply(now))));
-      }
-
-      @Override
-      public void stop(long graceMillis) {
-        jobs.stop(graceMillis);
-      }
-    };
-  }
-
-  private Event withReadings(Event event) {
-    if (!isActive() || !(event instanceof Event.CheckFinished checked)) {
-      return event;
+  public Optional<Findings> findings() {
+    if (!isActive()) {
+      return Optional.empty();
     }
     CollectStatus status = status();
     collect.service().orElseThrow().log().update(status);
-    return AddedFindings.to(checked, Findings.of(status.readings()));
+    return Optional.of(Findings.of(status.readings()));
   }
 }

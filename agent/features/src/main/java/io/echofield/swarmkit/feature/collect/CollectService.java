@@ -60,7 +60,7 @@ final class CollectService implements AutoCloseable {
    * @param base the contact with the base; empty while the base is unreachable
    */
   record Situation(
-      SettingValues settings, int rosterItems, boolean isBase, Optional<BaseContact> base) {}
+      SettingValues settings, int rosterRevision, boolean isBase, Optional<BaseContact> base) {}
 
   private record SignedNote(Author author, Bytes bytes) {}
 

@@ -45,7 +45,7 @@ public final class MovedPuts implements Feature {
   private final Worker timer = new Worker("moved-puts", this::run);
 
   // Confined to the driver thread.
-  private int rosterItems = -1;
+  private int rosterRevision = -1;
 
   public MovedPuts(FeatureContext node) {
     this.node = node;
@@ -53,8 +53,8 @@ public final class MovedPuts implements Feature {
 
   /** Schedules a run if the roster has changed. Call after each commit, on the driver thread. */
   public void onCommit(SwarmNode core) {
-    if (rosterItems != core.roster().itemCount()) {
-      rosterItems = core.roster().itemCount();
+    if (rosterRevision != core.roster().revision()) {
+      rosterRevision = core.roster().revision();
       if (node.isLive() && Files.exists(node.dataDir().resolve(Spool.FOLDER))) {
         timer.schedule(0);
       }
