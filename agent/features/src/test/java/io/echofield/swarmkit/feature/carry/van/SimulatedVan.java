@@ -77,9 +77,10 @@ public final class SimulatedVan extends SimulatedCarrier {
     served.clear();
     vanThread.clear();
     store = new VanStore(tree, () -> tree);
+    // Hidden, so that tests do not take it for a part of the load.
     VanMemory memory =
         new VanMemory(
-            new SimulatedTrees(disk, self.folder), self.folder.resolve("state"), self.name());
+            new SimulatedTrees(disk, self.folder), self.folder.resolve(".state"), self.name());
     van =
         new Van(
             store,

@@ -69,6 +69,7 @@ class CarryCrashTest {
     random = sim.random;
     busyStation = sim.any(sim.stations);
     sim.vans.get(0).repeatsNotes = random.nextBoolean();
+    sim.carriers.forEach(carrier -> carrier.luck = random);
     int severity = Math.floorMod(seed, 3);
     addJourneyEvents();
     if (severity > 0) {
@@ -106,6 +107,11 @@ class CarryCrashTest {
     add(1, "a carrier is lost", () -> carrier().loseAll());
     add(3, "a parcel is damaged", () -> carrier().damage(random));
     add(2, "a limit changes", () -> carrier().setLimit(random.nextInt(800_000)));
+    add(
+        4,
+        "a carrier will crash",
+        () -> carrier().crashAfter(random.nextInt(20), random.nextBoolean()));
+    add(2, "a carrier loses power", () -> carrier().crash(true));
     add(1, "a van restarts", () -> sim.any(sim.vans).restart());
     add(1, "the key changes", () -> sim.base.self.roster.changeKey());
     add(1, "parcels are copied", () -> replays.add(carrier().recordForReplay()));
@@ -248,6 +254,7 @@ class CarryCrashTest {
   /** Lets one carrier deliver the rest. The others return only after that. */
   private void finish() throws IOException {
     sim.log("all failures end");
+    sim.carriers.forEach(carrier -> carrier.crashAfter(-1, false));
     heal();
     sim.stations.forEach(station -> station.linkUp = false);
     sim.machines().forEach(machine -> machine.crashAfter(-1, false));
