@@ -73,6 +73,7 @@ class ArchitectureTest {
           "link.tls",
           "link.proxy",
           "store",
+          "store.state",
           "check",
           "remedy",
           "notice",
@@ -300,7 +301,7 @@ class ArchitectureTest {
                     "app.settings..",
                     "feature.pause",
                     "feature.history",
-                    "feature.carry",
+                    "feature.carry..",
                     "setting",
                     "check..",
                     "remedy.."))
@@ -493,6 +494,84 @@ class ArchitectureTest {
     check(slices().matching(ROOT + ".feature.(*)..").should().notDependOnEachOther());
   }
 
+  @ParameterizedTest(name = "{0} never uses {1}")
+  @CsvSource({
+    "data.io, data.transport data.cargo data.delivery.. api..",
+    "data.transport, data.cargo data.delivery.. core.order.. core.node.context api.task..",
+    "data.cargo, data.transport data.delivery..",
+    "data.delivery.station feature.collect..station, data.delivery.base feature.collect..base",
+    "data.delivery.base feature.collect..base, data.delivery.station feature.collect..station",
+    "feature.carry.parcel feature.carry.bundle, feature.carry.van feature.carry.drive",
+    "feature.carry.van, feature.carry.drive feature.carry.bundle",
+    "feature.carry.drive, feature.carry.van",
+    "feature.collect.files.., feature.collect.messages.. feature.collect.status",
+    "feature.collect.messages.., feature.collect.files.. feature.collect.status"
+  })
+  void thePartsOfTheDataPathStayApart(String users, String used) {
+    for (String name : in((users + " " + used).split(" "))) {
+      assertThat(MAIN.that(resideInAPackage(name))).as(name).isNotEmpty();
+    }
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage(in(users.split(" ")))
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(in(used.split(" "))));
+  }
+
+  /** Packets have a field for a task's ID, which only {@code StreamId} reads and writes. */
+  @Test
+  void theTransportKnowsNoTasks() {
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage(ROOT + ".data.transport")
+            .and()
+            .doNotHaveSimpleName("StreamId")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(ROOT + ".*[.](Task.*|Ledger|TransferKind|Command)"));
+  }
+
+  /** Simulated power cuts reach only what goes through it. Bundles are copies of the ledger. */
+  @Test
+  void theDataPathChangesFilesOnlyThroughFileTree() {
+    String changes =
+        "(write|create|delete|move|copy|rename|mkdir|set|newOutput|newByte|newBufferedW|open|force|truncate|ensure|beside|commit).*";
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage(
+                in("data..", "feature.collect..", "feature.transfer..", "feature.carry.."))
+            .and()
+            .resideOutsideOfPackages(in("data.io", "feature.carry.bundle"))
+            .should()
+            .accessTargetWhere(
+                DescribedPredicate.describe(
+                    "a change of a file",
+                    access ->
+                        access
+                                .getTargetOwner()
+                                .getSimpleName()
+                                .matches("Files?|FileChannel|AtomicFile|PrivateText|FolderSync")
+                            && access.getName().matches(changes))));
+  }
+
+  @Test
+  void thePackageFeatureHasOnlyWhatFeaturesImplementOrAreGiven() {
+    check(
+        classes()
+            .that()
+            .resideInAPackage(ROOT + ".feature")
+            .and()
+            .areTopLevelClasses()
+            .should()
+            .beInterfaces()
+            .orShould()
+            .haveNameMatching(".*[.](FeatureModule|HttpContext)"));
+  }
+
   @Test
   void noTwoClassesShareAName() {
     List<Path> files = new ArrayList<>();
@@ -546,8 +625,7 @@ class ArchitectureTest {
             // These append, or create a marker, an index with a checksum or a new file.
             .and()
             .haveNameNotMatching(
-                ".*[.](KeptOutput|RootStop|EventFiles|HistoryCopy|ArchiveFolder.*|ConfigTemplate"
-                    + "|StoredPuts)")
+                ".*[.](KeptOutput|RootStop|EventFiles|HistoryCopy|ArchiveFolder.*|ConfigTemplate)")
             .should()
             .accessTargetWhere(target("java.nio.file.Files", method)));
   }
