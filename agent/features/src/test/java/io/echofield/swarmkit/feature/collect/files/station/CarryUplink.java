@@ -3,28 +3,22 @@ package io.echofield.swarmkit.feature.collect.files.station;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.io.FileTree;
-import io.echofield.swarmkit.data.io.Manifest;
-import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.data.transport.SimulatedPieces;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.wire.collect.CollectNote;
-import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.function.Consumer;
+import java.util.concurrent.Executor;
 
 /**
  * The direct links of a {@link CarrySimulation}. Notes and pieces wait until they are delivered one
  * by one, so carriers can overtake them.
  */
-final class CarryUplink implements PieceTransport {
+final class CarryUplink extends SimulatedPieces {
   private final CarrySimulation sim;
   private final Queue<Runnable> travelling = new ArrayDeque<>();
-  private final Map<Bytes, Manifest.Content> servedById = new HashMap<>();
 
   CarryUplink(CarrySimulation sim) {
     this.sim = sim;
@@ -62,62 +56,21 @@ final class CarryUplink implements PieceTransport {
   }
 
   @Override
-  public void send(Subject subject, Author to, Bytes note) {
-    throw new AssertionError("notes go through a NoteSender");
-  }
-
-  @Override
-  public Runnable serve(Author reader, Manifest manifest, Manifest.Content content) {
-    servedById.put(manifest.id(), content);
-    return () -> servedById.remove(manifest.id());
-  }
-
-  @Override
-  public Fetching fetch(Wanted piece, Consumer<FetchResult> onEnd) {
+  protected Executor routeOf(Wanted piece) {
     long session = sim.base.session;
-    Fetching fetching =
-        new Fetching() {
-          private boolean ended;
-
-          @Override
-          public void retry() {
-            transmit(
-                sim.station(piece.source()),
-                sim.base,
-                () -> {
-                  if (!ended && session == sim.base.session && servedById.containsKey(piece.id())) {
-                    ended = true;
-                    onEnd.accept(new FetchResult(download(piece), "", Bytes.EMPTY));
-                  }
-                });
-          }
-
-          @Override
-          public void close() {
-            ended = true;
-          }
-        };
-    fetching.retry();
-    return fetching;
+    return attempt ->
+        transmit(
+            sim.station(piece.source()),
+            sim.base,
+            () -> {
+              if (session == sim.base.session) {
+                attempt.run();
+              }
+            });
   }
 
-  private FetchResult.Kind download(Wanted piece) {
-    Bytes bytes;
-    try {
-      bytes = servedById.get(piece.id()).read(0, (int) piece.size());
-      if (!Manifest.of(bytes.size(), Manifest.readable(bytes)).id().equals(piece.id())) {
-        return FetchResult.Kind.CHANGED;
-      }
-    } catch (IOException e) {
-      return FetchResult.Kind.CHANGED;
-    }
-    try (FileTree.Handle file =
-        sim.base.collected.openToWrite(piece.folder() + "/" + PIECE_FILE, FileTree.PRIVATE)) {
-      file.truncate(0);
-      file.write(0, bytes);
-      return FetchResult.Kind.COMPLETE;
-    } catch (IOException e) {
-      return FetchResult.Kind.FAILED;
-    }
+  @Override
+  protected FileTree readersDisk() {
+    return sim.base.collected;
   }
 }

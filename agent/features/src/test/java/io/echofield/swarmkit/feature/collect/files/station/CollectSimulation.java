@@ -9,10 +9,9 @@ import io.echofield.swarmkit.data.delivery.base.SinkExchange;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
 import io.echofield.swarmkit.data.io.FileTree;
-import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.data.transport.PacketRoute;
-import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.data.transport.SimulatedPieces;
 import io.echofield.swarmkit.feature.collect.files.base.FileSink;
 import io.echofield.swarmkit.feature.collect.setting.CollectSource;
 import io.echofield.swarmkit.wire.collect.CollectNote;
@@ -22,19 +21,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** A real source and a real receiver on simulated disks, with a simulated clock and network. */
-final class CollectSimulation implements PieceTransport {
+final class CollectSimulation extends SimulatedPieces {
   /** The folder on the base in which the source's files arrive. */
   static final String HOME = "station/camera/";
 
@@ -51,13 +48,10 @@ final class CollectSimulation implements PieceTransport {
   boolean linkUp = true;
   boolean metered;
   boolean lossy;
-  Runnable beforeDownload = () -> {};
-  long sentBytes;
   long sentNotes;
 
   private final Queue<Scheduled> events =
       new PriorityQueue<>(Comparator.comparingLong(Scheduled::millis));
-  private final Map<Bytes, Manifest.Content> servedById = new HashMap<>();
   private Author baseKey = new Author(Bytes.ofHex("0000000000bb"));
   private long now;
   private long sourceDueMillis;
@@ -259,68 +253,20 @@ final class CollectSimulation implements PieceTransport {
   }
 
   @Override
-  public void send(Subject subject, Author to, Bytes note) {
-    throw new AssertionError("notes go through a NoteSender");
-  }
-
-  @Override
-  public Runnable serve(Author reader, Manifest manifest, Manifest.Content content) {
-    servedById.put(manifest.id(), content);
-    return () -> servedById.remove(manifest.id());
-  }
-
-  @Override
-  public Fetching fetch(Wanted piece, Consumer<FetchResult> onEnd) {
+  protected Executor routeOf(Wanted piece) {
     long session = base.session;
-    Fetching fetching =
-        new Fetching() {
-          private boolean ended;
-
-          @Override
-          public void retry() {
-            transmit(
-                base,
-                () -> {
-                  if (!ended
-                      && session == base.session
-                      && station.running
-                      && servedById.containsKey(piece.id())) {
-                    ended = true;
-                    onEnd.accept(new FetchResult(download(piece), "", Bytes.EMPTY));
-                  }
-                });
-          }
-
-          @Override
-          public void close() {
-            ended = true;
-          }
-        };
-    fetching.retry();
-    return fetching;
+    return attempt ->
+        transmit(
+            base,
+            () -> {
+              if (session == base.session && station.running) {
+                attempt.run();
+              }
+            });
   }
 
-  private FetchResult.Kind download(Wanted piece) throws IOException {
-    beforeDownload.run();
-    Bytes bytes;
-    try {
-      bytes = servedById.get(piece.id()).read(0, (int) piece.size());
-    } catch (IOException e) {
-      return FetchResult.Kind.CHANGED;
-    }
-    sentBytes += bytes.size();
-    if (!Manifest.of(bytes.size(), (at, length) -> bytes.slice((int) at, (int) at + length))
-        .id()
-        .equals(piece.id())) {
-      return FetchResult.Kind.CHANGED;
-    }
-    try (FileTree.Handle file =
-        collected.openToWrite(piece.folder() + "/" + PIECE_FILE, FileTree.PRIVATE)) {
-      file.truncate(0);
-      file.write(0, bytes);
-      return FetchResult.Kind.COMPLETE;
-    } catch (IOException e) {
-      return FetchResult.Kind.FAILED;
-    }
+  @Override
+  protected FileTree readersDisk() {
+    return collected;
   }
 }

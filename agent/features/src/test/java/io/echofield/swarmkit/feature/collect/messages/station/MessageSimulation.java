@@ -16,7 +16,7 @@ import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.data.transport.PacketRoute;
-import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.data.transport.SimulatedPieces;
 import io.echofield.swarmkit.feature.collect.messages.MessageBatch;
 import io.echofield.swarmkit.feature.collect.messages.base.MessageOutlet;
 import io.echofield.swarmkit.feature.collect.messages.base.MessageSink;
@@ -31,7 +31,6 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,13 +39,13 @@ import java.util.Queue;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.concurrent.Executor;
 
 /**
  * A real source of messages and a real base on simulated disks, with a simulated clock, network and
  * broker. Each payload begins with its own number.
  */
-final class MessageSimulation implements PieceTransport, MessageOutlet {
+final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
   private static final Author STATION = new Author(Bytes.ofHex("0000000000aa"));
   private static final Author BASE = new Author(Bytes.ofHex("0000000000bb"));
   private static final SourceKey KEY = new SourceKey("station", "sensors");
@@ -74,7 +73,6 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
   private final TopicSource source;
   private final Queue<Scheduled> events =
       new PriorityQueue<>(Comparator.comparingLong(Scheduled::millis));
-  private final Map<Bytes, Manifest.Content> servedById = new HashMap<>();
   private SinkExchange receiver;
   private long now;
   private long dueMillis;
@@ -349,51 +347,20 @@ final class MessageSimulation implements PieceTransport, MessageOutlet {
   }
 
   @Override
-  public void send(Subject subject, Author to, Bytes note) {
-    throw new AssertionError("notes go through a NoteSender");
-  }
-
-  @Override
-  public Runnable serve(Author reader, Manifest manifest, Manifest.Content content) {
-    servedById.put(manifest.id(), content);
-    return () -> servedById.remove(manifest.id());
-  }
-
-  @Override
-  public Fetching fetch(Wanted piece, Consumer<FetchResult> onEnd) {
+  protected Executor routeOf(Wanted piece) {
     long session = base.session;
-    Fetching fetching =
-        new Fetching() {
-          private boolean ended;
-
-          @Override
-          public void retry() {
-            transmit(
-                base,
-                () -> {
-                  if (!ended && session == base.session && servedById.containsKey(piece.id())) {
-                    ended = true;
-                    onEnd.accept(new FetchResult(download(piece), "", Bytes.EMPTY));
-                  }
-                });
-          }
-
-          @Override
-          public void close() {
-            ended = true;
-          }
-        };
-    fetching.retry();
-    return fetching;
+    return attempt ->
+        transmit(
+            base,
+            () -> {
+              if (session == base.session) {
+                attempt.run();
+              }
+            });
   }
 
-  private FetchResult.Kind download(Wanted piece) {
-    try (FileTree.Handle file =
-        base.disk.openToWrite(piece.folder() + "/" + PIECE_FILE, FileTree.PRIVATE)) {
-      file.write(0, servedById.get(piece.id()).read(0, (int) piece.size()));
-      return FetchResult.Kind.COMPLETE;
-    } catch (IOException e) {
-      return FetchResult.Kind.FAILED;
-    }
+  @Override
+  protected FileTree readersDisk() {
+    return base.disk;
   }
 }
