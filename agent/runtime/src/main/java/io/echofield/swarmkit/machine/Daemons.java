@@ -3,10 +3,8 @@ package io.echofield.swarmkit.machine;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** Creates named daemon threads and executors. */
@@ -34,21 +32,6 @@ public final class Daemons {
   /** Returns an executor with one thread. */
   public static ScheduledExecutorService timer(String name) {
     return Executors.newSingleThreadScheduledExecutor(threadFactory(name));
-  }
-
-  /**
-   * Returns an executor whose single thread exists only while it has work. Tasks submitted after
-   * shutdown are dropped.
-   */
-  public static ExecutorService onDemand(String name) {
-    return new ThreadPoolExecutor(
-        0,
-        1,
-        10,
-        TimeUnit.SECONDS,
-        new LinkedBlockingQueue<>(),
-        threadFactory(name),
-        new ThreadPoolExecutor.DiscardPolicy());
   }
 
   /**

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.data.io;
 
 import io.echofield.swarmkit.machine.FileErrors;
 import java.nio.file.FileSystemException;
+import java.util.Objects;
 
 /** Describes failed file operations. */
 public final class FileFailures {
@@ -11,6 +12,6 @@ public final class FileFailures {
   public static String reason(Exception e) {
     return e instanceof FileSystemException file
         ? file.getFile() + ": " + FileErrors.of(file)
-        : String.valueOf(e.getMessage());
+        : Objects.requireNonNullElseGet(e.getMessage(), e::toString);
   }
 }

@@ -173,10 +173,6 @@ public final class OpenFolder implements Closeable {
   }
 
   /** Throws if writing the {@code missing} bytes of a file would use the disk's reserve. */
-  public static void requireSpace(Path folder, long size, long missing) throws IOException {
-    requireSpace(folder, space(folder), size, missing);
-  }
-
   static void requireSpace(Path folder, FileTree.Space space, long size, long missing)
       throws IOException {
     long free = space.freeBytes();

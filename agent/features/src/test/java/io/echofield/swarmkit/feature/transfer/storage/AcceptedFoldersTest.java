@@ -3,6 +3,8 @@ package io.echofield.swarmkit.feature.transfer.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.OpenFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -102,10 +104,11 @@ class AcceptedFoldersTest {
   }
 
   @Test
-  void aFileThatWouldFillTheDiskIsRefused() {
+  void aFileThatWouldFillTheDiskIsRefused() throws IOException {
     long free = home.toFile().getUsableSpace();
 
-    assertThatThrownBy(() -> OpenFolder.requireSpace(home, free, free))
-        .hasMessageContaining("no room");
+    try (FileTree tree = FileTrees.REAL.open(home)) {
+      assertThatThrownBy(() -> tree.requireRoom(free, free)).hasMessageContaining("no room");
+    }
   }
 }

@@ -3,18 +3,17 @@ package io.echofield.swarmkit.feature.collect.files.base;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
+import io.echofield.swarmkit.data.io.FileFailures;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.feature.collect.files.PieceFailures;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
-import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.PieceFailure;
 import io.echofield.swarmkit.wire.collect.PieceHeader;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -121,11 +120,7 @@ final class PieceStore {
   CollectHold recordError(SourceKey key, IOException error) {
     CollectHold hold =
         error instanceof NoRoomException full ? full.hold() : CollectHold.RECEIVER_FAILED;
-    String detail =
-        error instanceof FileSystemException file
-            ? file.getFile() + ": " + FileErrors.of(error)
-            : FileErrors.of(error);
-    registry.recordHold(key, hold, detail);
+    registry.recordHold(key, hold, FileFailures.reason(error));
     return hold;
   }
 }

@@ -400,8 +400,8 @@ final class FileTracker implements Closeable {
   }
 
   /**
-   * Deletes the files that are due. Call this only when the receiver has just confirmed its
-   * position.
+   * Deletes the files that are due. Call this only for a receipt that applies, which may be weeks
+   * old if a carrier brought it.
    */
   void deleteDue() {
     aging.sweep(clock.getAsLong(), path -> delete(path, Stage.AGING));

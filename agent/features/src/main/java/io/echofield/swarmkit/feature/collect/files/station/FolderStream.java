@@ -272,7 +272,10 @@ final class FolderStream implements Closeable {
     return true;
   }
 
-  /** Applies a verified receipt that has a position and answers the source's latest report. */
+  /**
+   * Applies a verified receipt that has a position. It answers the latest report over a link, or
+   * has passed {@link #acceptCarried}.
+   */
   void accept(Author receiver, PieceReceipt receipt) throws IOException {
     resendAfterLateFailures(receipt);
     StreamPosition position = receipt.getPosition();
