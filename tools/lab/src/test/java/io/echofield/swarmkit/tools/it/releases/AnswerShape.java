@@ -26,6 +26,9 @@ final class AnswerShape {
   /** The objects whose keys are data, although no record says so. */
   private static final Pattern KEYED_BY_DATA = Pattern.compile(".*\\.(labels|params|scripts)");
 
+  /** The values in a message, whose names and types depend on its code. */
+  private static final Pattern PLACEHOLDERS = Pattern.compile(".*\\.(now_)?fields");
+
   private final SortedMap<String, SortedSet<String>> typesByPath = new TreeMap<>();
 
   void add(Map<String, Object> answer) {
@@ -57,11 +60,8 @@ final class AnswerShape {
   }
 
   private void observe(String path, Object value) {
-    if (typesByPath.containsKey(path) && typesByPath.get(path).contains("any")) {
-      return;
-    }
     note(path, value == null ? "null" : jsonType(value.getClass()));
-    if (value instanceof Map<?, ?> fields) {
+    if (value instanceof Map<?, ?> fields && !PLACEHOLDERS.matcher(path).matches()) {
       boolean isData =
           typesByPath.containsKey(path + ".*") || KEYED_BY_DATA.matcher(path).matches();
       fields.forEach((name, field) -> observe(path + "." + (isData ? "*" : name), field));
@@ -88,9 +88,9 @@ final class AnswerShape {
     note(path, jsonType(raw));
     if (raw.isRecord()) {
       declareFields(path, raw);
-    } else if (raw == List.class) {
+    } else if (raw == List.class && !element(type).equals(Object.class)) {
       declareValue(path + "[]", element(type));
-    } else if (raw == Map.class) {
+    } else if (raw == Map.class && !element(type).equals(Object.class)) {
       declareValue(path + ".*", element(type));
     }
   }
