@@ -183,7 +183,8 @@ public final class Worker implements Executor, AutoCloseable {
         dueMillis = NEVER;
         return Optional.of(step);
       } else if (!tasks.isEmpty()) {
-        return Optional.of(tasks.remove()::run);
+        Runnable task = tasks.remove();
+        return Optional.of(task::run);
       } else if (dueMillis == NEVER && now >= idleEndMillis) {
         thread = Optional.empty();
         break;

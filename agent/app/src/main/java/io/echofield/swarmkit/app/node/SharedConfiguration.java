@@ -80,9 +80,12 @@ final class SharedConfiguration implements NodeConfiguration {
   public CheckResult count(String yaml) {
     SharedReader.Result read =
         SharedReader.read("", yaml, List.of(), ActionName::isLegal, new Faults());
-    return result(read, List.of()); }
+    return result(read, List.of());
+  }
 
-private static CheckResult result(SharedReader.Result read, List<Fault> faults) { return new CheckResult(faults.stream().map(ConfigDocument::of).toList(),
+  private static CheckResult result(SharedReader.Result read, List<Fault> faults) {
+    return new CheckResult(
+        faults.stream().map(ConfigDocument::of).toList(),
         read.checks().size(),
         read.rules().size(),
         read.scheduleCount(),

@@ -205,12 +205,17 @@ public final class RosterState implements Roster {
   }
 
   /**
- * Returns a number that increases whenever the members, their rights or the keys may have changed. Watch it
- * instead of {@link #version}, which may stay the same after a takeover from an old recovery file.
- */
-public int revision() { return itemCount; }
+   * Returns a number that increases whenever the members, their rights or the keys may have
+   * changed. Watch it instead of {@link #version}, which may stay the same after a takeover from an
+   * old recovery file.
+   */
+  public int revision() {
+    return itemCount;
+  }
 
-/** Returns the number of roster items signed by the authority, including those not yet applied. */
+  /**
+   * Returns the number of roster items signed by the authority, including those not yet applied.
+   */
   public int itemCount() {
     return itemCount;
   }

@@ -227,8 +227,8 @@ final class TaskRunner {
   void onRosterChanged(boolean reopens) {
     waitingTasks.recheckAll();
     if (reopens) {
-// A restart must repeat an unfinished scan, even if the roster's version has not changed.
-node.out.counter(Write.Counter.Name.ROSTER_VERSION, 0);
+      // A restart must repeat an unfinished scan, even if the roster's version has not changed.
+      node.out.counter(Write.Counter.Name.ROSTER_VERSION, 0);
       scanInProgress = true;
       scanCursor = Optional.empty();
     } else if (!scanInProgress) {

@@ -118,8 +118,7 @@ final class FloorService implements AutoCloseable {
   private void answerPoll() {
     List<Object> now =
         client.query(
-            core ->
-                List.of(KeepPoll.of(core).questions(), core.epoch(), core.roster().revision()));
+            core -> List.of(KeepPoll.of(core).questions(), core.epoch(), core.roster().revision()));
     if (!now.equals(lastPollInputs)) {
       client
           .query(core -> KeepPoll.of(core).dueAnswer())

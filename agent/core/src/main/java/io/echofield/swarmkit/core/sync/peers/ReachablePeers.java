@@ -117,7 +117,10 @@ public final class ReachablePeers {
     return peer.linkUsage.map(linkUsage -> linkUsage.nextBeaconSeconds() * 1_000L).orElse(-1L);
   }
 
-  /** Returns the shortest beacon interval that the members announce; 0 or -1 if there are no members, or one of them has announced none. */
+  /**
+   * Returns the shortest beacon interval that the members announce; 0 or -1 if there are no
+   * members, or one of them has announced none.
+   */
   public long shortestIntervalMillis() {
     return peerByAuthor.values().stream()
         .mapToLong(ReachablePeers::announcedIntervalMillis)
