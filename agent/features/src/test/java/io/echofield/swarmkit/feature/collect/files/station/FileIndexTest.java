@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.testing.Seeded;
@@ -65,9 +66,9 @@ class FileIndexTest {
     assertThat(disk.files().get("index").slice(12 * 4_096, 12 * 4_096 + 124).hex())
         .isEqualTo(
             "ca978112ca1bbdcafac231b39a23dc4d"
-                + "%02x%08x%016x%016x%016x%016x%02x".formatted(4, 2, 3, 4, 5, 6, 7)
+                + Texts.format("%02x%08x%016x%016x%016x%016x%02x", 4, 2, 3, 4, 5, 6, 7)
                 + "ab".repeat(32)
-                + "%016x%016x%016x%016x".formatted(8, 9, 10, 11)
+                + Texts.format("%016x%016x%016x%016x", 8, 9, 10, 11)
                 + "00".repeat(6));
   }
 
