@@ -31,7 +31,7 @@ import io.echofield.swarmkit.feature.carry.InboxStore;
 import io.echofield.swarmkit.feature.collect.CollectModule;
 import io.echofield.swarmkit.feature.collect.CollectSettings;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
-import io.echofield.swarmkit.feature.collect.setting.TopicSource;
+import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.feature.encryption.EncryptionSwitch;
 import io.echofield.swarmkit.feature.homeassistant.Brokers;
 import io.echofield.swarmkit.feature.pause.PauseTargets;
@@ -148,7 +148,7 @@ final class FeaturePorts extends AbstractModule {
         files.add(source.broker().flatMap(BrokerAddress::passwordFile));
       }
       for (SourceSetting source : node.settings().features().get(CollectModule.SOURCES)) {
-        if (source instanceof TopicSource topics) {
+        if (source instanceof TopicSetting topics) {
           files.add(topics.broker().flatMap(BrokerAddress::passwordFile));
         }
       }

@@ -21,9 +21,9 @@ import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.feature.collect.files.station.FolderInput;
 import io.echofield.swarmkit.feature.collect.messages.station.TopicInput;
-import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
-import io.echofield.swarmkit.feature.collect.setting.TopicSource;
+import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import java.io.IOException;
@@ -85,14 +85,14 @@ final class CollectEnvironment implements NoteSender {
   }
 
   private SourceInput newInput(SourceSetting source, RealFileTree state, Worker worker) {
-    if (source instanceof CollectSource files) {
+    if (source instanceof FolderSetting files) {
       return new FolderInput(files, () -> treeOf(files), state, transport(), this, worker);
     }
     return new TopicInput(
-        (TopicSource) source, brokers, clientId(), state, transport(), this, worker);
+        (TopicSetting) source, brokers, clientId(), state, transport(), this, worker);
   }
 
-  private RealFileTree treeOf(CollectSource source) {
+  private RealFileTree treeOf(FolderSetting source) {
     return new RealFileTree(
         Path.of(source.folder()),
         () -> {
@@ -146,7 +146,7 @@ final class CollectEnvironment implements NoteSender {
     return keys;
   }
 
-  private OpenFolder openFolder(CollectSource source) throws IOException {
+  private OpenFolder openFolder(FolderSetting source) throws IOException {
     if (Files.exists(collectedFolder())
         && Path.of(source.folder()).toRealPath().startsWith(collectedFolder().toRealPath())) {
       throw new IOException(source.folder() + " holds files that were collected already");

@@ -18,8 +18,8 @@ import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.feature.collect.files.station.FileSource;
-import io.echofield.swarmkit.feature.collect.setting.CollectSourceReader;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
+import io.echofield.swarmkit.feature.collect.setting.SourceSettingReader;
 import io.echofield.swarmkit.setting.Setting;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -32,21 +32,21 @@ public final class CollectModule extends FeatureModule {
       new Setting.Structured<>(
           "collect",
           SourceKey.PER_STATION_MAX,
-          CollectSourceReader::read,
+          SourceSettingReader::read,
           SourceSetting::name,
           SourceSetting::text);
 
   /** The folder in which the base stores collected files. */
   public static final Setting<String> FOLDER =
-      Setting.string("collected.folder", "/srv/echofield/collected", CollectSourceReader::folder);
+      Setting.string("collected.folder", "/srv/echofield/collected", SourceSettingReader::folder);
 
   /** Maximum number of bytes that the base stores per station; empty for half of the disk. */
   static final Setting<Optional<Long>> QUOTA =
       new Setting.Single<>(
           "collected.quota",
           Optional.empty(),
-          CollectSourceReader::quota,
-          bytes -> bytes.map(Texts::size).orElse(CollectSourceReader.HALF));
+          SourceSettingReader::quota,
+          bytes -> bytes.map(Texts::size).orElse(SourceSettingReader.HALF));
 
   /**
    * The link on whose broker the base publishes collected messages; empty for the embedded broker.
@@ -55,8 +55,8 @@ public final class CollectModule extends FeatureModule {
       new Setting.Single<>(
           "collected.broker",
           Optional.empty(),
-          CollectSourceReader::broker,
-          link -> link.map(LinkName::text).orElse(CollectSourceReader.EMBEDDED));
+          SourceSettingReader::broker,
+          link -> link.map(LinkName::text).orElse(SourceSettingReader.EMBEDDED));
 
   // Names of the sources' state folder and the receiver's registry file in the data folder.
   static final String STATE_FOLDER = "collect";

@@ -6,9 +6,9 @@ import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.feature.collect.CollectModule;
-import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
-import io.echofield.swarmkit.feature.collect.setting.TopicSource;
+import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.machine.ThisUser;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -33,9 +33,9 @@ public final class CollectPreflight {
     }
     for (SourceSetting source : sources) {
       String key = CollectModule.SOURCES.key(source);
-      if (source instanceof CollectSource folder) {
+      if (source instanceof FolderSetting folder) {
         folderFault(folder).ifPresent(fault -> warn.accept(key, key + ": " + fault));
-      } else if (source instanceof TopicSource topics
+      } else if (source instanceof TopicSetting topics
           && topics.broker().isEmpty()
           && !settings.broker().enabled()) {
         warn.accept(
@@ -67,14 +67,14 @@ public final class CollectPreflight {
 
   /** Returns a warning for each other source whose files this one may delete. */
   public static List<String> overlaps(SourceSetting setting, List<SourceSetting> all) {
-    if (!(setting instanceof CollectSource source) || source.deleteMillis().isEmpty()) {
+    if (!(setting instanceof FolderSetting source) || source.deleteMillis().isEmpty()) {
       return List.of();
     }
     return all.stream()
         .filter(
             other ->
                 !other.equals(source)
-                    && other instanceof CollectSource folder
+                    && other instanceof FolderSetting folder
                     && shareFiles(source, folder))
         .map(
             other ->
@@ -87,14 +87,14 @@ public final class CollectPreflight {
   }
 
   /** Assumes that different patterns select different files. */
-  private static boolean shareFiles(CollectSource one, CollectSource other) {
+  private static boolean shareFiles(FolderSetting one, FolderSetting other) {
     return (one.isWithin(other.folder()) || other.isWithin(one.folder()))
         && (one.only().isEmpty()
             || other.only().isEmpty()
             || !Collections.disjoint(one.only(), other.only()));
   }
 
-  private static Optional<String> folderFault(CollectSource source) {
+  private static Optional<String> folderFault(FolderSetting source) {
     Path folder;
     try {
       folder = Path.of(source.folder());

@@ -18,7 +18,7 @@ import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
-import io.echofield.swarmkit.feature.collect.setting.TopicSource;
+import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.feature.schedules.ScheduledAction;
 import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.remedy.Action;
@@ -208,7 +208,7 @@ public final class SharedReader {
 
   private static void checkSources(List<SourcedValue<SourceSetting>> sources, Faults faults) {
     for (SourcedValue<SourceSetting> given : sources) {
-      if (given.value() instanceof TopicSource topics && !isLocal(topics.broker())) {
+      if (given.value() instanceof TopicSetting topics && !isLocal(topics.broker())) {
         faults.add(
             given.origin(),
             topics.name()

@@ -5,9 +5,9 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.feature.collect.CollectModule;
-import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
-import io.echofield.swarmkit.feature.collect.setting.TopicSource;
+import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.feature.transfer.storage.AcceptedFolders;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,15 +59,15 @@ final class SharedSources {
 
     if (earlier != null && !earlier.shared()) {
       return Optional.of("this machine's own file has a source of that name");
-    } else if (earlier == null && sourceByName.size() >= CollectSource.COUNT_MAX) {
+    } else if (earlier == null && sourceByName.size() >= FolderSetting.COUNT_MAX) {
       return Optional.of("there are too many sources");
     }
-    return source instanceof TopicSource topics
+    return source instanceof TopicSetting topics
         ? topicRefusal(topics)
-        : folderRefusal((CollectSource) source);
+        : folderRefusal((FolderSetting) source);
   }
 
-  private Optional<String> topicRefusal(TopicSource source) {
+  private Optional<String> topicRefusal(TopicSetting source) {
     if (!SharedReader.isLocal(source.broker())) {
       return Optional.of("its broker is not on loopback");
     }
@@ -76,7 +76,7 @@ final class SharedSources {
         : Optional.of(requestConsent.apply("scripts"));
   }
 
-  private Optional<String> folderRefusal(CollectSource source) {
+  private Optional<String> folderRefusal(FolderSetting source) {
     String folder = source.folder();
     if (Consent.of(own).items(Consent.ListKind.FILES).stream().anyMatch(source::isWithin)) {
       return Optional.empty();

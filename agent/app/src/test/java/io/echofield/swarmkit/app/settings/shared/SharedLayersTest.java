@@ -20,7 +20,7 @@ import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.feature.collect.CollectModule;
-import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.remedy.Action;
@@ -425,7 +425,7 @@ class SharedLayersTest {
             .settings();
 
     assertThat(settings.features().get(CollectModule.SOURCES))
-        .extracting(source -> ((CollectSource) source).folder() + " " + source.shared())
+        .extracting(source -> ((FolderSetting) source).folder() + " " + source.shared())
         .containsExactly("/own/a false", "/data/new/b true", "/data true");
     assertThat(Consent.forProfile(settings).needs()).containsExactly("files=/data2");
   }

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.ShellWord;
-import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.KnownSource;
@@ -134,7 +134,7 @@ public record CollectStatus(
   }
 
   private static Reason withFolder(Reason reason, SourceSetting setting) {
-    if (!(setting instanceof CollectSource source)) {
+    if (!(setting instanceof FolderSetting source)) {
       return reason;
     }
     String folder = ShellWord.of(source.folder());

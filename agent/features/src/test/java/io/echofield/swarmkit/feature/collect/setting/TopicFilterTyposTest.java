@@ -10,12 +10,12 @@ class TopicFilterTyposTest {
   @ParameterizedTest
   @ValueSource(strings = {"sensors/*", "*/tank", "a/x, b/y"})
   void aShellPatternOrAListInOneStringIsRefused(String filter) {
-    assertThat(TopicSourceReader.filter(filter)).isInstanceOf(Decoded.Rejected.class);
+    assertThat(TopicSettingReader.filter(filter)).isInstanceOf(Decoded.Rejected.class);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"sensors/#", "+/tank", "gps/54.1,7.9", "zigbee2mqtt/front door"})
   void ordinaryFiltersAreAccepted(String filter) {
-    assertThat(TopicSourceReader.filter(filter)).isEqualTo(new Decoded.Accepted<>(filter));
+    assertThat(TopicSettingReader.filter(filter)).isEqualTo(new Decoded.Accepted<>(filter));
   }
 }

@@ -10,7 +10,7 @@ import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.SourceRow;
-import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.wire.collect.CarriedContact;
 import io.echofield.swarmkit.wire.collect.CollectHold;
@@ -48,7 +48,7 @@ class CollectStatusTest {
     for (int i = 0; i < sources; i++) {
       String name = "the-longest-name-" + (100 + i);
       own.put(
-          new CollectSource(
+          new FolderSetting(
               name,
               "/mnt/my disk",
               List.of(),

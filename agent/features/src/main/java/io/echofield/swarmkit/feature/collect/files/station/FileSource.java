@@ -13,7 +13,7 @@ import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
-import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
@@ -54,7 +54,7 @@ public final class FileSource implements Source, AutoCloseable {
 
   /** {@code folderForServing} returns a tree of the source's folder for use on another thread. */
   FileSource(
-      CollectSource source,
+      FolderSetting source,
       FolderStream stream,
       PieceTransport transport,
       NoteSender notes,

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.data.io.FileTree.Stat;
 import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Delivered;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Stage;
-import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.collect.setting.NameFilter;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.SourceFault;
@@ -51,7 +51,7 @@ final class FileTracker implements Closeable {
 
   private static final int CHANGES_TOLERATED = 2;
 
-  private final CollectSource source;
+  private final FolderSetting source;
   private final NameFilter filter;
   private final FileTree folder;
   private final FileTree state;
@@ -89,7 +89,7 @@ final class FileTracker implements Closeable {
   record Candidate(String path, Stat stat, Delivered delivered, boolean settled, boolean mayFail) {}
 
   FileTracker(
-      CollectSource source,
+      FolderSetting source,
       FileTree folder,
       FileTree state,
       LongSupplier clock,

@@ -10,7 +10,7 @@ import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.driver.Worker;
-import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
 import io.echofield.swarmkit.machine.mount.MountTable;
@@ -35,7 +35,7 @@ public final class FolderInput implements SourceInput {
   /** How long changes are gathered before they are examined. */
   private static final long GATHER_MILLIS = 500;
 
-  private final CollectSource source;
+  private final FolderSetting source;
   private final Supplier<RealFileTree> folders;
   private final RealFileTree folder;
   private final FileTree state;
@@ -54,7 +54,7 @@ public final class FolderInput implements SourceInput {
 
   /** {@code folders} returns a new tree of the source's folder at each call. */
   public FolderInput(
-      CollectSource source,
+      FolderSetting source,
       Supplier<RealFileTree> folders,
       FileTree state,
       PieceTransport transport,

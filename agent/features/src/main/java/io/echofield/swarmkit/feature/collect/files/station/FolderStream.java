@@ -7,7 +7,7 @@ import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.feature.collect.files.PieceFailures;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
-import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.FileSegment;
@@ -42,7 +42,7 @@ final class FolderStream implements Closeable {
    */
   private static final long CLOCK_SAVE_MILLIS = 600_000;
 
-  private final CollectSource source;
+  private final FolderSetting source;
   private final LongSupplier monoClock;
   private final long clockOffsetMillis;
   private final CheckpointFile checkpoint;
@@ -71,7 +71,7 @@ final class FolderStream implements Closeable {
    * @param watcher starts to watch a folder for changes, and returns false if it cannot
    */
   FolderStream(
-      CollectSource source,
+      FolderSetting source,
       FileTree folder,
       FileTree state,
       Predicate<String> watcher,

@@ -12,7 +12,7 @@ import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.feature.collect.messages.MessageBatch;
-import io.echofield.swarmkit.feature.collect.setting.TopicSource;
+import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.wire.collect.BatchOffer;
 import io.echofield.swarmkit.wire.collect.BatchReceipt;
 import io.echofield.swarmkit.wire.collect.CollectHold;
@@ -43,7 +43,7 @@ final class MessageSource implements Source, AutoCloseable {
   private static final long COSTLY_GATHER_MILLIS = 60_000;
   private static final int SLOW_BATCH_BYTES = 32 * 1_024;
 
-  private final TopicSource source;
+  private final TopicSetting source;
   private final MessageSpool spool;
   private final SpoolSummaries summaries;
   private final SourceExchange<OfferedBatch> exchange;
@@ -57,7 +57,7 @@ final class MessageSource implements Source, AutoCloseable {
   private record OfferedBatch(BatchOffer offer, boolean hasMore) {}
 
   MessageSource(
-      TopicSource source,
+      TopicSetting source,
       MessageSpool spool,
       PieceTransport transport,
       NoteSender notes,

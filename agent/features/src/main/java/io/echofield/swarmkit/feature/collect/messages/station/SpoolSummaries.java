@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.feature.collect.messages.station;
 
 import io.echofield.swarmkit.data.delivery.SourceFaults;
-import io.echofield.swarmkit.feature.collect.setting.TopicSource;
+import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.wire.collect.MessageCounts;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
@@ -13,14 +13,14 @@ final class SpoolSummaries {
   /** How long dropped messages stay a problem. */
   private static final long DROP_SHOWN_MILLIS = 3_600_000;
 
-  private final TopicSource source;
+  private final TopicSetting source;
   private final MessageSpool spool;
 
   // The message whose time was last read from the disk.
   private long datedNumber;
   private long datedMillis;
 
-  SpoolSummaries(TopicSource source, MessageSpool spool) {
+  SpoolSummaries(TopicSetting source, MessageSpool spool) {
     this.source = source;
     this.spool = spool;
   }

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.MachineBrokers;
-import io.echofield.swarmkit.feature.collect.setting.TopicSource;
+import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
@@ -22,7 +22,7 @@ public final class TopicInput implements SourceInput {
   /** How often an idle source checks its time limits. */
   private static final long CHECK_MILLIS = 10_000;
 
-  private final TopicSource source;
+  private final TopicSetting source;
   private final MachineBrokers brokers;
   private final String clientId;
   private final RealFileTree state;
@@ -36,7 +36,7 @@ public final class TopicInput implements SourceInput {
       MessageSpool spool, TopicSubscription subscription, MessageSource source) {}
 
   public TopicInput(
-      TopicSource source,
+      TopicSetting source,
       MachineBrokers brokers,
       String clientId,
       RealFileTree state,

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.feature.MachineBrokers;
-import io.echofield.swarmkit.feature.collect.setting.TopicSource;
+import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.mqtt.DurableSubscriber;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
@@ -31,7 +31,7 @@ final class TopicSubscription implements AutoCloseable {
 
   private static final long WRITE_RETRY_MILLIS = 30_000;
 
-  private final TopicSource source;
+  private final TopicSetting source;
   private final MachineBrokers brokers;
   private final String clientId;
   private final FileTree tree;
@@ -46,7 +46,7 @@ final class TopicSubscription implements AutoCloseable {
   private long retryMillis = Long.MIN_VALUE;
 
   TopicSubscription(
-      TopicSource source,
+      TopicSetting source,
       MachineBrokers brokers,
       String clientId,
       FileTree tree,

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.data.delivery.station.RunningSource;
 import io.echofield.swarmkit.data.delivery.station.Source;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.data.transport.PacketRoute;
-import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.io.IOException;
 import java.util.List;
@@ -20,7 +20,7 @@ final class CarryStation extends CarryMachine implements RunningSource {
   boolean linkUp;
   FolderStream stream;
   FileSource sender;
-  private final CollectSource source;
+  private final FolderSetting source;
 
   CarryStation(CarrySimulation sim, String name, Optional<Long> deleteMillis) {
     super(sim, name);
@@ -80,7 +80,7 @@ final class CarryStation extends CarryMachine implements RunningSource {
   }
 
   @Override
-  public CollectSource options() {
+  public FolderSetting options() {
     return source;
   }
 

@@ -13,7 +13,7 @@ import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.SimulatedPieces;
 import io.echofield.swarmkit.feature.collect.files.base.FileSink;
-import io.echofield.swarmkit.feature.collect.setting.CollectSource;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSources;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
@@ -43,7 +43,7 @@ final class CollectSimulation extends SimulatedPieces {
   final SimulatedTree collected;
   final Machine station = new Machine();
   final Machine base = new Machine();
-  CollectSource source;
+  FolderSetting source;
   Optional<Long> quotaBytes = Optional.empty();
   boolean linkUp = true;
   boolean metered;
@@ -120,7 +120,7 @@ final class CollectSimulation extends SimulatedPieces {
     }
   }
 
-  CollectSimulation(long seed, CollectSource source) {
+  CollectSimulation(long seed, FolderSetting source) {
     this.random = new SplittableRandom(seed);
     this.source = source;
     this.folder = station.addDisk(random);
@@ -132,8 +132,8 @@ final class CollectSimulation extends SimulatedPieces {
    * Returns a source that settles in 30 s, and has an hour for {@code max_wait} and a day for
    * {@code expect}.
    */
-  static CollectSource source(Optional<Long> deleteMillis, String... only) {
-    return new CollectSource(
+  static FolderSetting source(Optional<Long> deleteMillis, String... only) {
+    return new FolderSetting(
         "camera",
         "/camera",
         List.of(only),

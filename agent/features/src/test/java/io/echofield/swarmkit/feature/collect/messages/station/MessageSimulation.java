@@ -20,7 +20,7 @@ import io.echofield.swarmkit.data.transport.SimulatedPieces;
 import io.echofield.swarmkit.feature.collect.messages.MessageBatch;
 import io.echofield.swarmkit.feature.collect.messages.base.MessageOutlet;
 import io.echofield.swarmkit.feature.collect.messages.base.MessageSink;
-import io.echofield.swarmkit.feature.collect.setting.TopicSource;
+import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
 import io.echofield.swarmkit.link.mqtt.OrderedPublisher;
 import io.echofield.swarmkit.wire.collect.CollectNote;
@@ -70,7 +70,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
   MessageSource sender;
   SourceRegistry registry;
 
-  private final TopicSource source;
+  private final TopicSetting source;
   private final Queue<Scheduled> events =
       new PriorityQueue<>(Comparator.comparingLong(Scheduled::millis));
   private SinkExchange receiver;
@@ -200,7 +200,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
     station = new Host();
     base = new Host();
     source =
-        new TopicSource(
+        new TopicSetting(
             "sensors",
             List.of("sensors/#"),
             Optional.empty(),

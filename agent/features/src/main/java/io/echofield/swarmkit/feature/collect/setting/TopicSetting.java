@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param broker empty for the embedded broker
  * @param spoolBytes the disk space for waiting messages
  */
-public record TopicSource(
+public record TopicSetting(
     String name,
     List<String> topics,
     Optional<BrokerAddress> broker,
@@ -24,13 +24,13 @@ public record TopicSource(
     boolean metered,
     boolean shared)
     implements SourceSetting {
-  public TopicSource {
+  public TopicSetting {
     topics = List.copyOf(topics);
   }
 
   @Override
-  public TopicSource asShared() {
-    return new TopicSource(
+  public TopicSetting asShared() {
+    return new TopicSetting(
         name, topics, broker, spoolBytes, maxWaitMillis, expectMillis, metered, true);
   }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads an item of {@code collect} that has {@code topics}. */
-final class TopicSourceReader {
+final class TopicSettingReader {
   private static final int FILTERS_MAX = 16;
   private static final long SPOOL_BYTES_DEFAULT = 100_000_000;
 
@@ -25,10 +25,10 @@ final class TopicSourceReader {
 
   private static final Pattern FILTER = Pattern.compile("((\\+|[^/+#]*)/)*(\\+|#|[^/+#]*)");
 
-  private TopicSourceReader() {}
+  private TopicSettingReader() {}
 
   static Optional<SourceSetting> read(SettingItem item) {
-    List<String> topics = item.values("topics", FILTERS_MAX, TopicSourceReader::filter);
+    List<String> topics = item.values("topics", FILTERS_MAX, TopicSettingReader::filter);
     for (int i = 0; i < topics.size(); i++) {
       for (String earlier : topics.subList(0, i)) {
         if (overlap(earlier, topics.get(i))) {
@@ -42,20 +42,20 @@ final class TopicSourceReader {
     if (item.value("folder", ValueReader::nonBlank).isPresent()) {
       item.reportError("folder", "cannot be combined with topics; write two items");
     }
-    Optional<String> name = item.value("name", CollectSourceReader::name);
+    Optional<String> name = item.value("name", SourceSettingReader::name);
     Optional<BrokerAddress> broker = item.value("broker", BrokerAddress::parse);
     long spool = item.value("spool", text -> ValueReader.size(text, 1)).orElse(SPOOL_BYTES_DEFAULT);
     if (spool > SPOOL_BYTES_MAX) {
       item.reportError("spool", "must be at most 2GB; write it like 500MB");
     }
-    long maxWait = CollectSourceReader.maxWait(item);
-    Optional<Long> expect = item.value("expect", CollectSourceReader::duration);
+    long maxWait = SourceSettingReader.maxWait(item);
+    Optional<Long> expect = item.value("expect", SourceSettingReader::duration);
     boolean metered = item.value("metered", ValueReader::flag).orElse(false);
     return topics.stream()
         .findFirst()
         .map(
             first ->
-                new TopicSource(
+                new TopicSetting(
                     name.orElse(defaultName(first)),
                     topics,
                     broker,

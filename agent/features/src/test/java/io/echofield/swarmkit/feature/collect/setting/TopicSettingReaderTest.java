@@ -7,11 +7,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TopicSourceReaderTest {
+class TopicSettingReaderTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "a#", "a/#/b", "a/b+", "collected/#", "$share/a/b", "a\tb"})
   void aBadFilterIsRefused(String text) {
-    assertThat(TopicSourceReader.filter(text)).isInstanceOf(Decoded.Rejected.class);
+    assertThat(TopicSettingReader.filter(text)).isInstanceOf(Decoded.Rejected.class);
   }
 
   @ParameterizedTest
@@ -23,7 +23,7 @@ class TopicSourceReaderTest {
     "$SYS/#, +/a, false"
   })
   void filtersOverlapIfATopicMatchesBoth(String one, String other, boolean overlap) {
-    assertThat(TopicSourceReader.overlap(one, other)).isEqualTo(overlap);
-    assertThat(TopicSourceReader.overlap(other, one)).isEqualTo(overlap);
+    assertThat(TopicSettingReader.overlap(one, other)).isEqualTo(overlap);
+    assertThat(TopicSettingReader.overlap(other, one)).isEqualTo(overlap);
   }
 }

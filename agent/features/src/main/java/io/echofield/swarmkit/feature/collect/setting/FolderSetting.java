@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param metered whether the data may use metered links
  * @param shared whether the item comes from shared settings, and so needs the owner's consent
  */
-public record CollectSource(
+public record FolderSetting(
     String name,
     String folder,
     List<String> only,
@@ -32,13 +32,13 @@ public record CollectSource(
   /** Maximum number of sources on one machine. */
   public static final int COUNT_MAX = SourceKey.PER_STATION_MAX;
 
-  public CollectSource {
+  public FolderSetting {
     only = List.copyOf(only);
   }
 
   @Override
-  public CollectSource asShared() {
-    return new CollectSource(
+  public FolderSetting asShared() {
+    return new FolderSetting(
         name, folder, only, settleMillis, deleteMillis, maxWaitMillis, expectMillis, metered, true);
   }
 

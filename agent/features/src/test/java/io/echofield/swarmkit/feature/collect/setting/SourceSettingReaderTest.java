@@ -8,30 +8,30 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class CollectSourceReaderTest {
+class SourceSettingReaderTest {
   @ParameterizedTest
   @CsvSource({"true, 86400000", "false,", "90s, 90000", "7d, 604800000"})
   void deleteIsAFlagOrADuration(String text, Long millis) {
-    assertThat(CollectSourceReader.deleteDelay(text))
+    assertThat(SourceSettingReader.deleteDelay(text))
         .isEqualTo(new Decoded.Accepted<>(Optional.ofNullable(millis)));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"1", "7", "0s", "soon"})
   void anAmbiguousDeleteIsRefused(String text) {
-    assertThat(CollectSourceReader.deleteDelay(text)).isInstanceOf(Decoded.Rejected.class);
+    assertThat(SourceSettingReader.deleteDelay(text)).isInstanceOf(Decoded.Rejected.class);
   }
 
   @ParameterizedTest
   @CsvSource({"500MB, 500000000", "1.5 gb, 1500000000", "2T, 2000000000000", "half,"})
   void aQuotaIsADecimalSize(String text, Long bytes) {
-    assertThat(CollectSourceReader.quota(text))
+    assertThat(SourceSettingReader.quota(text))
         .isEqualTo(new Decoded.Accepted<>(Optional.ofNullable(bytes)));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"/", "camera", "/srv/../etc", "/srv/..", "/srv/*.jpg"})
   void aFolderMustBeAPlainAbsolutePath(String text) {
-    assertThat(CollectSourceReader.folder(text)).isInstanceOf(Decoded.Rejected.class);
+    assertThat(SourceSettingReader.folder(text)).isInstanceOf(Decoded.Rejected.class);
   }
 }

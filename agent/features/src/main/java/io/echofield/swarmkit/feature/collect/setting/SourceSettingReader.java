@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads the settings {@code collect} and {@code collected}. */
-public final class CollectSourceReader {
+public final class SourceSettingReader {
   private static final long SECOND_MILLIS = 1_000;
   private static final long DAY_MILLIS = 86_400_000;
   private static final long YEAR_MILLIS = 366 * DAY_MILLIS;
@@ -25,44 +25,44 @@ public final class CollectSourceReader {
   /** The default of {@code collected.broker}. */
   public static final String EMBEDDED = "embedded";
 
-  private CollectSourceReader() {}
+  private SourceSettingReader() {}
 
   public static Optional<SourceSetting> read(SettingItem item, List<SourceSetting> earlier) {
-    return item.has("topics") ? TopicSourceReader.read(item) : readFolder(item);
+    return item.has("topics") ? TopicSettingReader.read(item) : readFolder(item);
   }
 
   private static Optional<SourceSetting> readFolder(SettingItem item) {
     Optional<String> folder =
         item.required(
             "folder",
-            CollectSourceReader::folder,
+            SourceSettingReader::folder,
             "write it like folder: /srv/echofield/camera, or topics: [sensors/#]");
-    Optional<String> name = item.value("name", CollectSourceReader::name);
+    Optional<String> name = item.value("name", SourceSettingReader::name);
     if (!item.has("name") && folder.isPresent()) {
       name = folder.map(TreePaths::name).filter(SourceKey::isLegalName);
       if (name.isEmpty()) {
         item.reportError("name", "is missing; write it like name: camera");
       }
     }
-    List<String> only = item.values("only", GLOBS_MAX, CollectSourceReader::glob);
+    List<String> only = item.values("only", GLOBS_MAX, SourceSettingReader::glob);
     long settle =
         item.value("settle", text -> ValueReader.duration(text, SECOND_MILLIS, DAY_MILLIS))
             .orElse(SETTLE_MILLIS_DEFAULT);
     Optional<Long> delete =
-        item.value("delete", CollectSourceReader::deleteDelay).orElse(Optional.empty());
+        item.value("delete", SourceSettingReader::deleteDelay).orElse(Optional.empty());
     long maxWait = maxWait(item);
-    Optional<Long> expect = item.value("expect", CollectSourceReader::duration);
+    Optional<Long> expect = item.value("expect", SourceSettingReader::duration);
     boolean metered = item.value("metered", ValueReader::flag).orElse(false);
     if (folder.isEmpty() || name.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        new CollectSource(
+        new FolderSetting(
             name.get(), folder.get(), only, settle, delete, maxWait, expect, metered, false));
   }
 
   static long maxWait(SettingItem item) {
-    return item.value("max_wait", CollectSourceReader::duration).orElse(DAY_MILLIS);
+    return item.value("max_wait", SourceSettingReader::duration).orElse(DAY_MILLIS);
   }
 
   /** Reads the name of a link; empty for {@link #EMBEDDED}. */
