@@ -46,7 +46,7 @@ final class LibraryPacker {
   private static final String UNCOMPRESSED = "{guava,guice,jackson-core,logback}-*";
 
   /** Other large jars, which only lose the names of their local variables. */
-  private static final String COMPRESSED = "{kotlin-stdlib,protobuf-java}-*";
+  private static final String COMPRESSED = "{jmdns,kotlin-stdlib,protobuf-java,snakeyaml}-*";
 
   /** Jars compiled for Java 5. Java puts such classes into no second class archive. */
   private static final String OUTDATED = "{picocli,javax.inject}-*";
