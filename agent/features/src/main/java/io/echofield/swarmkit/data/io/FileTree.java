@@ -32,8 +32,9 @@ public interface FileTree extends Closeable {
    *
    * @param fingerprint a non-zero value that changes with every write, even if size and
    *     modification time do not
+   * @param inode stays the same when the file is renamed, but may be reused once it is deleted
    */
-  record Stat(Kind kind, long size, long modifiedNanos, long fingerprint, int mode) {
+  record Stat(Kind kind, long size, long modifiedNanos, long fingerprint, int mode, long inode) {
     public boolean isFile() {
       return kind == Kind.FILE;
     }

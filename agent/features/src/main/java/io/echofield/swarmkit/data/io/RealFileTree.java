@@ -136,7 +136,7 @@ public final class RealFileTree implements FileTree {
       found =
           Files.readAttributes(
               top.folder().path().resolve(path),
-              "unix:isRegularFile,isDirectory,fileKey,size,lastModifiedTime,ctime,mode",
+              "unix:isRegularFile,isDirectory,fileKey,size,lastModifiedTime,ctime,mode,ino",
               LinkOption.NOFOLLOW_LINKS);
     } catch (NoSuchFileException e) {
       return Optional.empty();
@@ -156,7 +156,13 @@ public final class RealFileTree implements FileTree {
     long fingerprint = mix(mix(mix(size) + modified) + changed) | 1;
     Kind kind = top.protectedKeys().contains(found.get("fileKey")) ? Kind.OTHER : kindOf(found);
     return Optional.of(
-        new Stat(kind, size, modified, fingerprint, (Integer) found.get("mode") & 0777));
+        new Stat(
+            kind,
+            size,
+            modified,
+            fingerprint,
+            (Integer) found.get("mode") & 0777,
+            (Long) found.get("ino")));
   }
 
   private static long mix(long value) {

@@ -151,8 +151,7 @@ final class CollectEnvironment implements NoteSender {
         && Path.of(source.folder()).toRealPath().startsWith(collectedFolder().toRealPath())) {
       throw new IOException(source.folder() + " holds files that were collected already");
     }
-    return transfers.openFolder(
-        source.folder(), source.shared(), source.deleteMillis().isPresent());
+    return transfers.openFolder(source.folder(), source.shared(), source.deletion().isPresent());
   }
 
   @Override

@@ -50,6 +50,7 @@ public final class SimulatedTree implements FileTree {
     long modified;
     long syncedModified;
     long fingerprint = 1;
+    long number;
     final Map<String, Inode> names = new TreeMap<>();
     final Map<String, Inode> syncedNames = new TreeMap<>();
     final List<Consumer<Map<String, Inode>>> unsyncedChanges = new ArrayList<>();
@@ -76,6 +77,7 @@ public final class SimulatedTree implements FileTree {
       copy.data = data.clone();
       copy.modified = modified;
       copy.fingerprint = fingerprint;
+      copy.number = number;
       names.forEach((name, child) -> copy.names.put(name, child.copy()));
       copy.sync();
       return copy;
@@ -149,14 +151,24 @@ public final class SimulatedTree implements FileTree {
     return files;
   }
 
-  /** Durably replaces a file, as another program would. */
+  /** Durably writes a file in place, as another program would. */
   public void put(String path, Bytes content, long modifiedNanos) {
     Inode file = new Inode(false);
     file.data = content.toArray();
     file.modified = modifiedNanos;
     file.fingerprint = random.nextLong() | 1;
+    file.number = find(path).map(old -> old.number).orElse(file.fingerprint >>> 1);
     file.sync();
     link(path, file);
+  }
+
+  /** Durably renames a file or folder, as another program would. */
+  public void move(String from, String to) {
+    Inode moved = find(from).orElseThrow();
+    moved.fingerprint = random.nextLong() | 1;
+    remove(from);
+    find(TreePaths.parent(from)).orElseThrow().sync();
+    link(to, moved);
   }
 
   private void link(String path, Inode inode) {
@@ -219,7 +231,8 @@ public final class SimulatedTree implements FileTree {
                     inode.data.length,
                     inode.modified,
                     inode.fingerprint,
-                    0644));
+                    0644,
+                    inode.number));
   }
 
   @Override

@@ -67,7 +67,7 @@ public final class CollectPreflight {
 
   /** Returns a warning for each other source whose files this one may delete. */
   public static List<String> overlaps(SourceSetting setting, List<SourceSetting> all) {
-    if (!(setting instanceof FolderSetting source) || source.deleteMillis().isEmpty()) {
+    if (!(setting instanceof FolderSetting source) || source.deletion().isEmpty()) {
       return List.of();
     }
     return all.stream()
@@ -105,7 +105,7 @@ public final class CollectPreflight {
       return Optional.of("there is no folder " + folder + " on this machine");
     } else if (!Files.isReadable(folder) || !Files.isExecutable(folder)) {
       return Optional.of(ThisUser.name() + " cannot read the folder " + folder);
-    } else if (source.deleteMillis().isPresent() && !Files.isWritable(folder)) {
+    } else if (source.deletion().isPresent() && !Files.isWritable(folder)) {
       return Optional.of("delete will fail: " + ThisUser.name() + " cannot write to " + folder);
     }
     return Optional.empty();

@@ -11,8 +11,9 @@ import java.util.Optional;
  * One item of the setting {@code collect}: a folder whose files are sent to the base.
  *
  * @param only globs of the file names to send; empty for all
+ * @param except globs of the file names to leave out
  * @param settleMillis how long a file must stay unchanged before it is sent
- * @param deleteMillis how long a file must stay unchanged before it is deleted; empty to keep it
+ * @param deletion when delivered files are deleted; empty to keep them
  * @param maxWaitMillis how long data may remain undelivered before a problem is reported
  * @param expectMillis how long the folder may go without new data before a problem is reported
  * @param metered whether the data may use metered links
@@ -22,8 +23,9 @@ public record FolderSetting(
     String name,
     String folder,
     List<String> only,
+    List<String> except,
     long settleMillis,
-    Optional<Long> deleteMillis,
+    Optional<Deletion> deletion,
     long maxWaitMillis,
     Optional<Long> expectMillis,
     boolean metered,
@@ -34,12 +36,22 @@ public record FolderSetting(
 
   public FolderSetting {
     only = List.copyOf(only);
+    except = List.copyOf(except);
   }
 
   @Override
   public FolderSetting asShared() {
     return new FolderSetting(
-        name, folder, only, settleMillis, deleteMillis, maxWaitMillis, expectMillis, metered, true);
+        name,
+        folder,
+        only,
+        except,
+        settleMillis,
+        deletion,
+        maxWaitMillis,
+        expectMillis,
+        metered,
+        true);
   }
 
   /** Whether the source's folder is this one or lies below it. */
@@ -53,8 +65,11 @@ public record FolderSetting(
     if (!only.isEmpty()) {
       parts.add("only " + String.join(" ", only));
     }
+    if (!except.isEmpty()) {
+      parts.add("except " + String.join(" ", except));
+    }
     parts.add("settle " + Spans.text(settleMillis));
-    deleteMillis.ifPresent(millis -> parts.add("delete " + Spans.text(millis)));
+    deletion.ifPresent(rule -> parts.add("delete " + rule.text()));
     parts.add("max_wait " + Spans.text(maxWaitMillis));
     expectMillis.ifPresent(millis -> parts.add("expect " + Spans.text(millis)));
     if (metered) {

@@ -13,10 +13,12 @@ public final class NameFilter {
   /** Maximum number of asterisks in a glob. Each one multiplies the time that a mismatch takes. */
   private static final int WILDCARDS_MAX = 4;
 
-  private final List<PathMatcher> matchers;
+  private final List<PathMatcher> only;
+  private final List<PathMatcher> except;
 
-  public NameFilter(List<String> globs) {
-    this.matchers = globs.stream().map(NameFilter::matcher).toList();
+  public NameFilter(FolderSetting source) {
+    this.only = source.only().stream().map(NameFilter::matcher).toList();
+    this.except = source.except().stream().map(NameFilter::matcher).toList();
   }
 
   /** Returns a matcher of lower-case names, so that {@code *.jpg} finds a camera's files. */
@@ -43,7 +45,10 @@ public final class NameFilter {
   }
 
   public boolean includesFile(String name) {
-    return matchers.isEmpty()
-        || matchers.stream().anyMatch(glob -> glob.matches(Path.of(name.toLowerCase(Locale.ROOT))));
+    return (only.isEmpty() || matchesAny(only, name)) && !matchesAny(except, name);
+  }
+
+  private static boolean matchesAny(List<PathMatcher> matchers, String name) {
+    return matchers.stream().anyMatch(glob -> glob.matches(Path.of(name.toLowerCase(Locale.ROOT))));
   }
 }

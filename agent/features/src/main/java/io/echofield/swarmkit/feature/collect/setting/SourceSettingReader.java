@@ -45,11 +45,12 @@ public final class SourceSettingReader {
       }
     }
     List<String> only = item.values("only", GLOBS_MAX, SourceSettingReader::glob);
+    List<String> except = item.values("except", GLOBS_MAX, SourceSettingReader::glob);
     long settle =
         item.value("settle", text -> ValueReader.duration(text, SECOND_MILLIS, DAY_MILLIS))
             .orElse(SETTLE_MILLIS_DEFAULT);
-    Optional<Long> delete =
-        item.value("delete", SourceSettingReader::deleteDelay).orElse(Optional.empty());
+    Optional<Deletion> delete =
+        item.value("delete", SourceSettingReader::deletion).orElse(Optional.empty());
     long maxWait = maxWait(item);
     Optional<Long> expect = item.value("expect", SourceSettingReader::duration);
     boolean metered = item.value("metered", ValueReader::flag).orElse(false);
@@ -58,7 +59,16 @@ public final class SourceSettingReader {
     }
     return Optional.of(
         new FolderSetting(
-            name.get(), folder.get(), only, settle, delete, maxWait, expect, metered, false));
+            name.get(),
+            folder.get(),
+            only,
+            except,
+            settle,
+            delete,
+            maxWait,
+            expect,
+            metered,
+            false));
   }
 
   static long maxWait(SettingItem item) {
@@ -120,7 +130,10 @@ public final class SourceSettingReader {
     return ValueReader.duration(text, SECOND_MILLIS, YEAR_MILLIS);
   }
 
-  static Decoded<Optional<Long>> deleteDelay(String text) {
+  static Decoded<Optional<Deletion>> deletion(String text) {
+    if (text.equals(Deletion.WHEN_FULL.text())) {
+      return new Decoded.Accepted<>(Optional.of(Deletion.WHEN_FULL));
+    }
     if (text.matches("[0-9.]+")) {
       // Elsewhere a bare number means seconds. Here, whoever meant days could lose data.
       return ValueReader.refused(
@@ -128,9 +141,9 @@ public final class SourceSettingReader {
           "write it like 7d or 10m");
     }
     if (ValueReader.flag(text) instanceof Decoded.Accepted<Boolean> flag) {
-      return new Decoded.Accepted<>(flag.value() ? Optional.of(DAY_MILLIS) : Optional.empty());
+      return new Decoded.Accepted<>(flag.value() ? Optional.of(Deletion.DAILY) : Optional.empty());
     } else if (duration(text) instanceof Decoded.Accepted<Long> delay) {
-      return new Decoded.Accepted<>(Optional.of(delay.value()));
+      return new Decoded.Accepted<>(Optional.of(Deletion.after(delay.value())));
     }
     return ValueReader.refused(
         "true, false or a duration from 1s to 366d, not " + Wording.quote(text),

@@ -140,7 +140,7 @@ public record CollectStatus(
     String folder = ShellWord.of(source.folder());
     return reason
         .with("folder", folder)
-        .with(source.deleteMillis().isPresent() ? "write_folder" : "read_folder", folder)
+        .with(source.deletion().isPresent() ? "write_folder" : "read_folder", folder)
         .with("user", ShellWord.of(System.getProperty("user.name")));
   }
 }

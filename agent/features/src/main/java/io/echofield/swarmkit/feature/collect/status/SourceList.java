@@ -142,7 +142,7 @@ public final class SourceList {
           carriers
               .map(CarrierRow::places)
               .orElse(source.hasCarried() ? "" : SourceProblems.text(hold));
-      case QUOTA_REACHED, RECEIVER_FULL, RECEIVER_FAILED, NOT_PUBLISHED ->
+      case QUOTA_REACHED, RECEIVER_FULL, RECEIVER_FAILED, NOT_PUBLISHED, DISK_ABSENT, OUT_OF_STEP ->
           SourceProblems.text(hold);
     };
   }

@@ -72,6 +72,8 @@ public final class SourceProblems {
       case QUOTA_REACHED -> CollectReading.QUOTA.text();
       case RECEIVER_FULL -> "the base's disk is full";
       case RECEIVER_FAILED -> "the base cannot store files";
+      case DISK_ABSENT -> "on a disk that was removed";
+      case OUT_OF_STEP -> "unchecked until the next visit";
       case NOT_PUBLISHED -> "the base cannot publish messages";
     };
   }

@@ -10,16 +10,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SourceSettingReaderTest {
   @ParameterizedTest
-  @CsvSource({"true, 86400000", "false,", "90s, 90000", "7d, 604800000"})
-  void deleteIsAFlagOrADuration(String text, Long millis) {
-    assertThat(SourceSettingReader.deleteDelay(text))
-        .isEqualTo(new Decoded.Accepted<>(Optional.ofNullable(millis)));
+  @CsvSource({
+    "true, 0, 86400000",
+    "false,,",
+    "90s, 90000, 90000",
+    "7d, 604800000, 604800000",
+    "when-full, 0, " + Long.MAX_VALUE
+  })
+  void deleteIsAFlagOrADuration(String text, Long minimum, Long due) {
+    assertThat(SourceSettingReader.deletion(text))
+        .isEqualTo(
+            new Decoded.Accepted<>(
+                Optional.ofNullable(due).map(millis -> new Deletion(minimum, millis))));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"1", "7", "0s", "soon"})
   void anAmbiguousDeleteIsRefused(String text) {
-    assertThat(SourceSettingReader.deleteDelay(text)).isInstanceOf(Decoded.Rejected.class);
+    assertThat(SourceSettingReader.deletion(text)).isInstanceOf(Decoded.Rejected.class);
   }
 
   @ParameterizedTest

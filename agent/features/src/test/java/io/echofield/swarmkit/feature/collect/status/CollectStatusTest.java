@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.SourceRow;
+import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.wire.collect.CarriedContact;
@@ -52,8 +53,9 @@ class CollectStatusTest {
               name,
               "/mnt/my disk",
               List.of(),
+              List.of(),
               1_000,
-              Optional.of(HOUR),
+              Optional.of(Deletion.after(HOUR)),
               HOUR,
               Optional.empty(),
               false,

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.data.io.FileTree.Stat;
 import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Delivered;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Stage;
+import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.collect.setting.NameFilter;
 import io.echofield.swarmkit.wire.collect.FileSegment;
@@ -96,7 +97,7 @@ final class FileTracker implements Closeable {
       RandomGenerator random)
       throws IOException {
     this.source = source;
-    this.filter = new NameFilter(source.only());
+    this.filter = new NameFilter(source);
     this.folder = folder;
     this.state = state;
     this.clock = clock;
@@ -111,7 +112,11 @@ final class FileTracker implements Closeable {
     tally = new FileTally();
     settling = new DueQueue(state, "settling", source.settleMillis() / SWEEPS_PER_DELAY);
     ready = new PathQueue(state, "ready");
-    aging = new DueQueue(state, "aging", source.deleteMillis().orElse(0L) / SWEEPS_PER_DELAY);
+    aging =
+        new DueQueue(
+            state,
+            "aging",
+            source.deletion().map(Deletion::dueMillis).orElse(0L) / SWEEPS_PER_DELAY);
     undeletable = new DueQueue(state, "undeletable", RETRY_MILLIS_MIN);
   }
 
@@ -185,9 +190,10 @@ final class FileTracker implements Closeable {
       if (store(path, old, file, Stage.SETTLING)) {
         settling.add(path, sendMillis(file));
       }
-    } else if (source.deleteMillis().isPresent() && isConfirmed(file.delivered())) {
+    } else if (source.deletion().map(Deletion::dueMillis).isPresent()
+        && isConfirmed(file.delivered())) {
       store(path, old, file, Stage.AGING);
-      aging.add(path, file.changedMillis() + source.deleteMillis().get());
+      aging.add(path, file.changedMillis() + source.deletion().map(Deletion::dueMillis).get());
     } else if (marking
         || old.stage() != Stage.IDLE
         || !old.isDelivered()
@@ -413,7 +419,8 @@ final class FileTracker implements Closeable {
     // Skip a file that changed after it was queued, because it has a newer queue entry.
     if (stageOf(file) != expected
         || !isConfirmed(file.delivered())
-        || clock.getAsLong() < file.changedMillis() + source.deleteMillis().orElseThrow()) {
+        || clock.getAsLong()
+            < file.changedMillis() + source.deletion().map(Deletion::dueMillis).orElseThrow()) {
       return;
     }
     try {

@@ -98,7 +98,8 @@ public final class FolderInput implements SourceInput {
     RandomGenerator random = new SecureRandom();
     Predicate<String> watch = path -> watcher.isPresent() && watcher.get().watch(path);
     FolderStream stream =
-        new FolderStream(source, folder, state, watch, LinkThread::monoMillis, random);
+        new FolderStream(
+            source, folder, new SourceDisks() {}, state, watch, LinkThread::monoMillis, random);
     return new Session(
         stream, new FileSource(source, stream, transport, notes, folders::get, random));
   }

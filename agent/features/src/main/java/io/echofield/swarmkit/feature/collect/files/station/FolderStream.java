@@ -73,6 +73,7 @@ final class FolderStream implements Closeable {
   FolderStream(
       FolderSetting source,
       FileTree folder,
+      SourceDisks disks,
       FileTree state,
       Predicate<String> watcher,
       LongSupplier monoClock,
@@ -481,7 +482,7 @@ final class FolderStream implements Closeable {
     // without a restart, a clone is sending, and the two would repeat their files for ever. This
     // guess is good enough to skip a transfer, but not to delete files.
     boolean hasClone = wasOvertaken && receiverId.equals(checkpoint.get().getReceiver());
-    return hasClone && source.deleteMillis().isEmpty() ? own : 0;
+    return hasClone && source.deletion().isEmpty() ? own : 0;
   }
 
   /** Returns the checkpoint with the present times and the outstanding piece. */

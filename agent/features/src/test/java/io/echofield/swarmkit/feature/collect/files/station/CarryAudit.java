@@ -101,7 +101,7 @@ final class CarryAudit {
     List<Version> kept = kept();
     return station.folder.files().entrySet().stream()
         .map(file -> new Version(station.pathAtBase(file.getKey()), file.getValue()))
-        .filter(version -> station.options().deleteMillis().isPresent() || !version.isIn(kept))
+        .filter(version -> station.options().deletion().isPresent() || !version.isIn(kept))
         .map(Version::path)
         .toList();
   }

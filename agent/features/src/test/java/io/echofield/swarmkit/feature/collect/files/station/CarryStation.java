@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 /** A station with one real source on simulated disks. */
 final class CarryStation extends CarryMachine implements RunningSource {
   final SimulatedTree folder = addDisk();
+  final SimulatedDisks disks = new SimulatedDisks();
   final SimulatedTree state = addDisk();
   boolean linkUp;
   FolderStream stream;
@@ -29,7 +30,7 @@ final class CarryStation extends CarryMachine implements RunningSource {
 
   @Override
   void open() throws IOException {
-    stream = new FolderStream(source, folder, state, path -> true, sim::now, sim.random);
+    stream = new FolderStream(source, folder, disks, state, path -> true, sim::now, sim.random);
     sender =
         new FileSource(
             source,

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.SimulatedPieces;
 import io.echofield.swarmkit.feature.collect.files.base.FileSink;
+import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSources;
@@ -39,6 +40,7 @@ final class CollectSimulation extends SimulatedPieces {
 
   final SplittableRandom random;
   final SimulatedTree folder;
+  final SimulatedDisks disks = new SimulatedDisks();
   final SimulatedTree state;
   final SimulatedTree collected;
   final Machine station = new Machine();
@@ -137,8 +139,9 @@ final class CollectSimulation extends SimulatedPieces {
         "camera",
         "/camera",
         List.of(only),
+        List.of(),
         30_000,
-        deleteMillis,
+        deleteMillis.map(Deletion::after),
         3_600_000,
         Optional.of(86_400_000L),
         false,
@@ -212,7 +215,8 @@ final class CollectSimulation extends SimulatedPieces {
       servedById.clear();
       station.run(
           () -> {
-            stream = new FolderStream(source, folder, state, path -> true, () -> now, random);
+            stream =
+                new FolderStream(source, folder, disks, state, path -> true, () -> now, random);
             sender = new FileSource(source, stream, this, this::sendReport, () -> folder, random);
           });
     }

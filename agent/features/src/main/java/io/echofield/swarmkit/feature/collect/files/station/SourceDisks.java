@@ -1,0 +1,60 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * What the kernel knows about the disks and the writers of a source's folder. Paths are relative to
+ * that folder. Not thread-safe.
+ */
+interface SourceDisks {
+  /** The largest ID of a disk. The smallest is 1. */
+  int ID_MAX = 0x7fff;
+
+  /**
+   * A file system with files of the source.
+   *
+   * @param id the same after a restart or a remount, but not for another card in the same place
+   * @param hasWeakTimes whether other content can have the same attributes, as on FAT
+   */
+  record Disk(int id, boolean hasWeakTimes) {}
+
+  /** Whether another program uses a file. */
+  enum Use {
+    FREE,
+    IN_USE,
+    /** No use was found, but the processes of the file's writer are invisible. */
+    UNKNOWN
+  }
+
+  /** The open and locked files of the machine. */
+  interface Uses {
+    Use of(String path) throws IOException;
+  }
+
+  /** Returns the disks that are mounted now: that of the folder, and those below it. */
+  default List<Disk> mounted() {
+    return List.of(diskOf(""));
+  }
+
+  /** Returns the disk of a path as of the last call of {@link #mounted}, without a system call. */
+  default Disk diskOf(String path) {
+    return new Disk(1, false);
+  }
+
+  /**
+   * Whether a disk is so full, in bytes or inodes, that a writer of files of this size may soon
+   * fail.
+   */
+  default boolean needsRoom(Disk disk, long fileBytes) {
+    return false;
+  }
+
+  /**
+   * Begins a round of deletions. The result looks at the processes on its first use, and again if
+   * the round takes long.
+   */
+  default Uses uses() {
+    return path -> Use.FREE;
+  }
+}

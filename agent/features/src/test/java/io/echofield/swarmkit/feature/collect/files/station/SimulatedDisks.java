@@ -1,0 +1,39 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/** One disk, whose identity, room and writers a test decides. */
+final class SimulatedDisks implements SourceDisks {
+  Disk disk = new Disk(1, false);
+  BooleanSupplier isFull = () -> false;
+  boolean writersVisible = true;
+  final Set<String> openPaths = new HashSet<>();
+
+  @Override
+  public List<Disk> mounted() {
+    return List.of(disk);
+  }
+
+  @Override
+  public Disk diskOf(String path) {
+    return disk;
+  }
+
+  @Override
+  public boolean needsRoom(Disk asked, long fileBytes) {
+    return isFull.getAsBoolean();
+  }
+
+  @Override
+  public Uses uses() {
+    return path -> {
+      if (!writersVisible) {
+        return Use.UNKNOWN;
+      }
+      return openPaths.contains(path) ? Use.IN_USE : Use.FREE;
+    };
+  }
+}
