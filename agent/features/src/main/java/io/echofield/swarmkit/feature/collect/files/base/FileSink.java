@@ -148,7 +148,7 @@ public final class FileSink implements Sink {
     } catch (IOException e) {
       receipt.setHold(CollectHold.RECEIVER_FAILED);
     }
-    return CollectNote.newBuilder().setReceipt(receipt);
+    return CollectNote.newBuilder().setReceipt(receipt.setReusesContent(true));
   }
 
   @Override
@@ -222,6 +222,8 @@ public final class FileSink implements Sink {
       PieceReceipt.Builder receipt =
           PieceReceipt.newBuilder()
               .setPosition(store.inbox(key).position())
+              .setReusesContent(true)
+              .setRoomBytes(store.quota(key).pieceRoomBytes())
               .addAllFailures(store.inbox(key).failures().all());
       if (source.getHold() == CollectHold.QUOTA_REACHED
           || source.getHold() == CollectHold.RECEIVER_FULL) {

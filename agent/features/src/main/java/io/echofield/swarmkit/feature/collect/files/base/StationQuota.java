@@ -107,8 +107,21 @@ public final class StationQuota {
   }
 
   private long leftBytes(FileTree.Space space) {
-    long filesMax = Math.max(FILES_ALLOWED_MIN, space.totalBytes() / DISK_BYTES_PER_FILE);
-    return usedFiles >= filesMax ? 0 : limitBytes(space) - usedBytes;
+    return usedFiles >= filesMax(space) ? 0 : limitBytes(space) - usedBytes;
+  }
+
+  /** Returns how many files and folders the station may have. */
+  long filesMax() throws IOException {
+    return filesMax(tree.space());
+  }
+
+  private static long filesMax(FileTree.Space space) {
+    return Math.max(FILES_ALLOWED_MIN, space.totalBytes() / DISK_BYTES_PER_FILE);
+  }
+
+  /** Returns the station's whole quota. */
+  long limitBytes() throws IOException {
+    return limitBytes(tree.space());
   }
 
   private long limitBytes(FileTree.Space space) {
