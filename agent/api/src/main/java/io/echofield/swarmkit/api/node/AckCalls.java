@@ -61,6 +61,14 @@ final class AckCalls {
           && word.equals(problem.subject());
     }
 
+    Command toRecord(long untilMillis, String note) {
+      HealthState level = part.severityBySubject.get(subject);
+      return part.extent()
+          .map(extent -> AlertTasks.finalAcknowledgement(machine.id(), subject, extent, note))
+          .orElseGet(
+              () -> AlertTasks.acknowledgement(machine.id(), subject, level, untilMillis, note));
+    }
+
     boolean hasName(String word) {
       return word.equals(subject)
           || (word.equals(part.reason.code().word()) && subject.equals(part.subject()));
@@ -155,8 +163,7 @@ final class AckCalls {
         }
         Author id = mark.machine().id();
         AbsenceCalls.checkPermission(snapshot.node(), id, "acknowledge a problem of %s");
-        HealthState level = mark.part().severityBySubject.get(mark.subject());
-        records.add(AlertTasks.acknowledgement(id, mark.subject(), level, untilMillis, note));
+        records.add(mark.toRecord(untilMillis, note));
         chosen.add(problem);
       }
     }
@@ -177,7 +184,9 @@ final class AckCalls {
             names.size() == 1 ? Optional.of(names.get(0)) : Optional.empty(),
             names.size() == 1 ? Optional.empty() : Optional.of(names),
             until,
-            until.isPresent() ? Optional.of(undo) : Optional.empty(),
+            until.isPresent() && chosen.stream().anyMatch(problem -> problem.extent().isEmpty())
+                ? Optional.of(undo)
+                : Optional.empty(),
             List.copyOf(skipped),
             Problems.rows(chosen.stream().distinct().toList(), snapshot.nowMillis())));
   }

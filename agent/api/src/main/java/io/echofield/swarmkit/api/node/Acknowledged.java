@@ -8,7 +8,8 @@ import java.util.Optional;
  * The answer of {@code ack}.
  *
  * @param node the machine's name; empty if several machines are listed in {@code nodes}
- * @param undo the command that withdraws the acknowledgement
+ * @param undo the command that withdraws the acknowledgement; empty if that has ended all the
+ *     problems
  * @param leftOut the other problems of these machines
  */
 public record Acknowledged(

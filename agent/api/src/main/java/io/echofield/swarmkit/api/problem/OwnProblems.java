@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api.problem;
 
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.ReadingText;
 import io.echofield.swarmkit.core.id.Author;
@@ -43,7 +44,7 @@ final class OwnProblems {
   List<Problem> findAll(List<Reason> externalProblems) {
     externalProblems.stream()
         .filter(reason -> reason.code() != ProblemCode.BROKER_MISSING || hasOnlyFallbacks())
-        .forEach(this::add);
+        .forEach(this::addExternal);
 
     checkDataFolder(node.continuity(snapshot.nowMillis()));
     if (node.roster().isPaused()) {
@@ -115,6 +116,21 @@ final class OwnProblems {
               .with("offset", ReadingText.clockOffset(entries.aheadMillis()));
       problems.add(new Problem(reason, List.of(peer)));
     }
+  }
+
+  private void addExternal(Reason reason) {
+    if (reason.text("extent").isEmpty()) {
+      add(reason);
+      return;
+    }
+    Problem.Machine machine =
+        node.roster().members().stream()
+            .filter(member -> member.name().text().equals(reason.text("node")))
+            .findFirst()
+            .map(member -> snapshot.machine(member.author()))
+            .orElse(snapshot.self());
+    problems.add(
+        new Problem(reason, List.of(machine)).subject(reason.text("about"), HealthState.CRITICAL));
   }
 
   private void add(Reason reason) {

@@ -194,6 +194,11 @@ public final class Problem {
     return advice.text("consent");
   }
 
+  /** Returns how much there is of a problem that {@code ack} ends; empty for other problems. */
+  public Optional<String> extent() {
+    return Documents.unlessEmpty(reason.text("extent"));
+  }
+
   /** Returns the main subject of this problem. */
   public String subject() {
     return severityBySubject.keySet().iterator().next();

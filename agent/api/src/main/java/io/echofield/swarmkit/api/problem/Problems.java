@@ -29,7 +29,9 @@ public final class Problems {
    * Returns all problems in display order.
    *
    * @param externalProblems problems of this node that its core does not know. One with the fields
-   *     {@code node} and {@code reading} only adds details to the problem of that reading.
+   *     {@code node} and {@code reading} only adds details to the problem of that reading. One with
+   *     {@code node}, {@code about} and {@code extent} is a problem of that member which {@code
+   *     ack} ends; its feature then stops reporting it.
    */
   public static List<Problem> of(NodeSnapshot snapshot, List<Reason> externalProblems) {
     Map<Boolean, List<Reason>> byHasReading =

@@ -11,6 +11,8 @@ import io.echofield.swarmkit.core.time.HybridTime;
  *
  * @param subject the subject: the name of a reading, {@link #MISSING}, {@link #taskSubject} or
  *     another word
+ * @param extent for a problem that its acknowledgement ends, such as lost files: how much of it was
+ *     acknowledged; otherwise empty
  * @param level the acknowledged severity; a more severe problem still raises an alert
  * @param untilMillis when the acknowledgement expires; 0 if it was withdrawn
  * @param note the user's comment; may be empty
@@ -18,6 +20,7 @@ import io.echofield.swarmkit.core.time.HybridTime;
  */
 public record Acknowledgement(
     String subject,
+    String extent,
     HealthState level,
     long untilMillis,
     String note,

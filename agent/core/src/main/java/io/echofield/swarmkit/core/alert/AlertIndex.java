@@ -417,6 +417,18 @@ public final class AlertIndex {
         .findFirst();
   }
 
+  /** Returns the machines that have an acknowledgement, even an expired one. */
+  public List<Author> acknowledgedMachines() {
+    return List.copyOf(acknowledgementsByMachine.keySet());
+  }
+
+  /** Returns the {@link Acknowledgement#extent} of a problem's latest acknowledgement. */
+  public Optional<String> acknowledgedExtent(Author machine, String subject) {
+    return Optional.ofNullable(acknowledgementsByMachine.get(machine))
+        .map(all -> all.get(subject))
+        .map(Acknowledgement::extent);
+  }
+
   /** Returns the last announced pause of a machine; it may be over. */
   public Optional<Announcement> pause(Author machine) {
     return latestAnnouncement(machine, Announcement.Subject.PAUSE);

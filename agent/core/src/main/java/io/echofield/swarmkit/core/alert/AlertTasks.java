@@ -51,6 +51,7 @@ public final class AlertTasks {
   private static final String SHUT_DOWN_PREFIX = "shut down ";
   private static final String REMINDER_PREFIX = "lasts";
 
+  private static final String EXTENT_SEPARATOR = " up to ";
   private static final String ACKNOWLEDGED_STATE = "known";
 
   private static final Pattern MACHINE_LISTS_PREFIX =
@@ -91,6 +92,21 @@ public final class AlertTasks {
     parameters.put("about", about);
     parameters.put("level", level.word());
     return withReason(parameters, reason);
+  }
+
+  /**
+   * Returns the record of an {@link Acknowledgement} with an extent. It has no end time, so earlier
+   * releases take it for a withdrawn one.
+   */
+  public static Command finalAcknowledgement(
+      Author machine, String about, String extent, String reason) {
+    return acknowledgement(
+        machine, about + EXTENT_SEPARATOR + extent, HealthState.CRITICAL, 0, reason);
+  }
+
+  /** Whether a record with this parameter {@code about} is a {@link #finalAcknowledgement}. */
+  public static boolean hasExtent(String about) {
+    return about.contains(EXTENT_SEPARATOR);
   }
 
   private static Command withReason(SortedMap<String, String> parameters, String reason) {
@@ -212,10 +228,12 @@ public final class AlertTasks {
     boolean critical = HealthState.CRITICAL.word().equals(parameters.get("level"));
     return Optional.ofNullable(parameters.get("about"))
         .filter(about -> ACKNOWLEDGED_STATE.equals(parameters.get("is")))
+        .map(about -> about.split(EXTENT_SEPARATOR, 2))
         .map(
             about ->
                 new Acknowledgement(
-                    about,
+                    about[0],
+                    about.length > 1 ? about[1] : "",
                     critical ? HealthState.CRITICAL : HealthState.DEGRADED,
                     parseNumber(parameters, "until") * 1_000,
                     parameters.getOrDefault("reason", ""),

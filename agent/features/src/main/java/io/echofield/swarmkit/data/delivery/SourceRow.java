@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param waitingFiles empty, like the bytes, if this node has no report of the source
  * @param waitingMessages in place of the files, for a source with topics
  * @param droppedMessages how many the source has dropped, or the base's broker has refused
+ * @param lostFiles the files of all losses that are not provisional, also after {@code ack}
  * @param oldestAgeS empty if nothing waits
  * @param asOf the time of the source's last report, if the numbers may have changed since
  * @param waits why the data does not move, such as {@code no_route}
@@ -24,6 +25,8 @@ public record SourceRow(
     Optional<Long> waitingFiles,
     Optional<Long> waitingMessages,
     Optional<Long> droppedMessages,
+    Optional<Long> lostFiles,
+    Optional<List<Loss>> losses,
     Optional<Long> waitingBytes,
     Optional<Long> oldestAgeS,
     Optional<String> lastArrival,
@@ -33,6 +36,21 @@ public record SourceRow(
     String text,
     Optional<List<CarrierRow>> carriers,
     Optional<Boolean> carried) {
+  /**
+   * Files that are neither on the station nor in the base's folder.
+   *
+   * @param cause {@code deleted}, {@code restored} or {@code former_disk}
+   * @param earliest the earliest of their modification times
+   * @param provisional whether the station's next receipt may show that the base has them
+   */
+  public record Loss(
+      String cause,
+      long files,
+      String earliest,
+      String latest,
+      Optional<Boolean> estimated,
+      Optional<Boolean> provisional) {}
+
   /** Returns the number of waiting files or messages, if it is known. */
   public Optional<Long> waiting() {
     return waitingFiles.or(this::waitingMessages);
@@ -40,6 +58,9 @@ public record SourceRow(
 
   /** Whether nothing waits and nothing is wrong. */
   public boolean isIdle() {
-    return problems.isEmpty() && waiting().orElse(0L) == 0;
+    return problems.isEmpty()
+        && losses.isEmpty()
+        && !waits.equals(Optional.of("out_of_step"))
+        && waiting().orElse(0L) == 0;
   }
 }

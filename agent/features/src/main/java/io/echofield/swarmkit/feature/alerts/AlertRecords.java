@@ -92,6 +92,8 @@ final class AlertRecords {
                     Instant.now(),
                     ZoneId.systemDefault())
             : "";
+    String withoutEnd =
+        AlertTasks.hasExtent(facts.get("about")) ? " was acknowledged" : " needs attention again";
     return switch (facts.get("is")) {
       case "always" -> machine + " is expected to be always on";
       case "sometimes" -> machine + " comes and goes";
@@ -103,9 +105,7 @@ final class AlertRecords {
       case "paused" -> machine + " was paused" + until;
       case "paused_swarm" -> machine + " paused the swarm" + until;
       case "known" ->
-          "a problem of "
-              + machine
-              + (until.isEmpty() ? " needs attention again" : " is known" + until);
+          "a problem of " + machine + (until.isEmpty() ? withoutEnd : " is known" + until);
       default -> "presence update for " + machine;
     };
   }

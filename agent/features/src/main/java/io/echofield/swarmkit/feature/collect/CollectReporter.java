@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.node.MetricsText;
 import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.core.health.Findings;
@@ -16,12 +17,15 @@ import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.collect.status.CollectStatus;
 import io.echofield.swarmkit.feature.collect.status.SourceList;
+import io.echofield.swarmkit.feature.collect.status.SourceLoss;
 import io.echofield.swarmkit.feature.collect.status.SourceMetrics;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Shows the state of {@code collect} in health reports, problems, metrics and {@code file.list}.
@@ -31,6 +35,9 @@ final class CollectReporter implements Feature, ExecutionHook {
   private final CollectFeature collect;
   private final TransferServices transfers;
   private final CollectSettings settings;
+
+  @GuardedBy("this")
+  private Optional<LossRecords> lossRecords = Optional.empty();
 
   /** Tells the dashboard to show the sources. */
   private record InUse(boolean hasSources) {}
@@ -49,6 +56,36 @@ final class CollectReporter implements Feature, ExecutionHook {
   @Override
   public void start() {
     transfers.setSourceRows(this::rows);
+  }
+
+  @Override
+  public void close() {
+    Optional<LossRecords> started;
+    synchronized (this) {
+      started = lossRecords;
+    }
+    started.ifPresent(LossRecords::close);
+  }
+
+  /** Returns the records, which are loaded only with the first loss. */
+  private synchronized LossRecords lossRecords() {
+    if (lossRecords.isEmpty()) {
+      lossRecords = Optional.of(new LossRecords(node, () -> withLedger(status())));
+    }
+    return lossRecords.get();
+  }
+
+  private CollectStatus withLedger(CollectStatus status) {
+    List<SourceLoss> losses = status.losses();
+    Set<String> members =
+        node.client()
+            .query(
+                core ->
+                    core.roster().members().stream()
+                        .map(member -> member.name().text())
+                        .collect(Collectors.toSet()));
+    return status.withLedger(
+        members, losses.isEmpty() ? Map.of() : lossRecords().acknowledged(losses));
   }
 
   private boolean isActive() {
@@ -84,10 +121,10 @@ final class CollectReporter implements Feature, ExecutionHook {
             .query(
                 core -> core.roster().member(core.self()).filter(Member::hasAuthority).isPresent());
     if (!node.isLive()) {
-      return SourceList.of(savedStatus(isBase), List.of(), collect::carriersOf);
+      return SourceList.of(withLedger(savedStatus(isBase)), List.of(), collect::carriersOf);
     }
     return SourceList.of(
-        status(),
+        withLedger(status()),
         isBase ? node.client().query(CollectReporter::members) : List.of(),
         collect::carriersOf);
   }
@@ -100,7 +137,12 @@ final class CollectReporter implements Feature, ExecutionHook {
 
   @Override
   public List<Reason> problems() {
-    return isActive() ? status().problems(settings.current().get(CollectModule.FOLDER)) : List.of();
+    if (!isActive()) {
+      return List.of();
+    }
+    CollectStatus status = status();
+    return (status.losses().isEmpty() ? status : withLedger(status))
+        .problems(settings.current().get(CollectModule.FOLDER));
   }
 
   @Override
@@ -122,6 +164,10 @@ final class CollectReporter implements Feature, ExecutionHook {
     }
     CollectStatus status = status();
     collect.service().orElseThrow().log().update(status);
+    // Only the base knows whether a station's count is final.
+    if (!status.received().isEmpty() && !status.losses().isEmpty()) {
+      lossRecords().alertSoon(status.losses());
+    }
     return Optional.of(Findings.of(status.readings()));
   }
 }

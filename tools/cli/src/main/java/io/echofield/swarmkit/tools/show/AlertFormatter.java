@@ -8,8 +8,11 @@ import io.echofield.swarmkit.core.text.ShellWord;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Formats alert destinations, planned absences and acknowledgements. */
 public final class AlertFormatter {
@@ -143,11 +146,24 @@ public final class AlertFormatter {
         until
             .map(end -> "Known until " + end + ", or until it gets worse:")
             .orElse("No longer acknowledged:");
-    Lines lines = new Lines().add(title);
-    answer.docs("problems").forEach(problem -> lines.add("  " + problem.join(" ", "what", "why")));
+    Map<String, List<String>> textsByTitle = new TreeMap<>();
+    for (AnswerFields problem : answer.docs("problems")) {
+      boolean hasEnded = problem.doc("fields").has("extent");
+      textsByTitle
+          .computeIfAbsent(
+              hasEnded ? "Ended; a further loss is reported again:" : title,
+              any -> new ArrayList<>())
+          .add("  " + problem.join(" ", "what", "why"));
+    }
+    Lines lines = new Lines();
+    textsByTitle.forEach(
+        (heading, texts) -> {
+          lines.add(heading);
+          texts.forEach(lines::add);
+        });
     return lines
         .addLabelled("This leaves out: ", String.join(", ", answer.texts("left_out")))
-        .addIf(until.isPresent(), answer.fill("To undo this: {undo}"))
+        .addIf(answer.has("undo"), answer.fill("To undo this: {undo}"))
         .fit(colours);
   }
 

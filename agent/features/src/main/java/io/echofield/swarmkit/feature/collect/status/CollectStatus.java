@@ -16,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,13 +25,17 @@ import java.util.stream.Stream;
  *
  * @param own the node's own sources; those of a stopped node have no summary
  * @param received the sources that report to this node
+ * @param removed the stations that are no longer members
+ * @param acknowledged how much of each loss was acknowledged
  */
 public record CollectStatus(
     String self,
     boolean openSwarm,
     Map<SourceSetting, KnownSource> own,
     List<KnownSource> received,
-    long nowMillis) {
+    long nowMillis,
+    Set<String> removed,
+    Map<SourceLoss, LossExtent> acknowledged) {
   /** Half of a health report stays free for other readings. */
   private static final int READINGS_MAX = HealthReport.READINGS_MAX / 2;
 
@@ -45,6 +51,41 @@ public record CollectStatus(
           CollectHold.NOT_PUBLISHED,
           CollectReading.NOT_PUBLISHED);
 
+  /** Creates a status without removals and acknowledgements, which only the ledger knows. */
+  public CollectStatus(
+      String self,
+      boolean openSwarm,
+      Map<SourceSetting, KnownSource> own,
+      List<KnownSource> received,
+      long nowMillis) {
+    this(self, openSwarm, own, received, nowMillis, Set.of(), Map.of());
+  }
+
+  /** Returns a copy that knows the names of the members, and the acknowledgements. */
+  public CollectStatus withLedger(Set<String> members, Map<SourceLoss, LossExtent> extents) {
+    Set<String> others =
+        received.stream()
+            .map(KnownSource::getStation)
+            .filter(name -> !members.contains(name))
+            .collect(Collectors.toSet());
+    return new CollectStatus(self, openSwarm, own, received, nowMillis, others, extents);
+  }
+
+  public List<SourceLoss> losses() {
+    return sources().stream().flatMap(source -> SourceLoss.of(source).stream()).toList();
+  }
+
+  /** Whether a loss is a problem. */
+  public boolean isOpen(SourceLoss loss) {
+    return !loss.provisional()
+        && !removed.contains(loss.key().station())
+        && !isAcknowledged(loss, loss.extent());
+  }
+
+  boolean isAcknowledged(SourceLoss loss, LossExtent extent) {
+    return acknowledged.containsKey(loss) && acknowledged.get(loss).covers(extent);
+  }
+
   /** Returns each source once, although a base may also report to itself. */
   public List<KnownSource> sources() {
     Map<List<String>, KnownSource> all = new LinkedHashMap<>();
@@ -53,7 +94,11 @@ public record CollectStatus(
       all.merge(
           List.of(self, source.getSource()),
           source.toBuilder().setStation(self).setReported(nowMillis).build(),
-          (stored, current) -> current.toBuilder().setLastArrival(stored.getLastArrival()).build());
+          (stored, current) ->
+              current.toBuilder()
+                  .setLastArrival(stored.getLastArrival())
+                  .setFoundFiles(stored.getFoundFiles())
+                  .build());
     }
     return List.copyOf(all.values());
   }
@@ -75,7 +120,7 @@ public record CollectStatus(
     for (KnownSource source : received) {
       if (RECEIVER_READINGS.containsKey(source.getHold())
           && Math.abs(nowMillis - source.getReported()) < REFUSAL_VALID_MILLIS) {
-        found.put(RECEIVER_READINGS.get(source.getHold()), source.getHoldDetail());
+        found.put(RECEIVER_READINGS.get(source.getHold()), SourceProblems.holdDetail(source));
       }
       if (source.getRefusedMessages() > 0
           && Math.abs(nowMillis - source.getLastRefusal()) < REFUSAL_VALID_MILLIS) {
@@ -101,7 +146,10 @@ public record CollectStatus(
     return Stream.concat(first.stream(), further.stream()).limit(READINGS_MAX).toList();
   }
 
-  /** Returns the problems of readings, with the causes and paths that readings cannot carry. */
+  /**
+   * Returns the open losses, and the problems of readings with the causes and paths that readings
+   * cannot carry.
+   */
   public List<Reason> problems(String collectedFolder) {
     List<Reason> found = new ArrayList<>();
     receiverProblems()
@@ -122,6 +170,7 @@ public record CollectStatus(
                 .forEach(
                     (kind, detail) ->
                         found.add(withFolder(reason(self, source.name(), kind, detail), source))));
+    losses().stream().filter(this::isOpen).map(SourceLoss::problem).forEach(found::add);
     return found;
   }
 

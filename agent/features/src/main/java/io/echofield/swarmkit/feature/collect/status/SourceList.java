@@ -6,6 +6,8 @@ import io.echofield.swarmkit.core.health.CollectReading;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.text.NaturalOrder;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.cargo.CarrierRow;
 import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.data.delivery.SourceRow;
@@ -102,12 +104,18 @@ public final class SourceList {
         !present
             || (source.getSummary().getWaitingFiles() > 0
                 && status.nowMillis() - source.getReported() > FRESH_MILLIS);
-    String obstacles =
+    List<SourceLoss> losses = SourceLoss.of(source);
+    String state =
+        status.removed().contains(source.getStation())
+            ? "removed from the swarm"
+            : obstacles(source, problems, carriers).orElseGet(() -> progress(source, present));
+    Stream<Reason.Code> codes =
         Stream.concat(
-                problems.stream().map(CollectReading::text),
-                Documents.unlessEmpty(holdText(source, carriers)).stream())
-            .distinct()
-            .collect(Collectors.joining(", "));
+            problems.stream()
+                .map(
+                    kind ->
+                        ReadingReasons.of(source.getStation(), kind.of(source.getSource())).code()),
+            losses.stream().filter(status::isOpen).map(SourceLoss::code));
     Optional<SourceSummary> ofMessages = summary.filter(SourceSummary::hasMessages);
     return new SourceRow(
         source.getStation(),
@@ -115,6 +123,10 @@ public final class SourceList {
         summary.filter(known -> !known.hasMessages()).map(SourceSummary::getWaitingFiles),
         ofMessages.map(SourceSummary::getWaitingFiles),
         ofMessages.map(known -> known.getMessages().getDropped() + source.getRefusedMessages()),
+        summary.filter(known -> !known.hasMessages()).map(known -> SourceLoss.total(source)),
+        losses.isEmpty()
+            ? Optional.empty()
+            : Optional.of(losses.stream().map(SourceLoss::row).toList()),
         summary.map(SourceSummary::getWaitingBytes),
         status.oldestAgeSeconds(source),
         Documents.knownTime(source.getLastArrival()),
@@ -122,16 +134,30 @@ public final class SourceList {
         hold == CollectHold.NOT_HELD
             ? Optional.empty()
             : Optional.of(hold.name().toLowerCase(Locale.ROOT)),
-        problems.stream()
-            .map(
-                kind ->
-                    ReadingReasons.of(source.getStation(), kind.of(source.getSource()))
-                        .code()
-                        .word())
-            .toList(),
-        obstacles.isEmpty() ? progress(source, present) : obstacles,
+        codes.map(Reason.Code::word).toList(),
+        losses.stream().map(loss -> loss.text() + "; ").collect(Collectors.joining()) + state,
         carriers,
         Documents.unlessFalse(source.hasCarried()));
+  }
+
+  /**
+   * Also names the files that stay behind: a drive brings no readings, and so no problem that
+   * would.
+   */
+  private static Optional<String> obstacles(
+      KnownSource source, Set<CollectReading> problems, Optional<List<CarrierRow>> carriers) {
+    String unsendable =
+        Texts.afterColon(SourceProblems.of(source).getOrDefault(CollectReading.UNSENDABLE, ""));
+    return Documents.unlessEmpty(
+        Stream.concat(
+                problems.stream()
+                    .map(
+                        kind ->
+                            kind.text() + (kind == CollectReading.UNSENDABLE ? unsendable : "")),
+                Stream.of(holdText(source, carriers), SourceProblems.tooLarge(source)))
+            .filter(text -> !text.isEmpty())
+            .distinct()
+            .collect(Collectors.joining(", ")));
   }
 
   /** The lack of a link is no obstacle to a source that carriers serve. */
@@ -151,7 +177,7 @@ public final class SourceList {
     if (!source.hasSummary()) {
       return "stopped";
     } else if (source.getSummary().getWaitingFiles() == 0) {
-      return "up to date";
+      return SourceLoss.of(source).isEmpty() ? "up to date" : "nothing waits";
     } else if (source.hasCarried()) {
       return "waits for a carrier";
     }

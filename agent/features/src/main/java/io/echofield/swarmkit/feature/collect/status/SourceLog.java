@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.status;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.health.CollectReading;
+import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.util.ArrayList;
@@ -13,14 +14,33 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs each change of a source's problems or hold. Thread-safe. */
+/** Logs each change of a source's problems, hold or losses. Thread-safe. */
 public final class SourceLog {
   private static final Logger LOG = LoggerFactory.getLogger(SourceLog.class);
 
   @GuardedBy("this")
   private Map<String, String> stateBySource = Map.of();
 
+  @GuardedBy("this")
+  private Set<SourceLoss> losses = Set.of();
+
   public synchronized void update(CollectStatus status) {
+    List<SourceLoss> current = status.losses();
+    for (SourceLoss loss : current) {
+      if (!loss.provisional() && !losses.contains(loss)) {
+        SourceRow.Loss row = loss.row();
+        LOG.warn(
+            "collect={}/{} lost_files={} cause={} earliest={} latest={}",
+            loss.key().station(),
+            loss.key().source(),
+            row.files(),
+            row.cause(),
+            row.earliest(),
+            row.latest());
+      }
+    }
+    losses = Set.copyOf(current);
+
     Map<String, String> states = new HashMap<>();
     for (KnownSource source : status.sources()) {
       String name = source.getStation() + "/" + source.getSource();

@@ -22,6 +22,11 @@ public final class SourceMetrics {
             byHasMessages.get(false),
             source -> source.getSummary().getWaitingFiles())
         + family(
+            "lost_files",
+            "Files of a source that are neither on its station nor in the base's folder.",
+            byHasMessages.get(false),
+            SourceLoss::total)
+        + family(
             "waiting_messages",
             "Messages of a source that have not arrived.",
             byHasMessages.get(true),

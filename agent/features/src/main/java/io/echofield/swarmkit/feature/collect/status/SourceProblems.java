@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.feature.collect.status;
 
 import io.echofield.swarmkit.core.health.CollectReading;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.SourceFault;
@@ -20,7 +22,7 @@ public final class SourceProblems {
     }
     CollectHold hold = hold(source);
     if (hold == CollectHold.QUOTA_REACHED) {
-      found.put(CollectReading.QUOTA, source.getHoldDetail());
+      found.put(CollectReading.QUOTA, holdDetail(source));
     }
     // A delay is no further problem if its cause is one already.
     boolean explained =
@@ -34,6 +36,20 @@ public final class SourceProblems {
       found.replace(CollectReading.LATE, text(hold));
     }
     return found;
+  }
+
+  /** Returns the receiver's reason for a hold, after the file that it concerns. */
+  static String holdDetail(KnownSource source) {
+    String file = tooLarge(source);
+    return file.isEmpty()
+        ? source.getHoldDetail()
+        : file + Texts.afterColon(source.getHoldDetail());
+  }
+
+  /** Names the file that waits for room while others pass; empty if there is none. */
+  static String tooLarge(KnownSource source) {
+    String path = source.getSummary().getTooLarge();
+    return path.isEmpty() ? "" : SourceFaults.printable(path) + " does not fit";
   }
 
   /** Returns why data does not move. The receiver's answer is newer than the source's report. */
@@ -72,8 +88,8 @@ public final class SourceProblems {
       case QUOTA_REACHED -> CollectReading.QUOTA.text();
       case RECEIVER_FULL -> "the base's disk is full";
       case RECEIVER_FAILED -> "the base cannot store files";
-      case DISK_ABSENT -> "on a disk that was removed";
-      case OUT_OF_STEP -> "unchecked until the next visit";
+      case DISK_ABSENT -> "its files are on a disk that is not mounted";
+      case OUT_OF_STEP -> "unconfirmed until a carrier has been to the station and back";
       case NOT_PUBLISHED -> "the base cannot publish messages";
     };
   }

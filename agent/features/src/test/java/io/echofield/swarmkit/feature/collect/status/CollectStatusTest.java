@@ -15,16 +15,23 @@ import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.wire.collect.CarriedContact;
 import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class CollectStatusTest {
@@ -145,5 +152,105 @@ class CollectStatusTest {
     assertThat(SourceList.of(station(false, 1), List.of(), name -> carriers))
         .extracting(SourceRow::text)
         .containsExactly("on van-1 and partly on a USB drive");
+  }
+
+  private static KnownSource.Builder lost(
+      FileLoss.Cause cause, long files, long earliest, long latest) {
+    return report("a")
+        .setSummary(
+            SourceSummary.newBuilder()
+                .addLosses(
+                    FileLoss.newBuilder()
+                        .setCause(cause)
+                        .setFiles(files)
+                        .setEarliest(earliest)
+                        .setLatest(latest)));
+  }
+
+  private static SourceRow rowOf(CollectStatus status) {
+    return SourceList.of(status, List.of(), name -> List.of()).get(0);
+  }
+
+  private static CollectStatus acknowledge(CollectStatus status, String extent) {
+    return status.withLedger(
+        Set.of("a"), Map.of(status.losses().get(0), LossExtent.parse(extent).orElseThrow()));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DELETED", "RESTORED", "FORMER_DISK"})
+  void aLossIsAProblemUntilItIsAcknowledgedAndItsNumberStays(FileLoss.Cause cause) {
+    CollectStatus status = base(NOW, lost(cause, 17, Long.MIN_VALUE, Long.MAX_VALUE));
+    Reason problem = status.problems("/data").get(0);
+    assertThat(MessageCatalog.of(problem)).contains("17 files", problem.text("period"));
+    assertThat(MessageCatalog.of(problem, "command")).startsWith("echofield ack a camera-");
+    assertThat(rowOf(status).problems()).containsExactly(problem.code().word());
+    assertThat(status.readings()).isEmpty();
+
+    CollectStatus ended = acknowledge(status, problem.text("extent"));
+    assertThat(ended.problems("/data")).isEmpty();
+    assertThat(rowOf(ended).problems()).isEmpty();
+    assertThat(rowOf(ended).lostFiles()).contains(17L);
+    assertThat(rowOf(ended).text()).startsWith("17 files").doesNotContain("up to date");
+    assertThat(SourceMetrics.of(ended)).containsPattern("lost_files.*camera.* 17");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "one more, 18, 0, 100, 200, 1",
+    "fewer, 5, 0, 100, 150, 0",
+    "some have arrived, 17, 3, 100, 200, 0",
+    "the further ones have arrived, 20, 3, 100, 300, 0",
+    "reinstalled, 2, 0, 300, 300, 1",
+    "reinstalled and as many, 17, 0, 300, 400, 1",
+    "reinstalled without a clock, 2, 0, 5, 5, 1"
+  })
+  void onlyAFurtherLossRaisesTheProblemAgain(
+      String change, long files, long found, long earliest, long latest, int problems) {
+    CollectStatus status =
+        base(NOW, lost(FileLoss.Cause.DELETED, files, earliest, latest).setFoundFiles(found));
+    assertThat(acknowledge(status, "17,17,100,200").problems("/data")).as(change).hasSize(problems);
+    assertThat(rowOf(status).lostFiles()).contains(files - found);
+  }
+
+  @Test
+  void aCountIsProvisionalWhileTheBaseIsOutOfStep() {
+    CollectStatus status =
+        base(NOW, lost(FileLoss.Cause.FORMER_DISK, 17, 1, 2).setHold(CollectHold.OUT_OF_STEP));
+    assertThat(status.problems("/data")).isEmpty();
+    assertThat(rowOf(status).lostFiles()).contains(0L);
+    assertThat(rowOf(status).text()).contains("17 files may be missing", "unconfirmed");
+  }
+
+  @Test
+  void aGrowingLossRaisesOneAlertADayAndOneAfterEachAcknowledgement(@TempDir Path folder) {
+    List<String> alerts = new ArrayList<>();
+    Consumer<CollectStatus> restartAndRaise =
+        status -> new LossAlerts(folder.resolve("alerts")).raise(status, alerts::add);
+    for (int hour = 1; hour <= 30; hour++) {
+      restartAndRaise.accept(base(NOW + hour * HOUR, lost(FileLoss.Cause.DELETED, hour, 1, hour)));
+    }
+    assertThat(alerts).hasSize(2);
+
+    for (int hour = 31; hour <= 35; hour++) {
+      restartAndRaise.accept(
+          acknowledge(
+              base(NOW + hour * HOUR, lost(FileLoss.Cause.DELETED, hour, 1, hour)), "30,30,1,30"));
+    }
+    assertThat(alerts).hasSize(3);
+  }
+
+  @Test
+  void filesThatStayBehindAreNamed() {
+    KnownSource.Builder source =
+        report("a", SourceFault.Kind.UNSENDABLE).setHold(CollectHold.QUOTA_REACHED);
+    source.getSummaryBuilder().setTooLarge("big\n.mp4");
+    assertThat(rowOf(base(NOW, source)).text()).contains("big?.mp4", "/mnt/my disk");
+    assertThat(MessageCatalog.of(base(NOW, source).problems("/data").get(0))).contains("big?.mp4");
+  }
+
+  @Test
+  void aRemovedStationIsNotSending() {
+    assertThat(rowOf(base(NOW, report("a")).withLedger(Set.of("base"), Map.of())).text())
+        .isEqualTo("removed from the swarm");
   }
 }

@@ -167,7 +167,8 @@ public final class AbsenceCommands {
             + " until it",
         "gets worse, or until it is resolved. A problem that several machines share is"
             + " acknowledged for all of them. In a",
-        "closed swarm, only the machine itself and operators can acknowledge it."
+        "closed swarm, only the machine itself and operators can acknowledge it.",
+        "A problem about files that collect has lost ends for good; a further loss raises it again."
       },
       footer = {
         "  echofield ack van-2 --until friday        all current problems of van-2",

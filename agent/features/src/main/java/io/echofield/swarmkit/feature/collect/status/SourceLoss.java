@@ -1,0 +1,141 @@
+package io.echofield.swarmkit.feature.collect.status;
+
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.problem.ProblemCode;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.data.delivery.SourceKey;
+import io.echofield.swarmkit.data.delivery.SourceRow;
+import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.FileLoss;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The files of a source that the base lacks for one cause.
+ *
+ * @param provisional whether the station must get a receipt before its count can be trusted
+ */
+public record SourceLoss(
+    SourceKey key,
+    FileLoss.Cause cause,
+    LossExtent extent,
+    boolean estimated,
+    boolean provisional) {
+  /**
+   * The start of the year 9999. It limits a station's times and counts, so that they can be shown.
+   */
+  private static final long REPORTED_MAX = 253_370_764_800L;
+
+  /** Returns the losses of a source, at most one for each cause. */
+  static List<SourceLoss> of(KnownSource source) {
+    Map<FileLoss.Cause, SourceLoss> found = new EnumMap<>(FileLoss.Cause.class);
+    for (FileLoss loss : source.getSummary().getLossesList()) {
+      boolean deleted = loss.getCause() == FileLoss.Cause.DELETED;
+      long counted = clamp(loss.getFiles());
+      long files = counted - (deleted ? source.getFoundFiles() : 0);
+      if (files > 0) {
+        found.put(
+            loss.getCause(),
+            new SourceLoss(
+                SourceKey.of(source),
+                loss.getCause(),
+                new LossExtent(counted, files, clamp(loss.getEarliest()), clamp(loss.getLatest())),
+                loss.getEstimated(),
+                !deleted && source.getHold() == CollectHold.OUT_OF_STEP));
+      }
+    }
+    return List.copyOf(found.values());
+  }
+
+  private static long clamp(long reported) {
+    return Math.max(0, Math.min(REPORTED_MAX, reported));
+  }
+
+  /** Returns the number of files that a source has lost, without provisional counts. */
+  static long total(KnownSource source) {
+    return of(source).stream()
+        .filter(loss -> !loss.provisional)
+        .mapToLong(loss -> loss.extent.files())
+        .sum();
+  }
+
+  /** Returns the name of its problem for {@code ack}, such as {@code camera-deleted}. */
+  public String subject() {
+    return key.source() + "-" + causeWord().replace('_', '-');
+  }
+
+  private String causeWord() {
+    return cause.name().toLowerCase(Locale.ROOT);
+  }
+
+  ProblemCode code() {
+    return switch (cause) {
+      case DELETED, NONE, UNRECOGNIZED -> ProblemCode.COLLECT_LOST;
+      case RESTORED -> ProblemCode.COLLECT_LOST_IN_RESTORE;
+      case FORMER_DISK -> ProblemCode.COLLECT_ON_FORMER_DISK;
+    };
+  }
+
+  Reason problem() {
+    return code()
+        .reason()
+        .with("node", key.station())
+        .with("source", key.source())
+        .with("count", extent.files())
+        .with("roughly", estimated ? "about" : "")
+        .with("period", period())
+        .withTime("earliest", 1_000 * extent.earliestSeconds())
+        .withTime("latest", 1_000 * extent.latestSeconds())
+        .with("about", subject())
+        .with("extent", extent.text());
+  }
+
+  SourceRow.Loss row() {
+    return new SourceRow.Loss(
+        causeWord(),
+        extent.files(),
+        Documents.time(1_000 * extent.earliestSeconds()),
+        Documents.time(1_000 * extent.latestSeconds()),
+        Documents.unlessFalse(estimated),
+        Documents.unlessFalse(provisional));
+  }
+
+  /** Returns the loss in a few words. */
+  String text() {
+    String fate =
+        switch (cause) {
+          case DELETED, NONE, UNRECOGNIZED -> "lost";
+          case RESTORED -> "lost in a restore";
+          case FORMER_DISK -> "on the former disk";
+        };
+    return Texts.format(
+        "%s%d %s %s (%s)",
+        estimated ? "about " : "",
+        extent.files(),
+        extent.files() == 1 ? "file" : "files",
+        provisional ? "may be missing" : fate,
+        period());
+  }
+
+  private String period() {
+    LocalDateTime first = minuteOf(extent.earliestSeconds());
+    LocalDateTime last = minuteOf(extent.latestSeconds());
+    String lastDay = first.toLocalDate().equals(last.toLocalDate()) ? "" : last.toLocalDate() + " ";
+    return first.toLocalDate()
+        + " "
+        + first.toLocalTime()
+        + (first.equals(last) ? "" : " to " + lastDay + last.toLocalTime());
+  }
+
+  private static LocalDateTime minuteOf(long seconds) {
+    return LocalDateTime.ofInstant(Instant.ofEpochSecond(seconds), ZoneId.systemDefault())
+        .withSecond(0);
+  }
+}
