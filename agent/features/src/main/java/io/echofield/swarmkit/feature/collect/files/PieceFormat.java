@@ -25,6 +25,7 @@ public final class PieceFormat {
   public static final int BYTES_MAX = Integer.BYTES + HEADER_BYTES_MAX + CONTENT_BYTES_MAX;
   public static final int SEGMENTS_MAX = 1_000;
   public static final int HASH_BYTES = 32;
+  public static final int HEAD_BYTES_MAX = 16_384;
 
   /** The base counts the room for files and folders in blocks of this size. */
   public static final int BLOCK_BYTES = 4_096;
@@ -66,11 +67,28 @@ public final class PieceFormat {
   private static boolean isValid(FileSegment segment) {
     return TreePaths.isLegal(segment.getPath())
         && segment.getHash().size() == HASH_BYTES
+        && (segment.getRenamedHash().isEmpty() || segment.getRenamedHash().size() == HASH_BYTES)
         && 0 <= segment.getBase()
+        && segment.getHead().size() <= Math.min(HEAD_BYTES_MAX, segment.getBase())
         && segment.getBase() <= segment.getOffset()
         && segment.getOffset() <= end(segment)
         && segment.getLength() >= 0
         && end(segment) <= segment.getSize();
+  }
+
+  /** Returns the first 8 bytes of a SHA-256, big-endian. */
+  public static long hashPrefix(ByteString hash) {
+    return ProtoBytes.bytes(hash).longAt(0);
+  }
+
+  /** Whether a version builds on one that was sent under another path. */
+  public static boolean isRenamed(FileSegment segment) {
+    return segment.getBase() > 0 && !segment.getRenamedHash().isEmpty();
+  }
+
+  /** Whether a version does not continue the file that is stored under its path. */
+  public static boolean isNewFile(FileSegment segment) {
+    return segment.getBase() == 0 || isRenamed(segment);
   }
 
   /** Returns the offset in its file at which a segment ends. */
@@ -88,11 +106,13 @@ public final class PieceFormat {
   }
 
   /**
-   * Returns the room that a split file needs from this segment on. Appended bytes are stored twice.
+   * Returns the room that a split file needs from this segment on. Appended bytes are stored twice,
+   * and a renamed file is copied.
    */
-  static long neededBytes(FileSegment segment) {
+  public static long neededBytes(FileSegment segment) {
     long appended = segment.getBase() > 0 ? segment.getSize() - segment.getBase() : 0;
-    return isSplit(segment) ? segment.getSize() - segment.getOffset() + appended : 0;
+    long copied = isRenamed(segment) ? segment.getBase() : 0;
+    return isSplit(segment) ? segment.getSize() - segment.getOffset() + appended + copied : 0;
   }
 
   public static Manifest manifest(PlannedPiece piece) {
@@ -123,7 +143,7 @@ public final class PieceFormat {
   public static int newFiles(PieceHeader header) {
     return (int)
         header.getSegmentsList().stream()
-            .filter(segment -> segment.getBase() == 0 && completesFile(segment))
+            .filter(segment -> isNewFile(segment) && completesFile(segment))
             .count();
   }
 

@@ -5,12 +5,17 @@ import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.feature.collect.files.PieceFormat;
+import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +29,7 @@ import java.util.regex.Pattern;
  */
 public final class SourceInbox {
   private static final String ROOT = ".echofield";
+  private static final String LATE = "late-";
   private static final Pattern MARKER = Pattern.compile("stored-([0-9]{1,18})-([0-9a-f]{64})");
 
   private final FileTree tree;
@@ -55,9 +61,9 @@ public final class SourceInbox {
     return folder + "/" + name;
   }
 
-  /** Returns where a file of the source is finally stored. */
-  String destination(String sourcePath) {
-    return station + "/" + source + "/" + sourcePath;
+  /** Returns where the files of the source are finally stored. */
+  String destinationFolder() {
+    return station + "/" + source;
   }
 
   /** Durably creates the inbox if it is missing, and returns its absolute path. */
@@ -86,6 +92,20 @@ public final class SourceInbox {
     return new FailureMarkers(tree, folder);
   }
 
+  ArrivalCatalogue catalogue() {
+    return new ArrivalCatalogue(tree, folder);
+  }
+
+  /**
+   * Returns which of these {@linkplain PieceFormat#hashPrefix hash prefixes} have ever arrived, as
+   * far as the catalogue knows. Reads the whole catalogue, unless there are none.
+   */
+  Set<Long> arrived(Collection<Long> hashPrefixes) {
+    Set<Long> arrived = new HashSet<>();
+    catalogue().find(Set.copyOf(hashPrefixes), (hash, path) -> arrived.add(hash));
+    return arrived;
+  }
+
   /** Durably replaces the position. */
   public void advanceTo(StreamPosition next) throws IOException {
     List<StreamPosition> old = markers();
@@ -100,7 +120,7 @@ public final class SourceInbox {
     tree.syncFolder(folder);
   }
 
-  /** Deletes all data that has not arrived completely. The position stays. */
+  /** Deletes all data that has not arrived completely, and all hints. The position stays. */
   void deletePartialData() throws IOException {
     for (String path : tree.entries(folder)) {
       if (tree.stat(path).filter(FileTree.Stat::isFile).isPresent()) {
@@ -114,10 +134,34 @@ public final class SourceInbox {
     return path("file.part");
   }
 
+  /** Returns where the late segments of a version are joined. */
+  String latePartialPath(FileSegment version) {
+    return path(
+        LATE
+            + Long.toHexString(PieceFormat.hashPrefix(version.getHash()))
+            + "-"
+            + version.getBase()
+            + ".part");
+  }
+
+  /** Frees the room of a file whose late segments have not all come. */
+  void deleteLatePartials() throws IOException {
+    for (String path : tree.entries(folder)) {
+      if (TreePaths.name(path).startsWith(LATE)) {
+        tree.delete(path);
+      }
+    }
+  }
+
+  /** Returns where a file is written before it gets its name. */
+  String draftPath() {
+    return path("draft.part");
+  }
+
   /** Throws if no file at all can be stored for this source. */
   void requireWritable() throws IOException {
     String nearest = "";
-    for (String path : List.of(station, station + "/" + source)) {
+    for (String path : List.of(station, destinationFolder())) {
       Optional<FileTree.Stat> stat = tree.stat(path);
       if (stat.isPresent() && !stat.get().isFolder()) {
         throw new IOException(tree.locate(path) + " must be a folder, not a file or a link");

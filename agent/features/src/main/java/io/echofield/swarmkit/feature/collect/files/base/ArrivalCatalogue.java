@@ -1,0 +1,91 @@
+package io.echofield.swarmkit.feature.collect.files.base;
+
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.TreePaths;
+import io.echofield.swarmkit.feature.collect.files.PieceFormat;
+import io.echofield.swarmkit.wire.collect.FileSegment;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/**
+ * Remembers under which path each version of a source arrived, by the prefix of its hash. Not
+ * thread-safe.
+ *
+ * <p>New records gather in a small log. When they move to the large one, versions that have grown
+ * since are left out, so a growing file does not displace the others.
+ */
+final class ArrivalCatalogue {
+  private static final long RECENT_BYTES_MAX = 64 * 1_024;
+
+  /** Size of each of the two large files: a million paths of 45 bytes. */
+  private static final long BYTES_MAX = 64 << 20;
+
+  /** The catalogue counts towards the quota, so each large file takes at most this part of it. */
+  private static final int QUOTA_DIVISOR = 200;
+
+  private static final String NEW = "=";
+  private static final String GROWN = "+";
+
+  private final HintLog recent;
+  private final HintLog earlier;
+
+  ArrivalCatalogue(FileTree tree, String folder) {
+    this.recent = new HintLog(tree, folder + "/catalogue.recent");
+    this.earlier = new HintLog(tree, folder + "/catalogue");
+  }
+
+  /** Records versions that are synced to the disk. */
+  void add(List<FileSegment> versions, long quotaBytes) throws IOException {
+    if (recent.size() >= RECENT_BYTES_MAX) {
+      earlier.append(recentFinalVersions(), Math.min(BYTES_MAX, quotaBytes / QUOTA_DIVISOR));
+      recent.clear();
+    }
+    recent.append(versions.stream().map(ArrivalCatalogue::entryOf).toList(), RECENT_BYTES_MAX);
+  }
+
+  /** Visits the prefix and the station's path of each arrival with such a hash, oldest first. */
+  void find(Set<Long> hashPrefixes, BiConsumer<Long, String> visitor) {
+    if (hashPrefixes.isEmpty()) {
+      return;
+    }
+    for (HintLog log : List.of(earlier, recent)) {
+      log.read(
+          hashPrefixes::contains,
+          entry -> {
+            if (TreePaths.isLegal(pathOf(entry))) {
+              visitor.accept(entry.key(), pathOf(entry));
+            }
+          });
+    }
+  }
+
+  private Set<HintLog.Entry> recentFinalVersions() {
+    Set<HintLog.Entry> kept = new LinkedHashSet<>();
+    Map<String, HintLog.Entry> latestByPath = new HashMap<>();
+    recent.read(
+        key -> true,
+        entry -> {
+          HintLog.Entry previous = latestByPath.put(pathOf(entry), entry);
+          if (previous != null && entry.text().startsWith(GROWN)) {
+            kept.remove(previous);
+          }
+          kept.add(entry);
+        });
+    return kept;
+  }
+
+  private static HintLog.Entry entryOf(FileSegment version) {
+    return new HintLog.Entry(
+        PieceFormat.hashPrefix(version.getHash()),
+        (PieceFormat.isNewFile(version) ? NEW : GROWN) + version.getPath());
+  }
+
+  private static String pathOf(HintLog.Entry entry) {
+    return entry.text().substring(1);
+  }
+}
