@@ -1,0 +1,68 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import io.echofield.swarmkit.data.io.TreePaths;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What the name of a file says about the program that writes it. Has no side effects. */
+final class NameConventions {
+  /** What SQLite, DuckDB and LMDB add to the name of a database for the files beside it. */
+  static final List<String> COMPANION_SUFFIXES =
+      List.of("-wal", "-shm", "-journal", ".wal", "-lock");
+
+  private static final Pattern COMPRESSION = Pattern.compile("\\.(gz|bz2|xz|zst|lz4|zip)$");
+  private static final Pattern NUMBERED = Pattern.compile("\\.[0-9]{1,3}$");
+  private static final Pattern ROTATED = Pattern.compile("(\\.[0-9]{1,3}|[._-][0-9][0-9_-]{7,})$");
+
+  /**
+   * A short number that names a device, because a date or a counter follows: the 2 in
+   * probe2-20270115.csv.
+   */
+  private static final Pattern DEVICE_NUMBER =
+      Pattern.compile("^[^0-9]*[a-z][_-]?([0-9]{1,2})[^0-9]+[0-9]{4}");
+
+  /** Random IDs, the names of months and days, and all that is not a letter. */
+  private static final Pattern VARYING =
+      Pattern.compile(
+          "(?<![a-z])([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{8,}"
+              + "|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|mon|tue|wed|thu|fri|sat|sun|am|pm"
+              + ")(?![a-z])|\\P{L}");
+
+  private NameConventions() {}
+
+  /** Returns the path of the database whose companion this would be. */
+  static Optional<String> databaseOf(String path) {
+    return COMPANION_SUFFIXES.stream()
+        .filter(path::endsWith)
+        .findFirst()
+        .map(suffix -> path.substring(0, path.length() - suffix.length()));
+  }
+
+  /** Returns a path without a suffix such as {@code .gz}. */
+  static String uncompressed(String path) {
+    return COMPRESSION.matcher(path).replaceFirst("");
+  }
+
+  /** Whether rotation gives this name to one log after the other, as with {@code app.log.7.gz}. */
+  static boolean isNumbered(String path) {
+    return NUMBERED.matcher(uncompressed(path)).find();
+  }
+
+  /**
+   * Whether a name is that of an old log, and so says nothing about where its program writes now.
+   */
+  static boolean isRotated(String path) {
+    String name = uncompressed(TreePaths.name(path));
+    return name.contains(".") && ROTATED.matcher(name).find();
+  }
+
+  /** Returns what the paths of one program's successive files have in common. */
+  static String series(String path) {
+    String plain = uncompressed(path).toLowerCase(Locale.ROOT);
+    Matcher device = DEVICE_NUMBER.matcher(plain);
+    return VARYING.matcher(plain).replaceAll("") + (device.find() ? device.group(1) : "");
+  }
+}
