@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.data.io.FileTree;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * An unsorted queue of paths with due times. Each sweep reads the whole queue, so there is a
@@ -39,14 +40,23 @@ final class DueQueue {
     }
     earliestDueMillis = Long.MAX_VALUE;
     earliestSweepMillis = nowMillis + sweepGapMillis;
-    for (long left = queue.size(); left > 0; left--) {
-      PathQueue.Item item = queue.peek().orElseThrow();
-      queue.remove();
-      if (item.dueMillis() <= nowMillis) {
-        action.accept(item.path());
-      } else {
-        add(item.path(), item.dueMillis());
-      }
-    }
+    queue.retain(
+        item -> {
+          if (item.value() <= nowMillis) {
+            action.accept(item.path());
+            return false;
+          }
+          earliestDueMillis = Math.min(earliestDueMillis, item.value());
+          return true;
+        });
+  }
+
+  /** Removes the paths that fail a test, whether or not they are due. */
+  void retain(Predicate<String> wanted) {
+    queue.retain(item -> wanted.test(item.path()));
+  }
+
+  long size() {
+    return queue.size();
   }
 }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A first-in, first-out queue of paths that spills to disk. It is not durable: a scan of the folder
@@ -33,8 +34,8 @@ final class PathQueue {
   private long nextChunk;
   private boolean overflowed;
 
-  /** A path, and the time from which it may be processed. */
-  record Item(String path, long dueMillis) {}
+  /** A path, and a number such as the time at which it is due. */
+  record Item(String path, long value) {}
 
   PathQueue(FileTree tree, String name) {
     this.tree = tree;
@@ -67,6 +68,22 @@ final class PathQueue {
     }
   }
 
+  /** Puts back an item that was just removed. */
+  void addFirst(Item item) {
+    head.addFirst(item);
+  }
+
+  /** Passes each item to a test, which may add others, and removes those that fail it. */
+  void retain(Predicate<Item> wanted) {
+    for (long left = size(); left > 0; left--) {
+      Item item = peek().orElseThrow();
+      remove();
+      if (wanted.test(item)) {
+        add(item);
+      }
+    }
+  }
+
   Optional<Item> peek() {
     if (head.isEmpty() && firstChunk < nextChunk) {
       load(chunkPath(firstChunk++));
@@ -88,7 +105,7 @@ final class PathQueue {
         FileTree.Handle file = tree.openToWrite(chunkPath(nextChunk), FileTree.PRIVATE)) {
       for (Item item : tail) {
         out.writeUTF(item.path());
-        out.writeLong(item.dueMillis());
+        out.writeLong(item.value());
       }
       file.write(0, Bytes.copyOf(bytes.toByteArray()));
       nextChunk++;
