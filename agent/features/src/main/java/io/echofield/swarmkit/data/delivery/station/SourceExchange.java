@@ -194,10 +194,13 @@ public final class SourceExchange<T> {
 
   private long refreshMillis(SourceSummary summary) {
     if (summary.getHold() != reported.getHold()
+        || summary.getLossesCount() != reported.getLossesCount()
         || !SourceFaults.kinds(summary).equals(SourceFaults.kinds(reported))) {
       return reportedMillis;
     }
-    boolean stale = summary.getWaitingFiles() != reported.getWaitingFiles();
+    boolean stale =
+        summary.getWaitingFiles() != reported.getWaitingFiles()
+            || !summary.getLossesList().equals(reported.getLossesList());
     return reportedMillis
         + (stale && !base.orElseThrow().isCostly() ? REFRESH_MILLIS : IDLE_REPORT_MILLIS);
   }

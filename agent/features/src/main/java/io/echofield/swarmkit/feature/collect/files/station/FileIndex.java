@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.data.io.ByteRanges;
@@ -11,10 +12,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
 import java.util.Arrays;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
+import java.util.BitSet;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * A hash table on disk that maps paths to {@link TrackedFile}s, so that the heap does not grow with
@@ -42,13 +45,56 @@ final class FileIndex implements Closeable {
   private static final Bytes FREE_SLOT = Bytes.copyOf(new byte[SLOT_BYTES]);
 
   private final FileTree tree;
-  private final MessageDigest digest = SwarmHash.sha256();
+  // A bit for each slot. They are kept in memory, so that neither a start nor a scan writes to the
+  // disk.
+  private BitSet handled = new BitSet();
+  private BitSet seen = new BitSet();
+
+  private FileTally tally = new FileTally();
   private FileTree.Handle file;
   private int pages;
   private long count;
   private boolean growthFailed;
+  private boolean overflowed;
 
-  /** Opens the table. {@link #count} is known after the first {@link #retain}. */
+  /** A killed process may have left unsynced changes. */
+  private boolean unsynced = true;
+
+  /** The last piece for which the receiver has signed. No file of a later one is deleted. */
+  private long confirmedPiece;
+
+  /** The first bytes of the hash of a path. */
+  record Key(long high, long low) {
+    static Key of(String path) {
+      return at(SwarmHash.sha256().digest(path.getBytes(UTF_8)), 0);
+    }
+
+    private static Key at(byte[] bytes, int offset) {
+      ByteBuffer buffer = ByteBuffer.wrap(bytes);
+      return new Key(buffer.getLong(offset), buffer.getLong(offset + Long.BYTES));
+    }
+
+    private byte[] bytes() {
+      return ByteBuffer.allocate(KEY_BYTES).putLong(high).putLong(low).array();
+    }
+  }
+
+  /** A slot in a page that has been read; its offset is -1 if there is none. */
+  private record Place(int number, ByteBuffer page, int slot) {
+    boolean exists() {
+      return slot >= 0;
+    }
+
+    int bit() {
+      return bitOf(number, slot);
+    }
+
+    Key key() {
+      return Key.at(page.array(), slot);
+    }
+  }
+
+  /** Opens the table. It can be used after the first {@link #reset}. */
   FileIndex(FileTree tree) throws IOException {
     this.tree = tree;
     tree.delete(DRAFT);
@@ -68,85 +114,155 @@ final class FileIndex implements Closeable {
     return count;
   }
 
+  FileTally tally() {
+    return tally;
+  }
+
+  void setConfirmedPiece(long number) {
+    confirmedPiece = number;
+  }
+
+  boolean isConfirmed(long piece) {
+    return piece <= confirmedPiece;
+  }
+
+  /** Whether a file was left out since the last reset, because the table could not grow. */
+  boolean hasOverflowed() {
+    return overflowed;
+  }
+
   /** Returns the record of a file, or {@link TrackedFile#UNKNOWN}. */
+  TrackedFile get(Key key) {
+    return decode(locate(key));
+  }
+
   TrackedFile get(String path) {
-    byte[] key = key(path);
-    byte[] page = readPage(pageOf(key, 0, pages));
-    int slot = find(page, key);
-    return slot < 0 ? TrackedFile.UNKNOWN : decode(page, slot);
+    return get(Key.of(path));
+  }
+
+  /** Like {@link #get}, and notes that the present scan has found the file. */
+  TrackedFile see(Key key) {
+    Place place = locate(key);
+    if (place.exists()) {
+      seen.set(place.bit());
+    }
+    return decode(place);
   }
 
   /** Stores a record. Returns false if the table is full and cannot grow. */
-  boolean put(String path, TrackedFile record) {
-    byte[] key = key(path);
-    int number = pageOf(key, 0, pages);
-    byte[] page = readPage(number);
-    int slot = find(page, key);
-    if (slot < 0) {
-      slot = findFree(page);
-      if (slot < 0) {
-        return grow() && put(path, record);
+  @CanIgnoreReturnValue
+  boolean put(Key key, TrackedFile record) {
+    Place place = locate(key);
+    if (place.exists()) {
+      tally.remove(decode(place));
+    } else {
+      place = new Place(place.number(), place.page(), findFree(place.page().array()));
+      if (!place.exists()) {
+        boolean stored = grow() && put(key, record);
+        overflowed |= !stored;
+        return stored;
       }
       count++;
     }
-    writeSlot(number, slot, encode(key, record));
+    write(place, encode(key.bytes(), record));
+    tally.add(record);
+    handled.set(place.bit(), record.is(TrackedFile.Mark.HANDLED));
+    seen.set(place.bit(), record.isQueued());
     return true;
   }
 
-  private static Bytes encode(byte[] key, TrackedFile record) {
-    ByteBuffer bytes = ByteBuffer.allocate(SLOT_BYTES).put(key);
-    record.writeTo(bytes);
-    bytes.putInt(CHECKSUM_OFFSET, Crc.of(bytes.array(), 0, CHECKSUM_OFFSET));
-    return Bytes.copyOf(bytes.array());
+  /** Stores the record of a file that the caller puts into the queue of a stage. */
+  @CanIgnoreReturnValue
+  boolean queue(String path, TrackedFile record, TrackedFile.Stage stage) {
+    return put(Key.of(path), record.withStage(stage).with(TrackedFile.Mark.HANDLED, true));
   }
 
-  void remove(String path) {
-    byte[] key = key(path);
-    int number = pageOf(key, 0, pages);
-    int slot = find(readPage(number), key);
-    if (slot >= 0) {
-      writeSlot(number, slot, FREE_SLOT);
+  void remove(Key key) {
+    Place place = locate(key);
+    if (place.exists()) {
+      tally.remove(decode(place));
+      write(place, FREE_SLOT);
+      seen.clear(place.bit());
       count--;
     }
   }
 
-  /** Changes all records that match. They are durable after {@link #sync}. */
-  void update(Predicate<TrackedFile> matches, UnaryOperator<TrackedFile> change) {
-    for (int number = 0; number < pages; number++) {
-      byte[] page = readPage(number);
-      for (int slot = 0; slot < PAGE_BYTES; slot += SLOT_BYTES) {
-        if (isUsed(page, slot) && matches.test(decode(page, slot))) {
-          byte[] key = Arrays.copyOfRange(page, slot, slot + KEY_BYTES);
-          writeSlot(number, slot, encode(key, change.apply(decode(page, slot))));
-        }
-      }
+  /**
+   * Visits all records. The action may change or remove those that it has got, but must add none.
+   */
+  void forEach(BiConsumer<Key, TrackedFile> action) {
+    forEachPlace(new BitSet(), place -> action.accept(place.key(), decode(place)));
+  }
+
+  void beginScan() {
+    seen.clear();
+  }
+
+  /** Like {@link #forEach}, for the files that have not been seen since {@link #beginScan}. */
+  void forEachUnseen(BiConsumer<Key, TrackedFile> action) {
+    if (seen.cardinality() < count) {
+      forEachPlace(seen, place -> action.accept(place.key(), decode(place)));
     }
   }
 
-  /** Durably removes all records that do not match. */
-  void retain(Predicate<TrackedFile> wanted) {
+  /** Durably changes or removes each record, and takes all out of their queues. */
+  void reset(BiFunction<Key, TrackedFile, Optional<TrackedFile>> change) {
     count = 0;
-    for (int number = 0; number < pages; number++) {
-      byte[] page = readPage(number);
-      for (int slot = 0; slot < PAGE_BYTES; slot += SLOT_BYTES) {
-        if (!isUsed(page, slot)) {
-          continue;
-        }
-        // A power cut can leave two slots with one key.
-        boolean isFirst = find(page, Arrays.copyOfRange(page, slot, slot + KEY_BYTES)) == slot;
-        if (isFirst && wanted.test(decode(page, slot))) {
-          count++;
-        } else {
-          writeSlot(number, slot, FREE_SLOT);
-        }
-      }
-    }
+    tally = new FileTally();
+    handled.clear();
+    growthFailed = false;
+    overflowed = false;
+    forEachPlace(
+        new BitSet(),
+        place -> {
+          byte[] key = place.key().bytes();
+          TrackedFile old = decode(place);
+          // A power cut can leave two slots with one key.
+          boolean isFirst = find(place.page().array(), key) == place.slot();
+          Optional<TrackedFile> kept = isFirst ? change.apply(place.key(), old) : Optional.empty();
+          if (!kept.equals(Optional.of(old))) {
+            write(place, kept.map(record -> encode(key, record)).orElse(FREE_SLOT));
+          }
+          kept.ifPresent(tally::add);
+          count += kept.isPresent() ? 1 : 0;
+        });
     sync();
   }
 
-  /** Lets the table try again to grow after a failure. */
-  void retryGrowth() {
-    growthFailed = false;
+  private void forEachPlace(BitSet skipped, Consumer<Place> action) {
+    for (int number = 0; number < pages; number++) {
+      byte[] page = readPage(number);
+      for (int slot = 0; slot < PAGE_BYTES; slot += SLOT_BYTES) {
+        if (!skipped.get(bitOf(number, slot)) && isUsed(page, slot)) {
+          action.accept(new Place(number, ByteBuffer.wrap(page), slot));
+        }
+      }
+    }
+  }
+
+  private Place locate(Key key) {
+    byte[] bytes = key.bytes();
+    int number = pageOf(bytes, 0, pages);
+    byte[] page = readPage(number);
+    return new Place(number, ByteBuffer.wrap(page), find(page, bytes));
+  }
+
+  private static int bitOf(int number, int slot) {
+    return (number * PAGE_BYTES + slot) / SLOT_BYTES;
+  }
+
+  private TrackedFile decode(Place place) {
+    return place.exists()
+        ? SlotFormat.read(place.page().position(place.slot() + KEY_BYTES))
+            .with(TrackedFile.Mark.HANDLED, handled.get(place.bit()))
+        : TrackedFile.UNKNOWN;
+  }
+
+  private static Bytes encode(byte[] key, TrackedFile record) {
+    ByteBuffer bytes = ByteBuffer.allocate(SLOT_BYTES).put(key);
+    SlotFormat.write(record, bytes);
+    bytes.putInt(CHECKSUM_OFFSET, Crc.of(bytes.array(), 0, CHECKSUM_OFFSET));
+    return Bytes.copyOf(bytes.array());
   }
 
   private boolean grow() {
@@ -174,6 +290,8 @@ final class FileIndex implements Closeable {
    * Writes a temporary table in which each page is split in two. Returns false if the write fails.
    */
   private boolean writeDoubled() {
+    BitSet movedHandled = new BitSet();
+    BitSet movedSeen = new BitSet();
     try (FileTree.Handle draft = tree.openToWrite(DRAFT, FileTree.PRIVATE)) {
       for (int number = 0; number < pages; number++) {
         byte[] page = readPage(number);
@@ -181,18 +299,19 @@ final class FileIndex implements Closeable {
         for (int slot = 0; slot < PAGE_BYTES; slot += SLOT_BYTES) {
           int half = pageOf(page, slot, 2 * pages) % 2;
           System.arraycopy(page, slot, halves, half * PAGE_BYTES + slot, SLOT_BYTES);
+          int moved = bitOf(2 * number + half, slot);
+          movedHandled.set(moved, handled.get(bitOf(number, slot)));
+          movedSeen.set(moved, seen.get(bitOf(number, slot)));
         }
         draft.write((long) number * halves.length, Bytes.copyOf(halves));
       }
       draft.sync();
+      handled = movedHandled;
+      seen = movedSeen;
       return true;
     } catch (IOException e) {
       return false;
     }
-  }
-
-  private byte[] key(String path) {
-    return Arrays.copyOf(digest.digest(path.getBytes(UTF_8)), KEY_BYTES);
   }
 
   private static int pageOf(byte[] bytes, int keyOffset, int pageCount) {
@@ -225,10 +344,6 @@ final class FileIndex implements Closeable {
         == Crc.of(page, slot, slot + CHECKSUM_OFFSET);
   }
 
-  private static TrackedFile decode(byte[] page, int slot) {
-    return TrackedFile.readFrom(ByteBuffer.wrap(page).position(slot + KEY_BYTES));
-  }
-
   private byte[] readPage(int number) {
     try {
       return file.read((long) number * PAGE_BYTES, PAGE_BYTES).toArray();
@@ -237,9 +352,13 @@ final class FileIndex implements Closeable {
     }
   }
 
-  private void writeSlot(int number, int slot, Bytes bytes) {
+  private void write(Place place, Bytes bytes) {
+    if (bytes.equals(Bytes.copyOf(place.page().array(), place.slot(), place.slot() + SLOT_BYTES))) {
+      return;
+    }
     try {
-      file.write((long) number * PAGE_BYTES + slot, bytes);
+      unsynced = true;
+      file.write((long) place.number() * PAGE_BYTES + place.slot(), bytes);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -247,7 +366,10 @@ final class FileIndex implements Closeable {
 
   void sync() {
     try {
-      file.sync();
+      if (unsynced) {
+        file.sync();
+        unsynced = false;
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -23,6 +23,7 @@ import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -51,6 +52,15 @@ public final class FileSource implements Source, AutoCloseable {
 
   private Optional<SourceFault> folderFault = Optional.empty();
   private int pieceBytes = PIECE_BYTES_FIRST;
+  private boolean wasBlocked;
+
+  /**
+   * The lost hashes in the open report over a link, and whether the base has answered such a
+   * report.
+   */
+  private List<Long> lostHashes = List.of();
+
+  private boolean baseHasLostHashes;
 
   /** {@code folderForServing} returns a tree of the source's folder for use on another thread. */
   FileSource(
@@ -79,6 +89,7 @@ public final class FileSource implements Source, AutoCloseable {
     if (!contact.map(BaseContact::route).equals(exchange.base().map(BaseContact::route))) {
       pieceBytes = Math.min(pieceBytes, PIECE_BYTES_FIRST);
     }
+    baseHasLostHashes &= contact.equals(exchange.base());
     exchange.setBase(contact);
     folderFault = fault;
   }
@@ -104,6 +115,7 @@ public final class FileSource implements Source, AutoCloseable {
     if (!receipt.hasPosition()) {
       return;
     }
+    baseHasLostHashes = true;
     Optional<PieceOffer> offered = answered.map(stream::offer);
     if (folderFault.isEmpty()) {
       stream.accept(from, receipt);
@@ -133,9 +145,15 @@ public final class FileSource implements Source, AutoCloseable {
   public long step() throws IOException {
     if (folderFault.isEmpty()) {
       stream.advance();
+      if (!stream.lostHashes().equals(lostHashes)) {
+        lostHashes = stream.lostHashes();
+        baseHasLostHashes = false;
+        exchange.restart();
+      }
       offerNextPiece();
     }
-    SourceReport.Builder report = report();
+    SourceReport.Builder report =
+        report().addAllLostHashes(baseHasLostHashes ? List.of() : lostHashes);
     exchange.offered().map(stream::offer).ifPresent(report::setOffer);
     long wakeMillis = exchange.step(report.build(), receiptNeededMillis(report.getSummary()));
     if (folderFault.isEmpty()) {
@@ -145,6 +163,11 @@ public final class FileSource implements Source, AutoCloseable {
   }
 
   private void offerNextPiece() throws IOException {
+    if (stream.isBlocked() && !wasBlocked) {
+      // Only a new receipt shows that the receiver has not begun to fetch the piece.
+      exchange.restart();
+    }
+    wasBlocked = stream.isBlocked();
     if (exchange.mayOffer() && exchange.offered().isEmpty()) {
       if (stream.next().isEmpty()) {
         stream.plan(exchange.base().orElseThrow().route().slow() ? PIECE_BYTES_MIN : pieceBytes);
@@ -182,8 +205,10 @@ public final class FileSource implements Source, AutoCloseable {
 
   @Override
   public SourceSummary summary() {
-    SourceSummary.Builder summary =
-        stream.summary().setHold(stream.hasDataToSend() ? exchange.hold() : CollectHold.NOT_HELD);
+    SourceSummary.Builder summary = stream.summary();
+    if (stream.hasDataToSend() && exchange.hold() != CollectHold.NOT_HELD) {
+      summary.setHold(exchange.hold());
+    }
     // Report only the folder error, because all other errors would follow from it.
     folderFault.ifPresent(fault -> summary.clearFaults().addFaults(fault));
     return summary.build();
@@ -205,7 +230,7 @@ public final class FileSource implements Source, AutoCloseable {
     boolean awaitsReceipt = stream.hasDataToSend() || stream.nextDeleteMillis() != Long.MAX_VALUE;
     return CollectNote.newBuilder()
         .setSerial(stream.serial())
-        .setReport(report().setAwaitsReceipt(awaitsReceipt))
+        .setReport(report().addAllLostHashes(stream.lostHashes()).setAwaitsReceipt(awaitsReceipt))
         .build();
   }
 

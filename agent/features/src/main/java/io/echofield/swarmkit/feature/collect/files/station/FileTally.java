@@ -17,11 +17,13 @@ final class FileTally {
 
   private final Map<TrackedFile.Stage, Long> countByStage = new EnumMap<>(TrackedFile.Stage.class);
   private final NavigableMap<Long, Long> countByWaitingSince = new TreeMap<>();
+  private long missingFiles;
   private long waitingFiles;
   private long waitingBytes;
 
   void add(TrackedFile file) {
-    countByStage.merge(file.stage(), 1L, Long::sum);
+    countByStage.merge(file.queue(), 1L, Long::sum);
+    missingFiles += file.is(TrackedFile.Mark.MISSING) ? 1 : 0;
     if (file.stage().hasUndeliveredData()) {
       waitingFiles++;
       waitingBytes += file.undeliveredBytes();
@@ -33,7 +35,8 @@ final class FileTally {
   }
 
   void remove(TrackedFile file) {
-    countByStage.merge(file.stage(), -1L, Long::sum);
+    countByStage.merge(file.queue(), -1L, Long::sum);
+    missingFiles -= file.is(TrackedFile.Mark.MISSING) ? 1 : 0;
     if (file.stage().hasUndeliveredData()) {
       waitingFiles--;
       waitingBytes -= file.undeliveredBytes();
@@ -60,6 +63,10 @@ final class FileTally {
 
   long count(TrackedFile.Stage stage) {
     return countByStage.getOrDefault(stage, 0L);
+  }
+
+  long missingFiles() {
+    return missingFiles;
   }
 
   long waitingFiles() {

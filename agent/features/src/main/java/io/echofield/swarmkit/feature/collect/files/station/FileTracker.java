@@ -1,36 +1,37 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
-import io.echofield.swarmkit.data.io.ByteRanges;
-import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.FileTree.Stat;
 import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Delivered;
+import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Mark;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Stage;
-import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.collect.setting.NameFilter;
 import io.echofield.swarmkit.wire.collect.FileSegment;
+import io.echofield.swarmkit.wire.collect.PieceFailure;
 import io.echofield.swarmkit.wire.collect.SourceFault;
-import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
-import java.util.random.RandomGenerator;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Follows each file of a source from its appearance to its deletion. Not thread-safe.
+ * Follows each file of a source from its appearance to its receipt. Not thread-safe.
  *
  * <p>Each stage has a queue, which may hold stale paths: the record in the index is authoritative.
  * Errors of single files are reported as faults; errors of the source's own state are thrown as
- * {@link UncheckedIOException}.
+ * {@link java.io.UncheckedIOException}.
  */
-final class FileTracker implements Closeable {
+final class FileTracker implements FileDeleter.Changes {
   /** A file that keeps changing is sent anyway after this multiple of the settle time. */
   private static final int GROWING_SETTLE_TIMES = 4;
 
@@ -39,6 +40,9 @@ final class FileTracker implements Closeable {
    * proportion to the size already delivered.
    */
   private static final int REHASHED_BYTES_PER_MILLI = 2_000;
+
+  /** The longest tick of a file system's clock, which is that of FAT. */
+  private static final long TICK_MILLIS = 2_000;
 
   private static final int SWEEPS_PER_DELAY = 10;
   private static final long RETRY_MILLIS_MIN = 10_000;
@@ -51,221 +55,245 @@ final class FileTracker implements Closeable {
   private static final long RESEND_MILLIS_MAX = 6 * 3_600_000;
 
   private static final int CHANGES_TOLERATED = 2;
+  private static final String REFUSED = "the base cannot store it: ";
 
   private final FolderSetting source;
   private final NameFilter filter;
-  private final FileTree folder;
-  private final FileTree state;
+  private final SourceFiles files;
   private final FileIndex index;
+  private final FileExaminer examiner;
   private final LongSupplier clock;
-  private final RandomGenerator random;
 
-  /** The last piece for which the receiver has signed. No file of a later one is deleted. */
-  private long confirmedPiece;
-
-  private long producedMillis;
   private long readyCount;
   private String readError = "";
-  private String deleteError = "";
   private String sendError = "";
-  private long undeletableSinceMillis;
-  private long deleteRetryMillis;
 
   // Replaced by reset().
-  private int generation;
-  private FileTally tally;
   private DueQueue settling;
-  private PathQueue ready;
-  private DueQueue aging;
-  private DueQueue undeletable;
-  private boolean indexFull;
-  private boolean marking;
+  private ReadyQueue ready;
+  private Optional<FileDeleter> deleter;
 
   /**
    * A file that is ready to be sent.
    *
    * @param settled false if it is still changing
-   * @param mayFail whether it is still changing, or sending it has failed before
    */
-  record Candidate(String path, Stat stat, Delivered delivered, boolean settled, boolean mayFail) {}
+  record Candidate(String path, Stat stat, TrackedFile record, boolean settled) {
+    Delivered delivered() {
+      return record.delivered();
+    }
 
-  FileTracker(
-      FolderSetting source,
-      FileTree folder,
-      FileTree state,
-      LongSupplier clock,
-      RandomGenerator random)
-      throws IOException {
-    this.source = source;
-    this.filter = new NameFilter(source);
-    this.folder = folder;
-    this.state = state;
-    this.clock = clock;
-    this.random = random;
-    createQueues();
-    this.index = new FileIndex(state);
+    /** Whether it is still changing, or sending it has failed before. */
+    boolean mayFail() {
+      return !settled || record.failures() > 0;
+    }
   }
 
-  private void createQueues() throws IOException {
-    PathQueue.deleteAll(state);
-    generation = random.nextInt() | 1;
-    tally = new FileTally();
-    settling = new DueQueue(state, "settling", source.settleMillis() / SWEEPS_PER_DELAY);
-    ready = new PathQueue(state, "ready");
-    aging =
-        new DueQueue(
-            state,
-            "aging",
-            source.deletion().map(Deletion::dueMillis).orElse(0L) / SWEEPS_PER_DELAY);
-    undeletable = new DueQueue(state, "undeletable", RETRY_MILLIS_MIN);
+  /** Creates a tracker, which can be used after {@link #reset} or {@link #resendAfter}. */
+  FileTracker(FolderSetting source, SourceFiles files) {
+    this.source = source;
+    this.filter = new NameFilter(source);
+    this.files = files;
+    this.index = files.index();
+    this.clock = files.clock();
+    Consumer<String> onNewFile =
+        source.deletion().isPresent() ? files.inUse()::onNewFile : path -> {};
+    this.examiner =
+        new FileExaminer(files.folder(), files.disks(), files.missing(), onNewFile, clock);
   }
 
   /** Empties all queues. A scan of the folder must follow. */
   void reset() throws IOException {
-    createQueues();
-    indexFull = false;
-    index.retryGrowth();
+    reset(UnaryOperator.identity());
+  }
+
+  private void reset(UnaryOperator<TrackedFile> change) throws IOException {
+    BiPredicate<FileIndex.Key, TrackedFile> counted = files.losses().counted();
+    index.reset(
+        (key, file) ->
+            counted.test(key, file) ? Optional.empty() : Optional.of(change.apply(file)));
+    files.missing().reset();
+    PathQueue.deleteAll(files.state());
+    settling = new DueQueue(files.state(), "settling", source.settleMillis() / SWEEPS_PER_DELAY);
+    ready = new ReadyQueue(files.state());
+    deleter = source.deletion().map(rule -> new FileDeleter(rule, files, this));
   }
 
   /**
-   * Durably discards the delivery records of all pieces after the given piece. The caller must then
-   * rescan the folder.
-   */
-  void rewindTo(long piece) throws IOException {
-    index.retain(file -> file.delivered().piece() <= piece);
-    reset();
-  }
-
-  /**
-   * As {@link #rewindTo}, but files with unconfirmed data keep their age.
+   * Durably discards the deliveries of all pieces after the given piece. A scan of the folder must
+   * follow.
    *
+   * @param isAtReceiver the pieces that the receiver probably has nevertheless
    * @param fixedSinceMillis since when the data in fixed pieces has waited
    */
-  void resendAfter(long piece, long fixedSinceMillis) throws IOException {
-    index.update(
-        file ->
-            file.delivered().piece() > piece
-                && (!isConfirmed(file.delivered()) || file.stage().hasUndeliveredData()),
-        file -> file.undeliveredSince(fixedSinceMillis).withFailures(0));
-    rewindTo(piece);
+  void resendAfter(long piece, LongPredicate isAtReceiver, long fixedSinceMillis)
+      throws IOException {
+    long now = clock.getAsLong();
+    reset(
+        file -> {
+          if (file.delivered().piece() <= piece) {
+            return file;
+          }
+          boolean hasWaited = !isConfirmed(file.delivered()) || file.stage().hasUndeliveredData();
+          return (hasWaited ? file : file.withTimes(file.changedMillis(), now))
+              .undeliveredSince(
+                  hasWaited ? fixedSinceMillis : now, isAtReceiver.test(file.homePiece()))
+              .withFailures(0);
+        });
   }
 
-  /** Runs a scan and, if it returns true, forgets the files that it did not find. */
-  void purge(BooleanSupplier scan) throws IOException {
-    reset();
-    marking = true;
-    boolean complete = scan.getAsBoolean();
-    marking = false;
-    if (complete) {
-      index.retain(file -> file.generation() == generation);
+  /** Records the present attributes of a path. */
+  @Override
+  public void observe(String path, Optional<Stat> stat) {
+    FileIndex.Key key = FileIndex.Key.of(path);
+    if (!filter.includesFile(TreePaths.name(path))) {
+      index.remove(key);
+      return;
+    } else if (stat.filter(Stat::isFile).isEmpty()) {
+      files.missing().add(key, index.get(key));
+      return;
     }
-  }
-
-  /** Records the present attributes of a path, and returns whether it is a file of this source. */
-  @CanIgnoreReturnValue
-  boolean observe(String path, Optional<Stat> stat) {
-    TrackedFile known = index.get(path);
-    if (stat.filter(Stat::isFile).isEmpty() || !filter.includesFile(TreePaths.name(path))) {
-      forget(path, known);
-      return false;
+    TrackedFile known = index.see(key);
+    TrackedFile file = examine(path, known, stat.get());
+    if (known.isQueued() && file.equals(known)) {
+      return;
     }
-    Stage stage = stageOf(known);
-    TrackedFile file = known.observed(stat.get(), clock.getAsLong());
-    if (file.fingerprint() != known.fingerprint()) {
-      producedMillis = clock.getAsLong();
-    } else if (stage != Stage.IDLE) {
-      return true;
-    }
-    if (stage.hasUndeliveredData()) {
-      store(path, known, file, stage);
+    if (known.queue().hasUndeliveredData()) {
+      index.queue(path, file, known.stage());
     } else {
-      enqueue(path, known, file);
+      enqueue(path, file);
     }
-    return true;
+  }
+
+  private TrackedFile examine(String path, TrackedFile known, Stat stat) {
+    return files.missing().recognise(path, examiner.examine(path, known, stat));
+  }
+
+  @Override
+  public void onOtherContent(String path) {
+    enqueue(path, examiner.withNewContent(index.get(path)).with(Mark.EDITED, true));
   }
 
   /** Adds an unqueued file to the queue for its current state. */
-  private void enqueue(String path, TrackedFile old, TrackedFile file) {
+  private void enqueue(String path, TrackedFile file) {
     if (!file.isDelivered()) {
-      if (store(path, old, file, Stage.SETTLING)) {
+      if (index.queue(path, file, Stage.SETTLING)) {
         settling.add(path, sendMillis(file));
       }
-    } else if (source.deletion().map(Deletion::dueMillis).isPresent()
-        && isConfirmed(file.delivered())) {
-      store(path, old, file, Stage.AGING);
-      aging.add(path, file.changedMillis() + source.deletion().map(Deletion::dueMillis).get());
-    } else if (marking
-        || old.stage() != Stage.IDLE
-        || !old.isDelivered()
-        || !old.delivered().equals(file.delivered())) {
-      store(path, old, file, Stage.IDLE);
+    } else if (deleter.isPresent() && isConfirmed(file.delivered())) {
+      deleter.get().add(path, file);
+    } else {
+      index.queue(path, file, Stage.IDLE);
+    }
+  }
+
+  /**
+   * Like {@link #enqueue}, but leaves a file that has not been seen since the last reset to the
+   * scan.
+   */
+  private void enqueueIfSeen(String path, TrackedFile file) {
+    if (file.isQueued()) {
+      enqueue(path, file);
+    } else {
+      index.put(
+          FileIndex.Key.of(path), file.withStage(file.isDelivered() ? Stage.IDLE : Stage.SETTLING));
     }
   }
 
   private long sendMillis(TrackedFile file) {
     long settled = file.changedMillis() + source.settleMillis();
     long overdue = file.waitingSinceMillis() + GROWING_SETTLE_TIMES * source.settleMillis();
-    long affordable =
-        file.waitingSinceMillis() + file.delivered().size() / REHASHED_BYTES_PER_MILLI;
-    return Math.max(affordable, Math.min(settled, overdue));
+    long tick = file.isInDoubt() ? Math.min(TICK_MILLIS, source.settleMillis() / 2) : 0;
+    long rehash =
+        file.delivered().renamed() ? 0 : file.delivered().size() / REHASHED_BYTES_PER_MILLI;
+    return Math.max(file.waitingSinceMillis() + Math.max(tick, rehash), Math.min(settled, overdue));
   }
 
-  /** Moves files that have stopped changing to the ready queue. */
+  /**
+   * Moves files that have stopped changing to the ready queue. From then on, not even a power cut
+   * hides their loss.
+   */
   void settle() {
+    long readyBefore = readyCount;
     settling.sweep(clock.getAsLong(), this::settle);
+    if (readyCount > readyBefore) {
+      index.sync();
+    }
   }
 
   private void settle(String path) {
     TrackedFile known = index.get(path);
-    if (stageOf(known).hasUndeliveredData() && stageOf(known) != Stage.READY) {
+    if (known.queue().hasUndeliveredData() && known.queue() != Stage.READY) {
       checkReady(path, known)
           .ifPresent(
               file -> {
-                ready.add(new PathQueue.Item(file.path(), 0));
+                ready.add(path);
                 readyCount++;
+                deleter.ifPresent(running -> running.onFileReady(file.record()));
               });
     }
   }
 
-  /** Returns a file if it can be sent now. Otherwise it is forgotten, or checked again later. */
+  /**
+   * Returns a file if it can be sent now. Otherwise it is missing, unchanged, or checked again
+   * later.
+   */
   private Optional<Candidate> checkReady(String path, TrackedFile known) {
     try {
-      Optional<Stat> stat = folder.stat(path).filter(Stat::isFile);
+      Optional<Stat> stat = files.folder().stat(path).filter(Stat::isFile);
       if (stat.isEmpty()) {
-        forget(path, known);
+        observe(path, stat);
         return Optional.empty();
       }
+      TrackedFile file = examine(path, known, stat.get());
       long now = clock.getAsLong();
-      TrackedFile file = known.observed(stat.get(), now);
       boolean isRetry = known.stage() == Stage.UNSENDABLE;
       if (now < sendMillis(file) && !isRetry) {
-        enqueue(path, known, file);
+        enqueue(path, file);
         return Optional.empty();
       }
-      if (known.stage() != Stage.READY) {
+      file = file.with(Mark.LASTING, true);
+      index.queue(path, file, isRetry ? Stage.UNSENDABLE : Stage.READY);
+      if (file.isInDoubt()) {
+        resolveDoubt(path, file);
+        return Optional.empty();
+      } else if (known.stage() != Stage.READY) {
         // Open the file to detect missing permissions even while the receiver is unreachable.
-        folder.openToRead(path).close();
+        files.folder().openToRead(path).close();
       }
-      store(path, known, file, isRetry ? Stage.UNSENDABLE : Stage.READY);
-      boolean settled = now >= file.changedMillis() + source.settleMillis();
       return Optional.of(
           new Candidate(
-              path, stat.get(), file.delivered(), settled, !settled || file.failures() > 0));
+              path, stat.get(), file, now >= file.changedMillis() + source.settleMillis()));
     } catch (IOException e) {
-      markUnreadable(path, e, 0);
+      markUnreadable(path, e, known.isInDoubt() ? known.seen().size() : 0);
       return Optional.empty();
+    }
+  }
+
+  private void resolveDoubt(String path, TrackedFile file) throws IOException {
+    if (FileExaminer.hasContent(files.folder(), path, file.delivered())) {
+      enqueue(
+          path,
+          file.withDelivered(
+              file.delivered().withFingerprint(file.seen().fingerprint()), file.homePiece()));
+    } else {
+      onOtherContent(path);
     }
   }
 
   /** Returns the file that has been ready for the longest time, without removing it. */
   Optional<Candidate> peekReady() {
     for (; ready.peek().isPresent(); ready.remove()) {
-      String path = ready.peek().orElseThrow().path();
+      String path = ready.peek().orElseThrow();
       TrackedFile known = index.get(path);
-      Optional<Candidate> candidate =
-          stageOf(known) == Stage.READY || stageOf(known) == Stage.UNSENDABLE
-              ? checkReady(path, known)
-              : Optional.empty();
+      if (known.queue() != Stage.READY && known.queue() != Stage.UNSENDABLE) {
+        continue;
+      }
+      if (ready.isTooLarge(path, known.undeliveredBytes())) {
+        ready.defer(path, known.undeliveredBytes());
+        continue;
+      }
+      Optional<Candidate> candidate = checkReady(path, known);
       if (candidate.isPresent()) {
         return candidate;
       }
@@ -274,11 +302,16 @@ final class FileTracker implements Closeable {
   }
 
   /**
-   * Removes the file that {@link #peekReady} has returned. The caller must report the outcome of
-   * the delivery.
+   * Returns the queue until the next reset. Whoever removes a file must report the outcome of its
+   * delivery.
    */
-  void takeReady() {
-    ready.remove();
+  ReadyQueue ready() {
+    return ready;
+  }
+
+  /** Returns the deleter until the next reset; empty if the source keeps its files. */
+  Optional<FileDeleter> deleter() {
+    return deleter;
   }
 
   /** Returns how often a file has become ready. */
@@ -286,58 +319,56 @@ final class FileTracker implements Closeable {
     return readyCount;
   }
 
-  boolean hasReady() {
-    return ready.size() > 0;
-  }
-
   /** Retries a file later. The more bytes an attempt may read before it fails, the later. */
   void markUnreadable(String path, IOException error, long attemptBytes) {
-    TrackedFile known = index.get(path);
-    store(path, known, known, Stage.UNREADABLE);
+    index.queue(path, index.get(path), Stage.UNREADABLE);
     readError = SourceFaults.detail(path, error);
     long pause =
         RETRY_MILLIS_MIN
-            + RETRY_MILLIS_PER_FILE * tally.count(Stage.UNREADABLE)
+            + RETRY_MILLIS_PER_FILE * index.tally().count(Stage.UNREADABLE)
             + attemptBytes / REHASHED_BYTES_PER_MILLI;
     settling.add(path, clock.getAsLong() + Math.min(RETRY_MILLIS_MAX, pause));
   }
 
+  /** Records the hash of a file that goes into a piece. */
+  void markPacked(Candidate file, Bytes hash) {
+    index.put(FileIndex.Key.of(file.path()), index.get(file.path()).packedAs(hash));
+  }
+
   /**
    * Records a file version as delivered after a signed receipt, or as being in a fixed piece. The
-   * record is durable after {@link #sync}.
+   * record is durable once the index is synced.
    */
-  void markDelivered(String path, Delivered version) {
+  void markDelivered(String path, Delivered version, long modifiedNanos) {
     TrackedFile known = index.get(path);
+    if (known.equals(TrackedFile.UNKNOWN)) {
+      return;
+    }
+    boolean isCurrent =
+        known.seen().size() == version.size() && known.seen().modifiedNanos() == modifiedNanos;
+    long home = known.homePiece() == 0 && isCurrent ? version.piece() : known.homePiece();
+    // A card may have been exchanged for one with the same attributes since the piece was planned.
+    boolean isProven =
+        known.packedHash().equals(Optional.of(version.hash()))
+            || !files.disks().diskOf(path).hasWeakTimes();
     long now = clock.getAsLong();
-    enqueue(
+    enqueueIfSeen(
         path,
-        known,
-        new TrackedFile(
-            Stage.IDLE,
-            generation,
-            known.fingerprint(),
-            known.size(),
-            Math.min(now, known.changedMillis()),
-            now,
-            isConfirmed(version) ? 0 : known.failures(),
-            version));
+        known
+            .withDelivered(isProven ? version : version.withFingerprint(0), home)
+            .withTimes(Math.min(now, known.changedMillis()), now)
+            .withFailures(isConfirmed(version) ? 0 : known.failures()));
   }
 
-  void setConfirmedPiece(long number) {
-    confirmedPiece = number;
+  boolean isConfirmed(Delivered version) {
+    return index.isConfirmed(version.piece());
   }
 
-  private boolean isConfirmed(Delivered version) {
-    return version.piece() <= confirmedPiece;
-  }
-
-  /** Lets a file of a fixed piece be deleted, after {@link #setConfirmedPiece}. */
+  /** Lets a file of a fixed piece be deleted, once the index knows that the piece is confirmed. */
   void markConfirmed(String path, long piece) {
     TrackedFile known = index.get(path);
-    if (known.delivered().piece() == piece && stageOf(known) == Stage.IDLE) {
-      TrackedFile file = known.withFailures(0).withStage(Stage.IDLE, generation);
-      store(path, known, file, Stage.IDLE);
-      enqueue(path, file, file);
+    if (known.delivered().piece() == piece && known.queue() == Stage.IDLE) {
+      enqueueIfSeen(path, known.withFailures(0));
     }
   }
 
@@ -345,19 +376,51 @@ final class FileTracker implements Closeable {
    * Sends a whole file again because the receiver has moved past a fixed piece without it, unless a
    * later version does not depend on that.
    */
-  void markMissed(FileSegment version, long piece, long waitingSinceMillis, boolean refused) {
+  void markMissed(FileSegment version, long piece, long waitingSinceMillis, PieceFailure failure) {
     String path = version.getPath();
     TrackedFile known = index.get(path);
     Delivered last = known.delivered();
     if (last.piece() == piece || (last.piece() > piece && last.size() > version.getSize())) {
-      TrackedFile file = known.undeliveredSince(waitingSinceMillis);
-      store(path, known, known.isDelivered() ? file : file.withFailure(), Stage.SETTLING);
-      if (refused) {
-        markRefused(path, "its disk refuses the name or the size");
+      TrackedFile file = known.undeliveredSince(waitingSinceMillis, known.homePiece() != piece);
+      index.put(FileIndex.Key.of(path), known.isDelivered() ? file : file.withFailure());
+      if (failure.getRefused()) {
+        deferRefused(path, failure);
       } else {
         settle(path);
       }
     }
+  }
+
+  /** Packs a refused file after all others. A backoff would make it the first at the next visit. */
+  void deferRefused(String path, PieceFailure failure) {
+    TrackedFile known = index.get(path);
+    if (known.isQueued()) {
+      index.queue(path, known.withFailure(), Stage.UNSENDABLE);
+      String reason =
+          failure.getRefusal().isEmpty()
+              ? "its disk refuses the name or the size"
+              : failure.getRefusal();
+      sendError = SourceFaults.detail(path, REFUSED + reason);
+      ready.defer(path, Long.MAX_VALUE);
+      readyCount++;
+    }
+  }
+
+  /** Stops counting on failed pieces for the files that were in them under another path. */
+  void markMissedUnderOtherPaths(Set<Long> pieces) {
+    index.forEach(
+        (key, file) -> {
+          Delivered last = file.delivered();
+          if (!pieces.contains(file.homePiece())) {
+            return;
+          }
+          if (last.piece() > file.homePiece()) {
+            index.put(key, file.withDelivered(last, last.piece()));
+          } else if (!file.isDelivered() && !file.isInDoubt()) {
+            TrackedFile waiting = file.undeliveredSince(Long.MAX_VALUE, false);
+            index.put(key, file.isQueued() ? waiting.withStage(file.stage()) : waiting);
+          }
+        });
   }
 
   /**
@@ -367,10 +430,10 @@ final class FileTracker implements Closeable {
    */
   void requeue(String path, boolean whole) {
     TrackedFile known = index.get(path);
-    if (!known.equals(TrackedFile.UNKNOWN)) {
-      TrackedFile file = whole ? known.withDelivered(Delivered.NOTHING) : known;
-      store(
-          path, known, file, known.stage() == Stage.UNSENDABLE ? Stage.UNSENDABLE : Stage.SETTLING);
+    if (known.isQueued()) {
+      TrackedFile file = whole ? known.undeliveredSince(Long.MAX_VALUE, true) : known;
+      index.queue(
+          path, file, known.stage() == Stage.UNSENDABLE ? Stage.UNSENDABLE : Stage.SETTLING);
       // A file that keeps changing must not be retried in a tight loop.
       settling.add(path, clock.getAsLong() + source.settleMillis() / 2);
     }
@@ -381,19 +444,19 @@ final class FileTracker implements Closeable {
     markFailed(path, CHANGES_TOLERATED, "it keeps changing while it is sent");
   }
 
-  /** Retries a file that the receiver's disk has refused. */
+  /** Retries a file that the receiver has refused. */
   void markRefused(String path, String reason) {
-    markFailed(path, 0, "the base cannot store it: " + reason);
+    markFailed(path, 0, REFUSED + reason);
   }
 
   private void markFailed(String path, int failuresTolerated, String reason) {
     TrackedFile known = index.get(path);
-    if (known.equals(TrackedFile.UNKNOWN)) {
+    if (!known.isQueued()) {
       return;
     }
     TrackedFile file = known.withFailure();
     boolean isFault = file.failures() > failuresTolerated;
-    store(path, known, file, isFault ? Stage.UNSENDABLE : Stage.SETTLING);
+    index.queue(path, file, isFault ? Stage.UNSENDABLE : Stage.SETTLING);
     if (isFault) {
       sendError = SourceFaults.detail(path, reason);
     }
@@ -401,163 +464,38 @@ final class FileTracker implements Closeable {
     settling.add(path, clock.getAsLong() + pause);
   }
 
-  void sync() {
-    index.sync();
-  }
-
-  /**
-   * Deletes the files that are due. Call this only for a receipt that applies, which may be weeks
-   * old if a carrier brought it.
-   */
-  void deleteDue() {
-    aging.sweep(clock.getAsLong(), path -> delete(path, Stage.AGING));
-    undeletable.sweep(clock.getAsLong(), path -> delete(path, Stage.UNDELETABLE));
-  }
-
-  private void delete(String path, Stage expected) {
-    TrackedFile file = index.get(path);
-    // Skip a file that changed after it was queued, because it has a newer queue entry.
-    if (stageOf(file) != expected
-        || !isConfirmed(file.delivered())
-        || clock.getAsLong()
-            < file.changedMillis() + source.deletion().map(Deletion::dueMillis).orElseThrow()) {
-      return;
-    }
-    try {
-      if (!isUnchanged(path, file)) {
-        return;
-      }
-      folder.requireWritable(TreePaths.parent(path));
-      if (!hasContent(path, file.delivered())) {
-        requeue(path, true);
-      } else if (isUnchanged(path, file)) {
-        folder.delete(path);
-        forget(path, file);
-      }
-    } catch (IOException e) {
-      undeletable.add(path, nextDeleteRetryMillis());
-      store(path, file, file, Stage.UNDELETABLE);
-      deleteError = SourceFaults.detail(path, e);
-    }
-  }
-
-  /**
-   * Returns one time for all undeletable files, with a backoff, because each retry needs a receipt.
-   */
-  private long nextDeleteRetryMillis() {
-    long now = clock.getAsLong();
-    if (tally.count(Stage.UNDELETABLE) == 0) {
-      undeletableSinceMillis = now;
-      deleteRetryMillis = now;
-    }
-    if (deleteRetryMillis <= now) {
-      deleteRetryMillis =
-          now
-              + Backoff.afterWaiting(
-                  now - undeletableSinceMillis, 4, RETRY_MILLIS_MIN, RETRY_MILLIS_MAX);
-    }
-    return deleteRetryMillis;
-  }
-
-  /** Whether a file still has the known attributes. If not, the new ones are recorded. */
-  private boolean isUnchanged(String path, TrackedFile file) throws IOException {
-    Optional<Stat> stat = folder.stat(path);
-    boolean unchanged = stat.isPresent() && stat.get().fingerprint() == file.fingerprint();
-    if (!unchanged) {
-      observe(path, stat);
-    }
-    return unchanged;
-  }
-
-  /**
-   * Compares the content itself, because a write through a memory mapping may change no attribute.
-   */
-  private boolean hasContent(String path, Delivered version) throws IOException {
-    try (FileTree.Handle file = folder.openToRead(path)) {
-      return file.size() == version.size()
-          && ByteRanges.hash(file, version.size()).equals(version.hash());
-    }
-  }
-
-  private Stage stageOf(TrackedFile file) {
-    return file.generation() == generation ? file.stage() : Stage.IDLE;
-  }
-
-  /** Replaces a record, and returns false if the index has no room for it. */
-  @CanIgnoreReturnValue
-  private boolean store(String path, TrackedFile old, TrackedFile file, Stage stage) {
-    TrackedFile staged = file.withStage(stage, generation);
-    if (!staged.equals(old) && !index.put(path, staged)) {
-      indexFull = true;
-      return false;
-    }
-    uncount(old);
-    tally.add(staged);
-    return true;
-  }
-
-  private void forget(String path, TrackedFile known) {
-    if (!known.equals(TrackedFile.UNKNOWN)) {
-      index.remove(path);
-      uncount(known);
-    }
-  }
-
-  private void uncount(TrackedFile file) {
-    if (file.generation() == generation) {
-      tally.remove(file);
-    }
-  }
-
   long nextSettleMillis() {
     return settling.nextSweepMillis();
   }
 
-  long nextDeleteMillis() {
-    return Math.min(aging.nextSweepMillis(), undeletable.nextSweepMillis());
-  }
-
   /** Returns when a file last appeared or changed; 0 if none has since this tracker was created. */
   long producedMillis() {
-    return producedMillis;
-  }
-
-  long indexedFiles() {
-    return index.count();
-  }
-
-  FileTally tally() {
-    return tally;
+    return examiner.producedMillis();
   }
 
   /**
-   * Whether files were skipped because the index or a queue was full. {@link #reset} and a scan
-   * find them again.
+   * Whether the queues should be filled again by {@link #reset} and a scan, as after files were
+   * skipped on a full disk.
    */
-  boolean hasOverflowed() {
-    return indexFull
-        || settling.hasOverflowed()
-        || ready.hasOverflowed()
-        || aging.hasOverflowed()
-        || undeletable.hasOverflowed();
+  boolean needsRefill() {
+    return !ready.hasUndeferred()
+        && (index.hasOverflowed()
+            || settling.hasOverflowed()
+            || ready.hasOverflowed()
+            || deleter.filter(FileDeleter::needsRefill).isPresent());
   }
 
   List<SourceFault> faults() {
+    FileTally tally = index.tally();
     return Stream.of(
             SourceFaults.of(SourceFault.Kind.UNREADABLE, tally.count(Stage.UNREADABLE), readError),
             SourceFaults.of(SourceFault.Kind.UNSENDABLE, tally.count(Stage.UNSENDABLE), sendError),
-            SourceFaults.of(
-                SourceFault.Kind.UNDELETABLE, tally.count(Stage.UNDELETABLE), deleteError),
+            deleter.map(FileDeleter::fault).orElse(SourceFault.getDefaultInstance()),
             SourceFaults.of(
                 SourceFault.Kind.NOT_RECORDED,
-                indexFull ? 1 : 0,
+                index.hasOverflowed() ? 1 : 0,
                 "the disk is full, or the folder has over a million files"))
         .filter(fault -> fault.getAmount() > 0)
         .toList();
-  }
-
-  @Override
-  public void close() throws IOException {
-    index.close();
   }
 }

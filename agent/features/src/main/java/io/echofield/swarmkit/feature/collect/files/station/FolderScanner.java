@@ -6,52 +6,68 @@ import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.feature.collect.setting.NameFilter;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Finds the files of a source for its {@link FileTracker}, and decides when to scan. Not
  * thread-safe.
  */
 final class FolderScanner {
-  private static final long RESCAN_MILLIS = 86_400_000;
 
-  /** Minimum pause between scans of a folder that cannot be watched or listed completely. */
+  // Minimum pauses between scans. A watched folder is scanned too, because the kernel does not
+  // report
+  // writes through a memory mapping, a hard link or another layer of a file system.
   private static final long POLL_MILLIS = 30_000;
+  private static final long WATCHED_POLL_MILLIS = 45_000;
 
-  // Minimum pauses after a scan, as multiples of its duration: for polling, and after lost events.
-  private static final int POLL_PAUSE_FACTOR = 200;
+  /** A watched folder with more entries is scanned less often: one with 100,000 every hour. */
+  private static final int ORDINARY_ENTRIES_MAX = 10_000;
+
+  private static final long POLL_MILLIS_PER_FURTHER_ENTRY = 40;
+
+  // Minimum pauses after a scan, as multiples of its duration.
+  private static final int LARGE_PAUSE_FACTOR = 200;
+  private static final int ORDINARY_PAUSE_FACTOR = 20;
   private static final int REQUEST_PAUSE_FACTOR = 5;
 
-  /**
-   * Number of stale index records, for files that no longer exist, that is always tolerated without
-   * a purge.
-   */
-  private static final int STALE_RECORDS_TOLERATED = 100;
+  private static final long PAUSE_MILLIS_MAX = 86_400_000;
 
+  private final SourceFiles files;
   private final FileTree folder;
   private final FileTracker tracker;
   private final Predicate<String> watcher;
   private final LongSupplier clock;
+
+  /** The hashes of the paths of watched folders. If one is moved, no event names its files. */
+  private final Set<Integer> watchedFolders = new HashSet<>();
+
   private boolean requested = true;
+  private boolean mounted;
+  private boolean hasScanned;
+  private long visits;
 
   // Results of the latest complete scan, and of the changes since then.
   private long endedMillis;
   private long durationMillis;
-  private long files;
+  private long entries;
+  private boolean complete;
   private long failures;
   private String failure = "";
   private SourceFault.Kind failureKind = SourceFault.Kind.UNREADABLE;
   private boolean unwatched;
 
   /** {@code watcher} starts to watch a folder for changes, and returns false if it cannot. */
-  FolderScanner(
-      FileTree folder, FileTracker tracker, Predicate<String> watcher, LongSupplier clock) {
-    this.folder = folder;
+  FolderScanner(SourceFiles files, FileTracker tracker, Predicate<String> watcher) {
+    this.files = files;
+    this.folder = files.folder();
     this.tracker = tracker;
     this.watcher = watcher;
-    this.clock = clock;
+    this.clock = files.clock();
   }
 
   /** Asks for a complete scan soon, because changes may have been missed. */
@@ -59,23 +75,38 @@ final class FolderScanner {
     requested = true;
   }
 
-  long nextScanMillis() {
-    if (requested) {
-      return endedMillis + REQUEST_PAUSE_FACTOR * durationMillis;
-    } else if (needsRefill()) {
-      return endedMillis + POLL_MILLIS + REQUEST_PAUSE_FACTOR * durationMillis;
-    }
-    long pollMillis = Math.max(POLL_MILLIS, POLL_PAUSE_FACTOR * durationMillis);
-    return endedMillis
-        + (unwatched || failures > 0 ? Math.min(RESCAN_MILLIS, pollMillis) : RESCAN_MILLIS);
+  /** Asks for a scan that examines each file anew, because a card may have been exchanged. */
+  void onMounted() {
+    requested = true;
+    mounted = true;
   }
 
   /**
-   * Whether a rescan is needed because files were skipped on a full disk and the ready queue is now
-   * empty.
+   * Whether a scan must come before more files are sent, because they may only have been renamed.
    */
-  private boolean needsRefill() {
-    return tracker.hasOverflowed() && !tracker.hasReady();
+  boolean isBehind() {
+    return requested || files.missing().isOverloaded();
+  }
+
+  long nextScanMillis() {
+    if (files.missing().isOverloaded()) {
+      return endedMillis + 1 + durationMillis;
+    } else if (requested) {
+      return endedMillis + REQUEST_PAUSE_FACTOR * durationMillis;
+    } else if (tracker.needsRefill()) {
+      return endedMillis + POLL_MILLIS + REQUEST_PAUSE_FACTOR * durationMillis;
+    }
+    long furtherEntries = Math.max(0, entries - ORDINARY_ENTRIES_MAX);
+    long pollMillis =
+        unwatched || failures > 0
+            ? POLL_MILLIS
+            : WATCHED_POLL_MILLIS + POLL_MILLIS_PER_FURTHER_ENTRY * furtherEntries;
+    return Math.max(
+        endedMillis
+            + Math.min(
+                PAUSE_MILLIS_MAX,
+                (furtherEntries > 0 ? LARGE_PAUSE_FACTOR : ORDINARY_PAUSE_FACTOR) * durationMillis),
+        Math.min(endedMillis + pollMillis, files.missing().nextSearchMillis()));
   }
 
   void scanIfDue() throws IOException {
@@ -83,33 +114,40 @@ final class FolderScanner {
     if (start < nextScanMillis()) {
       return;
     }
-    if (needsRefill()) {
+    if ((mounted && hasScanned) || (tracker.needsRefill() && !files.missing().isOverloaded())) {
       tracker.reset();
     }
-    boolean trusted = scanAll();
-    if (trusted && tracker.indexedFiles() > 2 * files + STALE_RECORDS_TOLERATED) {
-      tracker.purge(this::scanAll);
-    }
+    requested = false;
+    mounted = false;
+    hasScanned = true;
+    unwatched = false;
+    complete = true;
+    failures = 0;
+    visits = 0;
+    watchedFolders.clear();
+    Set<Integer> disks = mountedDisks();
+    files.index().beginScan();
+    scan("");
+    disks.retainAll(mountedDisks());
+    files.missing().afterScan(start, complete, disks);
+    entries = visits;
     endedMillis = clock.getAsLong();
     durationMillis = endedMillis - start;
   }
 
-  /**
-   * Scans the whole folder, and returns whether missing files can be treated as deleted. An empty
-   * folder may only mean that its disk is not mounted.
-   */
-  private boolean scanAll() {
-    requested = false;
-    unwatched = false;
-    files = 0;
-    failures = 0;
-    scan("");
-    return failures == 0 && files > 0;
+  private Set<Integer> mountedDisks() {
+    return files.disks().mounted().stream()
+        .map(SourceDisks.Disk::id)
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   private void scan(String path) {
     // Watch first, so that no file can appear unnoticed between the listing and the watch.
-    unwatched |= !watcher.test(path);
+    if (watcher.test(path)) {
+      watchedFolders.add(path.hashCode());
+    } else {
+      unwatched = true;
+    }
     try {
       folder.list(path, this::visit);
     } catch (IOException e) {
@@ -119,6 +157,7 @@ final class FolderScanner {
 
   /** Examines a path that may have appeared, changed or vanished. A folder is scanned. */
   void visit(String path) {
+    visits++;
     if (NameFilter.isIgnored(TreePaths.name(path))) {
       return;
     }
@@ -130,9 +169,9 @@ final class FolderScanner {
     }
     try {
       Optional<FileTree.Stat> stat = folder.stat(path);
-      if (tracker.observe(path, stat)) {
-        files++;
-      } else if (stat.filter(FileTree.Stat::isFolder).isPresent()) {
+      tracker.observe(path, stat);
+      requested |= stat.isEmpty() && watchedFolders.remove(path.hashCode());
+      if (stat.filter(FileTree.Stat::isFolder).isPresent()) {
         scan(path);
       }
     } catch (IOException e) {
@@ -141,6 +180,7 @@ final class FolderScanner {
   }
 
   private void fail(String path, IOException error) {
+    complete = false;
     fail(SourceFault.Kind.UNREADABLE, SourceFaults.detail(path, error));
   }
 

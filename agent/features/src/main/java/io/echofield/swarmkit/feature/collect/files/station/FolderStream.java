@@ -10,6 +10,7 @@ import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceFailure;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
@@ -17,12 +18,15 @@ import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
 import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
+import io.echofield.swarmkit.wire.collect.StreamFork;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -42,6 +46,8 @@ final class FolderStream implements Closeable {
    */
   private static final long CLOCK_SAVE_MILLIS = 600_000;
 
+  private static final long USEFUL_ROOM_BYTES = 128 * 1_024;
+
   private final FolderSetting source;
   private final LongSupplier monoClock;
   private final long clockOffsetMillis;
@@ -49,11 +55,19 @@ final class FolderStream implements Closeable {
   private final PieceHistory history;
   private final FixedPieces fixed;
   private final RandomGenerator random;
+  private final SourceFiles files;
+  private final FileIndex index;
   private final FileTracker tracker;
   private final FolderScanner scanner;
   private final PiecePlanner planner;
   private Optional<PlannedPiece> outstanding = Optional.empty();
   private boolean hasArrival;
+  private boolean reusesContent;
+
+  /** The last file that was too large for the receiver's room, and the receiver's reason. */
+  private String tooLarge = "";
+
+  private CollectHold tooLargeHold = CollectHold.NOT_HELD;
 
   /** Whether the receiver has been ahead of this stream since it was opened. */
   private boolean wasOvertaken;
@@ -85,14 +99,18 @@ final class FolderStream implements Closeable {
     this.fixed = new FixedPieces(state);
     this.checkpoint = new CheckpointFile(state);
     this.clockOffsetMillis = checkpoint.get().getClock() - monoClock.getAsLong();
+    this.reusesContent = checkpoint.get().getReusesContent();
     this.history = new PieceHistory(state);
-    this.tracker = new FileTracker(source, folder, state, this::now, random);
-    this.scanner = new FolderScanner(folder, tracker, watcher, this::now);
+    this.files =
+        SourceFiles.open(source, folder, disks, state, checkpoint.get().getSeriesList(), this::now);
+    this.index = files.index();
+    this.tracker = new FileTracker(source, files);
+    this.scanner = new FolderScanner(files, tracker, watcher);
     this.planner = new PiecePlanner(folder, tracker, random);
     try {
       recover(checkpoint.get());
     } catch (IOException | RuntimeException e) {
-      tracker.close();
+      index.close();
       throw e;
     }
   }
@@ -100,15 +118,16 @@ final class FolderStream implements Closeable {
   private void recover(SourceCheckpoint saved) throws IOException {
     // The index can be ahead of the checkpoint if the checkpoint was damaged, or was backed up
     // before the index.
-    tracker.rewindTo(saved.getPosition().getNumber());
-    tracker.setConfirmedPiece(confirmed().getNumber());
+    long last = saved.getPosition().getNumber();
+    tracker.resendAfter(last, piece -> piece <= last, now());
+    index.setConfirmedPiece(confirmed().getNumber());
     if (saved.hasConfirmed() && !fixed.load(saved.getConfirmed(), saved.getPosition())) {
       continueFrom(saved.getReceiver(), saved.getConfirmed());
     } else if (saved.hasPiece()
         && PieceFormat.positionOf(saved.getPiece()).equals(saved.getPosition())) {
       recordDelivery(saved.getPiece());
     } else if (saved.hasPiece()) {
-      outstanding = Optional.of(saved.getPiece());
+      setOutstanding(Optional.of(saved.getPiece()));
     }
   }
 
@@ -124,23 +143,58 @@ final class FolderStream implements Closeable {
   /** Scans the folder and checks the files that are due. */
   void advance() throws IOException {
     scanner.scanIfDue();
-    tracker.settle();
+    if (!scanner.isBehind()) {
+      tracker.settle();
+    }
+    tracker.deleter().ifPresent(FileDeleter::advance);
     if (now() >= checkpoint.get().getClock() + CLOCK_SAVE_MILLIS) {
       saveClock();
     }
   }
 
   long nextAdvanceMillis() {
-    return Math.min(scanner.nextScanMillis(), tracker.nextSettleMillis());
+    long next =
+        Math.min(
+            scanner.nextScanMillis(),
+            tracker.deleter().map(FileDeleter::nextAdvanceMillis).orElse(Long.MAX_VALUE));
+    return scanner.isBehind() ? next : Math.min(next, tracker.nextSettleMillis());
   }
 
   long nextDeleteMillis() {
-    return tracker.nextDeleteMillis();
+    return tracker.deleter().map(FileDeleter::nextReceiptMillis).orElse(Long.MAX_VALUE);
   }
 
   /** Returns the piece that awaits its receipt. */
   Optional<PlannedPiece> outstanding() {
     return outstanding;
+  }
+
+  private void setOutstanding(Optional<PlannedPiece> piece) {
+    outstanding = piece;
+    files
+        .missing()
+        .setOffered(piece.orElse(PlannedPiece.getDefaultInstance()).getHeader().getSegmentsList());
+  }
+
+  /** Whether a carrier may have the only copy of a file. */
+  boolean hasLostPackedFiles() {
+    return index.tally().missingFiles() > 0 || !lostHashes().isEmpty();
+  }
+
+  /** Returns the beginnings of the hashes of lost files that may have arrived nevertheless. */
+  List<Long> lostHashes() {
+    return files.losses().lostHashes();
+  }
+
+  /** Whether other files are ready behind one for which the receiver had no room. */
+  boolean isBlocked() {
+    return fixed.isEmpty() && isOfferingTooLarge() && tracker.ready().hasUndeferred();
+  }
+
+  private boolean isOfferingTooLarge() {
+    return outstanding
+        .filter(piece -> piece.getHeader().getSegments(0).getPath().equals(tooLarge))
+        .isPresent();
   }
 
   /** Returns the last position for which the receiver has signed. */
@@ -205,13 +259,13 @@ final class FolderStream implements Closeable {
   }
 
   private boolean hasDataToPlan() {
-    return tracker.hasReady() || checkpoint.get().hasUnfinished();
+    return !tracker.ready().isEmpty() || checkpoint.get().hasUnfinished();
   }
 
   /** Plans a piece, unless one is outstanding or no file is ready. */
   void plan(int bytesMax) throws IOException {
     while (outstanding.isEmpty() && hasDataToPlan()) {
-      outstanding = planner.plan(checkpoint.get(), bytesMax);
+      setOutstanding(planner.plan(changed().build(), bytesMax));
       if (outstanding.isPresent()) {
         checkpoint.save(changed());
       } else if (checkpoint.get().hasUnfinished()) {
@@ -238,7 +292,7 @@ final class FolderStream implements Closeable {
   private void fix(Author receiver) throws IOException {
     fixed.add(
         outstanding.orElseThrow().toBuilder()
-            .setWaitingSince(tracker.tally().oldestMillis(now()))
+            .setWaitingSince(index.tally().oldestMillis(now()))
             .build());
     complete(changed().setConfirmed(confirmed()), receiver);
   }
@@ -278,6 +332,8 @@ final class FolderStream implements Closeable {
    * has passed {@link #acceptCarried}.
    */
   void accept(Author receiver, PieceReceipt receipt) throws IOException {
+    reusesContent = receipt.getReusesContent();
+    tracker.ready().setRoom(receipt.getRoomBytes());
     resendAfterLateFailures(receipt);
     StreamPosition position = receipt.getPosition();
     if (outstanding.map(PieceFormat::positionOf).equals(Optional.of(position))) {
@@ -301,8 +357,36 @@ final class FolderStream implements Closeable {
       }
     } else if (outstanding.isPresent() && (receipt.getDiscard() || isHeldInVain(receipt))) {
       discard(receipt);
+    } else if (outstanding.isPresent()) {
+      deferIfTooLarge(receipt);
     }
-    tracker.deleteDue();
+    files.losses().onReceipt(/* stationWasRestored= */ false);
+    tracker.deleter().ifPresent(FileDeleter::onReceipt);
+  }
+
+  /**
+   * Gives up the outstanding piece if its file does not fit, but the receiver has room for others
+   * that are ready.
+   */
+  private void deferIfTooLarge(PieceReceipt receipt) throws IOException {
+    PlannedPiece piece = outstanding.orElseThrow();
+    FileSegment first = piece.getHeader().getSegments(0);
+    boolean lacksRoom =
+        receipt.getHold() == CollectHold.QUOTA_REACHED
+            || receipt.getHold() == CollectHold.RECEIVER_FULL;
+    if (!lacksRoom
+        || receipt.getRoomBytes() < USEFUL_ROOM_BYTES
+        || piece.getHeader().getSegmentsCount() > 1) {
+      tooLarge = "";
+      return;
+    }
+    tooLarge = first.getPath();
+    tooLargeHold = receipt.getHold();
+    if (isBlocked()) {
+      setOutstanding(Optional.empty());
+      checkpoint.save(changed().clearUnfinished());
+      planner.defer(piece, receipt.getRoomBytes());
+    }
   }
 
   /**
@@ -320,14 +404,20 @@ final class FolderStream implements Closeable {
             .setConfirmed(fixed.position(last).orElseThrow())
             .setReceiver(ProtoBytes.proto(receiver.bytes()))
             .setSerial(random.nextLong());
+    Set<Long> failed = new HashSet<>();
     for (long number = first; number <= last; number++) {
       for (PieceFailure failure : PieceFailures.of(receipt, number)) {
         requeueMissed(number, failure, next.setLastFailure(number));
+        failed.add(number);
       }
     }
-    tracker.sync();
+    if (!failed.isEmpty()) {
+      tracker.markMissedUnderOtherPaths(failed);
+    }
+    files.missing().onPieceConcluded();
+    index.sync();
     checkpoint.save(next.getConfirmed().equals(next.getPosition()) ? next.clearConfirmed() : next);
-    tracker.setConfirmedPiece(last);
+    index.setConfirmedPiece(last);
     for (long number = first; number <= last; number++) {
       for (FileSegment segment : fixed.get(number).getHeader().getSegmentsList()) {
         tracker.markConfirmed(segment.getPath(), number);
@@ -345,8 +435,13 @@ final class FolderStream implements Closeable {
     for (PieceFailure failure : receipt.getFailuresList()) {
       if (checkpoint.get().getLastFailure() < failure.getLast()
           && failure.getLast() <= confirmed().getNumber()) {
-        tracker.resendAfter(failure.getFirst() - 1, fixed.oldestMillis(now()));
-        checkpoint.save(changed().setLastFailure(confirmed().getNumber()));
+        long first = Math.max(failure.getFirst(), checkpoint.get().getLastFailure() + 1);
+        tracker.resendAfter(
+            failure.getFirst() - 1,
+            piece -> piece < first || piece > failure.getLast(),
+            fixed.oldestMillis(now()));
+        files.losses().loseBetween(first, failure.getLast());
+        checkpoint.save(changed().setLastFailure(failure.getLast()));
         scanner.requestScan();
       }
     }
@@ -362,13 +457,17 @@ final class FolderStream implements Closeable {
         continue;
       }
       if (PieceFormat.completesFile(segment)) {
-        tracker.markMissed(segment, number, piece.getWaitingSince(), failure.getRefused());
+        tracker.markMissed(segment, number, piece.getWaitingSince(), failure);
       } else if (outstanding.isEmpty()
           && next.getUnfinished().getPath().equals(segment.getPath())
           && number >= next.getUnfinishedSince()) {
         // The rest of this file would be rejected too.
         next.clearUnfinished();
-        tracker.requeue(segment.getPath(), true);
+        if (failure.getRefused()) {
+          tracker.deferRefused(segment.getPath(), failure);
+        } else {
+          tracker.requeue(segment.getPath(), true);
+        }
       }
     }
   }
@@ -387,11 +486,16 @@ final class FolderStream implements Closeable {
       next.setUnfinishedSince(next.getPosition().getNumber());
     }
     if (!PieceFormat.completesFile(first)) {
-      next.setUnfinished(first).setUnfinishedFingerprint(piece.getFingerprints(0));
+      next.setUnfinished(first)
+          .setUnfinishedFingerprint(piece.getFingerprints(0))
+          .setUnfinishedBodyCheck(PiecePlanner.bodyCheck(piece, 0));
     }
     checkpoint.save(next);
-    tracker.setConfirmedPiece(confirmed().getNumber());
-    outstanding = Optional.empty();
+    if (isOfferingTooLarge()) {
+      tooLarge = "";
+    }
+    index.setConfirmedPiece(confirmed().getNumber());
+    setOutstanding(Optional.empty());
     recordDelivery(piece);
   }
 
@@ -406,12 +510,14 @@ final class FolderStream implements Closeable {
             new TrackedFile.Delivered(
                 position.getNumber(),
                 segment.getSize(),
-                segment.getModified(),
                 piece.getFingerprints(i),
-                ProtoBytes.bytes(segment.getHash())));
+                ProtoBytes.bytes(segment.getHash()),
+                PiecePlanner.bodyCheck(piece, i),
+                false),
+            segment.getModified());
       }
     }
-    tracker.sync();
+    index.sync();
   }
 
   /**
@@ -428,7 +534,7 @@ final class FolderStream implements Closeable {
     PlannedPiece piece = outstanding.orElseThrow();
     BitSet rejected = BitSet.valueOf(receipt.getRejected().toByteArray());
     BitSet refused = BitSet.valueOf(receipt.getRefused().toByteArray());
-    outstanding = Optional.empty();
+    setOutstanding(Optional.empty());
     checkpoint.save(
         rejected.isEmpty() && refused.isEmpty() ? changed() : changed().clearUnfinished());
     if (checkpoint.get().hasUnfinished()) {
@@ -454,10 +560,9 @@ final class FolderStream implements Closeable {
    * replaced.
    */
   private void continueFrom(ByteString receiverId, StreamPosition position) throws IOException {
-    tracker.resendAfter(lastPieceAtReceiver(receiverId, position), fixed.oldestMillis(now()));
+    beginBranch(receiverId, position);
     wasOvertaken |= position.getNumber() > confirmed().getNumber();
-    history.clear();
-    outstanding = Optional.empty();
+    setOutstanding(Optional.empty());
     checkpoint.save(
         changed()
             .setPosition(position)
@@ -467,9 +572,37 @@ final class FolderStream implements Closeable {
             .setLastFailure(position.getNumber())
             .setSerial(random.nextLong()));
     fixed.releaseThrough(Long.MAX_VALUE);
-    tracker.setConfirmedPiece(position.getNumber());
+    index.setConfirmedPiece(position.getNumber());
     history.add(position);
     scanner.requestScan();
+  }
+
+  /**
+   * Sends again what a receiver at this position may lack, and counts what the station no longer
+   * has.
+   */
+  private void beginBranch(ByteString receiverId, StreamPosition position) throws IOException {
+    LossRecord losses = files.losses();
+    long own = confirmed().getNumber();
+    Optional<Integer> branch = history.branchOf(position, losses.branch());
+    StreamFork fork =
+        StreamFork.newBuilder()
+            .setParent(branch.orElse(losses.branch()))
+            .setPiece(
+                branch.isPresent() ? position.getNumber() : Math.min(own, position.getNumber()))
+            .build();
+    if (branch.isEmpty() && position.getNumber() > own) {
+      files.missing().onStationRestored();
+    }
+    long shared = Math.min(own, losses.lastSharedPiece(fork));
+    tracker.resendAfter(
+        lastPieceAtReceiver(receiverId, position),
+        piece -> piece <= shared,
+        fixed.oldestMillis(now()));
+    history.endBranch(losses.branch());
+    boolean isSameDisk =
+        position.getNumber() > 0 && receiverId.equals(checkpoint.get().getReceiver());
+    losses.fork(fork, isSameDisk ? FileLoss.Cause.RESTORED : FileLoss.Cause.FORMER_DISK);
   }
 
   /** Returns the number of the last delivered piece that a receiver at this position still has. */
@@ -489,6 +622,7 @@ final class FolderStream implements Closeable {
   private SourceCheckpoint.Builder changed() {
     SourceCheckpoint.Builder next =
         checkpoint.get().toBuilder().setClock(now()).setProduced(producedMillis()).clearPiece();
+    next.setReusesContent(reusesContent).clearSeries().addAllSeries(files.inUse().series());
     outstanding.ifPresent(next::setPiece);
     return next;
   }
@@ -499,7 +633,7 @@ final class FolderStream implements Closeable {
 
   /** Saves the clock if a waiting file, a deletion or {@code expect} depends on it. */
   void saveClock() throws IOException {
-    if (tracker.tally().waitingFiles() > 0
+    if (index.tally().waitingFiles() > 0
         || !fixed.isEmpty()
         || nextDeleteMillis() != Long.MAX_VALUE
         || source.expectMillis().isPresent()) {
@@ -510,7 +644,7 @@ final class FolderStream implements Closeable {
   /** Returns a summary of the source's backlog and errors. */
   SourceSummary.Builder summary() {
     long now = now();
-    FileTally tally = tracker.tally();
+    FileTally tally = index.tally();
     FileSegment unfinished = checkpoint.get().getUnfinished();
     long sentBytes = PieceFormat.end(unfinished) - unfinished.getBase();
     long waitedMillis =
@@ -521,13 +655,19 @@ final class FolderStream implements Closeable {
                 Math.max(tally.waitingFiles() + fixed.files(), fixed.isEmpty() ? 0 : 1))
             .setWaitingBytes(Math.max(0, tally.waitingBytes() - sentBytes) + fixed.bytes())
             .setOldestAgeSeconds(waitedMillis / 1_000)
+            .addAllLosses(files.losses().losses())
             .addAllFaults(tracker.faults());
+    if (tracker.ready().waitsForRoom() || isOfferingTooLarge()) {
+      summary.setHold(tooLargeHold).setTooLarge(SourceFaults.printable(tooLarge));
+    } else if (files.missing().waitingOnAbsentDisks() > 0) {
+      summary.setHold(CollectHold.DISK_ABSENT);
+    }
     scanner.fault().ifPresent(summary::addFaults);
     return summary.addAllFaults(SourceFaults.overdue(source, waitedMillis, now - producedMillis()));
   }
 
   @Override
   public void close() throws IOException {
-    tracker.close();
+    index.close();
   }
 }

@@ -4,12 +4,17 @@ import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The IDs of a source's latest delivered pieces. They show how far back a restored receiver has
  * gone. A missing ID only means that more is sent again, so additions are not synced.
  */
 final class PieceHistory {
+  /** Maximum number of branches, as {@link LossRecord} counts them. */
+  static final int BRANCHES_MAX = 16;
+
   private static final String FILE = "history";
   private static final int ID_BYTES = 8;
 
@@ -33,8 +38,13 @@ final class PieceHistory {
     }
   }
 
+  /** Whether a piece is of the present branch. */
   boolean contains(StreamPosition position) {
-    try (FileTree.Handle file = tree.openToRead(FILE)) {
+    return contains(FILE, position);
+  }
+
+  private boolean contains(String path, StreamPosition position) {
+    try (FileTree.Handle file = tree.openToRead(path)) {
       return ProtoBytes.bytes(position.getPiece())
           .startsWith(file.read(offset(position), ID_BYTES));
     } catch (IOException e) {
@@ -42,10 +52,32 @@ final class PieceHistory {
     }
   }
 
-  /** Durably forgets all pieces, before their numbers are used again. */
-  void clear() throws IOException {
-    tree.delete(FILE);
+  /** Returns the branch of a piece, if it is known. */
+  Optional<Integer> branchOf(StreamPosition position, int present) {
+    return contains(position)
+        ? Optional.of(present)
+        : IntStream.rangeClosed(0, present)
+            .boxed()
+            .filter(branch -> contains(pathOf(branch), position))
+            .findFirst();
+  }
+
+  /** Durably sets the pieces of the present branch aside, before their numbers are used again. */
+  void endBranch(int present) throws IOException {
+    if (tree.stat(FILE).isPresent()) {
+      try (FileTree.Handle file = tree.openToWrite(FILE, FileTree.PRIVATE)) {
+        file.sync();
+      }
+      tree.rename(FILE, pathOf(present));
+    }
+    for (int branch = 0; present == BRANCHES_MAX - 1 && branch <= present; branch++) {
+      tree.delete(pathOf(branch));
+    }
     tree.syncFolder("");
+  }
+
+  private static String pathOf(int branch) {
+    return FILE + "-" + branch;
   }
 
   private static long offset(StreamPosition position) {

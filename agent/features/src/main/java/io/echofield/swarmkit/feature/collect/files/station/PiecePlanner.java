@@ -2,8 +2,6 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.ledger.SwarmHash;
-import io.echofield.swarmkit.data.io.ByteRanges;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
@@ -16,7 +14,6 @@ import io.echofield.swarmkit.wire.collect.PlannedPiece;
 import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
 import java.io.EOFException;
 import java.io.IOException;
-import java.security.MessageDigest;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -26,12 +23,12 @@ import java.util.random.RandomGenerator;
 final class PiecePlanner {
   private static final int NONCE_BYTES = 16;
 
-  /** Maximum header bytes per segment, excluding the segment's path. */
-  private static final int SEGMENT_OVERHEAD_BYTES = 100;
+  /** Room for what a checkpoint stores about a segment beside the segment itself. */
+  private static final int SEGMENT_OVERHEAD_BYTES = 40;
 
   /** Size at which a header is closed, which leaves room for one more segment. */
   private static final int HEADER_BYTES_FULL =
-      PieceFormat.HEADER_BYTES_MAX - 2 * TreePaths.BYTES_MAX;
+      PieceFormat.HEADER_BYTES_MAX - 2 * TreePaths.BYTES_MAX - VersionDigest.HEAD_BYTES_MAX;
 
   /**
    * Tolerance for comparing modification times. FAT rounds them to 2 s, but only after the file
@@ -42,6 +39,15 @@ final class PiecePlanner {
   private final FileTree folder;
   private final FileTracker tracker;
   private final RandomGenerator random;
+
+  /**
+   * The file that was deferred last. It is tried again after each other file, and may take minutes
+   * to hash.
+   */
+  private Optional<Version> deferred = Optional.empty();
+
+  /** A version of a file, with what the station keeps about it. */
+  private record Version(FileSegment segment, long fingerprint, int bodyCheck) {}
 
   PiecePlanner(FileTree folder, FileTracker tracker, RandomGenerator random) {
     this.folder = folder;
@@ -62,10 +68,12 @@ final class PiecePlanner {
     PlannedPiece.Builder piece = PlannedPiece.newBuilder();
     FileSegment unfinished = checkpoint.getUnfinished();
     if (!checkpoint.hasUnfinished()) {
-      addReadyFiles(header, piece, bytesMax);
+      tracker.ready().retryDeferred();
+      addReadyFiles(header, piece, bytesMax, checkpoint.getReusesContent());
     } else if (mayContinue(unfinished)) {
       header.addSegments(range(unfinished.toBuilder(), PieceFormat.end(unfinished), bytesMax));
       piece.addFingerprints(checkpoint.getUnfinishedFingerprint());
+      piece.addBodyChecks(checkpoint.getUnfinishedBodyCheck());
     } else {
       tracker.markChanged(unfinished.getPath());
     }
@@ -94,7 +102,8 @@ final class PiecePlanner {
     return Math.abs(oneNanos - otherNanos) < TIME_TOLERANCE_NANOS;
   }
 
-  private void addReadyFiles(PieceHeader.Builder header, PlannedPiece.Builder piece, int bytesMax) {
+  private void addReadyFiles(
+      PieceHeader.Builder header, PlannedPiece.Builder piece, int bytesMax, boolean reusesContent) {
     Set<String> paths = new HashSet<>();
     long room = bytesMax;
     int headerBytes = 0;
@@ -113,17 +122,22 @@ final class PiecePlanner {
               || file.stat().size() > room)) {
         return;
       }
-      tracker.takeReady();
-      Optional<FileSegment> segment =
-          paths.contains(file.path()) ? Optional.empty() : firstSegment(file, bytesMax);
-      if (segment.isPresent()) {
+      tracker.ready().remove();
+      Optional<Version> version =
+          paths.contains(file.path())
+              ? Optional.empty()
+              : takeDeferred(file).or(() -> read(file, reusesContent));
+      if (version.isPresent()) {
+        FileSegment whole = version.get().segment();
+        FileSegment segment = range(whole.toBuilder(), whole.getBase(), bytesMax);
         paths.add(file.path());
         hasRewritten = file.delivered().exists();
-        header.addSegments(segment.get());
-        piece.addFingerprints(fingerprint(file));
-        int charged = Math.max(PieceFormat.BLOCK_BYTES, segment.get().getLength());
-        room = file.mayFail() ? 0 : room - charged;
-        headerBytes += SEGMENT_OVERHEAD_BYTES + segment.get().getPathBytes().size();
+        header.addSegments(segment);
+        piece.addFingerprints(version.get().fingerprint()).addBodyChecks(version.get().bodyCheck());
+        // A renamed file does not travel, but both ends read it.
+        long bytes = segment.getRenamedHash().isEmpty() ? segment.getLength() : segment.getSize();
+        room = file.mayFail() ? 0 : room - Math.max(PieceFormat.BLOCK_BYTES, bytes);
+        headerBytes += SEGMENT_OVERHEAD_BYTES + segment.getSerializedSize();
       }
     }
   }
@@ -136,17 +150,46 @@ final class PiecePlanner {
     return file.settled() ? file.stat().fingerprint() : 0;
   }
 
+  /** Lets other files go before the only file of a piece, until the receiver has more room. */
+  void defer(PlannedPiece piece, long roomBytes) {
+    FileSegment segment = piece.getHeader().getSegments(0);
+    deferred =
+        Optional.of(new Version(segment, piece.getFingerprints(0), bodyCheck(piece, 0)))
+            .filter(version -> segment.getBase() == 0);
+    tracker
+        .ready()
+        .defer(
+            segment.getPath(), Math.max(roomBytes + 1, PieceFormat.offer(piece).getNeededBytes()));
+  }
+
+  /** Returns the body check of a segment; 0 if 0.3.0 has planned the piece. */
+  static int bodyCheck(PlannedPiece piece, int segment) {
+    return segment < piece.getBodyChecksCount() ? piece.getBodyChecks(segment) : 0;
+  }
+
+  private Optional<Version> takeDeferred(Candidate file) {
+    Optional<Version> known =
+        deferred.filter(version -> version.segment().getPath().equals(file.path()));
+    if (known.isPresent()) {
+      deferred = Optional.empty();
+    }
+    return known.filter(
+        version ->
+            version.fingerprint() == file.stat().fingerprint()
+                || (file.record().is(TrackedFile.Mark.GROWN)
+                    && file.stat().size() > version.segment().getSize()));
+  }
+
   /** Hashes a file. Returns nothing if it cannot be read, or if the receiver has it already. */
-  private Optional<FileSegment> firstSegment(Candidate file, int bytesMax) {
+  private Optional<Version> read(Candidate file, boolean reusesContent) {
     FileTree.Stat stat = file.stat();
-    TrackedFile.Delivered delivered = file.delivered();
-    long common = Math.min(delivered.size(), stat.size());
-    MessageDigest digest = SwarmHash.sha256();
-    boolean extendsDelivered;
+    // If the piece with the old name failed, relying on it would cost a journey.
+    boolean isUsable =
+        !file.delivered().renamed() || (reusesContent && tracker.isConfirmed(file.delivered()));
+    TrackedFile.Delivered earlier = isUsable ? file.delivered() : TrackedFile.Delivered.NOTHING;
+    VersionDigest digest;
     try (FileTree.Handle content = folder.openToRead(file.path())) {
-      ByteRanges.digest(content, 0, common, digest);
-      extendsDelivered = delivered.hash().equals(Bytes.copyOf(SwarmHash.peekDigest(digest)));
-      ByteRanges.digest(content, common, stat.size(), digest);
+      digest = VersionDigest.of(content, stat.size(), earlier);
     } catch (EOFException e) {
       tracker.requeue(file.path(), false);
       return Optional.empty();
@@ -154,21 +197,30 @@ final class PiecePlanner {
       tracker.markUnreadable(file.path(), e, stat.size());
       return Optional.empty();
     }
-    if (extendsDelivered
-        && common == stat.size()
-        && isSameTime(stat.modifiedNanos(), delivered.modifiedNanos())) {
-      tracker.markDelivered(file.path(), delivered.withFingerprint(fingerprint(file)));
+    if (digest.extendsDelivered() && earlier.size() == stat.size() && !earlier.renamed()) {
+      tracker.markDelivered(
+          file.path(), earlier.withFingerprint(fingerprint(file)), stat.modifiedNanos());
       return Optional.empty();
     }
-    FileSegment.Builder version =
+    tracker.markPacked(file, digest.hash());
+    FileSegment.Builder segment =
         FileSegment.newBuilder()
             .setPath(file.path())
             .setSize(stat.size())
-            .setHash(ByteString.copyFrom(digest.digest()))
+            .setHash(ProtoBytes.proto(digest.hash()))
             .setModified(stat.modifiedNanos())
-            .setMode(stat.mode())
-            .setBase(extendsDelivered ? common : 0);
-    return Optional.of(range(version, version.getBase(), bytesMax));
+            .setMode(stat.mode());
+    if (reusesContent
+        && (stat.size() > earlier.size() || file.record().is(TrackedFile.Mark.GROWN))) {
+      digest.newHead().map(ProtoBytes::proto).ifPresent(segment::setHead);
+    }
+    if (digest.extendsDelivered() || !segment.getHead().isEmpty()) {
+      segment.setBase(earlier.size());
+    }
+    if (earlier.renamed() && segment.getBase() > 0) {
+      segment.setRenamedHash(ProtoBytes.proto(earlier.hash()));
+    }
+    return Optional.of(new Version(segment.build(), fingerprint(file), digest.bodyCheck()));
   }
 
   private static FileSegment range(FileSegment.Builder version, long offset, int bytesMax) {

@@ -1,30 +1,31 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
-import java.nio.ByteBuffer;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The tracked state of one file. Times use the source's own clock.
  *
- * @param generation the generation of the queues that {@code stage} refers to
- * @param fingerprint the fingerprint of the file's attributes when it was last seen
- * @param changedMillis when the source first saw that fingerprint
+ * @param changedMillis when the source first saw the present content, or first missed the file
  * @param waitingSinceMillis when the source first saw data that has not been delivered
  * @param failures how often sending has failed since the last delivery
+ * @param homePiece the first piece that took the present content to the receiver, under any name; 0
+ *     if none has. It decides whether a missing file is lost, never whether a file is deleted.
  */
 record TrackedFile(
     Stage stage,
-    int generation,
-    long fingerprint,
-    long size,
+    Set<Mark> marks,
+    Sighting seen,
     long changedMillis,
     long waitingSinceMillis,
     int failures,
+    long homePiece,
     Delivered delivered) {
   static final TrackedFile UNKNOWN =
-      new TrackedFile(Stage.IDLE, 0, 0, 0, 0, 0, 0, Delivered.NOTHING);
+      new TrackedFile(Stage.IDLE, Set.of(), Sighting.NONE, 0, 0, 0, 0, Delivered.NOTHING);
 
   /** The next step for a file. */
   enum Stage {
@@ -39,7 +40,9 @@ record TrackedFile(
     AGING(4),
     UNDELETABLE(5),
     /** Sending has failed. The file keeps this stage while it is retried. */
-    UNSENDABLE(6);
+    UNSENDABLE(6),
+    /** The file would have been deleted, but may be in use. */
+    KEPT(7);
 
     private final byte code;
 
@@ -51,7 +54,11 @@ record TrackedFile(
       return this == SETTLING || this == READY || this == UNREADABLE || this == UNSENDABLE;
     }
 
-    private static Stage of(byte code) {
+    byte code() {
+      return code;
+    }
+
+    static Stage of(byte code) {
       for (Stage stage : values()) {
         if (stage.code == code) {
           return stage;
@@ -61,55 +68,103 @@ record TrackedFile(
     }
   }
 
+  /** A fact about a file. */
+  enum Mark {
+    /**
+     * It is in the queue of its stage or, if it is missing, a scan has searched for it. This ends
+     * with the queues.
+     */
+    HANDLED,
+    /** It is no longer at its path. */
+    MISSING,
+    /** It has lasted long enough to be sent. */
+    LASTING,
+    /** It was seen growing, and has not been rewritten since. */
+    GROWN,
+    /** It was seen changing in place, so a program may keep it open. */
+    EDITED,
+    /** Its name is that of a database's companion. */
+    COMPANION,
+    /** Its name is that of a compressed file. */
+    COMPRESSED
+  }
+
   /**
    * The newest version of a file that the receiver has confirmed with a signed receipt, or that is
    * in a fixed piece.
    *
    * @param piece the number of the piece that completed this version; 0 if no version was delivered
    * @param fingerprint the file's attribute fingerprint when it had this content; 0 if unknown
+   * @param bodyCheck see {@link VersionDigest}
+   * @param renamed whether it was delivered under another path
    */
-  record Delivered(long piece, long size, long modifiedNanos, long fingerprint, Bytes hash) {
-    static final Delivered NOTHING =
-        new Delivered(0, 0, 0, 0, Bytes.copyOf(new byte[PieceFormat.HASH_BYTES]));
+  record Delivered(
+      long piece, long size, long fingerprint, Bytes hash, int bodyCheck, boolean renamed) {
+    private static final Bytes NO_HASH = Bytes.copyOf(new byte[PieceFormat.HASH_BYTES]);
+
+    static final Delivered NOTHING = noBytes(0, NO_HASH);
+
+    /**
+     * Returns a version that no file equals or extends. The hash must not be that of an empty file.
+     */
+    private static Delivered noBytes(long piece, Bytes hash) {
+      return new Delivered(piece, 0, 0, hash, 0, false);
+    }
 
     boolean exists() {
       return piece > 0;
     }
 
     Delivered withFingerprint(long other) {
-      return new Delivered(piece, size, modifiedNanos, other, hash);
+      return new Delivered(piece, size, other, hash, bodyCheck, renamed);
+    }
+
+    Delivered asRenamed() {
+      return new Delivered(piece, size, 0, hash, bodyCheck, true);
     }
   }
 
-  TrackedFile withStage(Stage other, int otherGeneration) {
-    return new TrackedFile(
-        other,
-        otherGeneration,
-        fingerprint,
-        size,
-        changedMillis,
-        waitingSinceMillis,
-        failures,
-        delivered);
+  TrackedFile {
+    if (homePiece == 0 && delivered.exists() && delivered.fingerprint() == seen.fingerprint()) {
+      homePiece = delivered.piece();
+    }
   }
 
-  TrackedFile withDelivered(Delivered version) {
-    return new TrackedFile(
-        stage, generation, fingerprint, size, changedMillis, waitingSinceMillis, failures, version);
+  boolean is(Mark mark) {
+    return marks.contains(mark);
   }
 
-  /** Returns a copy that must be sent in full, and has waited at least since the given time. */
-  TrackedFile undeliveredSince(long millis) {
-    long waiting = Math.min(waitingSinceMillis, millis);
+  TrackedFile with(Mark mark, boolean applies) {
+    if (is(mark) == applies) {
+      return this;
+    }
+    Set<Mark> changed = EnumSet.of(mark);
+    changed.addAll(marks);
+    if (!applies) {
+      changed.remove(mark);
+    }
     return new TrackedFile(
-        Stage.SETTLING,
-        generation,
-        fingerprint,
-        size,
-        changedMillis,
-        waiting,
-        failures,
-        Delivered.NOTHING);
+        stage, changed, seen, changedMillis, waitingSinceMillis, failures, homePiece, delivered);
+  }
+
+  TrackedFile withStage(Stage other) {
+    return new TrackedFile(
+        other, marks, seen, changedMillis, waitingSinceMillis, failures, homePiece, delivered);
+  }
+
+  TrackedFile withSighting(Sighting other) {
+    return new TrackedFile(
+        stage, marks, other, changedMillis, waitingSinceMillis, failures, homePiece, delivered);
+  }
+
+  TrackedFile withTimes(long changed, long waitingSince) {
+    return new TrackedFile(
+        stage, marks, seen, changed, waitingSince, failures, homePiece, delivered);
+  }
+
+  TrackedFile withDelivered(Delivered version, long home) {
+    return new TrackedFile(
+        stage, marks, seen, changedMillis, waitingSinceMillis, failures, home, version);
   }
 
   TrackedFile withFailure() {
@@ -118,52 +173,67 @@ record TrackedFile(
 
   TrackedFile withFailures(int count) {
     return new TrackedFile(
-        stage, generation, fingerprint, size, changedMillis, waitingSinceMillis, count, delivered);
+        stage, marks, seen, changedMillis, waitingSinceMillis, count, homePiece, delivered);
   }
 
-  /** Returns a copy with the file's present attributes. */
-  TrackedFile observed(FileTree.Stat stat, long nowMillis) {
-    // After a crash the clock continues from its last save, so stored times may lie ahead of it.
-    long changed =
-        stat.fingerprint() == fingerprint ? Math.min(changedMillis, nowMillis) : nowMillis;
-    long waiting = stage.hasUndeliveredData() ? Math.min(waitingSinceMillis, nowMillis) : nowMillis;
-    return new TrackedFile(
-        stage, generation, stat.fingerprint(), stat.size(), changed, waiting, failures, delivered);
+  /** Returns a copy whose content has just changed. */
+  TrackedFile withNewContent(long nowMillis) {
+    return withTimes(nowMillis, stage.hasUndeliveredData() ? waitingSinceMillis : nowMillis)
+        .withDelivered(delivered.size() == 0 ? Delivered.NOTHING : delivered.withFingerprint(0), 0);
+  }
+
+  /** Returns a copy that must be sent in full, and has waited at least since the given time. */
+  TrackedFile undeliveredSince(long millis, boolean staysHome) {
+    long home = staysHome ? homePiece : 0;
+    return withStage(Stage.SETTLING)
+        .withTimes(changedMillis, Math.min(waitingSinceMillis, millis))
+        .withDelivered(Delivered.noBytes(home, packedHash().orElse(Delivered.NO_HASH)), home);
+  }
+
+  /**
+   * Returns a copy that knows the hash of its content, unless it must know that of an earlier
+   * version.
+   */
+  TrackedFile packedAs(Bytes hash) {
+    return delivered.size() == 0 && seen.size() > 0
+        ? withDelivered(Delivered.noBytes(homePiece, hash), homePiece)
+        : this;
+  }
+
+  /**
+   * Returns the hash of the present content if that was ever in a piece, and so may have arrived
+   * unconfirmed.
+   */
+  Optional<Bytes> packedHash() {
+    return Optional.of(delivered.hash())
+        .filter(hash -> seen.size() > 0 && !hash.equals(Delivered.NO_HASH))
+        .filter(hash -> homePiece > 0 || delivered.size() == 0);
+  }
+
+  boolean isQueued() {
+    return is(Mark.HANDLED) && !is(Mark.MISSING);
+  }
+
+  /** Returns the stage in whose queue the file is. */
+  Stage queue() {
+    return isQueued() ? stage : Stage.IDLE;
   }
 
   boolean isDelivered() {
-    return delivered.exists() && delivered.fingerprint() == fingerprint;
+    return delivered.exists() && delivered.fingerprint() == seen.fingerprint();
+  }
+
+  /** Whether only reading the whole file can show if it still is the delivered version. */
+  boolean isInDoubt() {
+    return homePiece > 0
+        && !isDelivered()
+        && !delivered.renamed()
+        && delivered.size() == seen.size()
+        && !delivered.hash().equals(Delivered.NO_HASH);
   }
 
   /** Estimates the bytes to send, assuming that a file which is longer now has only grown. */
   long undeliveredBytes() {
-    return size > delivered.size() ? size - delivered.size() : size;
-  }
-
-  void writeTo(ByteBuffer slot) {
-    slot.put(stage.code).putInt(generation).putLong(fingerprint).putLong(size);
-    slot.putLong(changedMillis).putLong(waitingSinceMillis).put((byte) failures);
-    slot.put(delivered.hash().toArray());
-    slot.putLong(delivered.piece()).putLong(delivered.size());
-    slot.putLong(delivered.modifiedNanos()).putLong(delivered.fingerprint());
-  }
-
-  static TrackedFile readFrom(ByteBuffer slot) {
-    return new TrackedFile(
-        Stage.of(slot.get()),
-        slot.getInt(),
-        slot.getLong(),
-        slot.getLong(),
-        slot.getLong(),
-        slot.getLong(),
-        slot.get(),
-        readDelivered(slot));
-  }
-
-  private static Delivered readDelivered(ByteBuffer slot) {
-    byte[] hash = new byte[PieceFormat.HASH_BYTES];
-    slot.get(hash);
-    return new Delivered(
-        slot.getLong(), slot.getLong(), slot.getLong(), slot.getLong(), Bytes.copyOf(hash));
+    return seen.size() > delivered.size() ? seen.size() - delivered.size() : seen.size();
   }
 }

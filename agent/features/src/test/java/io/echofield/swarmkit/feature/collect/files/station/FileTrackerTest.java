@@ -6,9 +6,12 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.SimulatedTree;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.FileSegment;
+import io.echofield.swarmkit.wire.collect.PieceFailure;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +23,7 @@ class FileTrackerTest {
   private final SimulatedTree folder = new SimulatedTree(random);
   private final SimulatedTree state = new SimulatedTree(random);
   private FileTracker tracker;
+  private FileIndex index;
   private long now;
 
   @BeforeEach
@@ -28,8 +32,12 @@ class FileTrackerTest {
   }
 
   private void open(Optional<Long> deleteMillis) throws IOException {
-    tracker =
-        new FileTracker(CollectSimulation.source(deleteMillis), folder, state, () -> now, random);
+    FolderSetting source = CollectSimulation.source(deleteMillis);
+    SourceFiles files =
+        SourceFiles.open(source, folder, new SimulatedDisks(), state, List.of(), () -> now);
+    index = files.index();
+    tracker = new FileTracker(source, files);
+    tracker.reset();
   }
 
   private void write(String hex) {
@@ -40,7 +48,7 @@ class FileTrackerTest {
   private void pass(long seconds) {
     now += 1_000 * seconds;
     tracker.settle();
-    tracker.deleteDue();
+    tracker.deleter().ifPresent(FileDeleter::onReceipt);
   }
 
   /** Writes a file, lets it settle, and records it as the content of piece 1. */
@@ -48,14 +56,14 @@ class FileTrackerTest {
     write("c0ffee");
     pass(30);
     FileTree.Stat stat = tracker.peekReady().orElseThrow().stat();
-    tracker.takeReady();
+    tracker.ready().remove();
     Bytes hash = Bytes.copyOf(SwarmHash.sha256().digest(folder.files().get("a").toArray()));
     tracker.markDelivered(
-        "a", new TrackedFile.Delivered(1, stat.size(), 0, stat.fingerprint(), hash));
+        "a", new TrackedFile.Delivered(1, stat.size(), stat.fingerprint(), hash, 0, false), 0);
   }
 
   private void confirm() {
-    tracker.setConfirmedPiece(1);
+    index.setConfirmedPiece(1);
     tracker.markConfirmed("a", 1);
   }
 
@@ -64,7 +72,7 @@ class FileTrackerTest {
     pass(600);
     assertThat(folder.files()).containsKey("a");
     assertThat(tracker.peekReady()).isPresent();
-    assertThat(tracker.tally().waitingFiles()).isOne();
+    assertThat(index.tally().waitingFiles()).isOne();
   }
 
   @Test
@@ -87,7 +95,7 @@ class FileTrackerTest {
     assertThat(folder.files()).containsKey("a");
     pass(1);
     assertThat(folder.files()).isEmpty();
-    assertThat(tracker.indexedFiles()).isZero();
+    assertThat(index.count()).isZero();
   }
 
   @Test
@@ -110,7 +118,7 @@ class FileTrackerTest {
     pass(86_400);
 
     assertThat(folder.files()).containsKey("a");
-    assertThat(tracker.tally().waitingFiles()).isZero();
+    assertThat(index.tally().waitingFiles()).isZero();
   }
 
   @Test
@@ -138,7 +146,7 @@ class FileTrackerTest {
     send();
     confirm();
 
-    tracker.resendAfter(0, now);
+    tracker.resendAfter(0, piece -> false, now);
     tracker.observe("a", folder.stat("a"));
 
     assertKeptAndSentAgain();
@@ -148,7 +156,11 @@ class FileTrackerTest {
   void aFileThatTheBaseMissedIsKeptAlthoughItsPieceIsConfirmed() {
     send();
 
-    tracker.markMissed(FileSegment.newBuilder().setPath("a").setSize(3).build(), 1, 0, false);
+    tracker.markMissed(
+        FileSegment.newBuilder().setPath("a").setSize(3).build(),
+        1,
+        0,
+        PieceFailure.getDefaultInstance());
     confirm();
 
     assertKeptAndSentAgain();

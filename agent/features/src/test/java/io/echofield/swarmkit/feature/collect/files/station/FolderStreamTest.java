@@ -197,15 +197,26 @@ class FolderStreamTest {
   }
 
   @Test
-  void smallFilesSharePiecesAndAQuietFolderIsNotTouched() {
+  void smallFilesSharePieces() {
     IntStream.range(0, 1_200).forEach(i -> write("f" + i, 2_000));
     sim.run(60);
     assertThat(sim.collected.files()).hasSize(1_200);
     assertThat(sim.sentBytes).isLessThan(1_200 * 2_100);
-    long operations = sim.folder.operations;
+    assertThat(sim.sentNotes).isLessThan(9);
+  }
+
+  @Test
+  void aQuietFolderCausesNoReadsOfItsFilesAndFewReports() {
+    write("a", 100);
+    sim.run(60);
+    long notes = sim.sentNotes;
+    sim.folder.denied.add("a");
+    Bytes index = sim.state.files().get("index");
+
     sim.run(23 * HOUR);
-    assertThat(sim.folder.operations).isEqualTo(operations);
-    assertThat(sim.sentNotes).isLessThan(12);
+
+    assertThat(sim.state.files()).containsEntry("index", index);
+    assertThat(sim.sentNotes - notes).isLessThan(4);
   }
 
   @Test
@@ -221,16 +232,27 @@ class FolderStreamTest {
   }
 
   @Test
-  void aFileLargerThanTheQuotaTakesNoRoomAndBlocksNothingOnceItIsGone() {
+  void filesLargerThanTheQuotaAreNamedHoldUpNoOtherAndTravelOnceTheyFit() {
     sim.quotaBytes = Optional.of(1_000_000L);
-    write("huge", 1_100_000);
+    write("huge", 5_000_000);
+    write("large", 1_100_000);
     write("small", 1);
-    sim.run(60);
+    sim.run(HOUR);
+    write("later", 400_000);
+    sim.run(40);
+
+    assertThat(sim.collected.files()).containsOnlyKeys(HOME + "small", HOME + "later");
+    assertThat(sim.sentBytes).isLessThan(401_000);
     assertThat(sim.summary().getHold()).isEqualTo(CollectHold.QUOTA_REACHED);
-    assertThat(sim.sentBytes).isZero();
+    assertThat(sim.summary().getTooLarge()).isEqualTo("huge");
+    assertThat(sim.summary().getWaitingFiles()).isEqualTo(2);
+
+    sim.quotaBytes = Optional.of(2_000_000L);
+    sim.run(600);
+    assertThat(sim.collected.files()).containsKey(HOME + "large");
     sim.remove("huge");
-    sim.run(60);
-    assertThat(sim.collected.files()).containsOnlyKeys(HOME + "small");
+    sim.run(700);
+    assertThat(sim.summary().getHold()).isEqualTo(CollectHold.NOT_HELD);
   }
 
   @Test

@@ -1,0 +1,169 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import io.echofield.swarmkit.data.io.ByteRanges;
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Delivered;
+import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Mark;
+import java.io.EOFException;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides what new attributes say about the content of a file, by reading little of it. Not
+ * thread-safe.
+ */
+final class FileExaminer {
+  /** A file that is finished within this time was written in one go. */
+  private static final long ONE_GO_MILLIS = 1_000;
+
+  /** Devices without a clock give their files an earlier date, or a full hour of some time zone. */
+  private static final long PLAUSIBLE_SECONDS_MIN =
+      Instant.parse("2025-01-01T00:00:00Z").getEpochSecond();
+
+  private static final long TIME_ZONE_STEP_SECONDS = 900;
+
+  private final FileTree folder;
+  private final SourceDisks disks;
+  private final MissingFiles missing;
+  private final Consumer<String> onNewFile;
+  private final LongSupplier clock;
+
+  private long producedMillis;
+
+  FileExaminer(
+      FileTree folder,
+      SourceDisks disks,
+      MissingFiles missing,
+      Consumer<String> onNewFile,
+      LongSupplier clock) {
+    this.folder = folder;
+    this.disks = disks;
+    this.missing = missing;
+    this.onNewFile = onNewFile;
+    this.clock = clock;
+  }
+
+  /** Returns the record for the present attributes of a file. The caller must store it. */
+  TrackedFile examine(String path, TrackedFile known, FileTree.Stat stat) {
+    Sighting before = known.seen();
+    boolean hasSameAttributes = stat.fingerprint() == before.fingerprint();
+    if (hasSameAttributes && known.isQueued()) {
+      return known;
+    }
+    if (known.is(Mark.MISSING)) {
+      missing.remove(FileIndex.Key.of(path));
+    }
+    SourceDisks.Disk disk = disks.diskOf(path);
+    boolean isTailKnown = hasSameAttributes && before.tail() != 0 && !disk.hasWeakTimes();
+    Sighting seen =
+        Sighting.of(
+            stat,
+            disk.id(),
+            isTailKnown ? before.tail() : Sighting.readTail(folder, path, stat.size()));
+    TrackedFile file = withPresentTimes(known.withSighting(seen)).with(Mark.MISSING, false);
+    if (!before.hasDisk()) {
+      file =
+          file.with(Mark.COMPANION, isCompanion(path))
+              .with(Mark.COMPRESSED, !NameConventions.uncompressed(path).equals(path));
+    }
+    if (known.equals(TrackedFile.UNKNOWN)) {
+      onNewFile.accept(path);
+      return withNewContent(file);
+    } else if (!seen.endsLike(before) || !(hasSameAttributes || seen.looksLike(before))) {
+      return afterWrite(path, known, file);
+    }
+    return disk.hasWeakTimes() && (seen.disk() != before.disk() || !hasPlausibleDate(seen))
+        ? withPresentTimes(
+            file.withDelivered(file.delivered().withFingerprint(0), file.homePiece()))
+        : file;
+  }
+
+  private boolean isCompanion(String path) {
+    try {
+      Optional<String> database = NameConventions.databaseOf(path);
+      return database.isPresent() && folder.stat(database.get()).isPresent();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** After a crash the clock continues from its last save, so stored times may lie ahead of it. */
+  private TrackedFile withPresentTimes(TrackedFile file) {
+    long now = clock.getAsLong();
+    boolean beginsToWait = !file.stage().hasUndeliveredData() && !file.isDelivered();
+    return file.withTimes(
+        Math.min(file.changedMillis(), now),
+        beginsToWait ? now : Math.min(file.waitingSinceMillis(), now));
+  }
+
+  private static boolean hasPlausibleDate(Sighting seen) {
+    return seen.modifiedSeconds() > PLAUSIBLE_SECONDS_MIN
+        && seen.modifiedSeconds() % TIME_ZONE_STEP_SECONDS != 0;
+  }
+
+  /** Handles a new size, modification time or end of a file. */
+  private TrackedFile afterWrite(String path, TrackedFile known, TrackedFile file) {
+    Sighting before = known.seen();
+    Sighting seen = file.seen();
+    boolean isSameInode =
+        !before.hasDisk()
+            || (seen.inode() == before.inode()
+                && seen.disk() == before.disk()
+                && !known.is(Mark.MISSING));
+    boolean hasGrown = (isSameInode || before.size() > 0) && seen.continues(before, folder, path);
+    boolean mayBeUnchanged = seen.endsLike(before) && file.homePiece() > 0;
+    TrackedFile changed = mayBeUnchanged ? file : withNewContent(file);
+    if (!isSameInode && !hasGrown) {
+      boolean isOnOtherDisk = seen.disk() != before.disk() && known.homePiece() == 0;
+      boolean wasDeleted = known.is(Mark.MISSING) && known.is(Mark.HANDLED);
+      missing.addReplaced(
+          path, known, !NameConventions.isNumbered(path) && !isOnOtherDisk && !wasDeleted);
+      onNewFile.accept(path);
+      return changed.with(Mark.LASTING, false).with(Mark.GROWN, false).with(Mark.EDITED, false);
+    } else if (mayBeUnchanged) {
+      return changed;
+    }
+    boolean isEdit =
+        known.is(Mark.LASTING) || clock.getAsLong() >= known.waitingSinceMillis() + ONE_GO_MILLIS;
+    // gzip and mv finish a copy by giving it the time of the file that they then delete.
+    boolean mayBeCopy =
+        seen.modifiedNanos() < before.modifiedNanos()
+            && (file.is(Mark.COMPRESSED) || seen.endsLike(before) || hasGrown);
+    boolean reusesName = known.homePiece() > 0 && !hasGrown;
+    return changed
+        .with(Mark.LASTING, known.is(Mark.LASTING) && !mayBeCopy && !reusesName)
+        .with(Mark.GROWN, hasGrown ? isEdit : known.is(Mark.GROWN) && seen.endsLike(before))
+        .with(Mark.EDITED, known.is(Mark.EDITED) || isEdit);
+  }
+
+  /**
+   * Returns the record of a file whose content has changed, and takes note that the folder is
+   * alive.
+   */
+  TrackedFile withNewContent(TrackedFile file) {
+    producedMillis = clock.getAsLong();
+    return file.withNewContent(producedMillis);
+  }
+
+  /**
+   * Returns when a file last appeared or changed; 0 if none has since this examiner was created.
+   */
+  long producedMillis() {
+    return producedMillis;
+  }
+
+  /**
+   * Compares the whole content, because a write through a memory mapping may change no attribute.
+   */
+  static boolean hasContent(FileTree folder, String path, Delivered version) throws IOException {
+    try (FileTree.Handle file = folder.openToRead(path)) {
+      return file.size() == version.size()
+          && ByteRanges.hash(file, version.size()).equals(version.hash());
+    } catch (EOFException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,247 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.wire.collect.DeliveredRange;
+import io.echofield.swarmkit.wire.collect.DepartedFiles;
+import io.echofield.swarmkit.wire.collect.FileLoss;
+import io.echofield.swarmkit.wire.collect.StreamFork;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+
+/**
+ * Durably counts the files that have left a station, and knows which of them the receiver lacks.
+ * Not thread-safe.
+ *
+ * <p>Whenever the stream adopts a receiver's position, it begins a new <i>branch</i> of pieces
+ * there. The receiver has the pieces that lead to the present branch. So a loss ends if a newer
+ * backup or the former disk is put back.
+ */
+final class LossRecord {
+  static final int FILES_AT_ONCE_MAX = 1_000;
+
+  private static final String FILE = "departed";
+  private static final int SLOT_BYTES = 40 * 1_024;
+  private static final int HASHES_MAX = 200;
+
+  private final SlotFile<DepartedFiles> file;
+  private final DepartedFiles.Builder state;
+  private final DeliveredRanges ranges;
+
+  private List<FileLoss> losses;
+  private boolean hasReceipt;
+  private boolean unsaved;
+
+  LossRecord(FileTree tree) throws IOException {
+    this.file =
+        new SlotFile<>(tree, FILE, SLOT_BYTES, DepartedFiles.parser(), DepartedFiles::getRevision);
+    this.state = file.load().orElse(DepartedFiles.getDefaultInstance()).toBuilder();
+    this.ranges = new DeliveredRanges(state.getDeliveredList());
+    this.losses = addUp();
+  }
+
+  /** Whether the source's records are of this folder. Those of another one show no loss. */
+  boolean isOf(String folder) {
+    return state.getFolder().isEmpty() || state.getFolder().equals(folder);
+  }
+
+  void setFolder(String folder) {
+    if (unsaved || !state.getFolder().equals(folder)) {
+      state.setFolder(folder);
+      save();
+    }
+  }
+
+  /**
+   * Counts files that are gone, as delivered if they have a home piece. Their records must be
+   * removed before the next call.
+   */
+  void count(Map<FileIndex.Key, TrackedFile> files) {
+    List<Long> hashes = new ArrayList<>(state.getLostHashesList());
+    state.clearCounted();
+    files.forEach(
+        (key, gone) -> {
+          long time = gone.seen().modifiedSeconds();
+          FileLoss.Builder one =
+              FileLoss.newBuilder().setFiles(1).setEarliest(time).setLatest(time);
+          state.addCounted(tag(key, gone));
+          if (gone.homePiece() > 0) {
+            ranges.add(branchOf(gone.homePiece()), gone.homePiece(), one.build());
+          } else {
+            addDeleted(one.setCause(FileLoss.Cause.DELETED).build());
+            gone.packedHash()
+                .ifPresent(hash -> hashes.add(ByteBuffer.wrap(hash.toArray()).getLong()));
+          }
+        });
+    state
+        .clearLostHashes()
+        .addAllLostHashes(hashes.subList(Math.max(0, hashes.size() - HASHES_MAX), hashes.size()));
+    save();
+  }
+
+  private void addDeleted(FileLoss files) {
+    if (hasReceipt) {
+      state.addLosses(files);
+    } else {
+      state.setMissingAtStart(DeliveredRanges.sum(state.getMissingAtStart(), files));
+    }
+  }
+
+  private static long tag(FileIndex.Key key, TrackedFile file) {
+    return key.low() + file.seen().fingerprint() + file.changedMillis();
+  }
+
+  /**
+   * Returns a test for the records that a crash has left in the index although they are counted.
+   */
+  BiPredicate<FileIndex.Key, TrackedFile> counted() {
+    Set<Long> tags = Set.copyOf(state.getCountedList());
+    return (key, record) -> tags.contains(tag(key, record));
+  }
+
+  /**
+   * A station that was restored misses the files that it delivered and deleted after its backup.
+   * Only a receipt shows that.
+   */
+  void onReceipt(boolean stationWasRestored) {
+    hasReceipt = true;
+    if (state.hasMissingAtStart()) {
+      if (!stationWasRestored) {
+        state.addLosses(state.getMissingAtStart());
+      }
+      state.clearMissingAtStart();
+      save();
+    }
+  }
+
+  /** Returns the number of the present branch. */
+  int branch() {
+    return state.getForksCount();
+  }
+
+  /** Returns the branch that brought one of the pieces which lead to the present branch. */
+  private int branchOf(long piece) {
+    int branch = branch();
+    while (branch > 0 && piece <= state.getForks(branch - 1).getPiece()) {
+      branch = state.getForks(branch - 1).getParent();
+    }
+    return branch;
+  }
+
+  /** Returns the last piece of a branch that leads to another branch; 0 if none does. */
+  private long lastPiece(int of, int leadingTo) {
+    long last = Long.MAX_VALUE;
+    int branch = leadingTo;
+    for (; branch > of; branch = state.getForks(branch - 1).getParent()) {
+      last = Math.min(last, state.getForks(branch - 1).getPiece());
+    }
+    return branch == of ? last : 0;
+  }
+
+  /** Returns the last piece that leads both to the present branch and to a fork. */
+  long lastSharedPiece(StreamFork fork) {
+    long last = 0;
+    for (int branch = 0; branch <= branch(); branch++) {
+      last =
+          Math.max(
+              last, Math.min(lastPiece(branch, branch()), lastPiece(branch, fork.getParent())));
+    }
+    return Math.min(last, fork.getPiece());
+  }
+
+  /**
+   * Begins a new branch. The files of the pieces that do not lead to it are missing for this cause.
+   */
+  void fork(StreamFork fork, FileLoss.Cause cause) {
+    state.addForks(fork);
+    ranges.cutAfter(branch -> lastPiece(branch, branch()));
+    ranges.replaceAll(
+        range -> {
+          if (range.getLast() <= lastPiece(range.getBranch(), branch())) {
+            return List.of(withCause(range, FileLoss.Cause.NONE));
+          }
+          return List.of(isMissing(range) ? range : withCause(range, cause));
+        });
+    if (branch() == PieceHistory.BRANCHES_MAX) {
+      ranges.replaceAll(
+          range ->
+              isMissing(range) ? giveUp(range) : List.of(range.toBuilder().setBranch(0).build()));
+      state.clearForks();
+    }
+    save();
+  }
+
+  /** Counts the files of confirmed pieces that a restored receiver has since moved past. */
+  void loseBetween(long first, long last) {
+    ranges.cutAfter(branch -> first - 1);
+    ranges.cutAfter(branch -> last);
+    ranges.replaceAll(
+        range ->
+            !isMissing(range) && first <= range.getFirst() && range.getLast() <= last
+                ? giveUp(withCause(range, FileLoss.Cause.RESTORED))
+                : List.of(range));
+    save();
+  }
+
+  private List<DeliveredRange> giveUp(DeliveredRange range) {
+    state.addLosses(range.getFiles());
+    return List.of();
+  }
+
+  private static boolean isMissing(DeliveredRange range) {
+    return range.getFiles().getCause() != FileLoss.Cause.NONE;
+  }
+
+  private static DeliveredRange withCause(DeliveredRange range, FileLoss.Cause cause) {
+    return range.toBuilder().setFiles(range.getFiles().toBuilder().setCause(cause)).build();
+  }
+
+  /** Returns the losses by cause. */
+  List<FileLoss> losses() {
+    return losses;
+  }
+
+  List<Long> lostHashes() {
+    return List.copyOf(state.getLostHashesList());
+  }
+
+  private List<FileLoss> addUp() {
+    List<FileLoss> all = new ArrayList<>(state.getLossesList());
+    all.add(state.getMissingAtStart());
+    state.getDeliveredList().forEach(range -> all.add(range.getFiles()));
+    return byCause(all);
+  }
+
+  private static List<FileLoss> byCause(List<FileLoss> all) {
+    Map<FileLoss.Cause, FileLoss> sums = new EnumMap<>(FileLoss.Cause.class);
+    all.forEach(files -> sums.merge(files.getCause(), files, DeliveredRanges::sum));
+    sums.remove(FileLoss.Cause.NONE);
+    return List.copyOf(sums.values());
+  }
+
+  private void save() {
+    List<FileLoss> finalLosses = byCause(state.getLossesList());
+    state.clearLosses().addAllLosses(finalLosses);
+    state.clearDelivered().addAllDelivered(ranges.compacted());
+    losses = addUp();
+    try {
+      file.allocate();
+    } catch (IOException e) {
+      // A station that was upgraded on a full disk must go on delivering and deleting.
+      unsaved = true;
+      return;
+    }
+    try {
+      file.save(state.setRevision(state.getRevision() + 1).build());
+      unsaved = false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,282 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Mark;
+import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Stage;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
+import io.echofield.swarmkit.wire.collect.FileSegment;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out what has become of the files that have left their paths. Not thread-safe.
+ *
+ * <p>A missing file keeps its record, and still counts as waiting if it did, until a whole scan has
+ * searched for it under another name and no receipt can change its fate. Then it moves to the
+ * {@link LossRecord}, as delivered or as lost.
+ */
+final class MissingFiles {
+  /** Longest time that a program gets to put a new file in the place of one that it has deleted. */
+  private static final long GRACE_MILLIS_MAX = 30_000;
+
+  /** After this time, the waiting files of a disk that has not returned are lost. */
+  private static final long ABSENT_MILLIS_MAX = TimeUnit.DAYS.toMillis(30);
+
+  /** How many delivered files of absent disks are remembered, so that they are not sent again. */
+  private static final int ABSENT_FILES_MAX = 500_000;
+
+  private final FolderSetting source;
+  private final FileIndex index;
+  private final LossRecord losses;
+  private final LongSupplier clock;
+  private final RenameDetector renames;
+  private final Map<FileIndex.Key, TrackedFile> concluded = new LinkedHashMap<>();
+
+  private Set<FileIndex.Key> offered = Set.of();
+  private long searchMillis = Long.MAX_VALUE;
+  private boolean awaitsReceipt;
+  private long absentDelivered;
+  private long absentWaiting;
+
+  MissingFiles(
+      FolderSetting source,
+      FileTree folder,
+      FileIndex index,
+      LossRecord losses,
+      LongSupplier clock) {
+    this.source = source;
+    this.index = index;
+    this.losses = losses;
+    this.clock = clock;
+    this.renames = new RenameDetector(folder, source.settleMillis());
+  }
+
+  /** Takes note that a record's path has no file. */
+  void add(FileIndex.Key key, TrackedFile known) {
+    if (known.is(Mark.MISSING) || known.equals(TrackedFile.UNKNOWN)) {
+      return;
+    }
+    if (matters(known)) {
+      index.put(
+          key,
+          known
+              .with(Mark.MISSING, true)
+              .with(Mark.HANDLED, false)
+              .withTimes(clock.getAsLong(), known.waitingSinceMillis()));
+      seek(key, known);
+    } else {
+      index.remove(key);
+    }
+  }
+
+  private boolean matters(TrackedFile file) {
+    // A file that replaced a waiting one has its place in the queue, and is not examined when it
+    // settles.
+    boolean hasSettled =
+        file.stage() != Stage.SETTLING
+            && clock.getAsLong() >= file.changedMillis() + source.settleMillis();
+    return file.seen().hasDisk()
+        && !file.is(Mark.COMPANION)
+        && (file.is(Mark.LASTING) || file.homePiece() > 0 || hasSettled);
+  }
+
+  private void seek(FileIndex.Key key, TrackedFile file) {
+    renames.add(new RenameDetector.Sought(key, file, clock.getAsLong()));
+    searchMillis = Math.min(searchMillis, clock.getAsLong() + graceMillis());
+  }
+
+  private long graceMillis() {
+    return Math.min(GRACE_MILLIS_MAX, source.settleMillis());
+  }
+
+  /**
+   * Takes note that another file has taken a path.
+   *
+   * @param overwritten whether it is no loss if the earlier file is gone
+   */
+  void addReplaced(String path, TrackedFile earlier, boolean overwritten) {
+    FileIndex.Key key = FileIndex.Key.of(path + "\0" + earlier.seen());
+    TrackedFile file =
+        earlier
+            .with(Mark.MISSING, false)
+            .withDelivered(earlier.delivered().asRenamed(), earlier.homePiece());
+    if (!overwritten) {
+      add(key, file);
+    } else if (matters(file) && index.isConfirmed(file.delivered().piece())) {
+      renames.add(new RenameDetector.Sought(key, file, clock.getAsLong()));
+    }
+  }
+
+  /** Takes note that a missing file's path has a file again. */
+  void remove(FileIndex.Key key) {
+    renames.remove(key);
+  }
+
+  /**
+   * Returns the record of a file, with the past of a missing one if it is that one under a new
+   * name.
+   */
+  TrackedFile recognise(String path, TrackedFile file) {
+    Optional<RenameDetector.Sought> found = renames.find(path, file);
+    if (found.isEmpty()) {
+      return file;
+    }
+    RenameDetector.Sought sought = found.get();
+    TrackedFile stored = index.get(sought.key());
+    TrackedFile earlier = stored.is(Mark.MISSING) ? stored : sought.file();
+    renames.remove(sought.key());
+    index.remove(sought.key());
+    if (file.is(Mark.LASTING)) {
+      return file;
+    }
+    TrackedFile renamed =
+        file.with(Mark.LASTING, true)
+            .with(Mark.GROWN, earlier.is(Mark.GROWN))
+            .with(
+                Mark.EDITED,
+                earlier.is(Mark.EDITED) && file.is(Mark.COMPRESSED) == earlier.is(Mark.COMPRESSED))
+            .withDelivered(earlier.delivered().asRenamed(), earlier.homePiece())
+            .withTimes(
+                (file.seen().looksLike(earlier.seen()) ? sought.file() : file).changedMillis(),
+                (earlier.stage().hasUndeliveredData() ? earlier : file).waitingSinceMillis());
+    boolean hasSameContent =
+        file.seen().endsLike(earlier.seen())
+            || (file.is(Mark.COMPRESSED) && !earlier.is(Mark.COMPRESSED));
+    return hasSameContent ? renamed : renamed.withNewContent(file.changedMillis());
+  }
+
+  /**
+   * Sets the files of the piece that is on offer over a link. The receiver may have them already.
+   */
+  void setOffered(List<FileSegment> segments) {
+    offered =
+        segments.stream()
+            .map(segment -> FileIndex.Key.of(segment.getPath()))
+            .collect(Collectors.toSet());
+    if (segments.isEmpty()) {
+      onPieceConcluded();
+    }
+  }
+
+  /** Asks for a scan if the fate of a file has depended on a receipt. */
+  void onPieceConcluded() {
+    if (awaitsReceipt) {
+      searchMillis = Math.min(searchMillis, clock.getAsLong());
+    }
+  }
+
+  /**
+   * Forgets the waiting files that are missing: the station has probably delivered and deleted them
+   * after its backup.
+   */
+  void onStationRestored() {
+    losses.onReceipt(/* stationWasRestored= */ true);
+    index.forEach(
+        (key, file) -> {
+          if (file.is(Mark.MISSING)
+              && (file.homePiece() == 0 || !index.isConfirmed(file.homePiece()))) {
+            index.remove(key);
+          }
+        });
+  }
+
+  /** Begins all searches again, because the records have changed. */
+  void reset() {
+    renames.all().forEach(sought -> renames.remove(sought.key()));
+  }
+
+  /** Returns when a scan is wanted. */
+  long nextSearchMillis() {
+    return searchMillis;
+  }
+
+  /**
+   * Whether more files are missing than one scan can search for, so that renamed ones would be sent
+   * again.
+   */
+  boolean isOverloaded() {
+    return renames.isFull();
+  }
+
+  /** Returns how many waiting files are on disks that were not mounted at the last scan. */
+  long waitingOnAbsentDisks() {
+    return absentWaiting;
+  }
+
+  /**
+   * Draws the conclusions from a scan.
+   *
+   * @param complete whether it could list all folders
+   * @param disks the IDs of the disks that were mounted throughout
+   */
+  void afterScan(long startMillis, boolean complete, Set<Integer> disks) {
+    long grace = isOverloaded() ? 0 : graceMillis();
+    searchMillis = Long.MAX_VALUE;
+    for (RenameDetector.Sought sought : renames.all()) {
+      if (sought.sinceMillis() + grace <= startMillis) {
+        renames.remove(sought.key());
+        TrackedFile file = index.get(sought.key());
+        if (file.is(Mark.MISSING)) {
+          index.put(sought.key(), file.with(Mark.HANDLED, true));
+        }
+      }
+    }
+    awaitsReceipt = false;
+    absentDelivered = 0;
+    absentWaiting = 0;
+    boolean isNewFolder = !losses.isOf(source.folder());
+    index.forEachUnseen(
+        (key, file) -> {
+          if (isNewFolder) {
+            index.remove(key);
+          } else if (complete || file.is(Mark.MISSING)) {
+            review(key, file, disks.contains(file.seen().disk()));
+          }
+        });
+    flush();
+    losses.setFolder(source.folder());
+  }
+
+  private void review(FileIndex.Key key, TrackedFile file, boolean isMounted) {
+    boolean isAtHome = file.homePiece() > 0 && index.isConfirmed(file.homePiece());
+    if (!isMounted && isAtHome && absentDelivered++ < ABSENT_FILES_MAX) {
+      index.put(key, file.withStage(Stage.IDLE).with(Mark.HANDLED, false));
+    } else if (!file.is(Mark.MISSING)) {
+      add(key, file);
+    } else if (!file.is(Mark.HANDLED)) {
+      seek(key, file);
+    } else if (!isAtHome && (file.homePiece() > 0 || offered.contains(key))) {
+      awaitsReceipt = true;
+    } else if (!isAtHome
+        && !isMounted
+        && clock.getAsLong() < file.changedMillis() + ABSENT_MILLIS_MAX) {
+      absentWaiting++;
+    } else {
+      conclude(key, file);
+    }
+  }
+
+  /** Counts a file that is gone for good, at the latest with the next {@link #flush}. */
+  void conclude(FileIndex.Key key, TrackedFile file) {
+    concluded.put(key, file);
+    if (concluded.size() == LossRecord.FILES_AT_ONCE_MAX) {
+      flush();
+    }
+  }
+
+  void flush() {
+    if (!concluded.isEmpty()) {
+      index.sync();
+      losses.count(concluded);
+      concluded.keySet().forEach(index::remove);
+      concluded.clear();
+      index.sync();
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Mark;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Holds files that have left their paths, and recognises them under new ones. Not thread-safe. */
+final class RenameDetector {
+  /** Maximum number of files, which then take about 5 MB. Further ones wait for the next scan. */
+  private static final int FILES_MAX = 8_192;
+
+  private final FileTree folder;
+  private final long settleMillis;
+  private final Map<FileIndex.Key, Sought> soughtByKey = new LinkedHashMap<>();
+  private final NavigableMap<Clue, Sought> soughtByClue =
+      new TreeMap<>(
+          Comparator.comparing(Clue::kind)
+              .thenComparingLong(Clue::value)
+              .thenComparingLong(Clue::owner));
+
+  /** A file as it was before it left its path at {@code sinceMillis}. */
+  record Sought(FileIndex.Key key, TrackedFile file, long sinceMillis) {}
+
+  private enum ClueKind {
+    INODE,
+    /**
+     * Size, time and last bytes, which also survive a move to another disk and a remount of FAT.
+     */
+    LOOK,
+    /** The time alone, which gzip and logrotate give to the compressed file. */
+    TIME
+  }
+
+  private record Clue(ClueKind kind, long value, long owner) {
+    static Clue of(ClueKind kind, Sighting seen, long owner) {
+      long value =
+          switch (kind) {
+            case INODE -> seen.inode();
+            case LOOK -> Objects.hash(seen.size(), seen.modifiedSeconds(), seen.tail());
+            case TIME -> seen.modifiedSeconds();
+          };
+      return new Clue(kind, value, owner);
+    }
+  }
+
+  RenameDetector(FileTree folder, long settleMillis) {
+    this.folder = folder;
+    this.settleMillis = settleMillis;
+  }
+
+  boolean isFull() {
+    return soughtByKey.size() >= FILES_MAX;
+  }
+
+  /** Returns the files, those first that left first. */
+  List<Sought> all() {
+    return List.copyOf(soughtByKey.values());
+  }
+
+  /** Adds a file, unless it is there already or there is no room. */
+  void add(Sought sought) {
+    if (!isFull() && soughtByKey.putIfAbsent(sought.key(), sought) == null) {
+      cluesOf(sought).forEach(clue -> soughtByClue.put(clue, sought));
+    }
+  }
+
+  void remove(FileIndex.Key key) {
+    Optional.ofNullable(soughtByKey.remove(key))
+        .ifPresent(sought -> cluesOf(sought).forEach(soughtByClue::remove));
+  }
+
+  private static Stream<Clue> cluesOf(Sought sought) {
+    return Stream.of(ClueKind.values())
+        .filter(kind -> kind != ClueKind.TIME || !sought.file().is(Mark.COMPRESSED))
+        .map(kind -> Clue.of(kind, sought.file().seen(), sought.key().low()));
+  }
+
+  /**
+   * Returns the file that has become the one at a path. A file that has been there for long needs
+   * the same inode.
+   */
+  Optional<Sought> find(String path, TrackedFile file) {
+    if (soughtByKey.isEmpty()) {
+      return Optional.empty();
+    }
+    Sighting seen = file.seen();
+    Optional<Sought> found = first(ClueKind.INODE, seen, sought -> isSameInode(sought, path, file));
+    if (found.isPresent() || file.is(Mark.LASTING)) {
+      return found;
+    }
+    found = first(ClueKind.LOOK, seen, sought -> seen.endsLike(sought.file().seen()));
+    if (found.isPresent() || !file.is(Mark.COMPRESSED)) {
+      return found;
+    }
+    return Optional.ofNullable(
+            soughtByKey.get(FileIndex.Key.of(NameConventions.uncompressed(path))))
+        .or(() -> first(ClueKind.TIME, seen, sought -> true));
+  }
+
+  private Optional<Sought> first(ClueKind kind, Sighting seen, Predicate<Sought> matches) {
+    for (Sought sought :
+        soughtByClue
+            .subMap(Clue.of(kind, seen, Long.MIN_VALUE), Clue.of(kind, seen, Long.MAX_VALUE))
+            .values()) {
+      if (matches.test(sought)) {
+        return Optional.of(sought);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * The number alone proves nothing, because ext4 gives that of a deleted file to the next new one.
+   */
+  private boolean isSameInode(Sought sought, String path, TrackedFile file) {
+    TrackedFile earlier = sought.file();
+    Sighting seen = file.seen();
+    boolean wasBeingWritten =
+        sought.sinceMillis() - earlier.changedMillis() < settleMillis && !earlier.is(Mark.MISSING);
+    boolean mayBeFinished =
+        earlier.is(Mark.EDITED) && (wasBeingWritten || seen.endsLike(earlier.seen()));
+    return seen.looksLike(earlier.seen())
+        || seen.continues(earlier.seen(), folder, path)
+        || (mayBeFinished && !file.is(Mark.LASTING));
+  }
+}

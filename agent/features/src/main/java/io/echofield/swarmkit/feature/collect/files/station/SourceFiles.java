@@ -1,0 +1,47 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
+import io.echofield.swarmkit.wire.collect.SeriesStart;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * A source's folder and the records of its files, which the parts of a {@link FolderStream} share.
+ *
+ * @param state the folder for the source's own files
+ * @param clock the source's running time
+ */
+record SourceFiles(
+    FileTree folder,
+    SourceDisks disks,
+    FileTree state,
+    FileIndex index,
+    LossRecord losses,
+    MissingFiles missing,
+    FilesInUse inUse,
+    LongSupplier clock) {
+
+  /** Opens the records, without touching the source's folder. The caller must close the index. */
+  static SourceFiles open(
+      FolderSetting source,
+      FileTree folder,
+      SourceDisks disks,
+      FileTree state,
+      List<SeriesStart> series,
+      LongSupplier clock)
+      throws IOException {
+    LossRecord losses = new LossRecord(state);
+    FileIndex index = new FileIndex(state);
+    return new SourceFiles(
+        folder,
+        disks,
+        state,
+        index,
+        losses,
+        new MissingFiles(source, folder, index, losses, clock),
+        new FilesInUse(folder, index, series, clock),
+        clock);
+  }
+}
