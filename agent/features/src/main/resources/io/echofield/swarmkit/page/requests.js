@@ -92,6 +92,12 @@ const VERBS = {
     const given = await until(title, 'Acknowledge', 'It raises no alert until then.', true);
     return given && (await send('ack', { ...on(nodes), about, ...given })) && { text: 'Acknowledged.' };
   },
+  async lost({ nodes, about }) {
+    const title = `Acknowledge this loss of ${few(nodes)}`;
+    const body = () => html`<p>This ends the problem. A further loss raises it again.</p>`;
+    const isSure = await confirmed({ title, yes: 'Acknowledge', body });
+    return isSure && (await send('ack', { ...on(nodes), about, until: '7d' })) && { text: 'Acknowledged.' };
+  },
   async away({ nodes }) {
     const effect = 'Silence raises no alert until then.';
     const given = await until(`Mark ${few(nodes)} as away`, 'Mark as away', effect, false);

@@ -115,7 +115,7 @@ function details(problem, { overview }) {
     <p>${unbroken(notes.filter(Boolean).join(' '))}</p>
     ${isTyped && typed(command, { nodes, typeOn: problem.type_on })}
     ${buttons.length > 0 && html`<p class="acts">${buttons}</p>`}
-    ${!isOperator() && problem.ack && html`<p class="small">To acknowledge it: <code>${problem.ack}</code></p>`}
+    ${!isOperator() && problem.ack && !problem.fields.extent && html`<p class="small">To acknowledge it: <code>${problem.ack}</code></p>`}
   </div>`;
 }
 
@@ -125,6 +125,9 @@ const buttonOf = ({ command, nodes, type_on: typeOn }) => command && buttonFor(c
 
 function buttonsOf(problem) {
   const { code, command = '', fields, nodes, ack, about, type_on: typeOn } = problem;
+  if (fields.extent) {
+    return [button('Acknowledge…', { verb: 'lost', nodes, about })].filter(Boolean);
+  }
   const ofTask = (verb) => buttonFor(`task ${verb} ${fields.task}`);
   return [
     isRetried(problem) && (code === 'task-failed' || fields.retry) && ofTask('retry'),

@@ -97,7 +97,9 @@ final class NodeDocuments {
             node.deferredCount(),
             senders(),
             withCommands(problems));
-    return answerWithExitCode("status", status, isHealthy());
+    // A loss is in no machine's health.
+    boolean hasLoss = problems.stream().anyMatch(problem -> problem.extent().isPresent());
+    return answerWithExitCode("status", status, isHealthy() && !hasLoss);
   }
 
   ApiAnswer nodes() {
