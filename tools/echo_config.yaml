@@ -111,7 +111,7 @@ accept:
 #schedules: [{do: collect-diagnostics, at: "03:00", weekdays: mon-fri}, {do: notify, params: {text: alive}, every: 12h}]
 
 # Folders and MQTT topics that this machine sends to the base. See: echofield help collect
-#collect: [{name: camera, folder: /srv/echofield/camera, delete: true}, {topics: [sensors/#]}]
+#collect: [{name: camera, folder: /srv/echofield/camera, delete: when-full}, {topics: [sensors/#]}]
 
 # Where the base stores them, and how much each station may have there: a size such as 20GB, or half of the disk.
 collected:

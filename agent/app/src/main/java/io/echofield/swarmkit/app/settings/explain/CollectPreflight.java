@@ -34,6 +34,7 @@ public final class CollectPreflight {
     for (SourceSetting source : sources) {
       String key = CollectModule.SOURCES.key(source);
       if (source instanceof FolderSetting folder) {
+        filterFault(folder).ifPresent(fault -> warn.accept(key, key + ": " + fault));
         folderFault(folder).ifPresent(fault -> warn.accept(key, key + ": " + fault));
       } else if (source instanceof TopicSetting topics
           && topics.broker().isEmpty()
@@ -89,9 +90,26 @@ public final class CollectPreflight {
   /** Assumes that different patterns select different files. */
   private static boolean shareFiles(FolderSetting one, FolderSetting other) {
     return (one.isWithin(other.folder()) || other.isWithin(one.folder()))
+        && !leavesOutAllOf(one, other)
+        && !leavesOutAllOf(other, one)
         && (one.only().isEmpty()
             || other.only().isEmpty()
             || !Collections.disjoint(one.only(), other.only()));
+  }
+
+  private static boolean leavesOutAllOf(FolderSetting source, FolderSetting other) {
+    return source.except().contains("*")
+        || (!other.only().isEmpty() && source.except().containsAll(other.only()));
+  }
+
+  private static Optional<String> filterFault(FolderSetting source) {
+    if (leavesOutAllOf(source, source)) {
+      return Optional.of("except leaves out all files");
+    }
+    return source.except().stream()
+        .filter(glob -> glob.matches("[0-9]+[smhd]"))
+        .findFirst()
+        .map(glob -> "except takes file names; did you mean expect: " + glob + "?");
   }
 
   private static Optional<String> folderFault(FolderSetting source) {

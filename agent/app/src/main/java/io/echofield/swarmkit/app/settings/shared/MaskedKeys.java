@@ -25,7 +25,9 @@ public final class MaskedKeys {
       new MaskedKeys(
           NewSetting.key("0.3", "collect"),
           NewSetting.key("0.3", "health.checks.mqtt"),
-          NewSetting.key("0.3", "health.readings"));
+          NewSetting.key("0.3", "health.readings"),
+          NewSetting.key("0.4", "collect.except"),
+          NewSetting.value("0.4", "collect.delete", "when-full"));
 
   private final Deque<ReleaseMask> newestFirst = new ArrayDeque<>();
 

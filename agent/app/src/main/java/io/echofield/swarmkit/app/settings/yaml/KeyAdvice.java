@@ -6,6 +6,7 @@ import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -44,6 +45,10 @@ final class KeyAdvice {
 
   /** The known keys by section name. The top level has the empty name. */
   private static final SortedMap<String, Set<String>> KEYS_BY_SECTION = sections();
+
+  /** What other programs call some keys. */
+  private static final Map<String, String> KEY_BY_SYNONYM =
+      Map.of("exclude", "except", "excludes", "except", "ignore", "except", "include", "only");
 
   private KeyAdvice() {}
 
@@ -109,6 +114,11 @@ final class KeyAdvice {
     return findMissingSpace(key)
         .map(MissingSpace::advice)
         .or(() -> Wording.correctionFor(key, known).map(other -> suggestKey(path, key, other)))
+        .or(
+            () ->
+                Optional.ofNullable(KEY_BY_SYNONYM.get(key))
+                    .filter(known::contains)
+                    .map(other -> suggestKey(path, key, other)))
         .or(() -> splitValueAdvice(mapping, entry, known, isList))
         .or(() -> wrongSectionAdvice(path, key))
         .or(() -> indentAdvice(path, mapping, entry))

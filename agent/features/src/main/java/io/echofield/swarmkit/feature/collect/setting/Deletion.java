@@ -26,9 +26,6 @@ public record Deletion(long minimumMillis, long dueMillis) {
   }
 
   String text() {
-    if (!isTimed()) {
-      return "when-full";
-    }
-    return Spans.text(dueMillis) + (minimumMillis < dueMillis ? " or when full" : "");
+    return isTimed() ? Spans.text(dueMillis) : "when-full";
   }
 }

@@ -75,6 +75,10 @@ public record FolderSetting(
     if (metered) {
       parts.add("metered");
     }
+    // A reload compares these texts, so 24h must differ from true.
+    if (deletion.equals(Optional.of(Deletion.after(Deletion.DAILY.dueMillis())))) {
+      parts.add("no early deletion");
+    }
     return String.join(", ", parts);
   }
 

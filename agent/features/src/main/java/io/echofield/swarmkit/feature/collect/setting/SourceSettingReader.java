@@ -52,7 +52,7 @@ public final class SourceSettingReader {
     Optional<Deletion> delete =
         item.value("delete", SourceSettingReader::deletion).orElse(Optional.empty());
     long maxWait = maxWait(item);
-    Optional<Long> expect = item.value("expect", SourceSettingReader::duration);
+    Optional<Long> expect = item.value("expect", SourceSettingReader::expectedPause);
     boolean metered = item.value("metered", ValueReader::flag).orElse(false);
     if (folder.isEmpty() || name.isEmpty()) {
       return Optional.empty();
@@ -126,18 +126,25 @@ public final class SourceSettingReader {
             "write it like \"*.jpg\"");
   }
 
+  private static Decoded<Long> expectedPause(String text) {
+    return text.contains("*")
+        ? ValueReader.refused(
+            "a duration, not " + Wording.quote(text), "to leave files out, use the key except")
+        : duration(text);
+  }
+
   static Decoded<Long> duration(String text) {
     return ValueReader.duration(text, SECOND_MILLIS, YEAR_MILLIS);
   }
 
   static Decoded<Optional<Deletion>> deletion(String text) {
-    if (text.equals(Deletion.WHEN_FULL.text())) {
+    if (text.equalsIgnoreCase(Deletion.WHEN_FULL.text())) {
       return new Decoded.Accepted<>(Optional.of(Deletion.WHEN_FULL));
     }
     if (text.matches("[0-9.]+")) {
       // Elsewhere a bare number means seconds. Here, whoever meant days could lose data.
       return ValueReader.refused(
-          "true, false or a duration with a unit, not " + Wording.quote(text),
+          "when-full, true, false or a duration with a unit, not " + Wording.quote(text),
           "write it like 7d or 10m");
     }
     if (ValueReader.flag(text) instanceof Decoded.Accepted<Boolean> flag) {
@@ -146,7 +153,7 @@ public final class SourceSettingReader {
       return new Decoded.Accepted<>(Optional.of(Deletion.after(delay.value())));
     }
     return ValueReader.refused(
-        "true, false or a duration from 1s to 366d, not " + Wording.quote(text),
-        "write it like true or 10m");
+        "when-full, true, false or a duration from 1s to 366d, not " + Wording.quote(text),
+        "write it like when-full or 7d");
   }
 }

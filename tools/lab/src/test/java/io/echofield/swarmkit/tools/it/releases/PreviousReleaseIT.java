@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.it.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.app.settings.shared.MaskedKeys;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
@@ -42,5 +43,23 @@ class PreviousReleaseIT extends WithEarlierRelease {
     assertThat(settings.get("collect.plain")).contains("delete 7d");
     assertThat(settings.get("collect.new-key")).contains("*.jpg").doesNotContain("delete");
     assertThat(settings.get("collect.new-value")).contains("settle 5s").doesNotContain("delete");
+  }
+
+  @Test
+  void aSharedSourceWithExceptOrWhenFullCollectsButDeletesNothing() throws Exception {
+    String yaml =
+        """
+        collect:
+          - {folder: SOURCES/plain, delete: true}
+          - {folder: SOURCES/except, except: "*.db", delete: true}
+          - {folder: SOURCES/full, delete: When-Full}
+        """;
+    Map<String, String> settings = applyMasked(MaskedKeys.ALL, yaml);
+
+    assertThat(settings.get("collect.plain")).contains("delete");
+    assertThat(settings.get("collect.except")).contains("settle").doesNotContain("delete");
+    assertThat(settings.get("collect.full")).contains("settle").doesNotContain("delete");
+    assertThat(MaskedKeys.ALL.foundIn(yaml).get("0.4"))
+        .contains("collect.except", "collect.delete", "deletes nothing");
   }
 }

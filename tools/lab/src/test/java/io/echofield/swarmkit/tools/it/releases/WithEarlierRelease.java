@@ -163,8 +163,8 @@ abstract class WithEarlierRelease extends InLab {
             NewSetting.key("9.9", "later"),
             NewSetting.key("9.9", "collect.later"),
             NewSetting.value("9.9", "collect.delete", "later"));
-    Path sources = Files.createDirectory(folder.resolve("sources"));
-    String yaml =
+    return applyMasked(
+        keys,
         """
         collect:
           - {folder: SOURCES/plain, delete: 7d}
@@ -176,8 +176,15 @@ abstract class WithEarlierRelease extends InLab {
           - {folder: SOURCES/new-value, delete: later, settle: 5s}
         later: 14d
         health: {interval: 7s}
-        """
-            .replace("SOURCES", sources.toString());
+        """);
+  }
+
+  /**
+   * Shares a text on the earlier release, and returns its settings. SOURCES stands for a folder.
+   */
+  final Map<String, String> applyMasked(MaskedKeys keys, String text) throws Exception {
+    Path sources = Files.createDirectory(folder.resolve("sources"));
+    String yaml = text.replace("SOURCES", sources.toString());
     Path config =
         Files.writeString(folder.resolve("base.yaml"), "accept: {files: ['" + sources + "']}");
     Lab.Node base = start(then, "base", " --config " + config);
