@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,10 +45,19 @@ public final class SimulatedTree implements FileTree {
   public final Set<String> denied = new HashSet<>();
   public long operations;
 
+  /** Whether {@link #put} gives a new file the inode number that was freed last, as ext4 does. */
+  public boolean reusesInodes;
+
+  private final Deque<Long> freedNumbers = new ArrayDeque<>();
+
   private static final class Inode {
     final boolean isFolder;
     byte[] data = new byte[0];
-    byte[] syncedData = new byte[0];
+    Bytes syncedData = Bytes.EMPTY;
+
+    /** Whether {@link #data} may differ from what is synced. */
+    boolean dirty = true;
+
     long modified;
     long syncedModified;
     long fingerprint = 1;
@@ -64,8 +75,13 @@ public final class SimulatedTree implements FileTree {
       unsyncedChanges.add(atomicChange);
     }
 
+    Bytes content() {
+      return dirty ? Bytes.copyOf(data) : syncedData;
+    }
+
     void sync() {
-      syncedData = data.clone();
+      syncedData = content();
+      dirty = false;
       syncedModified = modified;
       syncedNames.clear();
       syncedNames.putAll(names);
@@ -75,6 +91,8 @@ public final class SimulatedTree implements FileTree {
     Inode copy() {
       Inode copy = new Inode(isFolder);
       copy.data = data.clone();
+      copy.syncedData = content();
+      copy.dirty = false;
       copy.modified = modified;
       copy.fingerprint = fingerprint;
       copy.number = number;
@@ -105,8 +123,8 @@ public final class SimulatedTree implements FileTree {
   private void losePower(Inode inode, double keptShare) {
     byte[] kept =
         Arrays.copyOf(
-            inode.syncedData,
-            random.nextDouble() < keptShare ? inode.data.length : inode.syncedData.length);
+            inode.syncedData.toArray(),
+            random.nextDouble() < keptShare ? inode.data.length : inode.syncedData.size());
     int common = Math.min(kept.length, inode.data.length);
     for (int at = 0; at < common; at += SECTOR_BYTES) {
       if (random.nextDouble() < keptShare) {
@@ -128,27 +146,31 @@ public final class SimulatedTree implements FileTree {
 
   /** Returns the files that are not hidden. */
   public SortedMap<String, Bytes> files() {
-    return filesBelow("", root, false);
+    return listFiles(false);
   }
 
   /** Returns the files that are not hidden, as the worst power cut would leave them. */
   public SortedMap<String, Bytes> syncedFiles() {
-    return filesBelow("", root, true);
+    return listFiles(true);
   }
 
-  private static SortedMap<String, Bytes> filesBelow(String path, Inode inode, boolean synced) {
-    SortedMap<String, Bytes> files = new TreeMap<>();
+  private SortedMap<String, Bytes> listFiles(boolean synced) {
+    SortedMap<String, Bytes> found = new TreeMap<>();
+    addFiles("", root, synced, found);
+    return found;
+  }
+
+  private static void addFiles(String path, Inode inode, boolean synced, Map<String, Bytes> files) {
     if (!inode.isFolder) {
-      files.put(path, Bytes.copyOf(synced ? inode.syncedData : inode.data));
+      files.put(path, synced ? inode.syncedData : inode.content());
     }
     (synced ? inode.syncedNames : inode.names)
         .forEach(
             (name, child) -> {
               if (!name.startsWith(".")) {
-                files.putAll(filesBelow(TreePaths.child(path, name), child, synced));
+                addFiles(TreePaths.child(path, name), child, synced, files);
               }
             });
-    return files;
   }
 
   /** Durably writes a file in place, as another program would. */
@@ -157,7 +179,11 @@ public final class SimulatedTree implements FileTree {
     file.data = content.toArray();
     file.modified = modifiedNanos;
     file.fingerprint = random.nextLong() | 1;
-    file.number = find(path).map(old -> old.number).orElse(file.fingerprint >>> 1);
+    file.number =
+        find(path)
+            .map(old -> old.number)
+            .or(() -> Optional.ofNullable(freedNumbers.poll()))
+            .orElse(file.fingerprint >>> 1);
     file.sync();
     link(path, file);
   }
@@ -186,9 +212,20 @@ public final class SimulatedTree implements FileTree {
         .ifPresent(parent -> parent.change(names -> names.remove(TreePaths.name(path))));
   }
 
+  /** Removes a file so that no power cut brings it back. */
+  public void removeDurably(String path) {
+    if (reusesInodes) {
+      freedNumbers.push(find(path).orElseThrow().number);
+    }
+    remove(path);
+    find(TreePaths.parent(path)).orElseThrow().sync();
+  }
+
   /** Changes the first byte of a file but none of its attributes, as a memory mapping can. */
   public void changeUnnoticed(String path) {
-    find(path).orElseThrow().data[0]++;
+    Inode file = find(path).orElseThrow();
+    file.data[0]++;
+    file.dirty = true;
   }
 
   private Optional<Inode> find(String path) {
@@ -286,7 +323,7 @@ public final class SimulatedTree implements FileTree {
   public void delete(String path) throws IOException {
     if (find(path).isPresent()) {
       beforeChange.run();
-      beforeDelete.accept(path, Bytes.copyOf(require(path).data));
+      beforeDelete.accept(path, require(path).content());
       remove(path);
     }
   }
@@ -344,12 +381,14 @@ public final class SimulatedTree implements FileTree {
       }
       bytes.copyTo(inode.data, (int) offset);
       inode.modified = 0;
+      inode.dirty = true;
     }
 
     @Override
     public void truncate(long size) {
       beforeChange.run();
       inode.data = Arrays.copyOf(inode.data, (int) Math.min(size, size()));
+      inode.dirty = true;
     }
 
     @Override

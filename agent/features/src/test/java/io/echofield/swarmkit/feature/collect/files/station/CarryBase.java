@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** A base with a real receiver on a simulated disk. It forgets its sources at each restart. */
 final class CarryBase extends CarryMachine implements Confined<SinkExchange> {
-  final SimulatedTree collected = addDisk();
+  final SimulatedTree collected = addDisk(sim.random);
   Optional<Long> quotaBytes = Optional.empty();
   SinkExchange streams;
   private SourceRegistry registry;

@@ -2,10 +2,10 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedCarrier;
 import io.echofield.swarmkit.feature.carry.van.SimulatedVan;
+import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Gate;
@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,69 +27,86 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random schedules of journeys, changing files and failures. All data arrives once, nothing is
- * deleted early, and all carriers end empty.
+ * Random schedules of journeys, changing files and failures. All data arrives once or is counted as
+ * lost, nothing is deleted early, and all carriers end empty.
  */
 @Campaign
 @Needs.Time
 @Gate
 class CarryCrashTest {
-  private static final List<String> CHANGING_PATHS = List.of("a", "b", "day/a");
   private static final int STEPS = 50;
   private static final int FINAL_ROUNDS_MAX = 8;
+  private static final LossBounds BOUNDS = new LossBounds();
 
   @TempDir Path folder;
   private CarrySimulation sim;
   private CarryAudit audit;
   private SplittableRandom random;
-  private final List<Event> events = new ArrayList<>();
+  private EventMix events;
   private final List<FileStep> replays = new ArrayList<>();
   private final Map<CarryMachine, Runnable> backups = new HashMap<>();
   private final Set<SimulatedCarrier> away = new HashSet<>();
-  private int pictures;
+  private final Map<CarryStation, FolderWriters> writers = new LinkedHashMap<>();
 
   /** Gets most of the visits and failures, so that they meet. */
   private CarryStation busyStation;
 
-  private record Event(String name, FileStep action) {}
-
   static LongStream seeds() {
-    return Sizes.seeds("carry.seeds", 6, 500);
+    return Sizes.seeds("carry.seeds", 8, 1_000);
+  }
+
+  @AfterAll
+  static void printBounds() {
+    BOUNDS.print();
   }
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void allDataArrivesOnceAndAllCarriersEndEmpty(long seed) throws IOException {
-    sim = new CarrySimulation(folder, seed);
+    sim =
+        new CarrySimulation(
+            folder, seed, seed % 5 < 2 ? Deletion.WHEN_FULL : Deletion.after(600_000));
     audit = new CarryAudit(sim);
     random = sim.random;
     busyStation = sim.any(sim.stations);
     sim.vans.get(0).repeatsNotes = random.nextBoolean();
     sim.carriers.forEach(carrier -> carrier.luck = random);
-    int severity = Math.floorMod(seed, 3);
+    Hardship hardship = Hardship.of(seed);
+    for (CarryStation station : sim.stations) {
+      writers.put(station, new FolderWriters(audit.of(station), hardship, random, this::fileSize));
+    }
+    events = new EventMix(random, sim::log);
     addJourneyEvents();
-    if (severity > 0) {
+    boolean disksFail = hardship != Hardship.PLAIN_LOSSES && seed % 3 != 0;
+    boolean baseIsLost =
+        hardship == Hardship.PLAIN_LOSSES || (hardship == Hardship.ANYTHING && disksFail);
+    if (disksFail) {
       addDiskEvents();
     }
-    if (severity > 1) {
-      addRestores();
+    if (baseIsLost) {
+      addBaseRestores();
+    }
+    if (hardship == Hardship.ANYTHING && seed % 3 == 2) {
+      addStationRestores();
     }
     try {
       for (int step = 0; step < STEPS; step++) {
         step();
       }
       finish();
+      sim.stations.forEach(station -> audit.of(station).requireAllAccountedFor(hardship, BOUNDS));
       List<String> copies =
           audit.copies().stream().filter(path -> path.contains("/picture-")).toList();
       assertThat(copies)
           .as("second versions of files that never changed")
           .noneMatch(path -> path.contains("~"));
-      if (severity == 0) {
+      if (!disksFail && !baseIsLost) {
         // After a failure of a disk, a file that was moved away may be stored again.
         assertThat(copies).doesNotHaveDuplicates();
       }
@@ -98,24 +116,26 @@ class CarryCrashTest {
     }
   }
 
-  private void add(int weight, String name, FileStep action) {
-    events.addAll(Collections.nCopies(weight, new Event(name, action)));
+  /** A large file needs several pieces on a small carrier. */
+  private int fileSize() {
+    return random.nextInt(3_000) + (random.nextInt(50) == 0 ? 270_000 : 0);
   }
 
   private void addJourneyEvents() {
-    add(4, "disks and quota recover", this::heal);
-    add(1, "a carrier is lost", () -> carrier().loseAll());
-    add(3, "a parcel is damaged", () -> carrier().damage(random));
-    add(2, "a limit changes", () -> carrier().setLimit(random.nextInt(800_000)));
-    add(
+    events.add(3, "a carrier fetches a report", () -> fetchReport(carrier(), station()));
+    events.add(4, "disks and quota recover", this::heal);
+    events.add(1, "a carrier is lost", () -> carrier().loseAll());
+    events.add(3, "a parcel is damaged", () -> carrier().damage(random));
+    events.add(2, "a limit changes", () -> carrier().setLimit(random.nextInt(800_000)));
+    events.add(
         4,
         "a carrier will crash",
         () -> carrier().crashAfter(random.nextInt(20), random.nextBoolean()));
-    add(2, "a carrier loses power", () -> carrier().crash(true));
-    add(1, "a van restarts", () -> sim.any(sim.vans).restart());
-    add(1, "the key changes", () -> sim.base.self.roster.changeKey());
-    add(1, "parcels are copied", () -> replays.add(carrier().recordForReplay()));
-    add(
+    events.add(2, "a carrier loses power", () -> carrier().crash(true));
+    events.add(1, "a van restarts", () -> sim.any(sim.vans).restart());
+    events.add(1, "the key changes", () -> sim.base.self.roster.changeKey());
+    events.add(1, "parcels are copied", () -> replays.add(carrier().recordForReplay()));
+    events.add(
         1,
         "parcels are replayed",
         () -> {
@@ -123,31 +143,43 @@ class CarryCrashTest {
             sim.any(replays).run();
           }
         });
-    add(1, "weeks pass", () -> sim.pass(TimeUnit.DAYS.toSeconds(20)));
-    add(1, "files are moved away", audit::moveFilesAway);
-    add(1, "a link comes", () -> station().linkUp = true);
-    add(3, "a link goes", () -> station().linkUp = false);
-    add(2, "a station will crash", () -> station().crashAfter(random.nextInt(30), false));
-    add(1, "the base restarts", () -> sim.base.stop(false));
+    events.add(1, "weeks pass", () -> sim.pass(TimeUnit.DAYS.toSeconds(20)));
+    events.add(1, "files are moved away", audit::moveFilesAway);
+    events.add(1, "a link comes", () -> station().linkUp = true);
+    events.add(3, "a link goes", () -> station().linkUp = false);
+    events.add(2, "a station will crash", () -> station().crashAfter(random.nextInt(30), false));
+    events.add(1, "the base restarts", () -> sim.base.stop(false));
   }
 
   private void addDiskEvents() {
-    add(3, "a station will lose power", () -> station().crashAfter(random.nextInt(30), true));
-    add(
+    events.add(
+        3, "a station will lose power", () -> station().crashAfter(random.nextInt(30), true));
+    events.add(
         3,
         "the base will crash",
         () -> sim.base.crashAfter(random.nextInt(30), random.nextBoolean()));
-    add(1, "a power cut", () -> sim.any(sim.machines()).stop(true));
-    add(1, "a station is full", () -> station().state.full = true);
-    add(1, "the base is full", () -> sim.base.collected.full = true);
-    add(1, "the quota shrinks", () -> sim.base.quotaBytes = Optional.of(random.nextLong(100_000)));
+    events.add(1, "a power cut", () -> sim.any(sim.machines()).stop(true));
+    events.add(1, "a station is full", () -> station().state.full = true);
+    events.add(1, "the base is full", () -> sim.base.collected.full = true);
+    events.add(
+        1, "the quota shrinks", () -> sim.base.quotaBytes = Optional.of(random.nextLong(100_000)));
   }
 
-  private void addRestores() {
-    add(2, "a station is backed up", () -> backups.put(busyStation, busyStation.state.backUp()));
-    add(2, "the base is backed up", () -> backups.put(sim.base, sim.base.collected.backUp()));
-    add(1, "a station is restored", () -> restore(busyStation, busyStation.state));
-    add(
+  private void addStationRestores() {
+    events.add(
+        2, "a station is backed up", () -> backups.put(busyStation, busyStation.state.backUp()));
+    events.add(
+        1,
+        "a station is restored",
+        () -> {
+          restore(busyStation, busyStation.state);
+          audit.of(busyStation).folder.onAgentRestored();
+        });
+  }
+
+  private void addBaseRestores() {
+    events.add(2, "the base is backed up", () -> backups.put(sim.base, audit.base.backUp()));
+    events.add(
         1,
         "the base is lost",
         () -> {
@@ -176,10 +208,9 @@ class CarryCrashTest {
   }
 
   private void step() throws IOException {
-    changeFile(station());
-    Event event = sim.any(events);
-    sim.log(event.name());
-    event.action().run();
+    writers.get(station()).act();
+    writers.get(station()).act();
+    events.runAny();
     sim.pass(1 + random.nextInt(1 << random.nextInt(11)));
     for (int notes = random.nextInt(6); notes > 0; notes--) {
       sim.link.deliverNext();
@@ -218,7 +249,7 @@ class CarryCrashTest {
     SimulatedCarrier other = carrier();
     sim.link.deliverNext();
     if (machine instanceof CarryStation station && random.nextBoolean()) {
-      changeFile(station);
+      writers.get(station).act();
     } else if (!other.equals(present)) {
       try {
         other.roster().syncWith(machine.self.roster);
@@ -229,19 +260,16 @@ class CarryCrashTest {
     }
   }
 
-  private void changeFile(CarryStation station) {
-    String path = sim.any(CHANGING_PATHS);
-    Bytes old = station.folder.files().getOrDefault(path, Bytes.EMPTY);
-    // A large file needs several pieces on a small carrier.
-    Bytes fresh = sim.randomBytes(random.nextInt(3_000) + (random.nextInt(50) == 0 ? 270_000 : 0));
-    switch (random.nextInt(11)) {
-      case 0, 1, 2 -> station.write("picture-" + ++pictures, fresh);
-      case 3, 4, 5 -> station.write(path, old.concat(fresh));
-      case 6 -> station.write(path, fresh);
-      case 7 -> station.write(path, sim.randomBytes(old.size()));
-      case 8 -> station.write(path, old.slice(0, old.size() / 2));
-      case 9 -> station.write(path, old);
-      default -> station.remove(path);
+  /** Lets a carrier go straight from a station to the base, whose row must then be true. */
+  private void fetchReport(SimulatedCarrier carrier, CarryStation station) throws IOException {
+    carrier.crashAfter(-1, false);
+    carrier.setLimit(4_000_000);
+    carrier.roster().syncWith(sim.base.self.roster);
+    long sessions = station.session + sim.base.session;
+    long startMillis = sim.now();
+    sim.drive(carrier, station, sim.base);
+    if (sessions == station.session + sim.base.session) {
+      audit.of(station).requireTrueRow(startMillis);
     }
   }
 
@@ -254,6 +282,7 @@ class CarryCrashTest {
   /** Lets one carrier deliver the rest. The others return only after that. */
   private void finish() throws IOException {
     sim.log("all failures end");
+    writers.values().forEach(FolderWriters::finish);
     sim.carriers.forEach(carrier -> carrier.crashAfter(-1, false));
     heal();
     sim.stations.forEach(station -> station.linkUp = false);
@@ -271,7 +300,6 @@ class CarryCrashTest {
         sim.drive(carrier, sim.machines().toArray(CarryMachine[]::new));
       }
     }
-    audit.requireDeletedFiles();
   }
 
   private List<String> unfinished() {

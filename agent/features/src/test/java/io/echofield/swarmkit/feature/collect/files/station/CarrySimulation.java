@@ -6,6 +6,7 @@ import io.echofield.swarmkit.feature.carry.drive.SimulatedDrive;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedCarrier;
 import io.echofield.swarmkit.feature.carry.parcel.SimulatedMember;
 import io.echofield.swarmkit.feature.carry.van.SimulatedVan;
+import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,13 +33,17 @@ final class CarrySimulation {
   private long now;
 
   CarrySimulation(Path folder, long seed) throws IOException {
+    this(folder, seed, Deletion.after(600_000));
+  }
+
+  CarrySimulation(Path folder, long seed, Deletion ofSecondStation) throws IOException {
     this.folder = folder;
     this.random = new SplittableRandom(seed);
     this.base = new CarryBase(this, "base");
     this.stations =
         List.of(
-            new CarryStation(this, "station-1", Optional.of(1_000L)),
-            new CarryStation(this, "station-2", Optional.of(600_000L)),
+            new CarryStation(this, "station-1", Optional.of(Deletion.after(1_000))),
+            new CarryStation(this, "station-2", Optional.of(ofSecondStation)),
             new CarryStation(this, "station-3", Optional.empty()));
     this.vans =
         List.of(

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.data.delivery.station.RunningSource;
 import io.echofield.swarmkit.data.delivery.station.Source;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.data.transport.PacketRoute;
+import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.io.IOException;
@@ -15,17 +16,21 @@ import java.util.concurrent.TimeUnit;
 
 /** A station with one real source on simulated disks. */
 final class CarryStation extends CarryMachine implements RunningSource {
-  final SimulatedTree folder = addDisk();
+  final SimulatedTree folder = addDisk(sim.random);
   final SimulatedDisks disks = new SimulatedDisks();
-  final SimulatedTree state = addDisk();
+  final SimulatedTree state = addDisk(sim.random);
   boolean linkUp;
   FolderStream stream;
   FileSource sender;
+
+  /** Runs whenever the source has done all work that was due. */
+  Runnable afterStep = () -> {};
+
   private final FolderSetting source;
 
-  CarryStation(CarrySimulation sim, String name, Optional<Long> deleteMillis) {
+  CarryStation(CarrySimulation sim, String name, Optional<Deletion> deletion) {
     super(sim, name);
-    this.source = CollectSimulation.source(deleteMillis);
+    this.source = CollectSimulation.sourceWith(deletion);
   }
 
   @Override
@@ -55,19 +60,30 @@ final class CarryStation extends CarryMachine implements RunningSource {
         () -> {
           sender.update(linkUp ? Optional.of(contact) : Optional.empty(), Optional.empty());
           long unused = sender.step();
+          afterStep.run();
         });
   }
 
   void write(String path, Bytes content) {
     sim.log(this + " writes " + content.size() + " bytes to " + path);
     folder.put(path, content, TimeUnit.MILLISECONDS.toNanos(sim.now()));
-    run(() -> stream.scanner().visit(path));
+    announce(path);
   }
 
   void remove(String path) {
     sim.log(this + " loses " + path);
     folder.remove(path);
+    announce(path);
+  }
+
+  /** Tells the source of a changed path, as the kernel would. */
+  void announce(String path) {
     run(() -> stream.scanner().visit(path));
+  }
+
+  AuditedStation fromOutside() {
+    return new AuditedStation(
+        pathAtBase(""), source, folder, disks, this, sim::now, this::announce, sim::log);
   }
 
   /** Returns where the base stores a file of this station. */

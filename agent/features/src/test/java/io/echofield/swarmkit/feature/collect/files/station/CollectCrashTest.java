@@ -2,72 +2,96 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random schedules of changing files, crashes, power cuts, full disks and restores on both ends.
+ * Random schedules of changing files, crashes, power cuts, full disks and restores on both ends,
+ * judged by a {@link SourceAudit}.
  */
 @Campaign
 @Needs.Time
 @Gate
 class CollectCrashTest {
-  private static final List<String> PATHS =
-      List.of("a", "b", "c", "day/a", "day/b", "day/deep/c", "night/a");
   private static final int STEPS = 80;
+  private static final List<Optional<Deletion>> DELETIONS =
+      List.of(
+          Optional.empty(),
+          Optional.of(Deletion.after(1_000)),
+          Optional.of(Deletion.after(60_000)),
+          Optional.of(Deletion.after(600_000)),
+          Optional.of(Deletion.WHEN_FULL));
+  private static final LossBounds BOUNDS = new LossBounds();
 
   private CollectSimulation sim;
-
-  /** The versions that the station has deleted since the base last lost its disk. */
-  private final List<Version> deleted = new ArrayList<>();
-
-  /** The versions that an operator has moved out of the base's folder. */
-  private final List<Version> archived = new ArrayList<>();
-
+  private BaseCopies copies;
+  private SourceAudit audit;
+  private EventMix events;
   private final List<Runnable> baseBackups = new ArrayList<>();
   private final List<Runnable> stationBackups = new ArrayList<>();
 
-  private record Version(String path, Bytes content) {
-    boolean contains(Version original) {
-      return path.replaceFirst("~.*", "").equals(CollectSimulation.HOME + original.path)
-          && content.startsWith(original.content);
-    }
+  static LongStream seeds() {
+    return Sizes.seeds("collect.seeds", 40, 1_000);
   }
 
-  static LongStream seeds() {
-    return Sizes.seeds("collect.seeds", 24, 1_000);
+  @AfterAll
+  static void printBounds() {
+    BOUNDS.print();
   }
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows({"Y-12", "Y-13", "Y-14"})
-  void noFileIsDeletedThatTheReceiverLacksAndAllArriveInTheEnd(long seed) {
-    long deleteMillis = List.of(1_000L, 60_000L, 600_000L).get(Math.floorMod(seed, 3));
-    sim = new CollectSimulation(seed, CollectSimulation.source(Optional.of(deleteMillis)));
-    sim.folder.beforeDelete =
-        (path, content) -> {
-          requireSynced(new Version(path, content));
-          deleted.add(new Version(path, content));
-        };
-    sim.lossy = seed % 2 == 0;
-    for (int step = 0; step < STEPS; step++) {
-      changeFile(PATHS.get(sim.random.nextInt(PATHS.size())));
-      disturb();
-      sim.run(1 + sim.random.nextInt(1 << sim.random.nextInt(9)));
+  void eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(long seed) {
+    Hardship hardship = Hardship.of(seed);
+    sim =
+        new CollectSimulation(
+            seed,
+            CollectSimulation.sourceWith(DELETIONS.get(Math.floorMod(seed, DELETIONS.size()))));
+    copies = new BaseCopies(() -> sim.collected);
+    audit = new SourceAudit(sim.fromOutside(), copies, sim::receivedSources);
+    sim.afterStep = audit.folder::onAgentStep;
+    sim.afterReport = audit::requireTrueRow;
+    sim.lossy = sim.random.nextBoolean();
+    addEvents(hardship);
+    try {
+      run(hardship);
+    } catch (AssertionError | IOException | RuntimeException e) {
+      throw new AssertionError(
+          "-Dechofield.collect.seeds=1 -Dechofield.seed=" + seed + ": " + e + "\n" + sim.story(),
+          e);
     }
+  }
+
+  private void run(Hardship hardship) throws IOException {
+    SplittableRandom random = sim.random;
+    FolderWriters writers =
+        new FolderWriters(
+            audit,
+            hardship,
+            random,
+            () -> random.nextInt(random.nextInt(12) == 0 ? 200_000 : 2_000));
+    for (int step = 0; step < STEPS; step++) {
+      writers.act();
+      events.runAny();
+      sim.run(1 + random.nextInt(1 << random.nextInt(9)));
+    }
+    sim.log("all failures end");
+    writers.finish();
     heal();
     sim.station.crashAfter(-1, false);
     sim.base.crashAfter(-1, false);
@@ -75,86 +99,64 @@ class CollectCrashTest {
     sim.collected.spareBytes = 1L << 40;
     sim.run(3_600);
 
-    assertThat(sim.folder.files().keySet()).as("files left on the station").isEmpty();
-    assertThat(sim.summary()).isEqualTo(SourceSummary.getDefaultInstance());
-    deleted.forEach(this::requireSynced);
+    audit.requireAllAccountedFor(hardship, BOUNDS);
+    assertThat(sim.summary().toBuilder().clearLosses().build())
+        .as("the summary at rest")
+        .isEqualTo(SourceSummary.getDefaultInstance());
   }
 
-  private void requireSynced(Version original) {
-    Stream<Version> stored =
-        sim.collected.syncedFiles().entrySet().stream()
-            .map(file -> new Version(file.getKey(), file.getValue()));
-    assertThat(Stream.concat(stored, archived.stream()).anyMatch(copy -> copy.contains(original)))
-        .as("the base has synced %s", original.path())
-        .isTrue();
-  }
-
-  private void changeFile(String path) {
-    Bytes old = sim.folder.files().getOrDefault(path, Bytes.EMPTY);
-    Bytes fresh =
-        sim.randomBytes(sim.random.nextInt(sim.random.nextInt(12) == 0 ? 200_000 : 2_000));
-    long time = sim.random.nextInt(3) * 10L;
-    switch (sim.random.nextInt(9)) {
-      case 0, 1, 2 -> sim.write(path, fresh, time);
-      case 3, 4 -> sim.write(path, old.concat(fresh), time);
-      case 5 -> sim.write(path, sim.randomBytes(old.size()), time);
-      case 6 -> sim.write(path, old.slice(0, old.size() / 2), time);
-      case 7 -> {
-        if (!old.isEmpty()) {
-          sim.folder.changeUnnoticed(path);
-        }
-      }
-      default -> sim.remove(path);
-    }
-  }
-
-  private void disturb() {
+  private void addEvents(Hardship hardship) {
     SplittableRandom random = sim.random;
-    switch (random.nextInt(32)) {
-      case 0, 1, 2, 3 -> sim.station.crashAfter(random.nextInt(25), random.nextBoolean());
-      case 4, 5, 6, 7, 8 -> sim.base.crashAfter(random.nextInt(25), random.nextBoolean());
-      case 9 -> sim.station.stop(true);
-      case 10 -> sim.base.stop(true);
-      case 11 -> sim.linkUp = false;
-      case 12 -> sim.state.full = true;
-      case 13 -> sim.collected.full = true;
-      // Little room makes pieces small, so that files are split.
-      case 14, 15 -> sim.collected.spareBytes = random.nextInt(300_000);
-      case 16 -> baseBackups.add(sim.collected.backUp());
-      case 17 -> stationBackups.add(sim.state.backUp());
-      case 18 -> loseBase();
-      case 19 -> restoreStation();
-      case 20 ->
-          sim.collected
-              .files()
-              .forEach(
-                  (path, content) -> {
-                    archived.add(new Version(path, content));
-                    sim.collected.remove(path);
-                  });
-      default -> heal();
+    events = new EventMix(random, sim::log);
+    events.add(hardship == Hardship.PLAIN_LOSSES ? 4 : 11, "disks and link recover", this::heal);
+    events.add(2, "the link goes", () -> sim.linkUp = false);
+    events.add(1, "the base loses power", () -> sim.base.stop(true));
+    events.add(1, "the base is full", () -> sim.collected.full = true);
+    // Little room makes pieces small, so that files are split.
+    events.add(
+        2, "the base has little room", () -> sim.collected.spareBytes = random.nextInt(300_000));
+    if (hardship == Hardship.PLAIN_LOSSES) {
+      events.add(20, "time passes", () -> sim.run(30));
+    } else {
+      events.add(
+          4,
+          "the station will crash",
+          () -> sim.station.crashAfter(random.nextInt(25), random.nextBoolean()));
+      events.add(
+          5,
+          "the base will crash",
+          () -> sim.base.crashAfter(random.nextInt(25), random.nextBoolean()));
+      events.add(1, "a power cut", () -> sim.station.stop(true));
+      events.add(1, "the station is full", () -> sim.state.full = true);
+      events.add(1, "files are moved away", copies::moveFilesAway);
+    }
+    if (hardship != Hardship.ORDINARY) {
+      events.add(1, "the base is backed up", () -> baseBackups.add(copies.backUp()));
+      events.add(1, "the base is lost", this::loseBase);
+    }
+    // A restored station forgets its losses, which leaves less to check.
+    if (hardship == Hardship.ANYTHING && random.nextBoolean()) {
+      events.add(1, "the station is backed up", () -> stationBackups.add(sim.state.backUp()));
+      events.add(1, "the station is lost", this::restoreStation);
     }
   }
 
   private void loseBase() {
-    deleted.forEach(this::requireSynced);
-    deleted.clear();
-    int backup = sim.random.nextInt(baseBackups.size() + 1);
-    if (backup == baseBackups.size()) {
-      sim.replaceBase();
-    } else {
-      sim.restoreBase(baseBackups.get(backup));
-    }
+    audit.beforeLossOfBase();
+    copies.beforeLoss();
+    anyOrNone(baseBackups).ifPresentOrElse(sim::restoreBase, sim::replaceBase);
   }
 
   private void restoreStation() {
     sim.station.stop(false);
-    int backup = sim.random.nextInt(stationBackups.size() + 1);
-    if (backup == stationBackups.size()) {
-      sim.state.erase();
-    } else {
-      stationBackups.get(backup).run();
-    }
+    audit.folder.onAgentRestored();
+    anyOrNone(stationBackups).orElse(sim.state::erase).run();
+  }
+
+  private Optional<Runnable> anyOrNone(List<Runnable> backups) {
+    int number = sim.random.nextInt(backups.size() + 1);
+    sim.log(number == 0 ? "it is replaced" : "it is restored from backup " + number);
+    return number == 0 ? Optional.empty() : Optional.of(backups.get(number - 1));
   }
 
   private void heal() {

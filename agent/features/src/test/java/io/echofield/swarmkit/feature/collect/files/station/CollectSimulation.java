@@ -9,17 +9,18 @@ import io.echofield.swarmkit.data.delivery.base.SinkExchange;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
 import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.SimulatedProcess;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.SimulatedPieces;
 import io.echofield.swarmkit.feature.collect.files.base.FileSink;
 import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
+import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +30,7 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.random.RandomGenerator;
+import java.util.function.LongConsumer;
 
 /** A real source and a real receiver on simulated disks, with a simulated clock and network. */
 final class CollectSimulation extends SimulatedPieces {
@@ -52,6 +53,12 @@ final class CollectSimulation extends SimulatedPieces {
   boolean lossy;
   long sentNotes;
 
+  /** Runs whenever the source has done all work that was due. */
+  Runnable afterStep = () -> {};
+
+  /** Runs when the base has handled a report, with the time at which that was sent. */
+  LongConsumer afterReport = sentMillis -> {};
+
   private final Queue<Scheduled> events =
       new PriorityQueue<>(Comparator.comparingLong(Scheduled::millis));
   private Author baseKey = new Author(Bytes.ofHex("0000000000bb"));
@@ -60,65 +67,17 @@ final class CollectSimulation extends SimulatedPieces {
   private FolderStream stream;
   private FileSource sender;
   private SinkExchange receiver;
+  private SourceRegistry registry;
+  private final List<String> story = new ArrayList<>();
 
   private record Scheduled(long millis, Runnable action) {}
 
-  private interface Work {
-    void run() throws IOException;
-  }
-
-  /** Ends a process in the middle of its work. */
-  private static final class Crash extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-  }
-
   /** The process on one machine. */
-  static final class Machine {
-    private final List<SimulatedTree> disks = new ArrayList<>();
-    private boolean running;
-    private long session;
-    private int changesUntilCrash = -1;
-    private boolean losesPower;
-
-    /**
-     * Lets the process crash before one of its next changes to a disk; never if that is negative.
-     */
-    void crashAfter(int changes, boolean powerCut) {
-      changesUntilCrash = changes;
-      losesPower = powerCut;
-    }
-
-    void stop(boolean powerCut) {
-      running = false;
-      if (powerCut) {
-        disks.forEach(SimulatedTree::losePower);
-      }
-    }
-
-    private SimulatedTree addDisk(RandomGenerator random) {
-      SimulatedTree disk = new SimulatedTree(random);
-      disk.beforeChange =
-          () -> {
-            if (changesUntilCrash-- == 0) {
-              throw new Crash();
-            }
-          };
-      disks.add(disk);
-      return disk;
-    }
-
-    private void run(Work work) {
-      try {
-        if (running) {
-          work.run();
-        }
-      } catch (Crash e) {
-
-        stop(losesPower);
-      } catch (IOException | UncheckedIOException e) {
-        assertThat(disks).as("a full disk must explain %s", e).anyMatch(disk -> disk.full);
-        stop(false);
-      }
+  final class Machine extends SimulatedProcess {
+    @Override
+    public void stop(boolean powerCut) {
+      log((equals(base) ? "the base" : "the station") + (powerCut ? " loses power" : " stops"));
+      super.stop(powerCut);
     }
   }
 
@@ -135,13 +94,17 @@ final class CollectSimulation extends SimulatedPieces {
    * {@code expect}.
    */
   static FolderSetting source(Optional<Long> deleteMillis, String... only) {
+    return sourceWith(deleteMillis.map(Deletion::after), only);
+  }
+
+  static FolderSetting sourceWith(Optional<Deletion> deletion, String... only) {
     return new FolderSetting(
         "camera",
         "/camera",
         List.of(only),
         List.of(),
         30_000,
-        deleteMillis.map(Deletion::after),
+        deletion,
         3_600_000,
         Optional.of(86_400_000L),
         false,
@@ -157,12 +120,34 @@ final class CollectSimulation extends SimulatedPieces {
   /** Writes a file on the station, whose clock is stuck if the time is always the same. */
   void write(String path, Bytes content, long modifiedSeconds) {
     folder.put(path, content, TimeUnit.SECONDS.toNanos(modifiedSeconds));
-    station.run(() -> stream.scanner().visit(path));
+    announce(path);
   }
 
   void remove(String path) {
     folder.remove(path);
+    announce(path);
+  }
+
+  /** Tells the source of a changed path, as the kernel would. */
+  void announce(String path) {
     station.run(() -> stream.scanner().visit(path));
+  }
+
+  AuditedStation fromOutside() {
+    return new AuditedStation(
+        HOME, source, folder, disks, station, () -> now, this::announce, this::log);
+  }
+
+  List<KnownSource> receivedSources() {
+    return registry.all();
+  }
+
+  void log(String event) {
+    story.add(now / 1_000 + " s: " + event);
+  }
+
+  String story() {
+    return String.join("\n", story);
   }
 
   /** Restores the base, which takes longer than any note travels. */
@@ -197,6 +182,7 @@ final class CollectSimulation extends SimulatedPieces {
                     : Optional.empty(),
                 Optional.empty());
             sourceDueMillis = now + Math.min(60_000, sender.step());
+            afterStep.run();
           });
       long next =
           Math.min(
@@ -222,8 +208,7 @@ final class CollectSimulation extends SimulatedPieces {
     }
     if (!base.running) {
       base.running = true;
-      base.session++;
-      SourceRegistry registry = new SourceRegistry(KnownSources.getDefaultInstance(), () -> now);
+      registry = new SourceRegistry(KnownSources.getDefaultInstance(), () -> now);
       receiver =
           new SinkExchange(
               new FileSink(collected, () -> quotaBytes, registry, () -> now),
@@ -238,7 +223,13 @@ final class CollectSimulation extends SimulatedPieces {
   private void sendReport(Author to, CollectNote note) {
     assertThat(to).isEqualTo(baseKey);
     sentNotes++;
-    transmit(base, () -> receiver.onReport(STATION, new NodeId("station"), note));
+    long sentMillis = now;
+    transmit(
+        base,
+        () -> {
+          receiver.onReport(STATION, new NodeId("station"), note);
+          afterReport.accept(sentMillis);
+        });
   }
 
   private void sendReceipt(Author to, CollectNote note) {
@@ -247,7 +238,7 @@ final class CollectSimulation extends SimulatedPieces {
   }
 
   /** Delivers something later. A lossy network drops, repeats and reorders. */
-  private void transmit(Machine addressee, Work delivery) {
+  private void transmit(Machine addressee, FileStep delivery) {
     for (int copies = lossy ? random.nextInt(3) : 1; copies > 0 && linkUp; copies--) {
       events.add(
           new Scheduled(

@@ -45,7 +45,7 @@ class MessageCrashTest {
     world.brokerUp = true;
     world.linkUp = hasLink;
     for (MessageSimulation.Host host : List.of(world.station, world.base)) {
-      host.changesUntilCrash = -1;
+      host.crashAfter(-1, false);
       host.disk.full = false;
     }
     world.run(1_000_000);
@@ -75,7 +75,7 @@ class MessageCrashTest {
       MessageSimulation.Courier courier = couriers.get(random.nextInt(couriers.size()));
       switch (random.nextInt(20)) {
         case 0 -> host.stop(random.nextBoolean());
-        case 1, 2 -> host.changesUntilCrash = random.nextInt(12);
+        case 1, 2 -> host.crashAfter(random.nextInt(12), random.nextBoolean());
         case 3 -> host.disk.full = random.nextInt(3) == 0;
         case 4 -> world.linkUp = hasLink && random.nextBoolean();
         case 5 -> world.lossy = random.nextBoolean();

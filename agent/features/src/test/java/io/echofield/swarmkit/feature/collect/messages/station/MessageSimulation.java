@@ -14,6 +14,7 @@ import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.SimulatedProcess;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.SimulatedPieces;
@@ -23,6 +24,7 @@ import io.echofield.swarmkit.feature.collect.messages.base.MessageSink;
 import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
 import io.echofield.swarmkit.link.mqtt.OrderedPublisher;
+import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
@@ -81,50 +83,21 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
 
   private record Scheduled(long millis, Runnable action) {}
 
-  private interface Work {
-    void run() throws IOException;
-  }
-
-  private static final class Crash extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-  }
-
   /** A process and its disk. */
-  final class Host {
-    final SimulatedTree disk = new SimulatedTree(random);
-    int changesUntilCrash = -1;
-    private boolean running;
-    private long session;
+  final class Host extends SimulatedProcess {
+    final SimulatedTree disk = addDisk(random);
 
-    Host() {
-      disk.beforeChange =
-          () -> {
-            if (changesUntilCrash-- == 0) {
-              throw new Crash();
-            }
-          };
-    }
-
-    void stop(boolean powerCut) {
-      running = false;
-      if (powerCut) {
-        disk.losePower();
-        if (equals(station)) {
-          owed.values().removeIf(millis -> millis > syncedMillis);
-        }
+    @Override
+    public void stop(boolean powerCut) {
+      super.stop(powerCut);
+      if (powerCut && equals(station)) {
+        owed.values().removeIf(millis -> millis > syncedMillis);
       }
     }
 
-    private void run(Work work) {
-      try {
-        if (running) {
-          work.run();
-        }
-      } catch (Crash e) {
-        stop(random.nextBoolean());
-      } catch (IOException e) {
-        assertThat(disk.full).as("a full disk must explain %s", e).isTrue();
-      }
+    @Override
+    protected void onFullDisk() {
+      // A source of messages and its sink keep running.
     }
   }
 
@@ -287,7 +260,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
     }
     if (!base.running) {
       base.running = true;
-      base.session++;
+
       registry = new SourceRegistry(KnownSources.getDefaultInstance(), () -> now);
       receiver =
           new SinkExchange(
@@ -300,7 +273,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
     }
   }
 
-  private void transmit(Host addressee, Work delivery) {
+  private void transmit(Host addressee, FileStep delivery) {
     for (int copies = lossy ? random.nextInt(3) : 1; copies > 0 && linkUp; copies--) {
       events.add(
           new Scheduled(
