@@ -43,10 +43,10 @@ final class LibraryPacker {
    * Jars that are not compressed, so that the package's xz can compress across their classes. Each
    * megabyte that this saves in the package costs 2.5 MB of disk; other jars cost more.
    */
-  private static final String UNCOMPRESSED = "{guava,guice,jackson-core,logback}-*";
+  private static final String UNCOMPRESSED = "{elsa,guava,guice,jackson-core,jmdns,logback,lz4-java,snakeyaml}-*";
 
   /** Other large jars, which only lose the names of their local variables. */
-  private static final String COMPRESSED = "{jmdns,kotlin-stdlib,protobuf-java,snakeyaml}-*";
+  private static final String COMPRESSED = "{kotlin-stdlib,protobuf-java}-*";
 
   /** Jars compiled for Java 5. Java puts such classes into no second class archive. */
   private static final String OUTDATED = "{picocli,javax.inject}-*";
