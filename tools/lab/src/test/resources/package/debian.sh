@@ -41,6 +41,21 @@ for unit in /lib/systemd/system/echofield*; do
   [[ -z $said ]] || fail "$said"
 done
 
+step 'let the service delete in the ordinary folders of a camera that runs as root'
+(umask 022 && mkdir -p /srv/echofield/new/day /srv/{old/{day,bound},outside} && touch /srv/{echofield/new,old}/day/1.jpg)
+as echofield rm /srv/echofield/new/day/1.jpg || fail 'a new folder needs setfacl'
+# A moved folder inherits nothing, like one of an earlier release.
+mkdir -m 0700 /srv/old/private
+ln -s /srv/outside /srv/old/link
+mv /srv/old /srv/echofield/
+mount --bind /srv/outside /srv/echofield/old/bound
+/usr/share/echofield/allow-subfolders
+as echofield rm -f /srv/echofield/old/day/1.jpg || fail 'an existing folder needs setfacl'
+said=$(ls -ld /srv/outside /srv/echofield/{collected,old/private})
+[[ $said != *+* ]] || fail "too many folders have an ACL: $said"
+umount /srv/echofield/old/bound
+rm -r /srv/outside /srv/echofield/{new,old}
+
 step 'command the service as root'
 rm /etc/echofield/echo_config.yaml
 [[ $(echofield config show -c /usr/share/echofield/service.yaml) == *' /var/lib/echofield/node '* ]] ||
