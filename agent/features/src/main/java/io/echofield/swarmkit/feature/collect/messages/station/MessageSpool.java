@@ -2,6 +2,8 @@ package io.echofield.swarmkit.feature.collect.messages.station;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.delivery.station.MachineClocks;
+import io.echofield.swarmkit.data.delivery.station.SourceClock;
 import io.echofield.swarmkit.data.io.ByteRanges;
 import io.echofield.swarmkit.data.io.CheckedRecord;
 import io.echofield.swarmkit.data.io.FileTree;
@@ -18,7 +20,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -30,7 +31,6 @@ import java.util.random.RandomGenerator;
  */
 final class MessageSpool implements Closeable {
 
-  private static final long SAVE_CLOCK_MILLIS = 600_000;
   private static final String CHECKPOINT = "spool-state";
 
   /** One sector, overwritten in place. If it is lost, confirmed messages are offered again. */
@@ -49,8 +49,8 @@ final class MessageSpool implements Closeable {
 
   private final FileTree tree;
   private final long bytesMax;
-  private final LongSupplier clock;
-  private final long clockOffset;
+  private final boolean expectsData;
+  private final SourceClock clock;
   private final long stream;
 
   // Durable. A segment ends where the next begins.
@@ -64,11 +64,16 @@ final class MessageSpool implements Closeable {
   private long syncMillis = Long.MAX_VALUE;
   private long countedDamageEnd;
 
-  MessageSpool(FileTree tree, long bytesMax, LongSupplier clock, RandomGenerator random)
+  MessageSpool(
+      FileTree tree,
+      long bytesMax,
+      boolean expectsData,
+      MachineClocks clocks,
+      RandomGenerator random)
       throws IOException {
     this.tree = tree;
     this.bytesMax = bytesMax;
-    this.clock = clock;
+    this.expectsData = expectsData;
     this.stream = random.nextLong() | 1;
     try (FileTree.Handle file = tree.openToWrite(CHECKPOINT, FileTree.PRIVATE)) {
       ByteRanges.allocate(file, file.size(), CHECKPOINT_BYTES);
@@ -77,11 +82,23 @@ final class MessageSpool implements Closeable {
               .orElse(SpoolCheckpoint.getDefaultInstance())
               .toBuilder();
     }
+    long savedProduced = state.getProduced();
     tree.list("", path -> SpoolSegment.at(tree, path).ifPresent(this::add));
     if (!segments.isEmpty()) {
       recoverLastSegment();
     }
-    clockOffset = Math.max(state.getClock(), state.getProduced()) - clock.getAsLong();
+    if (state.getWallSaved() != state.getClock() || state.getProduced() != savedProduced) {
+      state.clearWallClock().clearStopped();
+    }
+    clock =
+        new SourceClock(
+            clocks,
+            expectsData,
+            new SourceClock.Times(
+                Math.max(state.getClock(), state.getProduced()),
+                state.getProduced(),
+                state.getWallClock(),
+                state.getStopped()));
     end = Math.max(end, oldest());
     state.setOldest(Math.max(oldest(), segments.isEmpty() ? end : segments.firstKey()));
     save(true);
@@ -121,7 +138,11 @@ final class MessageSpool implements Closeable {
 
   /** Returns for how many milliseconds the source has been running, summed over restarts. */
   long now() {
-    return clockOffset + clock.getAsLong();
+    return clock.now();
+  }
+
+  long silentMillis() {
+    return clock.silentMillis(state.getProduced());
   }
 
   /** Returns the number of the first message that is neither confirmed nor dropped. */
@@ -298,20 +319,28 @@ final class MessageSpool implements Closeable {
 
   /** Syncs if that is due, and returns the milliseconds until it is due again. */
   long syncIfDue() throws IOException {
-    if (now() >= nextSyncMillis()) {
+    if (now() >= syncMillis) {
       sync();
       measureCapacity();
     }
-    return nextSyncMillis() - now();
-  }
-
-  private long nextSyncMillis() {
-    return Math.min(syncMillis, state.getClock() + SAVE_CLOCK_MILLIS);
+    if (clock.pollSave()) {
+      boolean hasTimeLimit = expectsData || oldest() < end || state.getDropped() > 0;
+      // A recent message has the time too, and is synced anyway.
+      save(hasTimeLimit && now() - state.getProduced() > MessageBatch.SYNC_MILLIS);
+      measureCapacity();
+    }
+    return Math.min(syncMillis, clock.nextSaveMillis()) - now();
   }
 
   private void save(boolean durably) throws IOException {
+    SourceClock.Times times = clock.times(state.getProduced());
+    state
+        .setClock(times.runMillis())
+        .setWallClock(times.wallMillis())
+        .setStopped(times.stoppedMillis())
+        .setWallSaved(times.runMillis());
     try (FileTree.Handle file = tree.openToWrite(CHECKPOINT, FileTree.PRIVATE)) {
-      file.write(0, CheckedRecord.encode(state.setClock(now()).build()));
+      file.write(0, CheckedRecord.encode(state.build()));
       if (durably) {
         file.sync();
       }

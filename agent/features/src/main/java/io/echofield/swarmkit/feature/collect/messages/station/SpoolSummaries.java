@@ -52,7 +52,6 @@ final class SpoolSummaries {
     if (spool.isNearlyFull()) {
       summary.addFaults(SourceFaults.of(SourceFault.Kind.SPOOL_FULL, 1, spool.limitText()));
     }
-    return summary.addAllFaults(
-        SourceFaults.overdue(source, waitedMillis, now - state.getProduced()));
+    return summary.addAllFaults(SourceFaults.overdue(source, waitedMillis, spool.silentMillis()));
   }
 }

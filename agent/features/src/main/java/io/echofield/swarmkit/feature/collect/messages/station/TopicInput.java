@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.messages.station;
 
 import io.echofield.swarmkit.data.delivery.NoteSender;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
+import io.echofield.swarmkit.data.delivery.station.MachineClocks;
 import io.echofield.swarmkit.data.delivery.station.RetiredSources;
 import io.echofield.swarmkit.data.delivery.station.Source;
 import io.echofield.swarmkit.data.delivery.station.SourceInput;
@@ -10,7 +11,6 @@ import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
-import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -70,7 +70,12 @@ public final class TopicInput implements SourceInput {
     state.delete(RetiredSources.MARKER);
     RandomGenerator random = new SecureRandom();
     MessageSpool spool =
-        new MessageSpool(state, source.spoolBytes(), LinkThread::monoMillis, random);
+        new MessageSpool(
+            state,
+            source.spoolBytes(),
+            source.expectMillis().isPresent(),
+            MachineClocks.REAL,
+            random);
     return new Session(
         spool,
         new TopicSubscription(source, brokers, clientId, state, spool, () -> worker.schedule(0)),

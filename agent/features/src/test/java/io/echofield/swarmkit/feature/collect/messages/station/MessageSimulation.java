@@ -246,7 +246,13 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
       servedById.clear();
       station.run(
           () -> {
-            spool = new MessageSpool(station.disk, source.spoolBytes(), () -> now, random);
+            spool =
+                new MessageSpool(
+                    station.disk,
+                    source.spoolBytes(),
+                    source.expectMillis().isPresent(),
+                    () -> now,
+                    random);
             sender =
                 new MessageSource(
                     source,

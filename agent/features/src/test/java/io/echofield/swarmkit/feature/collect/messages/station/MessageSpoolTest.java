@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.delivery.station.SimulatedClocks;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
@@ -70,7 +71,7 @@ class MessageSpoolTest {
   void messagesBeyondTheRateAreCounted(@TempDir Path folder) throws IOException {
     AtomicLong clock = new AtomicLong();
     try (FileTree tree = RealFileTree.creating(folder);
-        MessageSpool spool = new MessageSpool(tree, 100_000_000, clock::get, world.random)) {
+        MessageSpool spool = new MessageSpool(tree, 100_000_000, false, clock::get, world.random)) {
       MessageIntake intake = new MessageIntake(spool, List.of());
       for (int i = 0; i < 101_007; i++) {
         clock.set(i < 50_000 ? 0 : 1_000);
@@ -79,5 +80,24 @@ class MessageSpoolTest {
 
       assertThat(spool.state().getDropped()).isEqualTo(7);
     }
+  }
+
+  @Test
+  void shortWakesAndTheNightsBetweenThemCountAsSilence() throws IOException {
+    SimulatedClocks clocks = new SimulatedClocks();
+    long silentMillis = 0;
+    for (int day = 0; day < 3; day++) {
+      try (MessageSpool spool =
+          new MessageSpool(world.station.disk, 1_000_000, true, clocks, world.random)) {
+        for (long end = spool.now() + 240_000; spool.now() < end; ) {
+          clocks.run(Math.min(spool.syncIfDue(), end - spool.now()));
+        }
+        silentMillis = spool.silentMillis();
+      }
+      world.station.disk.losePower();
+      clocks.step(86_400_000 - 240_000);
+    }
+
+    assertThat(silentMillis).isEqualTo(2 * 86_400_000 + 240_000);
   }
 }
