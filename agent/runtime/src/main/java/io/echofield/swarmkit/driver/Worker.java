@@ -7,6 +7,7 @@ import io.echofield.swarmkit.machine.HangGuard;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
@@ -17,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -233,6 +236,23 @@ public final class Worker implements Executor, AutoCloseable {
     }
     last.ifPresent(running -> Daemons.awaitEnd(running, STOP_MILLIS_MAX));
     return last.filter(Thread::isAlive).isEmpty();
+  }
+
+  /**
+   * Stops the workers of a map's outdated entries, and removes those that have ended. Returns false
+   * while one still runs; a later call removes it, even if it is wanted again. Blocks like {@link
+   * #stop}.
+   */
+  public static <K, V> boolean stopOutdated(
+      Map<K, V> running, Function<V, Worker> workerOf, Predicate<K> isOutdated) {
+    running
+        .entrySet()
+        .removeIf(
+            entry -> {
+              Worker worker = workerOf.apply(entry.getValue());
+              return (isOutdated.test(entry.getKey()) || worker.isClosed()) && worker.stop();
+            });
+    return running.values().stream().map(workerOf).noneMatch(Worker::isClosed);
   }
 
   /** Drops the queued tasks and interrupts work in progress, without waiting for it. */

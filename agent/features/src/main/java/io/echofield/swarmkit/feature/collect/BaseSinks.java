@@ -11,6 +11,8 @@ import io.echofield.swarmkit.data.delivery.base.SinkRunner;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.RealFileTree;
+import io.echofield.swarmkit.driver.Worker;
+import io.echofield.swarmkit.feature.collect.files.RememberedDisk;
 import io.echofield.swarmkit.feature.collect.files.base.FileSink;
 import io.echofield.swarmkit.feature.collect.messages.base.BrokerOutlet;
 import io.echofield.swarmkit.feature.collect.messages.base.MessageOutlet;
@@ -69,7 +71,7 @@ final class BaseSinks {
 
   private SinkRunner startFiles() {
     Path folder = environment.collectedFolder();
-    FolderDisk disk = FolderDisk.strict(folder);
+    RememberedDisk disk = environment.collectedDisk(folder);
     FileTree tree = new RealFileTree(folder, () -> openIfMounted(folder, disk));
     Sink sink = new FileSink(tree, environment::quotaBytes, registry(), LinkThread::monoMillis);
     return new SinkRunner(
@@ -79,12 +81,12 @@ final class BaseSinks {
         exchangeWith(sink));
   }
 
-  private static RealFileTree.Root openIfMounted(Path folder, FolderDisk disk) throws IOException {
-    Optional<FolderDisk.MissingDisk> missing = disk.findMissingDisk();
+  private static RealFileTree.Root openIfMounted(Path folder, RememberedDisk disk)
+      throws IOException {
+    Optional<FolderDisk.MissingDisk> missing = disk.check();
     if (missing.isPresent()) {
       throw new IOException(missing.get().reason());
     }
-    disk.rememberMount();
     return RealFileTree.create(folder);
   }
 
@@ -123,13 +125,7 @@ final class BaseSinks {
   }
 
   private boolean stopIf(Predicate<SourceKind> isOutdated) {
-    startedByKind
-        .keySet()
-        .removeIf(
-            kind ->
-                (isOutdated.test(kind) || of(kind).worker().isClosed())
-                    && of(kind).worker().stop());
-    return startedByKind.values().stream().noneMatch(one -> one.runner().worker().isClosed());
+    return Worker.stopOutdated(startedByKind, one -> one.runner().worker(), isOutdated);
   }
 
   /** Stops all sinks, and saves the registry. Returns false while a thread is still running. */

@@ -19,12 +19,14 @@ import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.TransferServices;
+import io.echofield.swarmkit.feature.collect.files.RememberedDisk;
 import io.echofield.swarmkit.feature.collect.files.station.FolderInput;
 import io.echofield.swarmkit.feature.collect.messages.station.TopicInput;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.machine.FolderListing;
+import io.echofield.swarmkit.machine.mount.FolderDisk;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,6 +128,11 @@ final class CollectEnvironment implements NoteSender {
 
   Path collectedFolder() {
     return Path.of(settings.current().get(CollectModule.FOLDER));
+  }
+
+  RememberedDisk collectedDisk(Path folder) {
+    return new RememberedDisk(
+        FolderDisk.strict(folder), RealFileTree.creating(node.dataDir()), "collected-disk");
   }
 
   Optional<Long> quotaBytes() {

@@ -156,12 +156,8 @@ final class CollectService implements AutoCloseable {
    * thread is still running, which delays its replacement.
    */
   private boolean adaptSources(List<SourceSetting> wanted) {
-    runners.forEach(
-        (source, runner) -> {
-          if ((!wanted.contains(source) || runner.worker().isClosed()) && runner.worker().stop()) {
-            runners.remove(source);
-          }
-        });
+    boolean stopped =
+        Worker.stopOutdated(runners, SourceRunner::worker, source -> !wanted.contains(source));
     for (SourceSetting source : wanted) {
       if (runner(source.name()).isEmpty()) {
         runners.put(
@@ -169,7 +165,7 @@ final class CollectService implements AutoCloseable {
       }
     }
     runners.values().forEach(runner -> runner.worker().schedule(0));
-    return runners.values().stream().noneMatch(runner -> runner.worker().isClosed());
+    return stopped;
   }
 
   /** Like {@link #adaptSources}, for the sinks. */

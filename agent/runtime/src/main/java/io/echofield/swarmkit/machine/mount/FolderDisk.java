@@ -52,7 +52,8 @@ public final class FolderDisk {
     return new FolderDisk(folder, Path.of("/proc"), Path.of("/etc/fstab"), false);
   }
 
-  FolderDisk(Path folder, Path proc, Path fstab, boolean inContainer) {
+  /** Creates an instance that reads the given mount tables. */
+  public FolderDisk(Path folder, Path proc, Path fstab, boolean inContainer) {
     this.folder = folder.toAbsolutePath().normalize();
     this.proc = proc;
     this.fstab = fstab;
@@ -86,7 +87,7 @@ public final class FolderDisk {
    */
   public Optional<MissingDisk> findMissingDisk() {
     MountTable mounts = MountTable.current(proc);
-    Path real = resolveLinks(folder, any -> false);
+    Path real = realPath();
     Optional<Mount> mount = mounts.mountOf(real);
     if (mount.filter(Mount::automatic).isPresent()) {
       // Accessing the folder triggers the automount.
@@ -112,8 +113,7 @@ public final class FolderDisk {
 
   /** Returns whether {@code /etc/fstab} names a disk for the folder, mounted or not. */
   public boolean isInFstab() {
-    return fstabMountPoint(resolveLinks(folder, any -> false), MountTable.current(proc))
-        .isPresent();
+    return fstabMountPoint(realPath(), MountTable.current(proc)).isPresent();
   }
 
   /**
@@ -128,10 +128,27 @@ public final class FolderDisk {
         .filter(point -> point.getNameCount() > 0);
   }
 
+  public Path folder() {
+    return folder;
+  }
+
+  /** Returns the folder's path without symbolic links, whether or not it exists. */
+  public Path realPath() {
+    return resolveLinks(folder, any -> false);
+  }
+
+  /**
+   * Returns where the disk that has the folder now is mounted, the same inside and outside a
+   * service.
+   */
+  public Optional<Path> mountPoint() {
+    Path real = realPath();
+    return MountTable.current(proc).disksOf(real).mountOf(real).map(Mount::point);
+  }
+
   /** Records the folder's current mount point as the expected mount point. */
   public void rememberMount() {
-    lastMountPoint =
-        MountTable.current(proc).mountOf(resolveLinks(folder, any -> false)).map(Mount::point);
+    lastMountPoint = MountTable.current(proc).mountOf(realPath()).map(Mount::point);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.machine.KernelFiles;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -27,6 +28,12 @@ public final class MountTable {
    */
   private static final int BYTES_MAX = 1_048_576;
 
+  private static final Pattern SHARE_TYPES =
+      Pattern.compile(
+          "nfs.*|cifs|smb.*|9p|vboxsf|virtiofs|ceph|afs|lustre|gfs2|ocfs2|fuse(\\..*)?");
+
+  private static final Pattern FAT_TYPES = Pattern.compile(".*fat|msdos|fuseblk.*");
+
   private final List<Mount> mounts;
 
   private MountTable(List<Mount> mounts) {
@@ -36,10 +43,44 @@ public final class MountTable {
   /**
    * An entry of the mount table.
    *
-   * @param automatic whether the first access will mount something here
    * @param device its file system's major and minor number, such as {@code 8:1}; empty if unknown
+   * @param id unique among the current mounts, but reused
+   * @param root the folder of the file system that appears at the mount point
+   * @param source a device's path, or the address of a share
    */
-  public record Mount(Path point, boolean readOnly, boolean automatic, String device) {}
+  public record Mount(
+      Path point,
+      boolean readOnly,
+      String device,
+      String id,
+      Path root,
+      String type,
+      String source) {
+    /** Returns an entry of which nothing else is known. */
+    public static Mount at(Path point, boolean readOnly) {
+      return new Mount(point, readOnly, "", "", Path.of("/"), "", "");
+    }
+
+    /** Whether the first access will mount something here. */
+    public boolean automatic() {
+      return type.equals("autofs");
+    }
+
+    /** Whether other machines can change its files without this kernel noticing. */
+    public boolean isShare() {
+      return SHARE_TYPES.matcher(type).matches();
+    }
+
+    /** Whether it may store neither the owners of files nor the times of their last changes. */
+    public boolean isLikeFat() {
+      return FAT_TYPES.matcher(type).matches();
+    }
+
+    private boolean repeats(Mount outer) {
+      return device.equals(outer.device)
+          && root.equals(outer.root.resolve(outer.point.relativize(point)));
+    }
+  }
 
   /** Returns the current mounts. Format: proc(5), {@code /proc/pid/mountinfo}. */
   public static MountTable current(Path proc) {
@@ -55,9 +96,13 @@ public final class MountTable {
         // Use the superblock's options, not the mount's: a hardened service sees system folders as
         // read-only.
         boolean readOnly = has(words[dash + 3], "ro");
-        boolean automatic = words[dash + 1].equals("autofs");
+        Path root = parsePath(words[3]).orElse(Path.of("/"));
+        String type = words[dash + 1];
+        String source = words[dash + 2];
         parsePath(words[4])
-            .ifPresent(point -> found.add(new Mount(point, readOnly, automatic, words[2])));
+            .ifPresent(
+                point ->
+                    found.add(new Mount(point, readOnly, words[2], words[0], root, type, source)));
       }
     }
     return new MountTable(found);
@@ -88,23 +133,17 @@ public final class MountTable {
           && words[1].startsWith("/")
           && wanted.test(words)) {
         boolean readOnly = has(words[3], "ro");
-        parsePath(words[1]).ifPresent(point -> found.add(new Mount(point, readOnly, false, "")));
+        parsePath(words[1]).ifPresent(point -> found.add(Mount.at(point, readOnly)));
       }
     }
     return new MountTable(found);
   }
 
-  /** Returns a copy with the function applied to each mount point. */
+  /** Returns a copy of fstab entries with the function applied to each mount point. */
   MountTable map(UnaryOperator<Path> change) {
     return new MountTable(
         mounts.stream()
-            .map(
-                each ->
-                    new Mount(
-                        change.apply(each.point()),
-                        each.readOnly(),
-                        each.automatic(),
-                        each.device()))
+            .map(each -> Mount.at(change.apply(each.point()), each.readOnly()))
             .toList());
   }
 
@@ -139,6 +178,25 @@ public final class MountTable {
   /** Returns the mounts at any depth below a folder. */
   public List<Mount> mountsBelow(Path folder) {
     return mounts.stream().filter(mount -> mount.point().startsWith(folder)).toList();
+  }
+
+  /**
+   * Returns the mounts above and below a folder, without the folders that are bound onto
+   * themselves. systemd makes those for a hardened service.
+   */
+  public MountTable disksOf(Path folder) {
+    MountTable disks = new MountTable(new ArrayList<>());
+    List<Mount> outermostFirst =
+        mounts.stream()
+            .filter(mount -> folder.startsWith(mount.point()) || mount.point().startsWith(folder))
+            .sorted(Comparator.comparingInt(mount -> mount.point().getNameCount()))
+            .toList();
+    for (Mount mount : outermostFirst) {
+      if (disks.mountOf(mount.point()).filter(mount::repeats).isEmpty()) {
+        disks.mounts.add(mount);
+      }
+    }
+    return disks;
   }
 
   boolean isEmpty() {

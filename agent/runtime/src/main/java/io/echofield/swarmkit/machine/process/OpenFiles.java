@@ -103,7 +103,7 @@ public final class OpenFiles {
     }
   }
 
-  private static boolean isOpenForWriting(long pid, Path descriptor) throws IOException {
+  static boolean isOpenForWriting(long pid, Path descriptor) throws IOException {
     Path info = ProcessTable.PROC.resolve(pid + "/fdinfo").resolve(descriptor.getFileName());
     return Files.readAllLines(info, StandardCharsets.ISO_8859_1).stream()
         .filter(line -> line.startsWith("flags:"))

@@ -10,16 +10,15 @@ import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.driver.Worker;
+import io.echofield.swarmkit.feature.collect.files.RememberedDisk;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
-import io.echofield.swarmkit.machine.mount.MountTable;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -42,13 +41,12 @@ public final class FolderInput implements SourceInput {
   private final PieceTransport transport;
   private final NoteSender notes;
   private final Worker worker;
-  private final FolderDisk disk;
+  private final RememberedDisk disk;
+  private final RealSourceDisks disks;
 
   private Optional<Session> session = Optional.empty();
   private Optional<FolderWatcher> watcher = Optional.empty();
   private Optional<Object> folderKey = Optional.empty();
-  private List<MountTable.Mount> mounts = List.of();
-  private long mountCheckMillis = Long.MIN_VALUE;
 
   private record Session(FolderStream stream, FileSource source) {}
 
@@ -67,7 +65,8 @@ public final class FolderInput implements SourceInput {
     this.transport = transport;
     this.notes = notes;
     this.worker = worker;
-    this.disk = FolderDisk.strict(Path.of(source.folder()));
+    this.disk = new RememberedDisk(FolderDisk.strict(Path.of(source.folder())), state, "disk");
+    this.disks = new RealSourceDisks(Path.of(source.folder()), Path.of("/"));
   }
 
   @Override
@@ -84,10 +83,13 @@ public final class FolderInput implements SourceInput {
     Optional<SourceFault> fault = checkFolder(scanner);
     if (watcher.isPresent()) {
       FolderWatcher.Changes changes = watcher.get().drain();
-      changes.paths().forEach(scanner::visit);
-      if (haveMountsChanged() || changes.incomplete()) {
+      RealSourceDisks.MountChange mounts = disks.poll(changes.lostFolders());
+      if (mounts == RealSourceDisks.MountChange.MOUNTED) {
+        scanner.requestScan();
+      } else if (mounts == RealSourceDisks.MountChange.UNMOUNTED || changes.incomplete()) {
         scanner.requestScan();
       }
+      changes.paths().forEach(scanner::visit);
     }
     session.get().source().update(base, fault);
     return session.get().source();
@@ -96,10 +98,10 @@ public final class FolderInput implements SourceInput {
   private Session open() throws IOException {
     state.delete(RetiredSources.MARKER);
     RandomGenerator random = new SecureRandom();
-    Predicate<String> watch = path -> watcher.isPresent() && watcher.get().watch(path);
+    Predicate<String> watch =
+        path -> watcher.isPresent() && watcher.get().watch(path) && disks.reportsChanges(path);
     FolderStream stream =
-        new FolderStream(
-            source, folder, new SourceDisks() {}, state, watch, LinkThread::monoMillis, random);
+        new FolderStream(source, folder, disks, state, watch, LinkThread::monoMillis, random);
     return new Session(
         stream, new FileSource(source, stream, transport, notes, folders::get, random));
   }
@@ -136,12 +138,11 @@ public final class FolderInput implements SourceInput {
       return Optional.empty();
     }
     stopWatching();
-    Optional<FolderDisk.MissingDisk> missing = disk.findMissingDisk();
+    Optional<FolderDisk.MissingDisk> missing = disk.check();
     if (missing.isPresent()) {
       return Optional.of(
           SourceFaults.of(SourceFault.Kind.NOT_MOUNTED, 1, missing.get().point().toString()));
     } else if (key.isPresent()) {
-      disk.rememberMount();
       folderKey = key;
       watcher =
           Optional.of(
@@ -151,24 +152,12 @@ public final class FolderInput implements SourceInput {
     return fault;
   }
 
-  /**
-   * Whether a disk below the folder was mounted or unmounted, which the watcher does not report.
-   */
-  private boolean haveMountsChanged() {
-    if (LinkThread.monoMillis() < mountCheckMillis) {
-      return false;
-    }
-    mountCheckMillis = LinkThread.monoMillis() + Worker.RETRY_MILLIS;
-    List<MountTable.Mount> previous = mounts;
-    mounts = MountTable.current(Path.of("/proc")).mountsBelow(Path.of(source.folder()));
-    return !mounts.equals(previous);
-  }
-
   private void stopWatching() throws IOException {
     Optional<FolderWatcher> old = watcher;
     watcher = Optional.empty();
     folderKey = Optional.empty();
     if (old.isPresent()) {
+      disks.forget();
       old.get().close();
     }
   }

@@ -6,18 +6,17 @@ import io.echofield.swarmkit.machine.Daemons;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.ClosedWatchServiceException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchEvent;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 
 /** Collects the paths below a folder that the kernel reports as changed. Thread-safe. */
 final class FolderWatcher implements Closeable {
@@ -30,10 +29,6 @@ final class FolderWatcher implements Closeable {
   /** Pause between two reads of events, in which Java merges the repeated writes to one file. */
   private static final long MERGE_MILLIS = 20;
 
-  /** File systems that other machines change without the kernel noticing. */
-  private static final Pattern REMOTE_TYPES =
-      Pattern.compile("nfs.*|cifs|smb.*|9p|vboxsf|virtiofs|ceph|fuse(\\..*)?");
-
   private final Path root;
   private final Runnable onChange;
   private final Optional<WatchService> service;
@@ -43,10 +38,16 @@ final class FolderWatcher implements Closeable {
   private Set<String> changed = new LinkedHashSet<>();
 
   @GuardedBy("this")
+  private Set<String> lostFolders = new HashSet<>();
+
+  @GuardedBy("this")
   private boolean incomplete;
 
-  /** The paths that have changed; {@code incomplete} if events were lost. */
-  record Changes(Set<String> paths, boolean incomplete) {}
+  /**
+   * The paths that have changed, and the watched folders that were deleted or unmounted; {@code
+   * incomplete} if events were lost.
+   */
+  record Changes(Set<String> paths, Set<String> lostFolders, boolean incomplete) {}
 
   private FolderWatcher(Path root, Runnable onChange, Optional<WatchService> service) {
     this.root = root;
@@ -68,9 +69,7 @@ final class FolderWatcher implements Closeable {
    */
   private static Optional<WatchService> newService(Path root) {
     try {
-      return REMOTE_TYPES.matcher(Files.getFileStore(root).type()).matches()
-          ? Optional.empty()
-          : Optional.of(root.getFileSystem().newWatchService());
+      return Optional.of(root.getFileSystem().newWatchService());
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -99,7 +98,8 @@ final class FolderWatcher implements Closeable {
 
   /** Returns and clears the accumulated changes. */
   synchronized Changes drain() {
-    Changes changes = new Changes(changed, incomplete);
+    Changes changes = new Changes(changed, lostFolders, incomplete);
+    lostFolders = new HashSet<>();
     changed = new LinkedHashSet<>();
     incomplete = false;
     return changes;
@@ -131,10 +131,7 @@ final class FolderWatcher implements Closeable {
       }
     }
     if (!key.reset()) {
-      folderByKey.remove(key);
-      // The folder was deleted or unmounted. The root folder has no watched parent to report its
-      // return, so losing it requires a rescan.
-      incomplete |= folder.isEmpty();
+      Optional.ofNullable(folderByKey.remove(key)).ifPresent(lostFolders::add);
     }
   }
 

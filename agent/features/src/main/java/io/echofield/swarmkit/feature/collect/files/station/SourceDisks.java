@@ -33,28 +33,20 @@ interface SourceDisks {
   }
 
   /** Returns the disks that are mounted now: that of the folder, and those below it. */
-  default List<Disk> mounted() {
-    return List.of(diskOf(""));
-  }
+  List<Disk> mounted();
 
   /** Returns the disk of a path as of the last call of {@link #mounted}, without a system call. */
-  default Disk diskOf(String path) {
-    return new Disk(1, false);
-  }
+  Disk diskOf(String path);
 
   /**
    * Whether a disk is so full, in bytes or inodes, that a writer of files of this size may soon
    * fail.
    */
-  default boolean needsRoom(Disk disk, long fileBytes) {
-    return false;
-  }
+  boolean needsRoom(Disk disk, long fileBytes);
 
   /**
    * Begins a round of deletions. The result looks at the processes on its first use, and again if
    * the round takes long.
    */
-  default Uses uses() {
-    return path -> Use.FREE;
-  }
+  Uses uses();
 }

@@ -1,0 +1,77 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import io.echofield.swarmkit.data.io.OpenFolder;
+import io.echofield.swarmkit.machine.mount.FileSystemStatus;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Decides when delivered files must make room on a disk. Not thread-safe. */
+final class DiskRoom {
+  /** The disk check's default limit for free bytes and inodes. */
+  private static final int DEGRADED_PERCENT = 10;
+
+  private static final int MARGIN_PERCENT = 2;
+
+  /** One file is being written, one settles, and one travels. */
+  private static final int FILES_AHEAD = 3;
+
+  // Counting inodes starts a process. It is repeated when a fast writer could have used them up.
+  private static final long MILLIS_PER_INODE = 5;
+  private static final long COUNT_MILLIS_MIN = 5_000;
+  private static final long COUNT_MILLIS_MAX = 600_000;
+  private static final long SHORTAGE_COUNT_MILLIS = 30_000;
+
+  private final Supplier<Optional<FileSystemStatus>> status;
+  private long nextCountMillis = Long.MIN_VALUE;
+  private long missingInodes;
+
+  DiskRoom(Supplier<Optional<FileSystemStatus>> status) {
+    this.status = status;
+  }
+
+  /**
+   * Whether a few more files would not fit, or one would come near the health limit or the reserve
+   * of transfers.
+   */
+  static boolean lacksBytes(long total, long unallocated, long usable, long fileBytes) {
+    // As in df and the disk check, the blocks that are reserved for root are left out.
+    long capacity = total - unallocated + usable;
+    long file = Math.min(fileBytes, capacity);
+    long limit = Math.max(capacity / 100 * DEGRADED_PERCENT, OpenFolder.reserveBytes(total));
+    long wanted = Math.max(limit + capacity / 100 * MARGIN_PERCENT + file, FILES_AHEAD * file);
+    return usable < Math.min(wanted, capacity / 2);
+  }
+
+  /** Whether inodes are short. Until the next count, it assumes that each such answer frees one. */
+  boolean lacksInodes(long nowMillis) {
+    if (nowMillis >= nextCountMillis) {
+      nextCountMillis = nowMillis + countInodes();
+    }
+    if (missingInodes == 0) {
+      return false;
+    }
+    missingInodes--;
+    if (missingInodes == 0) {
+      nextCountMillis = nowMillis;
+    }
+    return true;
+  }
+
+  /** Returns for how many milliseconds the count is valid. */
+  private long countInodes() {
+    missingInodes = 0;
+    Optional<FileSystemStatus> counts = status.get().filter(found -> found.inodes() > 0);
+    if (counts.isEmpty()) {
+      return COUNT_MILLIS_MAX;
+    }
+    double percent = counts.get().inodes() / 100.0;
+    long spare =
+        counts.get().freeInodes() - Math.round(percent * (DEGRADED_PERCENT + MARGIN_PERCENT));
+    if (spare < 0) {
+      // A further percent, so that the next file does not cause another count.
+      missingInodes = Math.round(percent) - spare;
+      return SHORTAGE_COUNT_MILLIS;
+    }
+    return Math.max(COUNT_MILLIS_MIN, Math.min(COUNT_MILLIS_MAX, spare * MILLIS_PER_INODE));
+  }
+}

@@ -1,0 +1,134 @@
+package io.echofield.swarmkit.machine.process;
+
+import io.echofield.swarmkit.machine.FolderListing;
+import io.echofield.swarmkit.machine.KernelFiles;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The files that are open, locked, or mapped for writing at one moment, apart from those that this
+ * process only reads. Unlike {@link OpenFiles}, it has no deadline, and knows which users it could
+ * not see. Locks are visible for all users. Formats: proc(5). Not thread-safe.
+ */
+public final class FilesInUse {
+  /** The device and inode in a line of {@code /proc/locks}. */
+  private static final Pattern LOCK = Pattern.compile(" (\\p{XDigit}+):(\\p{XDigit}+):(\\d+) ");
+
+  /** The same for a writable, shared mapping, which outlives its descriptor. */
+  private static final Pattern MAPPING =
+      Pattern.compile("^\\S+ .w.s \\S+ (\\p{XDigit}+):(\\p{XDigit}+) (\\d+)");
+
+  private final long ownPid = ProcessHandle.current().pid();
+  private final int ownUser = ProcessTable.uid(ownPid).orElse(-1);
+  private final Optional<String> ownGroup = groupOf(ownPid);
+  private final Set<Object> openKeys = new HashSet<>();
+  private final Map<Long, Set<String>> devicesByInode = new HashMap<>();
+  private final Set<Integer> hiddenUsers = new HashSet<>();
+
+  private FilesInUse() {}
+
+  /**
+   * Examines all processes.
+   *
+   * @param isSkipped matches the open files that must not be touched, because their disk may hang
+   * @throws IOException if the result would be incomplete for another reason than permissions
+   */
+  public static FilesInUse find(Predicate<Path> isSkipped) throws IOException {
+    FilesInUse found = new FilesInUse();
+    List<Long> pids = ProcessTable.pids();
+    if (pids.isEmpty()) {
+      throw new IOException("cannot list the processes in /proc");
+    }
+    for (long pid : pids) {
+      found.addProcess(pid, isSkipped);
+    }
+    found.addInodes(ProcessTable.PROC.resolve("locks"), LOCK);
+    return found;
+  }
+
+  private void addProcess(long pid, Predicate<Path> isSkipped) throws IOException {
+    try {
+      for (Path descriptor : FolderListing.of(ProcessTable.PROC.resolve(pid + "/fd"), "*")) {
+        addDescriptor(pid, descriptor, isSkipped);
+      }
+      addInodes(ProcessTable.PROC.resolve(pid + "/maps"), MAPPING);
+    } catch (AccessDeniedException e) {
+      // With our user and group, it is a protected process such as ssh-agent, which most users
+      // have.
+      ProcessTable.uid(pid)
+          .filter(user -> user != ownUser || !groupOf(pid).equals(ownGroup))
+          .ifPresent(hiddenUsers::add);
+    } catch (IOException e) {
+      if (Files.exists(ProcessTable.PROC.resolve(pid + "/exe"))) {
+        throw e; // The process has not ended.
+      }
+    }
+  }
+
+  private static Optional<String> groupOf(long pid) {
+    return KernelFiles.wordAfter(ProcessTable.read(pid, "status"), "Gid:", 0);
+  }
+
+  private void addDescriptor(long pid, Path descriptor, Predicate<Path> isSkipped)
+      throws AccessDeniedException {
+    try {
+      Path target = Files.readSymbolicLink(descriptor);
+      if (target.isAbsolute()
+          && !isSkipped.test(target)
+          && Files.isRegularFile(descriptor)
+          && (pid != ownPid || OpenFiles.isOpenForWriting(pid, descriptor))) {
+        openKeys.add(Files.readAttributes(descriptor, BasicFileAttributes.class).fileKey());
+      }
+    } catch (AccessDeniedException e) {
+      throw e;
+    } catch (IOException e) {
+      // The descriptor was closed concurrently.
+    }
+  }
+
+  private void addInodes(Path table, Pattern pattern) throws IOException {
+    try (BufferedReader lines = Files.newBufferedReader(table, StandardCharsets.ISO_8859_1)) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        Matcher file = pattern.matcher(line);
+        if (file.find()) {
+          devicesByInode
+              .computeIfAbsent(Long.parseUnsignedLong(file.group(3)), inode -> new HashSet<>())
+              .add(Long.parseLong(file.group(1), 16) + ":" + Long.parseLong(file.group(2), 16));
+        }
+      }
+    } catch (NoSuchFileException e) {
+      // The process has ended, or the kernel has no such table.
+    }
+  }
+
+  /**
+   * Whether a file is in use.
+   *
+   * @param device as in the mount table, because stat(2) reports another on Btrfs; empty for any
+   */
+  public boolean contains(Object fileKey, String device, long inode) {
+    Set<String> devices = devicesByInode.getOrDefault(inode, Set.of());
+    return openKeys.contains(fileKey)
+        || (device.isEmpty() ? !devices.isEmpty() : devices.contains(device));
+  }
+
+  /** Whether the open files of a user's processes are included. */
+  public boolean coversUser(int uid) {
+    return (ownUser == 0 || ownUser == uid) && !hiddenUsers.contains(uid);
+  }
+}
