@@ -119,7 +119,8 @@ final class VersionStore {
     String path = version.path();
     Optional<FileTree.Stat> old = tree.stat(path);
     Optional<String> copy = old.isPresent() ? syncedCopyOf(path) : Optional.empty();
-    boolean addsVersion = old.isPresent() && copy.isEmpty();
+    boolean addsVersion =
+        copy.isEmpty() && old.filter(stat -> !stat.isFile() || stat.size() > 0).isPresent();
     if (addsVersion) {
       limit.require(version, old.get().size());
     }

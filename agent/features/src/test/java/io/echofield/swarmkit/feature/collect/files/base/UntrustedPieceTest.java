@@ -9,6 +9,8 @@ import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.testing.Fuzzer;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceHeader;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
@@ -77,6 +79,67 @@ class UntrustedPieceTest {
     assertThat(header(piece(segment("a").setOffset(1)))).isEmpty();
     assertThat(header(piece(segment("a").setOffset(Long.MAX_VALUE)))).isEmpty();
     assertThat(header(piece(segment("a").setBase(-1)))).isEmpty();
+  }
+
+  @Test
+  void aHeadMustLieWithinTheEarlierVersionAndAHashBeWhole() throws IOException {
+    assertThat(header(piece(grown(16_384).setHead(zeros(16_384))))).isPresent();
+    assertThat(header(piece(grown(20_000).setHead(zeros(16_385))))).isEmpty();
+    assertThat(header(piece(grown(3).setHead(zeros(4))))).isEmpty();
+    assertThat(header(piece(grown(3).setRenamedHash(zeros(7))))).isEmpty();
+  }
+
+  private static FileSegment.Builder grown(int base) {
+    return segment("a").setBase(base).setOffset(base).setSize(base + 3L);
+  }
+
+  private static ByteString zeros(int count) {
+    return ByteString.copyFrom(new byte[count]);
+  }
+
+  @Test
+  void aDamagedCatalogueLeadsToNoFileOutsideTheSource() throws IOException {
+    assertThat(unpack(segment("a"))).isTrue();
+    Files.move(top.resolve("collected/van/camera/a"), top.resolve("collected/van/a"));
+    Path catalogue = top.resolve("collected/.echofield/van/camera/catalogue.recent");
+    Files.writeString(catalogue, Files.readString(catalogue).replace("=a", "=../a"));
+
+    assertThat(
+            unpack(
+                grown(3)
+                    .setRenamedHash(segment("a").getHash())
+                    .setHash(TestInbox.hash(TestInbox.text(CONTENT).repeat(2)))))
+        .isFalse();
+  }
+
+  @Test
+  @Needs.Time
+  @Gate
+  void noPieceBreaksTheUnpackerOrCostsAStoredFile() {
+    String old = "\0\0 recording";
+    List<Bytes> samples =
+        List.of(
+            TestInbox.piece(TestInbox.whole("day/a", "new"), TestInbox.renamed("b:", old, "more")),
+            TestInbox.piece(TestInbox.patched("day/a", old, "ab", "more")),
+            TestInbox.piece(TestInbox.renamed("day", old, "more").range(12, 14)));
+    Fuzzer.test(
+        new Fuzzer.Target(
+            "unpacked piece",
+            samples.stream().map(Bytes::toArray).toList(),
+            Fuzzer.NoRefusal.class,
+            input -> {
+              Bytes piece = Bytes.copyOf(input);
+              if (header(piece).isPresent()) {
+                TestInbox base = new TestInbox();
+                base.fixed = true;
+                base.unpack(TestInbox.whole("day/a", old));
+                if (input.length % 2 == 0) {
+                  base.salvage(piece);
+                }
+                base.unpack(piece);
+                assertThat(base.stored()).anyMatch(file -> file.contains(" recording"));
+              }
+            }));
   }
 
   @Test
