@@ -17,12 +17,9 @@ final class NameConventions {
   private static final Pattern NUMBERED = Pattern.compile("\\.[0-9]{1,3}$");
   private static final Pattern ROTATED = Pattern.compile("(\\.[0-9]{1,3}|[._-][0-9][0-9_-]{7,})$");
 
-  /**
-   * A short number that names a device, because a date or a counter follows: the 2 in
-   * probe2-20270115.csv.
-   */
+  /** A short number that names a device, because a date follows: the 2 in probe2-20270115.csv. */
   private static final Pattern DEVICE_NUMBER =
-      Pattern.compile("^[^0-9]*[a-z][_-]?([0-9]{1,2})[^0-9]+[0-9]{4}");
+      Pattern.compile("^[^0-9]*[a-z]([0-9]{1,2})[^0-9]+20[0-9]{2}-?[01][0-9]");
 
   /** Random IDs, the names of months and days, and all that is not a letter. */
   private static final Pattern VARYING =

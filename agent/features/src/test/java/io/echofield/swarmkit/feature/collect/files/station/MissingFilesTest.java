@@ -1,0 +1,209 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.feature.collect.setting.Deletion;
+import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.FileLoss;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which files count as lost, and which do not. */
+class MissingFilesTest extends SourceStory {
+  private void letWait(String... paths) {
+    sim.linkUp = false;
+    take(paths);
+    sim.run(60);
+  }
+
+  private void reconnect() {
+    sim.run(120);
+    sim.linkUp = true;
+    sim.run(120);
+    assertAllAtHome();
+  }
+
+  @Test
+  void whatACleanerDeletesIsCountedOnceWhereverThePowerIsCut() {
+    for (int changes = 0; changes < 12; changes++) {
+      letWait("day/a", "day/b");
+      sim.folder.remove("day");
+      sim.folder.backUp().run();
+      sim.station.crashAfter(changes, true);
+      sim.run(200);
+      sim.station.crashAfter(-1, false);
+    }
+    reconnect();
+
+    assertThat(losses()).containsExactly("DELETED 24 1..24");
+  }
+
+  @Test
+  void aMissingFileWaitsUntilItIsCounted() {
+    letWait("a");
+    sim.remove("a");
+    for (int second = 0; second < 40; second++) {
+      sim.run(1);
+      assertThat(sim.summary().getWaitingFiles() + losses().size()).isOne();
+    }
+    assertThat(losses()).containsExactly("DELETED 1 1..1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void renamedCompressedOverwrittenAndShortLivedFilesAreNoLoss(boolean stopped) {
+    letWait("day/a", "current.csv", "old.log", "latest.jpg", "db", "db-wal");
+    take("brief");
+    if (stopped) {
+      sim.station.stop(false);
+    }
+    sim.remove("brief");
+    sim.remove("db-wal");
+    sim.folder.move("day", "archive/day");
+    append("current.csv", 10);
+    sim.folder.move("current.csv", "monday.csv");
+    take("old.log.gz");
+    sim.remove("old.log");
+    sim.remove("latest.jpg");
+    take("latest.jpg");
+    reconnect();
+
+    assertThat(losses()).isEmpty();
+  }
+
+  @Test
+  void rotationLosesALogOnlyIfItWasNeverDelivered() {
+    take("log.2", "log.1", "log");
+    sim.run(60);
+    for (int day = 0; day < 4; day++) {
+      assertThat(losses()).isEmpty();
+      sim.folder.move("log.1", "log.2");
+      sim.folder.move("log", "log.1");
+      letWait("log");
+      sim.run(120);
+    }
+    reconnect();
+
+    assertThat(losses()).containsExactly("DELETED 1 4..4");
+  }
+
+  @Test
+  void aChangedFilterOrFolderIsNoLoss() {
+    letWait("a.RAW", "b.jpg");
+    configure("/camera", Optional.empty(), "*.raw");
+    assertThat(sim.summary().getWaitingFiles()).isOne();
+    sim.folder.erase();
+    configure("/other", Optional.empty());
+    reconnect();
+
+    assertThat(losses()).isEmpty();
+  }
+
+  @Test
+  void theFilesOfARemovedCardWaitForItEvenIfAnotherHasTheirNames() {
+    letWait("a", "b");
+    Runnable firstCard = sim.folder.backUp();
+    sim.station.stop(false);
+    sim.folder.erase();
+    sim.disks.disk = new SourceDisks.Disk(2, true);
+    take("a");
+    sim.linkUp = true;
+    sim.run(600);
+    assertThat(sim.summary().getWaitingFiles()).isEqualTo(2);
+    assertThat(sim.summary().getHold()).isEqualTo(CollectHold.DISK_ABSENT);
+
+    sim.station.stop(false);
+    firstCard.run();
+    sim.disks.disk = new SourceDisks.Disk(1, true);
+    reconnect();
+
+    assertThat(losses()).isEmpty();
+  }
+
+  @Test
+  void aRestoredBaseLacksTheDeletedFilesUntilANewerBackupIsPutBack() {
+    delete(Deletion.after(300_000));
+    take("a", "b");
+    sim.run(400);
+    Runnable older = sim.collected.backUp();
+    take("c", "d", "e");
+    sim.run(400);
+    take("f");
+    sim.run(60);
+    Runnable newer = sim.collected.backUp();
+
+    sim.restoreBase(older);
+    sim.run(60);
+    assertAllAtHome();
+    assertThat(losses()).containsExactly("RESTORED 3 3..5");
+    sim.restoreBase(newer);
+    sim.run(60);
+    assertThat(losses()).isEmpty();
+    sim.replaceBase();
+    sim.run(60);
+    assertThat(losses()).containsExactly("FORMER_DISK 5 1..5");
+  }
+
+  @Test
+  void aFileThatTheBackupHasUnderItsOldNameIsNoLoss() {
+    take("a");
+    sim.run(60);
+    Runnable backup = sim.collected.backUp();
+    sim.folder.move("a", "b");
+    sim.run(120);
+    sim.remove("b");
+    sim.run(120);
+    sim.restoreBase(backup);
+    reconnect();
+
+    assertThat(losses()).isEmpty();
+  }
+
+  @Test
+  void aRestoredStationDoesNotMissWhatItHasDeliveredSinceItsBackup() {
+    delete(Deletion.after(1_000));
+    letWait("a");
+    Runnable backup = sim.state.backUp();
+    reconnect();
+    sim.station.stop(false);
+    backup.run();
+    sim.linkUp = false;
+    reconnect();
+
+    assertThat(losses()).isEmpty();
+  }
+
+  @Test
+  void lossesOutliveTheLimitOfBranches() {
+    delete(Deletion.after(1_000));
+    for (int i = 0; i < 20; i++) {
+      take("a");
+      sim.run(60);
+      sim.replaceBase();
+      sim.run(10);
+    }
+
+    assertThat(losses()).containsExactly("FORMER_DISK 20 1..20");
+  }
+
+  @Test
+  void aCutThroughJoinedRangesIsWithinThreePercent() {
+    DeliveredRanges ranges = new DeliveredRanges(List.of());
+    long later = 0;
+    for (long piece = 1; piece <= 3_000; piece++) {
+      int files = 1 + sim.random.nextInt(20);
+      later += piece > 1_234 ? files : 0;
+      ranges.add(0, piece, FileLoss.newBuilder().setFiles(files).build());
+    }
+    assertThat(ranges.compacted()).hasSize(512);
+
+    ranges.cutAfter(branch -> 1_234);
+    ranges.replaceAll(range -> range.getFirst() > 1_234 ? List.of(range) : List.of());
+
+    assertThat(ranges.compacted().stream().mapToLong(range -> range.getFiles().getFiles()).sum())
+        .isBetween(later * 97 / 100, later * 103 / 100);
+  }
+}
