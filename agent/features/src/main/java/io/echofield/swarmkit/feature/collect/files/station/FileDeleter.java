@@ -47,7 +47,7 @@ final class FileDeleter {
   private final SourceDisks disks;
   private final FileIndex index;
   private final MissingFiles missing;
-  private final FilesInUse inUse;
+  private final KeepRules keepRules;
   private final Changes changes;
   private final LongSupplier clock;
   private final DueQueue aging;
@@ -85,7 +85,7 @@ final class FileDeleter {
     this.disks = files.disks();
     this.index = files.index();
     this.missing = files.missing();
-    this.inUse = files.inUse();
+    this.keepRules = files.keepRules();
     this.clock = files.clock();
     this.changes = changes;
     this.aging = new DueQueue(files.state(), "aging", rule.dueMillis() / SWEEPS_PER_DELAY);
@@ -317,7 +317,7 @@ final class FileDeleter {
   private boolean isInUse(String path, TrackedFile file, SourceDisks.Uses uses) throws IOException {
     boolean isEarly =
         deletesEarly() && clock.getAsLong() < file.changedMillis() + Deletion.DAILY.dueMillis();
-    return inUse.includes(path, file, uses) || (isEarly && inUse.isLiveDatabase(path, file));
+    return keepRules.mayBeInUse(path, file, uses) || (isEarly && keepRules.isLiveDatabase(path, file));
   }
 
   private long nextRecheckMillis() {

@@ -97,7 +97,7 @@ final class FileTracker implements FileDeleter.Changes {
     this.index = files.index();
     this.clock = files.clock();
     Consumer<String> onNewFile =
-        source.deletion().isPresent() ? files.inUse()::onNewFile : path -> {};
+        source.deletion().isPresent() ? files.keepRules()::onNewFile : path -> {};
     this.examiner =
         new FileExaminer(files.folder(), files.disks(), files.missing(), onNewFile, clock);
   }

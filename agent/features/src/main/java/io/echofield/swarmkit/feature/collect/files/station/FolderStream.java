@@ -622,7 +622,7 @@ final class FolderStream implements Closeable {
   private SourceCheckpoint.Builder changed() {
     SourceCheckpoint.Builder next =
         checkpoint.get().toBuilder().setClock(now()).setProduced(producedMillis()).clearPiece();
-    next.setReusesContent(reusesContent).clearSeries().addAllSeries(files.inUse().series());
+    next.setReusesContent(reusesContent).clearSeries().addAllSeries(files.keepRules().series());
     outstanding.ifPresent(next::setPiece);
     return next;
   }

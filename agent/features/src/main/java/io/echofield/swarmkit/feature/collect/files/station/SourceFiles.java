@@ -20,7 +20,7 @@ record SourceFiles(
     FileIndex index,
     LossRecord losses,
     MissingFiles missing,
-    FilesInUse inUse,
+    KeepRules keepRules,
     LongSupplier clock) {
 
   /** Opens the records, without touching the source's folder. The caller must close the index. */
@@ -41,7 +41,7 @@ record SourceFiles(
         index,
         losses,
         new MissingFiles(source, folder, index, losses, clock),
-        new FilesInUse(folder, index, series, clock),
+        new KeepRules(folder, index, series, clock),
         clock);
   }
 }

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * that was seen changing and has no successor: a file with a name of the same series that appeared
  * after its last change.
  */
-final class FilesInUse {
+final class KeepRules {
   /** Maximum number of series. A forgotten one keeps its files until its next file appears. */
   private static final int SERIES_MAX = 128;
 
@@ -36,7 +36,7 @@ final class FilesInUse {
   /** The file that was the newest at the last search. It usually spares the next search. */
   private FileIndex.Key newest = FileIndex.Key.of("");
 
-  FilesInUse(FileTree folder, FileIndex index, List<SeriesStart> saved, LongSupplier clock) {
+  KeepRules(FileTree folder, FileIndex index, List<SeriesStart> saved, LongSupplier clock) {
     this.folder = folder;
     this.index = index;
     this.clock = clock;
@@ -66,7 +66,7 @@ final class FilesInUse {
     return List.copyOf(startBySeries.values());
   }
 
-  boolean includes(String path, TrackedFile file, SourceDisks.Uses uses) throws IOException {
+  boolean mayBeInUse(String path, TrackedFile file, SourceDisks.Uses uses) throws IOException {
     return belongsToOpenDatabase(path)
         || switch (uses.of(path)) {
           case FREE -> false;
