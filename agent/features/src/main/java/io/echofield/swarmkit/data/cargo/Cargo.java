@@ -28,22 +28,38 @@ public interface Cargo {
   List<Parcel> obsolete(List<Parcel> parcels) throws IOException;
 
   /**
+   * Returns those of this node's own parcels whose ranges must be loaded again. They stay, because
+   * they may be the only copy of some data. All belong to one shipment.
+   */
+  default List<Parcel> superseded(List<Parcel> parcels) throws IOException {
+    return List.of();
+  }
+
+  /**
    * Decides about a parcel for this node. The status of a shipment comes first, and then its ranges
    * in order.
    */
   Need need(Parcel parcel) throws IOException;
 
-  /** Stores a parcel whose content is verified. Returns false if the carrier must keep it. */
+  /**
+   * Stores a parcel whose content is verified. Returns false if the carrier must keep it. The
+   * shipment then continues only if its need has become {@link Need#KEEP}.
+   */
   boolean unload(Parcel parcel, Manifest.Content content) throws IOException;
 
   /** Called in place of {@link #unload} if a drive has damaged the content. */
   default void onDamaged(Parcel parcel) throws IOException {}
+
+  /** Called when the carrier has nothing left of a parcel's shipment. */
+  default void onUnloadedAll(Parcel last) throws IOException {}
 
   /** Whether the destination needs a parcel. */
   enum Need {
     NOW,
     /** The carrier keeps it, and the rest of its shipment. */
     LATER,
+    /** The carrier keeps it, but later parcels pass. */
+    KEEP,
     /** The carrier deletes it. */
     NEVER
   }

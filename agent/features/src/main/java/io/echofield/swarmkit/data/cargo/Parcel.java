@@ -18,6 +18,13 @@ public record Parcel(
     int size,
     Bytes details,
     long loadedMillis) {
+  /** The kind of collected files. A new base inherits those that were sent to a former one. */
+  public static final String COLLECT = "collect";
+
+  public Parcel withDestination(Author heir) {
+    return new Parcel(origin, heir, shipment, start, end, size, details, loadedMillis);
+  }
+
   /** Whether this is the {@link Shipment#status} of its shipment, and not a range. */
   public boolean isStatus() {
     return end == 0;

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.data.delivery;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
@@ -10,7 +11,7 @@ import java.util.Optional;
 
 /** What a source delivers. */
 public enum SourceKind {
-  FILES("collect", CollectHold.RECEIVER_FAILED),
+  FILES(Parcel.COLLECT, CollectHold.RECEIVER_FAILED),
   MESSAGES("messages", CollectHold.NOT_PUBLISHED);
 
   private final String cargo;

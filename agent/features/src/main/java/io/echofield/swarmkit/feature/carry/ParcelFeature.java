@@ -116,7 +116,9 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
   private void deleteUnloadedCopies() {
     try {
       if (Files.exists(node.dataDir().resolve(Staging.FOLDER))) {
-        Staging.in(node.dataDir()).deleteLeftovers();
+        Staging staging = Staging.in(node.dataDir());
+        staging.deleteOldDownloads(System.currentTimeMillis());
+        staging.deleteLeftovers();
       }
     } catch (IOException e) {
       LOG.warn("carry=failed reason=\"{}\"", FileErrors.of(e));

@@ -50,8 +50,11 @@ public interface Sink extends AutoCloseable {
   /**
    * Takes note of a report, and returns whether its source needs a receipt even if it asks for
    * none.
+   *
+   * @param outdated whether a later report seems to have come before it
    */
-  default boolean onCarriedReport(SourceKey key, SourceReport report) {
+  default boolean onCarriedReport(
+      SourceKey key, SourceReport report, Parcel parcel, boolean outdated) {
     return false;
   }
 

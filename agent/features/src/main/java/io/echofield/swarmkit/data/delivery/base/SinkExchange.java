@@ -18,6 +18,7 @@ import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,9 @@ public final class SinkExchange implements AutoCloseable {
   private final Executor ownThread;
   private final LongSupplier clock;
   private final Map<SourceKey, Arrival> arrivals = new LinkedHashMap<>();
+
+  /** Removed sources whose last parcels may still need what has arrived before. */
+  private final Set<SourceKey> retiring = new HashSet<>();
 
   /**
    * A download. It stays open after completion, so that the next one inherits its request window.
@@ -76,7 +80,8 @@ public final class SinkExchange implements AutoCloseable {
     if (report.getRetired()) {
       forget(key);
       request.answer(CollectNote.newBuilder().setReceipt(PieceReceipt.getDefaultInstance()));
-    } else if (sink.isValid(report) && registry.recordReport(key, report.getSummary())) {
+    } else if (sink.isValid(report) && registry.recordReport(key, report)) {
+      retiring.remove(key);
       sink.onReport(key, report, request).ifPresent(request::answer);
     }
   }
@@ -91,11 +96,24 @@ public final class SinkExchange implements AutoCloseable {
 
   public void onCarriedReport(SourceKey key, Parcel parcel, CollectNote note) {
     if (note.getReport().getRetired()) {
-      forget(key);
-    } else if (registry.recordCarriedReport(key, parcel, note)
-        && sink.onCarriedReport(key, note.getReport())) {
+      retiring.add(key);
+      return;
+    }
+    retiring.remove(key);
+    boolean outdated = registry.isOutdated(key, parcel);
+    if (registry.recordCarriedReport(key, parcel, note)
+        && sink.onCarriedReport(key, note.getReport(), parcel, outdated)) {
       registry.oweReceipt(key, parcel.origin());
     }
+    registry.saveIfUrgent();
+  }
+
+  /** Called when a carrier has no parcel of a source left. */
+  public void onUnloadedAll(SourceKey key) {
+    if (retiring.remove(key)) {
+      forget(key);
+    }
+    registry.saveIfUrgent();
   }
 
   /** Decides about a parcel of data. Its source gets a receipt even if it is not needed. */
@@ -108,7 +126,9 @@ public final class SinkExchange implements AutoCloseable {
   /** See {@link Sink#unload}. */
   public boolean unload(SourceKey key, Parcel parcel, Optional<Manifest.Content> content)
       throws IOException {
-    return sink.unload(key, parcel, content);
+    boolean done = sink.unload(key, parcel, content);
+    registry.saveIfUrgent();
+    return done;
   }
 
   /**
@@ -177,6 +197,7 @@ public final class SinkExchange implements AutoCloseable {
     }
 
     void answer(CollectNote.Builder receipt) {
+      registry.saveIfUrgent();
       notes.send(author, receipt.setSource(key.source()).setSerial(serial).build());
     }
 

@@ -12,15 +12,17 @@ import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
-import io.echofield.swarmkit.wire.collect.PieceOffer;
-import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -42,9 +44,13 @@ public final class SourceRegistry {
 
   private volatile Runnable changeListener = () -> {};
 
+  private volatile Runnable saver = () -> {};
+  private final AtomicBoolean hasUrgentChange = new AtomicBoolean();
+
   public SourceRegistry(KnownSources saved, LongSupplier wallClock) {
     this.wallClock = wallClock;
     saved.getSourcesList().forEach(this::put);
+    hasUrgentChange.set(false);
   }
 
   /** Sets who is told of each change. It must not block. */
@@ -52,23 +58,38 @@ public final class SourceRegistry {
     changeListener = listener;
   }
 
+  void setSaver(Runnable blockingSaver) {
+    saver = blockingSaver;
+  }
+
+  /** Saves a change of losses or of the hold OUT_OF_STEP, which no source may repeat for weeks. */
+  void saveIfUrgent() {
+    if (hasUrgentChange.getAndSet(false)) {
+      saver.run();
+    }
+  }
+
+  /** Returns what is known of a source; only its names if it has not reported. */
+  public synchronized KnownSource get(SourceKey key) {
+    return edit(key).build();
+  }
+
   public synchronized List<KnownSource> all() {
     return List.copyOf(sourceByKey.values());
   }
 
   /** Records a report, and returns false if the station has too many sources. */
-  synchronized boolean recordReport(SourceKey key, SourceSummary summary) {
+  synchronized boolean recordReport(SourceKey key, SourceReport report) {
     if (!hasRoomFor(key)) {
       return false;
     }
-    SourceSummary.Builder shown = summary.toBuilder().clearFaults();
-    summary
-        .getFaultsList()
-        .forEach(
-            fault ->
-                shown.addFaults(
-                    fault.toBuilder().setDetail(SourceFaults.printable(fault.getDetail()))));
-    put(edit(key).clearCarried().setSummary(shown).setReported(wallClock.getAsLong()).build());
+    KnownSource.Builder known =
+        edit(key)
+            .clearCarried()
+            .setSummary(ReportedSummaries.sanitised(report.getSummary()))
+            .setReported(wallClock.getAsLong());
+    FoundFiles.setListed(known, report.getLostHashesList());
+    put((known.getHold() == CollectHold.OUT_OF_STEP ? known.clearHold() : known).build());
     return true;
   }
 
@@ -80,15 +101,38 @@ public final class SourceRegistry {
             < SOURCES_PER_STATION_MAX;
   }
 
-  /** Like {@link #recordReport}, with the time at which the carrier got the report. */
+  /** Whether a carried report seems older than the recorded one. Clocks may be wrong. */
+  synchronized boolean isOutdated(SourceKey key, Parcel report) {
+    return hasPlausibleTime(report) && report.loadedMillis() < get(key).getReported();
+  }
+
+  private boolean hasPlausibleTime(Parcel report) {
+    long age = wallClock.getAsLong() - report.loadedMillis();
+    return 0 < age && age < JOURNEY_MILLIS_MAX;
+  }
+
+  /**
+   * Like {@link #recordReport}, with the time at which the carrier got the report. An outdated one
+   * takes back neither a loss nor the hold OUT_OF_STEP.
+   */
   synchronized boolean recordCarriedReport(SourceKey key, Parcel parcel, CollectNote note) {
-    SourceReport report = note.getReport();
-    if (!recordReport(key, report.getSummary())) {
+    SourceReport.Builder report = note.getReport().toBuilder();
+    KnownSource before = get(key);
+    boolean outdated = isOutdated(key, parcel);
+    if (outdated) {
+      report.getSummaryBuilder().addAllLosses(before.getSummary().getLossesList());
+      if (report.getLostHashesCount() < before.getLostHashesCount()) {
+        report.clearLostHashes();
+      }
+    }
+    if (!recordReport(key, report.build())) {
       return false;
     }
+    if (outdated && ReportedSummaries.isOutOfStep(before)) {
+      recordOutOfStep(key);
+    }
     KnownSource.Builder known = edit(key);
-    long age = known.getReported() - parcel.loadedMillis();
-    if (0 < age && age < JOURNEY_MILLIS_MAX) {
+    if (hasPlausibleTime(parcel)) {
       known.setReported(parcel.loadedMillis());
     }
     put(
@@ -119,31 +163,32 @@ public final class SourceRegistry {
   }
 
   /** Takes a piece off the backlog that the source reported before the carrier left. */
-  public synchronized void recordCarriedPiece(SourceKey key, PieceOffer piece) {
+  public synchronized void recordCarriedPiece(
+      SourceKey key, long number, Consumer<SourceSummary.Builder> subtraction) {
     KnownSource.Builder known = edit(key);
-    long number = piece.getAfter().getNumber() + 1;
-    if (number <= known.getCarried().getCounted()) {
-      return;
-    }
     known.getCarriedBuilder().setCounted(number);
-    if (!piece.getSkip()) {
-      SourceSummary.Builder summary = known.getSummaryBuilder();
-      long bytes = Math.max(0, summary.getWaitingBytes() - piece.getSize());
-      summary
-          .setWaitingBytes(bytes)
-          .setWaitingFiles(
-              bytes == 0 ? 0 : Math.max(1, summary.getWaitingFiles() - piece.getFiles()));
-      if (bytes == 0) {
-        clearDelay(summary);
-      }
+    SourceSummary.Builder summary = known.getSummaryBuilder();
+    subtraction.accept(summary);
+    if (summary.getWaitingFiles() == 0) {
+      ReportedSummaries.clearDelay(summary);
     }
     put(known.build());
   }
 
-  /** Whether this node has stored any data of a source. */
-  public synchronized boolean hasArrivals(SourceKey key) {
-    KnownSource known = sourceByKey.get(key);
-    return known != null && known.getArrivedBytes() > 0;
+  /** Records that the receiver's position does not fit a source, until that reports again. */
+  public synchronized void recordOutOfStep(SourceKey key) {
+    KnownSource.Builder known = edit(key);
+    if (!ReportedSummaries.isOutOfStep(known)) {
+      known.getSummaryBuilder().setHold(CollectHold.OUT_OF_STEP);
+      put(known.setHold(CollectHold.OUT_OF_STEP).clearHoldDetail().build());
+    }
+  }
+
+  /** Counts those of a source's lost files that have arrived with these hash prefixes. */
+  public synchronized void recordFound(SourceKey key, Set<Long> arrived) {
+    KnownSource.Builder known = edit(key);
+    FoundFiles.add(known, arrived);
+    put(known.build());
   }
 
   public synchronized void recordArrival(SourceKey key, long files, long bytes) {
@@ -176,17 +221,9 @@ public final class SourceRegistry {
           .setWaitingFiles(left);
     }
     if (left == 0) {
-      clearDelay(summary);
+      ReportedSummaries.clearDelay(summary);
     }
     put(known.build());
-  }
-
-  private static void clearDelay(SourceSummary.Builder summary) {
-    List<SourceFault> faults =
-        summary.getFaultsList().stream()
-            .filter(fault -> fault.getKind() != SourceFault.Kind.LATE)
-            .toList();
-    summary.clearHold().clearFaults().addAllFaults(faults);
   }
 
   public synchronized void recordRefused(SourceKey key, int messages) {
@@ -199,7 +236,13 @@ public final class SourceRegistry {
   }
 
   public synchronized void recordHold(SourceKey key, CollectHold hold, String detail) {
-    put(edit(key).setHold(hold).setHoldDetail(SourceFaults.printable(detail)).build());
+    KnownSource.Builder known = edit(key);
+    boolean staysOutOfStep = hold == CollectHold.NOT_HELD && ReportedSummaries.isOutOfStep(known);
+    put(
+        known
+            .setHold(staysOutOfStep ? CollectHold.OUT_OF_STEP : hold)
+            .setHoldDetail(SourceFaults.printable(detail))
+            .build());
   }
 
   synchronized void remove(SourceKey key) {
@@ -214,7 +257,15 @@ public final class SourceRegistry {
   }
 
   private synchronized void put(KnownSource known) {
-    sourceByKey.put(SourceKey.of(known), known);
+    KnownSource before =
+        Objects.requireNonNullElse(
+            sourceByKey.put(SourceKey.of(known), known), KnownSource.getDefaultInstance());
+    if (!before.getSummary().getLossesList().equals(known.getSummary().getLossesList())
+        || !before.getLostHashesList().equals(known.getLostHashesList())
+        || before.getFoundFiles() != known.getFoundFiles()
+        || ReportedSummaries.isOutOfStep(before) != ReportedSummaries.isOutOfStep(known)) {
+      hasUrgentChange.set(true);
+    }
     changeListener.run();
   }
 }

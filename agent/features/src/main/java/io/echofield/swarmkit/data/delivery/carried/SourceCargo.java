@@ -9,6 +9,7 @@ import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.SourceKind;
 import io.echofield.swarmkit.data.delivery.base.SinkExchange;
 import io.echofield.swarmkit.data.delivery.station.RunningSource;
+import io.echofield.swarmkit.data.delivery.station.Source;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.transport.PieceTransport;
@@ -68,14 +69,52 @@ public final class SourceCargo implements Cargo {
   @Override
   public List<Parcel> obsolete(List<Parcel> parcels) throws IOException {
     Parcel first = parcels.get(0);
-    if (!host.isBase(first.destination())) {
+    if (isForFormerBase(first)) {
+      return parcels.stream().filter(Parcel::isStatus).toList();
+    } else if (!host.isBase(first.destination())) {
       return host.isBase(first.origin()) && !hasSettled(first) ? List.of() : parcels;
     }
-    Optional<RunningSource> running = source(first.name());
-    List<Parcel> data = parcels.stream().filter(parcel -> !parcel.isStatus()).toList();
-    return running.isEmpty()
-        ? List.of()
-        : running.get().call(source -> data.stream().filter(source::isObsolete).toList());
+    return select(parcels, Source::isObsolete);
+  }
+
+  @Override
+  public List<Parcel> superseded(List<Parcel> parcels) throws IOException {
+    return isForFormerBase(parcels.get(0)) ? parcels : select(parcels, Source::isSuperseded);
+  }
+
+  /** Whether the present base inherits one of this station's parcels. */
+  private boolean isForFormerBase(Parcel parcel) {
+    return kind == SourceKind.FILES
+        && !(parcel.isStatus() && host.isBase(parcel.origin()))
+        && !host.currentBase()
+            .map(parcel.destination()::equals)
+            .orElseGet(() -> host.isBase(parcel.destination()));
+  }
+
+  private interface ParcelCondition {
+    boolean holds(Source source, Parcel parcel) throws IOException;
+  }
+
+  /**
+   * Returns the parcels with data for which a condition holds; none if their source is not running.
+   */
+  private List<Parcel> select(List<Parcel> parcels, ParcelCondition condition) throws IOException {
+    Optional<RunningSource> running = source(parcels.get(0).name());
+    if (running.isEmpty()) {
+      return List.of();
+    }
+    return running
+        .get()
+        .call(
+            source -> {
+              List<Parcel> selected = new ArrayList<>();
+              for (Parcel parcel : parcels) {
+                if (!parcel.isStatus() && condition.holds(source, parcel)) {
+                  selected.add(parcel);
+                }
+              }
+              return selected;
+            });
   }
 
   /** Whether the source to which a receipt goes has reported by a carrier that it needs none. */
@@ -144,6 +183,19 @@ public final class SourceCargo implements Cargo {
     if (!parcel.isStatus()) {
       SourceKey key = host.keyOf(parcel);
       boolean unused = callSink(sink -> sink.unload(key, parcel, Optional.empty()));
+    }
+  }
+
+  @Override
+  public void onUnloadedAll(Parcel last) throws IOException {
+    if (host.isBase(last.destination())) {
+      SourceKey key = host.keyOf(last);
+      boolean unused =
+          callSink(
+              sink -> {
+                sink.onUnloadedAll(key);
+                return true;
+              });
     }
   }
 

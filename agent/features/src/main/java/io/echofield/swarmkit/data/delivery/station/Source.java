@@ -49,7 +49,12 @@ public interface Source {
   }
 
   /** Whether a carrier may delete a parcel with data of this source. */
-  boolean isObsolete(Parcel parcel);
+  boolean isObsolete(Parcel parcel) throws IOException;
+
+  /** Whether a parcel no longer stands for its range, so that a carrier must get that again. */
+  default boolean isSuperseded(Parcel parcel) {
+    return false;
+  }
 
   /** Applies a verified receipt of any age. Returns false if the carrier must keep it. */
   boolean onCarriedReceipt(Author base, CollectNote note) throws IOException;

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,14 +18,17 @@ import java.util.stream.Collectors;
  * The verified parcels on a carrier, kept up to date while this node changes them. Not thread-safe.
  */
 final class CarrierContents {
+  /** Of parcels with the same range, a substitute comes first, and then the newest. */
   private static final Comparator<SignedParcel> IN_ORDER =
       Comparator.comparingLong((SignedParcel parcel) -> parcel.label().getStart())
           .thenComparingLong(parcel -> parcel.label().getEnd())
-          .thenComparingLong(parcel -> parcel.stored().getLoaded());
+          .thenComparing(parcel -> parcel.isStatus() || parcel.label().getSize() > 0)
+          .thenComparingLong(parcel -> (parcel.isStatus() ? 1 : -1) * parcel.stored().getLoaded());
 
   private final Carrier carrier;
   private final Depot depot;
   private final Map<ShipmentKey, Map<Bytes, SignedParcel>> byShipment = new LinkedHashMap<>();
+  private final Set<ShipmentKey> forOtherBases = new LinkedHashSet<>();
   private boolean hasUnknownOrigins;
 
   CarrierContents(Carrier carrier, Depot depot) {
@@ -47,15 +51,21 @@ final class CarrierContents {
     Set<SignedParcel> ended = new HashSet<>(depot.facts().ended(listed));
     Map<Author, Member> members = depot.facts().members();
     byShipment.clear();
+    forOtherBases.clear();
     hasUnknownOrigins = false;
     for (SignedParcel parcel : listed) {
       Member origin = members.get(parcel.origin());
-      if (ended.contains(parcel)) {
+      if (ended.contains(parcel) && !parcel.isForAnyBase(members)) {
         carrier.remove(parcel);
       } else if (origin == null) {
         hasUnknownOrigins = true;
       } else if (verified.contains(parcel.stored()) || depot.signer().isSignedBy(origin, parcel)) {
         add(parcel);
+        // An unknown destination may be a newer base.
+        boolean isKnown = ended.contains(parcel) || members.containsKey(parcel.destination());
+        if (isKnown && parcel.isForAnyBase(members) && !parcel.destination().equals(depot.self())) {
+          forOtherBases.add(parcel.shipment());
+        }
       } else {
         carrier.remove(parcel);
       }
@@ -65,6 +75,13 @@ final class CarrierContents {
   /** Whether some parcels cannot be verified until a newer roster arrives. */
   boolean hasUnknownOrigins() {
     return hasUnknownOrigins;
+  }
+
+  /** Returns the shipments that this node unloads in place of a former base. */
+  List<ShipmentKey> inherited() {
+    return forOtherBases.isEmpty() || !depot.facts().isNewestBase(depot.self())
+        ? List.of()
+        : List.copyOf(forOtherBases);
   }
 
   int count() {

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.wire.carry.ParcelLabel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Answers questions about parcels from a running node's ledger. */
@@ -35,6 +36,12 @@ public final class LedgerFacts implements SwarmFacts {
             (core, slice) ->
                 slice.stream().filter(parcel -> hasEnded(parcel, core)).forEach(ended::add));
     return ended;
+  }
+
+  @Override
+  public boolean isNewestBase(Author member) {
+    return node.client()
+        .query(core -> core.roster().base().map(Member::author).equals(Optional.of(member)));
   }
 
   /** Expiry is left to the origin, because a carrier's clock may be wrong. */

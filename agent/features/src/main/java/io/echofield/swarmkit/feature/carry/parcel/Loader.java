@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Gives a carrier the parcels of this node that it lacks, in one pass. */
@@ -29,10 +30,17 @@ final class Loader {
    */
   private static final int HOMEWARD_SHARE_DIVISOR = 4;
 
+  /**
+   * After this time, a superseded parcel gives way on a full drive. A van counts the time itself.
+   */
+  private static final long SUPERSEDED_MILLIS_MAX = TimeUnit.DAYS.toMillis(90);
+
   private final Carrier carrier;
   private final CarrierContents contents;
   private final Depot depot;
   private final StopResult result = new StopResult();
+  private final Set<Parcel> superseded = new HashSet<>();
+  private final Set<Bytes> supersededFileIds = new HashSet<>();
   private long reservedBytes;
 
   /** The shipments that may have more to load, the next one first. */
@@ -46,6 +54,7 @@ final class Loader {
     private long position;
     private boolean exhausted;
     private boolean stopped;
+    private boolean hasLoaded;
 
     Cursor(Shipment shipment, ShipmentKey key, List<SignedParcel> present, long position) {
       this.shipment = shipment;
@@ -89,13 +98,19 @@ final class Loader {
       loadStatus(shipment);
       result
           .attempt(shipment::start)
-          .ifPresent(start -> queue.add(new Cursor(shipment, key, contents.rangesOf(key), start)));
+          .ifPresent(start -> queue.add(new Cursor(shipment, key, currentRanges(key), start)));
     }
     List<Cursor> cursors = List.copyOf(queue);
     try {
       loadRanges();
     } finally {
       record(cursors);
+    }
+    for (Cursor cursor : cursors) {
+      if (cursor.hasLoaded && cursor.shipment.isContinuous()) {
+        // The destination subtracts the ranges from the report, so that must include them all.
+        loadStatus(cursor.shipment);
+      }
     }
     if (result.delay().isEmpty()) {
       carrier.onLoadedAll();
@@ -127,22 +142,39 @@ final class Loader {
       List<SignedParcel> parcels = contents.of(key);
       Optional<Cargo> cargo = depot.cargoOf(parcels.get(0));
       if (key.origin().equals(depot.self()) && cargo.isPresent()) {
+        List<Parcel> own = parcels.stream().map(SignedParcel::parcel).toList();
         Set<Parcel> obsolete =
-            new HashSet<>(
-                result
-                    .attempt(
-                        () ->
-                            cargo
-                                .get()
-                                .obsolete(parcels.stream().map(SignedParcel::parcel).toList()))
-                    .orElse(List.of()));
+            new HashSet<>(result.attempt(() -> cargo.get().obsolete(own)).orElse(List.of()));
+        result.attempt(() -> cargo.get().superseded(own)).ifPresent(superseded::addAll);
         for (SignedParcel parcel : parcels) {
           if (obsolete.contains(parcel.parcel())) {
             contents.remove(parcel);
+          } else if (superseded.contains(parcel.parcel())) {
+            supersededFileIds.add(parcel.fileId());
           }
         }
+        removeExpired(key);
       }
     }
+  }
+
+  /** Age alone deletes nothing, because the clock may have been wrong. */
+  private void removeExpired(ShipmentKey key) throws IOException {
+    long oldestMillis = System.currentTimeMillis() - SUPERSEDED_MILLIS_MAX;
+    for (SignedParcel parcel : contents.rangesOf(key)) {
+      if (superseded.contains(parcel.parcel())
+          && parcel.stored().getLoaded() < oldestMillis
+          && carrier.van().isEmpty()
+          && carrier.roomBytes() < PARCEL_BYTES) {
+        contents.remove(parcel);
+      }
+    }
+  }
+
+  private List<SignedParcel> currentRanges(ShipmentKey key) {
+    return contents.rangesOf(key).stream()
+        .filter(parcel -> !superseded.contains(parcel.parcel()))
+        .toList();
   }
 
   /** Replaces the status of these shipments, if they have any and the carrier goes their way. */
@@ -210,11 +242,20 @@ final class Loader {
         } else {
           queue.addFirst(cursor);
         }
-        return Optional.of(new Range(cursor, packed.get()));
+        return Optional.of(new Range(cursor, substituteIfKept(cursor, packed.get())));
       }
       cursor.exhausted = answer.isPresent();
     }
     return Optional.empty();
+  }
+
+  /**
+   * A carrier that keeps a superseded copy of a range would not notice that its content is gone.
+   */
+  private Shipment.Packed substituteIfKept(Cursor cursor, Shipment.Packed packed) {
+    return supersededFileIds.contains(packed.manifest().id())
+        ? result.attempt(() -> cursor.shipment.substitute(packed).orElse(packed)).orElse(packed)
+        : packed;
   }
 
   private Carrier.Loading begin(Shipment shipment, Shipment.Packed packed) throws IOException {
@@ -243,6 +284,7 @@ final class Loader {
     Carrier.LoadResult ended =
         substitute.isPresent() ? begin(cursor.shipment, substitute.get()).await() : first;
     if (ended == Carrier.LoadResult.STORED) {
+      cursor.hasLoaded = true;
       depot.records().add(carrier.vanName(), cursor.key);
       return;
     }
@@ -252,9 +294,7 @@ final class Loader {
       result.setDelay("reading " + cursor.shipment.heading().title() + " again");
     } else {
       long loaded =
-          contents.rangesOf(cursor.key).stream()
-              .mapToLong(parcel -> parcel.label().getSize())
-              .sum();
+          currentRanges(cursor.key).stream().mapToLong(parcel -> parcel.label().getSize()).sum();
       Author to = cursor.key.destination();
       String name =
           Optional.ofNullable(depot.facts().members().get(to))
@@ -271,14 +311,14 @@ final class Loader {
   private void record(List<Cursor> cursors) {
     Set<ShipmentKey> present =
         contents.shipments().stream()
-            .filter(key -> key.origin().equals(depot.self()) && !contents.rangesOf(key).isEmpty())
+            .filter(key -> key.origin().equals(depot.self()) && !currentRanges(key).isEmpty())
             .collect(Collectors.toSet());
     Set<ShipmentKey> complete =
         cursors.stream()
             .filter(
                 cursor ->
                     cursor.exhausted
-                        && contents.rangesOf(cursor.key).stream()
+                        && currentRanges(cursor.key).stream()
                             .anyMatch(parcel -> parcel.label().getEnd() == cursor.position))
             .map(cursor -> cursor.key)
             .collect(Collectors.toSet());

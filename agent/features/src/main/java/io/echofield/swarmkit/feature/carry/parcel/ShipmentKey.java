@@ -9,6 +9,10 @@ record ShipmentKey(Author origin, Author destination, String name) {
     return new ShipmentKey(origin, shipment.heading().destination(), shipment.heading().name());
   }
 
+  ShipmentKey withDestination(Author heir) {
+    return new ShipmentKey(origin, heir, name);
+  }
+
   /** Returns the shipment that carries the receipts for this one. */
   ShipmentKey reversed() {
     return new ShipmentKey(destination, origin, name);

@@ -4,12 +4,14 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.wire.carry.ParcelLabel;
 import io.echofield.swarmkit.wire.carry.ParcelRoute;
 import io.echofield.swarmkit.wire.carry.StoredParcel;
+import java.util.Map;
 import java.util.Optional;
 
 /** A parcel's well-formed label, with a signature that may not be verified yet. */
@@ -66,6 +68,19 @@ public record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
 
   public boolean concerns(Author member) {
     return origin().equals(member) || destination().equals(member);
+  }
+
+  /**
+   * Whether this has collected files or their report, from one of these members to a present or
+   * former base.
+   */
+  public boolean isForAnyBase(Map<Author, Member> members) {
+    Member from = members.get(origin());
+    Member to = members.get(destination());
+    return from != null
+        && (to == null || to.hasAuthority())
+        && !(isStatus() && from.hasAuthority())
+        && parcel().kind().equals(Parcel.COLLECT);
   }
 
   ShipmentKey shipment() {

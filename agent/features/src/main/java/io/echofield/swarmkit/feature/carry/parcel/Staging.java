@@ -7,7 +7,9 @@ import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The folder on this node's own disk into which parcels are unloaded. It is open only during a
@@ -16,6 +18,8 @@ import java.util.UUID;
 public final class Staging {
   /** Its path in the data folder. */
   public static final String FOLDER = "carry/unloading";
+
+  private static final long DOWNLOAD_MILLIS_MAX = TimeUnit.DAYS.toMillis(45);
 
   private final FileTree tree;
 
@@ -78,5 +82,33 @@ public final class Staging {
         }
       }
     }
+  }
+
+  /** Deletes the incomplete downloads from vans that have not returned for weeks. */
+  public void deleteOldDownloads(long wallMillis) throws IOException {
+    try (tree) {
+      for (String folder : tree.entries("")) {
+        if (tree.stat(folder).filter(FileTree.Stat::isFolder).isPresent()
+            && isOld(folder, wallMillis)) {
+          for (String file : tree.entries(folder)) {
+            tree.delete(file);
+          }
+        }
+      }
+    }
+  }
+
+  private boolean isOld(String download, long wallMillis) throws IOException {
+    List<String> files = tree.entries(download);
+    for (String file : files) {
+      long modifiedMillis =
+          tree.stat(file)
+              .map(stat -> TimeUnit.NANOSECONDS.toMillis(stat.modifiedNanos()))
+              .orElse(wallMillis);
+      if (Math.abs(wallMillis - modifiedMillis) < DOWNLOAD_MILLIS_MAX) {
+        return false;
+      }
+    }
+    return !files.isEmpty();
   }
 }

@@ -15,4 +15,7 @@ public interface SwarmFacts {
    * swarm.
    */
   List<SignedParcel> ended(List<SignedParcel> parcels);
+
+  /** Whether a member is the base that took over last. */
+  boolean isNewestBase(Author member);
 }

@@ -7,12 +7,14 @@ import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,8 +54,9 @@ final class Unloader {
                 Comparator.comparingLong(
                     parcels -> parcels.stream().mapToLong(SignedParcel::diskBytes).sum()))
             .toList();
-    for (List<SignedParcel> parcels : shipments) {
-      Optional<Cargo> cargo = depot.cargoOf(parcels.get(0));
+    for (List<SignedParcel> parcels :
+        Stream.concat(shipments.stream(), inherited().stream()).toList()) {
+      Optional<Cargo> cargo = parcels.stream().findFirst().flatMap(depot::cargoOf);
       if (cargo.isPresent()) {
         unloadShipment(cargo.get(), parcels);
       }
@@ -63,12 +66,34 @@ final class Unloader {
     return result;
   }
 
-  private void unloadShipment(Cargo cargo, List<SignedParcel> parcels) throws IOException {
-    ShipmentKey key = parcels.get(0).shipment();
+  /**
+   * Returns the shipments for former bases, and deletes each status that one for this node has
+   * replaced.
+   */
+  private List<List<SignedParcel>> inherited() throws IOException {
+    List<List<SignedParcel>> shipments = new ArrayList<>();
+    for (ShipmentKey key : contents.inherited()) {
+      for (SignedParcel parcel : contents.of(key)) {
+        if (parcel.isStatus() && !contents.of(key.withDestination(depot.self())).isEmpty()) {
+          contents.remove(parcel);
+        }
+      }
+      shipments.add(contents.of(key));
+    }
+    return shipments;
+  }
 
+  private void unloadShipment(Cargo cargo, List<SignedParcel> parcels) throws IOException {
+    ShipmentKey key = parcels.get(0).shipment().withDestination(depot.self());
     int done = 0;
-    for (; done < parcels.size() && unload(cargo, parcels.get(done)); done++) {
-      contents.remove(parcels.get(done));
+    for (SignedParcel parcel : parcels) {
+      Cargo.Need need = offer(cargo, parcel);
+      if (need == Cargo.Need.LATER) {
+        break;
+      } else if (need == Cargo.Need.NEVER) {
+        contents.remove(parcel);
+        done++;
+      }
       unanswered.add(key.reversed());
       if (clock.getAsLong() >= receiptMillis) {
         new Loader(carrier, contents, depot).loadStatus(unanswered);
@@ -76,7 +101,14 @@ final class Unloader {
         receiptMillis = clock.getAsLong() + RECEIPT_MILLIS;
       }
     }
-    parcels.subList(done, parcels.size()).forEach(result::addKept);
+    contents.of(parcels.get(0).shipment()).forEach(result::addKept);
+    if (done == parcels.size()) {
+      try {
+        cargo.onUnloadedAll(addressed(parcels.get(done - 1)));
+      } catch (IOException e) {
+        // Only tidying is left out, and the next carrier makes up for that.
+      }
+    }
     if (done > 0) {
       depot.onSupplied(carrier.van().map(Member::author));
 
@@ -89,13 +121,28 @@ final class Unloader {
     }
   }
 
+  private Parcel addressed(SignedParcel signed) {
+    return signed.parcel().withDestination(depot.self());
+  }
+
+  /** Unloads a parcel if it is needed now, and returns the need that remains. */
+  private Cargo.Need offer(Cargo cargo, SignedParcel parcel) throws IOException {
+    Cargo.Need need = need(cargo, parcel);
+    if (need != Cargo.Need.NOW) {
+      return need;
+    } else if (unload(cargo, parcel)) {
+      return Cargo.Need.NEVER;
+    }
+    return need(cargo, parcel) == Cargo.Need.KEEP ? Cargo.Need.KEEP : Cargo.Need.LATER;
+  }
+
+  private Cargo.Need need(Cargo cargo, SignedParcel parcel) {
+    return result.attempt(() -> cargo.need(addressed(parcel))).orElse(Cargo.Need.LATER);
+  }
+
   /** Returns whether the carrier may delete the parcel. */
   private boolean unload(Cargo cargo, SignedParcel signed) throws IOException {
-    Parcel parcel = signed.parcel();
-    Cargo.Need need = result.attempt(() -> cargo.need(parcel)).orElse(Cargo.Need.LATER);
-    if (need != Cargo.Need.NOW) {
-      return need == Cargo.Need.NEVER;
-    }
+    Parcel parcel = addressed(signed);
     if (signed.isInline()) {
       return result
           .attempt(

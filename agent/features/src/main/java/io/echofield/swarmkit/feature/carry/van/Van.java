@@ -89,8 +89,12 @@ final class Van implements AutoCloseable {
 
   /** Deletes the parcels that the ledger shows to be useless. */
   void removeEnded() throws IOException {
-    for (SignedParcel parcel : facts.ended(store.all())) {
-      store.remove(parcel);
+    List<SignedParcel> ended = facts.ended(store.all());
+    Map<Author, Member> members = ended.isEmpty() ? Map.of() : facts.members();
+    for (SignedParcel parcel : ended) {
+      if (!parcel.isForAnyBase(members)) {
+        store.remove(parcel);
+      }
     }
   }
 
@@ -108,12 +112,27 @@ final class Van implements AutoCloseable {
     greetingEndByMember.values().removeIf(end -> end <= nowMillis);
     Set<Author> awaited = new HashSet<>(greetingEndByMember.keySet());
     awaited.addAll(store.destinations());
+    awaited.addAll(heirs());
     Map<Author, Long> sessions = new HashMap<>(memory.place().near().sessionByMember());
     sessions.keySet().retainAll(awaited);
     invitations.due(sessions, nowMillis).forEach(server::invite);
     return Math.min(
         Math.min(invitations.nextMillis(), ledgerChanged ? comparisonMillis : Long.MAX_VALUE),
         store.usedBytes() > 0 ? ageingMillis : Long.MAX_VALUE);
+  }
+
+  /** Returns all bases if this van is at home with parcels for an absent one. */
+  private List<Author> heirs() {
+    NearMembers near = memory.place().near();
+    Set<Author> absent = new HashSet<>(store.destinations());
+    absent.removeAll(near.members());
+    if (absent.isEmpty() || !near.atHome()) {
+      return List.of();
+    }
+    Map<Author, Member> members = facts.members();
+    return absent.stream().map(members::get).anyMatch(to -> to == null || to.hasAuthority())
+        ? members.values().stream().filter(Member::hasAuthority).map(Member::author).toList()
+        : List.of();
   }
 
   private void removeOld(long wallMillis) throws IOException {

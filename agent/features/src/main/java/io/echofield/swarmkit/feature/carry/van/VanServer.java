@@ -137,9 +137,10 @@ final class VanServer implements AutoCloseable {
 
   private List<StoredParcel> page(Author member, Bytes after) {
     List<StoredParcel> page = new ArrayList<>();
+    Map<Author, Member> members = facts.members();
     int bytes = 0;
     for (SignedParcel parcel : store.after(after)) {
-      if (parcel.concerns(member)) {
+      if (parcel.concerns(member) || mayInherit(member, parcel, members)) {
         bytes += parcel.stored().getSerializedSize();
         if (bytes > PAGE_BYTES_MAX) {
           break;
@@ -148,6 +149,13 @@ final class VanServer implements AutoCloseable {
       }
     }
     return page;
+  }
+
+  private static boolean mayInherit(
+      Author member, SignedParcel parcel, Map<Author, Member> members) {
+    return members.containsKey(member)
+        && members.get(member).hasAuthority()
+        && parcel.isForAnyBase(members);
   }
 
   private Result load(Author member, Client client, CarryNote request) throws IOException {
@@ -221,7 +229,12 @@ final class VanServer implements AutoCloseable {
   }
 
   private Result serve(Author member, Client client, Bytes id) throws IOException {
-    Optional<SignedParcel> parcel = store.find(id).filter(one -> one.destination().equals(member));
+    Optional<SignedParcel> parcel =
+        store
+            .find(id)
+            .filter(
+                one ->
+                    one.destination().equals(member) || mayInherit(member, one, facts.members()));
     if (parcel.isEmpty()) {
       return Result.REFUSED;
     }
@@ -239,7 +252,10 @@ final class VanServer implements AutoCloseable {
   }
 
   private void remove(Author member, Bytes id) throws IOException {
-    Optional<SignedParcel> parcel = store.find(id).filter(one -> one.concerns(member));
+    Optional<SignedParcel> parcel =
+        store
+            .find(id)
+            .filter(one -> one.concerns(member) || mayInherit(member, one, facts.members()));
     if (parcel.isPresent()) {
       store.remove(parcel.get());
     }

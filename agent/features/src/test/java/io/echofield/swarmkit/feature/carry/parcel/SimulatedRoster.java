@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.feature.carry.drive.DriveKeys;
 import io.echofield.swarmkit.wire.KeyPurpose;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -51,6 +52,15 @@ public final class SimulatedRoster implements SwarmFacts, DriveKeys {
     other.removed.forEach(this::remove);
     members.keySet().removeAll(removed);
     newestKey = Math.max(newestKey, other.newestKey);
+  }
+
+  @Override
+  public boolean isNewestBase(Author member) {
+    return members.values().stream()
+        .filter(Member::hasAuthority)
+        .max(Comparator.comparing(base -> base.name().text()))
+        .map(Member::author)
+        .equals(Optional.of(member));
   }
 
   public Author base() {

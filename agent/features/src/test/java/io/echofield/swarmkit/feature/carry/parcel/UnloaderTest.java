@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -182,6 +183,14 @@ class UnloaderTest {
     base.staging.put("copy", SECOND, 0);
     base.staging.put("van/piece.part", FIRST, 0);
     new Staging(base.staging).deleteLeftovers();
+    assertThat(base.staging.files()).containsOnlyKeys("van/piece.part");
+  }
+
+  @Test
+  void aDownloadFromAVanThatNeverReturnsIsDeleted() throws IOException {
+    base.staging.put("gone/piece.part", FIRST, 0);
+    base.staging.put("van/piece.part", FIRST, TimeUnit.DAYS.toNanos(10));
+    new Staging(base.staging).deleteOldDownloads(TimeUnit.DAYS.toMillis(50));
     assertThat(base.staging.files()).containsOnlyKeys("van/piece.part");
   }
 

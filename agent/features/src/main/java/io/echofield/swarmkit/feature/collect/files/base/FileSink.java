@@ -4,6 +4,7 @@ import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.delivery.NoteCodec;
 import io.echofield.swarmkit.data.delivery.SourceKey;
+import io.echofield.swarmkit.data.delivery.base.FoundFiles;
 import io.echofield.swarmkit.data.delivery.base.Sink;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.io.FileTree;
@@ -14,11 +15,14 @@ import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.PieceHeader;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.SourceReport;
-import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -26,15 +30,11 @@ import java.util.function.Supplier;
 /** Stores the pieces of all folders in order, and signs only for synced data. */
 public final class FileSink implements Sink {
 
-  /**
-   * Minimum free space at which the receiver asks a source for a smaller piece instead of making it
-   * wait.
-   */
-  private static final long USEFUL_ROOM_BYTES = 128 * 1_024;
-
   private final FileTree tree;
   private final PieceStore store;
   private final SourceRegistry registry;
+  private final LongSupplier clock;
+  private final Map<SourceKey, CarriedPieces> carriedBySource = new HashMap<>();
 
   public FileSink(
       FileTree tree,
@@ -44,6 +44,7 @@ public final class FileSink implements Sink {
     this.tree = tree;
     this.store = new PieceStore(tree, quotaBytes, registry, clock);
     this.registry = registry;
+    this.clock = clock;
   }
 
   @Override
@@ -70,7 +71,7 @@ public final class FileSink implements Sink {
   private Optional<PieceReceipt.Builder> consider(
       SourceKey key, SourceReport report, Fetcher fetcher) throws IOException {
     PieceOffer offer = report.getOffer();
-    store.inbox(key).failures().joinThrough(report.getConfirmed().getNumber());
+    takeNoteOf(key, report);
     if (!report.hasOffer()
         && report.getSummary().getWaitingFiles() == 0
         && report.getSummary().getFaultsCount() == 0) {
@@ -89,11 +90,25 @@ public final class FileSink implements Sink {
     }
     store.dropUnfinishedFile(key, offer);
     long room = store.quota(key).pieceRoomBytes();
-    if (!offer.getFixed() && offer.getSize() > room && room >= USEFUL_ROOM_BYTES) {
+    if (!offer.getFixed() && offer.getSize() > room && room >= PieceUnpacker.USEFUL_ROOM_BYTES) {
       return Optional.of(PieceReceipt.newBuilder().setDiscard(true));
     }
-    fetcher.start(offer, store.admit(key, offer));
-    return Optional.empty();
+    Optional<Path> folder = store.admitOrPass(key, offer);
+    folder.ifPresentOrElse(path -> fetcher.start(offer, path), fetcher::stop);
+    return folder.isPresent() ? Optional.empty() : Optional.of(PieceReceipt.newBuilder());
+  }
+
+  private void takeNoteOf(SourceKey key, SourceReport report) throws IOException {
+    SourceInbox inbox = store.inbox(key);
+    inbox.failures().joinThrough(report.getConfirmed().getNumber());
+    if (report.getLostHashesCount() > 0) {
+      registry.recordFound(key, inbox.arrived(FoundFiles.missing(registry.get(key))));
+    }
+    if (report.getSummary().getWaitingFiles() == 0
+        && report.getSummary().getLossesCount() == 0
+        && report.getConfirmed().equals(inbox.position())) {
+      inbox.deleteLatePartials();
+    }
   }
 
   @Override
@@ -124,7 +139,11 @@ public final class FileSink implements Sink {
     String path = store.inbox(key).path(PieceTransport.PIECE_FILE);
     PieceReceipt.Builder receipt;
     try (FileTree.Handle piece = tree.openToRead(path)) {
-      receipt = store.store(key, offer, piece);
+      Optional<PieceHeader> header = PieceStore.headerOf(offer, piece);
+      receipt =
+          header.isPresent() && store.follows(key, offer)
+              ? store.store(key, offer, header.get(), piece).receipt().toBuilder()
+              : PieceReceipt.newBuilder().setDiscard(true);
     }
     tree.delete(path);
     return receipt;
@@ -141,7 +160,7 @@ public final class FileSink implements Sink {
 
   private CollectNote.Builder withPosition(SourceKey key, PieceReceipt.Builder receipt) {
     try {
-      PieceFailures.addToNote(receipt, store.inbox(key).failures().all());
+      PieceFailures.addToNote(receipt, store.failures(key));
       receipt
           .setRoomBytes(store.quota(key).pieceRoomBytes())
           .setPosition(store.inbox(key).position());
@@ -152,9 +171,16 @@ public final class FileSink implements Sink {
   }
 
   @Override
-  public boolean onCarriedReport(SourceKey key, SourceReport report) {
+  public boolean onCarriedReport(
+      SourceKey key, SourceReport report, Parcel parcel, boolean outdated) {
+    if (carried(key).letsOthersPass()
+        || (!outdated && report.getSummary().getWaitingFiles() == 0)) {
+      registry.recordHold(key, CollectHold.NOT_HELD, "");
+    }
+    carriedBySource.remove(key);
     try {
-      store.inbox(key).failures().joinThrough(report.getConfirmed().getNumber());
+      carried(key).onReport(report, parcel, outdated);
+      takeNoteOf(key, report);
       return !store.inbox(key).position().equals(report.getConfirmed());
     } catch (IOException e) {
       store.recordError(key, e);
@@ -164,55 +190,18 @@ public final class FileSink implements Sink {
 
   @Override
   public Cargo.Need need(SourceKey key, Parcel parcel) {
-    PieceOffer offer = PieceFormat.offerOf(parcel).orElseThrow();
-    try {
-      if (!store.follows(key, offer)) {
-        if (wasStored(key, offer)) {
-          registry.recordCarriedPiece(key, offer);
-        }
-        return Cargo.Need.NEVER;
-      } else if (!offer.getSkip()) {
-        store.dropUnfinishedFile(key, offer);
-        store.admit(key, offer);
-      }
-      return Cargo.Need.NOW;
-    } catch (IOException e) {
-      store.recordError(key, e);
-      return Cargo.Need.LATER;
-    }
+    return carried(key).need(parcel);
   }
 
-  /**
-   * Whether a piece has arrived before. A source numbers its pieces from 1 again for a new base, so
-   * a lower number proves nothing while the position is that of a restored folder.
-   */
-  private boolean wasStored(SourceKey key, PieceOffer offer) throws IOException {
-    StreamPosition stored = store.inbox(key).position();
-    StreamPosition offered = PieceFormat.positionOf(offer);
-    return offered.equals(stored)
-        || (offered.getNumber() < stored.getNumber() && registry.hasArrivals(key));
+  private CarriedPieces carried(SourceKey key) {
+    return carriedBySource.computeIfAbsent(
+        key, unused -> new CarriedPieces(key, store, registry, clock));
   }
 
   /** Stores a needed piece, or skips it if its content is missing. */
   @Override
   public boolean unload(SourceKey key, Parcel parcel, Optional<Manifest.Content> content) {
-    PieceOffer offer = PieceFormat.offerOf(parcel).orElseThrow();
-    try {
-      if (!store.follows(key, offer)) {
-        return true;
-      } else if (offer.getSkip() || content.isEmpty()) {
-        store.skip(key, offer);
-        registry.recordCarriedPiece(key, offer.toBuilder().setSkip(true).build());
-      } else {
-        store.store(key, offer, content.get());
-        registry.recordCarriedPiece(key, offer);
-      }
-      registry.recordHold(key, CollectHold.NOT_HELD, "");
-      return true;
-    } catch (IOException e) {
-      store.recordError(key, e);
-      return false;
-    }
+    return carried(key).unload(parcel, content);
   }
 
   @Override
@@ -224,9 +213,10 @@ public final class FileSink implements Sink {
               .setPosition(store.inbox(key).position())
               .setReusesContent(true)
               .setRoomBytes(store.quota(key).pieceRoomBytes())
-              .addAllFailures(store.inbox(key).failures().all());
-      if (source.getHold() == CollectHold.QUOTA_REACHED
-          || source.getHold() == CollectHold.RECEIVER_FULL) {
+              .addAllFailures(store.failures(key));
+      if ((source.getHold() == CollectHold.QUOTA_REACHED
+              || source.getHold() == CollectHold.RECEIVER_FULL)
+          && !carried(key).letsOthersPass()) {
         receipt.setHold(source.getHold());
       }
       return Optional.of(CollectNote.newBuilder().setReceipt(receipt));
@@ -239,7 +229,8 @@ public final class FileSink implements Sink {
   @Override
   public void forget(SourceKey key) {
     try {
-      store.inbox(key).deletePartialData();
+      carriedBySource.remove(key);
+      store.forget(key);
     } catch (IOException e) {
       // The partial data stays, and still counts towards the station's quota.
     }

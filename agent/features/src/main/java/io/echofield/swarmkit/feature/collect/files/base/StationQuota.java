@@ -57,6 +57,21 @@ public final class StationQuota {
     require(bytes, bytes + offer.getSize());
   }
 
+  /** Returns why a piece does not fit with the rest of its file; empty if it does. */
+  Optional<NoRoomException> lackOfRoom(PieceOffer offer) throws IOException {
+    try {
+      requirePieceRoom(offer);
+      return Optional.empty();
+    } catch (NoRoomException e) {
+      return Optional.of(e);
+    }
+  }
+
+  /** Makes the next check count the usage again, because the receiver has freed room itself. */
+  void recount() {
+    counted = false;
+  }
+
   /** Counts a new file or folder, or throws {@link NoRoomException}. */
   void chargeFile(long bytes) throws IOException {
     chargeBytes(inBlocks(bytes));

@@ -230,7 +230,11 @@ public final class FileSource implements Source, AutoCloseable {
     boolean awaitsReceipt = stream.hasDataToSend() || stream.nextDeleteMillis() != Long.MAX_VALUE;
     return CollectNote.newBuilder()
         .setSerial(stream.serial())
-        .setReport(report().addAllLostHashes(stream.lostHashes()).setAwaitsReceipt(awaitsReceipt))
+        .setReport(
+            report()
+                .addAllLostHashes(stream.lostHashes())
+                .addAllRemaining(stream.remainingAges())
+                .setAwaitsReceipt(awaitsReceipt))
         .build();
   }
 
@@ -296,8 +300,15 @@ public final class FileSource implements Source, AutoCloseable {
   }
 
   @Override
-  public boolean isObsolete(Parcel parcel) {
-    return PieceFormat.offerOf(parcel).filter(stream::isWorthCarrying).isEmpty();
+  public boolean isObsolete(Parcel parcel) throws IOException {
+    Optional<PieceOffer> offer = PieceFormat.offerOf(parcel);
+    // While the folder is unusable, nothing shows which files it still has.
+    return offer.isEmpty() || (folderFault.isEmpty() && !stream.isWorthCarrying(offer.get()));
+  }
+
+  @Override
+  public boolean isSuperseded(Parcel parcel) {
+    return PieceFormat.offerOf(parcel).filter(stream::isSuperseded).isPresent();
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.wire.collect.PieceFailure;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
+import io.echofield.swarmkit.wire.collect.RemainingAge;
 import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import io.echofield.swarmkit.wire.collect.StreamFork;
@@ -221,12 +222,43 @@ final class FolderStream implements Closeable {
     return heldAt.equals(Optional.of(confirmed())) && number > confirmed().getNumber() + 1;
   }
 
-  /** Whether a carrier should keep a piece. */
-  boolean isWorthCarrying(PieceOffer offer) {
+  /** Whether a carrier should keep a piece, because it is unconfirmed or may be the only copy. */
+  boolean isWorthCarrying(PieceOffer offer) throws IOException {
     StreamPosition position = PieceFormat.positionOf(offer);
-    boolean waitsInVain =
-        heldAt.isPresent() && unavailable.equals(Optional.of(position)) && !offer.getSkip();
-    return isFixed(position) && !isHeldBack(position.getNumber()) && !waitsInVain;
+    if (!isFixed(position)) {
+      return !offer.getSkip() && (hasLostPackedFiles() || !history.contains(position));
+    }
+    return !isHeldBack(position.getNumber())
+        || !fixed.get(position.getNumber()).getHeader().getSegmentsList().stream()
+            .allMatch(planner::mayContinue);
+  }
+
+  /** Whether a carrier that has a piece needs another parcel with its number. */
+  boolean isSuperseded(PieceOffer offer) {
+    StreamPosition position = PieceFormat.positionOf(offer);
+    return !isFixed(position)
+        || (heldAt.isPresent() && unavailable.equals(Optional.of(position)) && !offer.getSkip());
+  }
+
+  /**
+   * Returns the age of what stays behind if a carrier takes all fixed pieces, or all but the last.
+   */
+  List<RemainingAge> remainingAges() throws IOException {
+    long last = checkpoint.get().getPosition().getNumber();
+    RemainingAge unpacked = ageAfter(last, now());
+    return fixed.isEmpty()
+        ? List.of(unpacked)
+        : List.of(ageAfter(last - 1, fixed.get(last).getWaitingSince()), unpacked);
+  }
+
+  private RemainingAge ageAfter(long piece, long packedSinceMillis) {
+    long millis =
+        Math.max(0, now() - Math.min(packedSinceMillis, index.tally().oldestMillis(now())));
+    return RemainingAge.newBuilder()
+        .setPiece(piece)
+        .setSeconds(millis / 1_000)
+        .setLate(millis > source.maxWaitMillis())
+        .build();
   }
 
   /** Returns the piece that follows the confirmed position, if there is one yet. */

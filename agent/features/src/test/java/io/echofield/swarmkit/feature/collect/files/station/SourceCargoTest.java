@@ -15,6 +15,7 @@ import io.echofield.swarmkit.feature.collect.files.base.StationQuota;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.PieceFailure;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
@@ -139,7 +140,7 @@ class SourceCargoTest {
   }
 
   @Test
-  void aNewBaseWithTheOldFolderShowsFilesAsWaitingUntilItHasThem() throws IOException {
+  void aNewBaseWithTheOldFolderStoresTheFirstLoadAndIsOutOfStep() throws IOException {
     station.write("a", sim.randomBytes(100));
     sim.drive(van, station, sim.base, station);
     station.write("a2", sim.randomBytes(100));
@@ -153,8 +154,8 @@ class SourceCargoTest {
     station.write("b", sim.randomBytes(100));
 
     sim.drive(van, sim.base, station, station, sim.base);
-    assertThat(audit.copies()).isEmpty();
-    assertThat(sim.base.receivedSources().get(0).getSummary().getWaitingFiles()).isEqualTo(1);
+    assertThat(audit.copies()).containsExactly(station.pathAtBase("b"));
+    assertThat(sim.base.receivedSources().get(0).getHold()).isEqualTo(CollectHold.OUT_OF_STEP);
 
     sim.drive(van, station, station, sim.base);
     assertThat(audit.copies()).containsExactly(station.pathAtBase("b"));

@@ -1,0 +1,69 @@
+package io.echofield.swarmkit.data.delivery.base;
+
+import io.echofield.swarmkit.wire.collect.FileLoss;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.KnownSourceOrBuilder;
+import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Counts the files that a source reports as deleted, but that have arrived nevertheless. */
+public final class FoundFiles {
+  /** A source lists only its latest losses. */
+  static final int LISTED_MAX = 200;
+
+  /** More are remembered, because carriers bring the lists in any order. */
+  private static final int REMEMBERED_MAX = 2 * LISTED_MAX;
+
+  private FoundFiles() {}
+
+  /** Returns the listed hashes that are not counted yet, once for each file. */
+  public static List<Long> missing(KnownSourceOrBuilder known) {
+    List<Long> missing = new ArrayList<>(known.getLostHashesList());
+    known.getFoundHashesList().forEach(missing::remove);
+    return missing;
+  }
+
+  /**
+   * Whether a file that its source has left on a carrier may be lost. An empty list is not final
+   * yet, and a full one is not complete.
+   */
+  public static boolean mayBeLost(KnownSource known, long hash) {
+    return known.getLostHashesList().contains(hash)
+        || known.getLostHashesCount() == 0
+        || known.getLostHashesCount() >= LISTED_MAX;
+  }
+
+  /** Takes over a reported list. An empty one says nothing while the summary has such losses. */
+  static void setListed(KnownSource.Builder known, List<Long> hashes) {
+    if (deleted(known.getSummary()) == 0) {
+      known.clearLostHashes();
+    } else if (!hashes.isEmpty()) {
+      known.clearLostHashes().addAllLostHashes(latest(hashes, LISTED_MAX));
+    }
+    add(known, Set.of());
+  }
+
+  static void add(KnownSource.Builder known, Set<Long> arrived) {
+    List<Long> found = new ArrayList<>(known.getFoundHashesList());
+    missing(known).stream().filter(arrived::contains).forEach(found::add);
+    long total = known.getFoundFiles() + found.size() - known.getFoundHashesCount();
+    known.clearFoundHashes().addAllFoundHashes(latest(found, REMEMBERED_MAX));
+    // The source's own number falls if files turn up, or if it is restored.
+    long missing = missing(known).size();
+    long most = Math.max(0, deleted(known.getSummary()) - missing);
+    known.setFoundFiles(Math.min(most, Math.max(total, known.getLostHashesCount() - missing)));
+  }
+
+  private static long deleted(SourceSummary summary) {
+    return summary.getLossesList().stream()
+        .filter(loss -> loss.getCause() == FileLoss.Cause.DELETED)
+        .mapToLong(FileLoss::getFiles)
+        .sum();
+  }
+
+  private static List<Long> latest(List<Long> hashes, int count) {
+    return hashes.subList(Math.max(0, hashes.size() - count), hashes.size());
+  }
+}

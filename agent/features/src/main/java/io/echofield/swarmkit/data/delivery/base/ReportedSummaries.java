@@ -1,0 +1,85 @@
+package io.echofield.swarmkit.data.delivery.base;
+
+import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.FileLoss;
+import io.echofield.swarmkit.wire.collect.KnownSourceOrBuilder;
+import io.echofield.swarmkit.wire.collect.RemainingAge;
+import io.echofield.swarmkit.wire.collect.SourceFault;
+import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** The receiver's corrections to the summary that a source has reported. */
+public final class ReportedSummaries {
+  /** Keeps sums over all sources from overflowing. */
+  private static final long FILES_MAX = 1L << 40;
+
+  /** The end of the year 9999. */
+  private static final long EPOCH_SECONDS_MAX = 253_402_300_799L;
+
+  private ReportedSummaries() {}
+
+  /** Returns an untrusted summary with printable texts, and at most one loss for each cause. */
+  static SourceSummary.Builder sanitised(SourceSummary summary) {
+    SourceSummary.Builder shown =
+        summary.toBuilder()
+            .clearFaults()
+            .clearLosses()
+            .setTooLarge(SourceFaults.printable(summary.getTooLarge()));
+    for (SourceFault fault : summary.getFaultsList()) {
+      shown.addFaults(fault.toBuilder().setDetail(SourceFaults.printable(fault.getDetail())));
+    }
+    Map<FileLoss.Cause, FileLoss> byCause = new EnumMap<>(FileLoss.Cause.class);
+    for (FileLoss loss : summary.getLossesList()) {
+      if (loss.getFiles() > 0 && loss.getCause() != FileLoss.Cause.NONE) {
+        byCause.merge(
+            loss.getCause(),
+            bounded(loss),
+            (one, other) -> other.getFiles() > one.getFiles() ? other : one);
+      }
+    }
+    shown.addAllLosses(byCause.values());
+    return summary.getHold() == CollectHold.OUT_OF_STEP ? shown.clearHold() : shown;
+  }
+
+  private static FileLoss bounded(FileLoss loss) {
+    long earliest = Math.max(0, Math.min(EPOCH_SECONDS_MAX, loss.getEarliest()));
+    return loss.toBuilder()
+        .setFiles(Math.min(FILES_MAX, loss.getFiles()))
+        .setEarliest(earliest)
+        .setLatest(Math.max(earliest, Math.min(EPOCH_SECONDS_MAX, loss.getLatest())))
+        .build();
+  }
+
+  /** The summary keeps this hold until the next report, while the receiver's own may change. */
+  public static boolean isOutOfStep(KnownSourceOrBuilder known) {
+    return known.getSummary().getHold() == CollectHold.OUT_OF_STEP;
+  }
+
+  /** Gives a summary the age of the data that has not arrived with it. */
+  public static void setAge(SourceSummary.Builder summary, RemainingAge age) {
+    long seconds = Math.max(0, Math.min(age.getSeconds(), summary.getOldestAgeSeconds()));
+    clearLateness(summary.setOldestAgeSeconds(seconds));
+    if (age.getLate()) {
+      summary.addFaults(SourceFaults.of(SourceFault.Kind.LATE, seconds, ""));
+    }
+  }
+
+  /** Removes what no longer applies when nothing waits. */
+  static void clearDelay(SourceSummary.Builder summary) {
+    clearLateness(summary);
+    if (summary.getHold() != CollectHold.OUT_OF_STEP) {
+      summary.clearHold().clearTooLarge();
+    }
+  }
+
+  private static void clearLateness(SourceSummary.Builder summary) {
+    List<SourceFault> faults =
+        summary.getFaultsList().stream()
+            .filter(fault -> fault.getKind() != SourceFault.Kind.LATE)
+            .toList();
+    summary.clearFaults().addAllFaults(faults);
+  }
+}

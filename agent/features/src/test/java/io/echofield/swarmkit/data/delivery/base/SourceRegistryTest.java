@@ -1,0 +1,117 @@
+package io.echofield.swarmkit.data.delivery.base;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.delivery.SourceKey;
+import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.FileLoss;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.KnownSources;
+import io.echofield.swarmkit.wire.collect.SourceReport;
+import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SourceRegistryTest {
+  private static final SourceKey KEY = new SourceKey("station", "camera");
+  private final SourceRegistry registry =
+      new SourceRegistry(KnownSources.getDefaultInstance(), () -> 1_000);
+
+  private static SourceReport.Builder lost(long files) {
+    return SourceReport.newBuilder()
+        .addAllLostHashes(LongStream.range(Math.max(0, files - 200), files).boxed().toList())
+        .setSummary(
+            SourceSummary.newBuilder()
+                .addLosses(FileLoss.newBuilder().setCause(FileLoss.Cause.DELETED).setFiles(files)));
+  }
+
+  @CanIgnoreReturnValue
+  private KnownSource carry(SourceReport.Builder report, long loadedMillis) {
+    Author author = new Author(Bytes.copyOf(new byte[Author.BYTES]));
+    Parcel parcel =
+        new Parcel(author, author, "collect/camera", 0, 0, 0, Bytes.EMPTY, loadedMillis);
+    assertThat(
+            registry.recordCarriedReport(
+                KEY, parcel, CollectNote.newBuilder().setReport(report).build()))
+        .isTrue();
+    return registry.get(KEY);
+  }
+
+  @Test
+  void foundFilesCountOnceAndOutlastTheirList() {
+    carry(lost(3), 1);
+    registry.recordFound(KEY, Set.of(0L, 1L, 77L));
+    registry.recordFound(KEY, Set.of(1L));
+    assertThat(carry(lost(3).clearLostHashes(), 2).getFoundFiles()).isEqualTo(2);
+    carry(lost(500), 3);
+    registry.recordFound(KEY, Set.of(499L));
+    assertThat(registry.get(KEY).getFoundFiles()).isEqualTo(3);
+  }
+
+  @Test
+  void foundFilesHideNoLossOfARestoredStation() {
+    carry(lost(2), 1);
+    registry.recordFound(KEY, Set.of(0L, 1L));
+    assertThat(carry(lost(1).setLostHashes(0, 9), 2).getFoundFiles()).isZero();
+  }
+
+  @Test
+  void onlyALaterReportTakesBackALossOrAMismatch() {
+    carry(lost(3), 20);
+    registry.recordOutOfStep(KEY);
+    KnownSource known = carry(lost(1), 10);
+    assertThat(known.getSummary().getLosses(0).getFiles()).isEqualTo(3);
+    assertThat(known.getHold()).isEqualTo(CollectHold.OUT_OF_STEP);
+    known = carry(lost(1), 30);
+    assertThat(known.getSummary().getLosses(0).getFiles()).isOne();
+    assertThat(known.getHold()).isEqualTo(CollectHold.NOT_HELD);
+  }
+
+  @Test
+  void anUntrustedSummaryIsBounded() {
+    SourceReport.Builder report = lost(200).addLostHashes(200);
+    report
+        .getSummaryBuilder()
+        .setTooLarge("\n".repeat(999))
+        .setHold(CollectHold.OUT_OF_STEP)
+        .addLosses(
+            FileLoss.newBuilder()
+                .setCause(FileLoss.Cause.DELETED)
+                .setFiles(Long.MAX_VALUE)
+                .setEarliest(-1)
+                .setLatest(-2));
+    KnownSource known = carry(report, 1);
+    assertThat(known.getLostHashesCount()).isEqualTo(200);
+    assertThat(known.getSummary())
+        .isEqualTo(
+            SourceSummary.newBuilder()
+                .setTooLarge(SourceFaults.printable("?".repeat(999)))
+                .addLosses(
+                    FileLoss.newBuilder().setCause(FileLoss.Cause.DELETED).setFiles(1L << 40))
+                .build());
+  }
+
+  @Test
+  void eachNewLossIsSavedImmediately(@TempDir Path folder) throws IOException {
+    Path path = Files.writeString(folder.resolve("sources"), "damaged");
+    assertThat(RegistryFile.load(path).getSourcesList()).isEmpty();
+    try (RegistryFile file = new RegistryFile(path)) {
+      for (int files = 1; files <= 3; files++) {
+        assertThat(file.registry().recordReport(KEY, lost(files).build())).isTrue();
+        file.registry().saveIfUrgent();
+        assertThat(RegistryFile.load(path).getSources(0).getLostHashesCount()).isEqualTo(files);
+      }
+    }
+  }
+}
