@@ -27,6 +27,10 @@ public final class SourceExchange<T> {
   /** Interval at which an idle source checks the sink's position. */
   private static final long IDLE_REPORT_MILLIS = 6 * 3_600_000;
 
+  // Intervals at which a growing loss is reported.
+  private static final long LOSS_MILLIS = 5_000;
+  private static final long COSTLY_LOSS_MILLIS = 3_600_000;
+
   private final SourceOptions source;
   private final PieceTransport transport;
   private final NoteSender notes;
@@ -198,9 +202,10 @@ public final class SourceExchange<T> {
         || !SourceFaults.kinds(summary).equals(SourceFaults.kinds(reported))) {
       return reportedMillis;
     }
-    boolean stale =
-        summary.getWaitingFiles() != reported.getWaitingFiles()
-            || !summary.getLossesList().equals(reported.getLossesList());
+    if (!summary.getLossesList().equals(reported.getLossesList())) {
+      return reportedMillis + (base.orElseThrow().isCostly() ? COSTLY_LOSS_MILLIS : LOSS_MILLIS);
+    }
+    boolean stale = summary.getWaitingFiles() != reported.getWaitingFiles();
     return reportedMillis
         + (stale && !base.orElseThrow().isCostly() ? REFRESH_MILLIS : IDLE_REPORT_MILLIS);
   }
