@@ -19,6 +19,12 @@ final class FileExaminer {
   /** A file that is finished within this time was written in one go. */
   private static final long ONE_GO_MILLIS = 1_000;
 
+  /**
+   * Writes to a mapped page change no attribute while it is dirty, which by default lasts up to 35
+   * s.
+   */
+  private static final long WRITEBACK_MILLIS = 40_000;
+
   /** Devices without a clock give their files an earlier date, or a full hour of some time zone. */
   private static final long PLAUSIBLE_SECONDS_MIN =
       Instant.parse("2025-01-01T00:00:00Z").getEpochSecond();
@@ -51,7 +57,7 @@ final class FileExaminer {
     Sighting before = known.seen();
     boolean hasSameAttributes = stat.fingerprint() == before.fingerprint();
     if (hasSameAttributes && known.isQueued()) {
-      return known;
+      return mayHaveUnseenWrites(known) ? inDoubt(known) : known;
     }
     if (known.is(Mark.MISSING)) {
       missing.remove(FileIndex.Key.of(path));
@@ -76,9 +82,26 @@ final class FileExaminer {
       return afterWrite(path, known, file);
     }
     return disk.hasWeakTimes() && (seen.disk() != before.disk() || !hasPlausibleDate(seen))
-        ? withPresentTimes(
-            file.withDelivered(file.delivered().withFingerprint(0), file.homePiece()))
+        ? inDoubt(file)
         : file;
+  }
+
+  private TrackedFile inDoubt(TrackedFile file) {
+    return withPresentTimes(
+        file.withDelivered(file.delivered().withFingerprint(0), file.homePiece()));
+  }
+
+  /**
+   * Whether a file that may be mapped into memory was last read before the kernel had written it
+   * back.
+   */
+  private boolean mayHaveUnseenWrites(TrackedFile file) {
+    long writtenBack = file.changedMillis() + WRITEBACK_MILLIS;
+    return file.is(Mark.EDITED)
+        && !file.is(Mark.GROWN)
+        && file.isDelivered()
+        && file.waitingSinceMillis() < writtenBack
+        && writtenBack <= clock.getAsLong();
   }
 
   private boolean isCompanion(String path) {

@@ -10,7 +10,8 @@ import java.util.Set;
  * The tracked state of one file. Times use the source's own clock.
  *
  * @param changedMillis when the source first saw the present content, or first missed the file
- * @param waitingSinceMillis when the source first saw data that has not been delivered
+ * @param waitingSinceMillis when the source first saw data that has not been delivered; otherwise
+ *     when the file was last compared or delivered
  * @param failures how often sending has failed since the last delivery
  * @param homePiece the first piece that took the present content to the receiver, under any name; 0
  *     if none has. It decides whether a missing file is lost, never whether a file is deleted.

@@ -91,4 +91,18 @@ class ChangedContentTest extends SourceStory {
     sim.run(180);
     assertThat(sim.collected.files()).containsOnlyKeys(CollectSimulation.HOME + "log.3");
   }
+
+  @Test
+  void aLaterWriteToADirtyMappedPageArrives() {
+    take("ring");
+    sim.run(60);
+    take("ring");
+    sim.run(33);
+    assertAllAtHome();
+
+    sim.folder.changeUnnoticed("ring");
+    sim.run(120);
+
+    assertAllAtHome();
+  }
 }
