@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 import io.echofield.swarmkit.data.delivery.NoteSender;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
+import io.echofield.swarmkit.data.delivery.station.MachineClocks;
 import io.echofield.swarmkit.data.delivery.station.RetiredSources;
 import io.echofield.swarmkit.data.delivery.station.Source;
 import io.echofield.swarmkit.data.delivery.station.SourceInput;
@@ -12,7 +13,6 @@ import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.collect.files.RememberedDisk;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
-import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
@@ -85,7 +85,7 @@ public final class FolderInput implements SourceInput {
       FolderWatcher.Changes changes = watcher.get().drain();
       RealSourceDisks.MountChange mounts = disks.poll(changes.lostFolders());
       if (mounts == RealSourceDisks.MountChange.MOUNTED) {
-        scanner.requestScan();
+        scanner.onMounted();
       } else if (mounts == RealSourceDisks.MountChange.UNMOUNTED || changes.incomplete()) {
         scanner.requestScan();
       }
@@ -101,7 +101,7 @@ public final class FolderInput implements SourceInput {
     Predicate<String> watch =
         path -> watcher.isPresent() && watcher.get().watch(path) && disks.reportsChanges(path);
     FolderStream stream =
-        new FolderStream(source, folder, disks, state, watch, LinkThread::monoMillis, random);
+        new FolderStream(source, folder, disks, state, watch, MachineClocks.REAL, random);
     return new Session(
         stream, new FileSource(source, stream, transport, notes, folders::get, random));
   }

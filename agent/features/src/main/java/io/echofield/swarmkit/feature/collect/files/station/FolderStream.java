@@ -3,6 +3,8 @@ package io.echofield.swarmkit.feature.collect.files.station;
 import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.delivery.station.MachineClocks;
+import io.echofield.swarmkit.data.delivery.station.SourceClock;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.feature.collect.files.PieceFailures;
@@ -28,7 +30,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -41,17 +42,11 @@ import java.util.random.RandomGenerator;
  * on them, so the receiver moves past their failures and lists them.
  */
 final class FolderStream implements Closeable {
-  /**
-   * Interval at which the source's clock is saved while a deadline depends on it. A crash loses at
-   * most this much time.
-   */
-  private static final long CLOCK_SAVE_MILLIS = 600_000;
 
   private static final long USEFUL_ROOM_BYTES = 128 * 1_024;
 
   private final FolderSetting source;
-  private final LongSupplier monoClock;
-  private final long clockOffsetMillis;
+  private final SourceClock clock;
   private final CheckpointFile checkpoint;
   private final PieceHistory history;
   private final FixedPieces fixed;
@@ -91,15 +86,15 @@ final class FolderStream implements Closeable {
       SourceDisks disks,
       FileTree state,
       Predicate<String> watcher,
-      LongSupplier monoClock,
+      MachineClocks clocks,
       RandomGenerator random)
       throws IOException {
     this.source = source;
-    this.monoClock = monoClock;
     this.random = random;
     this.fixed = new FixedPieces(state);
     this.checkpoint = new CheckpointFile(state);
-    this.clockOffsetMillis = checkpoint.get().getClock() - monoClock.getAsLong();
+    this.clock =
+        new SourceClock(clocks, source.expectMillis().isPresent(), timesOf(checkpoint.get()));
     this.reusesContent = checkpoint.get().getReusesContent();
     this.history = new PieceHistory(state);
     this.files =
@@ -134,7 +129,7 @@ final class FolderStream implements Closeable {
 
   /** Returns the source's clock: its total running time in milliseconds, across restarts. */
   long now() {
-    return monoClock.getAsLong() + clockOffsetMillis;
+    return clock.now();
   }
 
   FolderScanner scanner() {
@@ -148,7 +143,7 @@ final class FolderStream implements Closeable {
       tracker.settle();
     }
     tracker.deleter().ifPresent(FileDeleter::advance);
-    if (now() >= checkpoint.get().getClock() + CLOCK_SAVE_MILLIS) {
+    if (clock.pollSave()) {
       saveClock();
     }
   }
@@ -156,7 +151,7 @@ final class FolderStream implements Closeable {
   long nextAdvanceMillis() {
     long next =
         Math.min(
-            scanner.nextScanMillis(),
+            Math.min(scanner.nextScanMillis(), clock.nextSaveMillis()),
             tracker.deleter().map(FileDeleter::nextAdvanceMillis).orElse(Long.MAX_VALUE));
     return scanner.isBehind() ? next : Math.min(next, tracker.nextSettleMillis());
   }
@@ -652,11 +647,27 @@ final class FolderStream implements Closeable {
 
   /** Returns the checkpoint with the present times and the outstanding piece. */
   private SourceCheckpoint.Builder changed() {
+    SourceClock.Times times = clock.times(producedMillis());
     SourceCheckpoint.Builder next =
-        checkpoint.get().toBuilder().setClock(now()).setProduced(producedMillis()).clearPiece();
+        checkpoint.get().toBuilder()
+            .setClock(times.runMillis())
+            .setProduced(times.producedMillis())
+            .setWallClock(times.wallMillis())
+            .setStopped(times.stoppedMillis())
+            .setWallRevision(checkpoint.get().getRevision() + 1)
+            .clearPiece();
     next.setReusesContent(reusesContent).clearSeries().addAllSeries(files.keepRules().series());
     outstanding.ifPresent(next::setPiece);
     return next;
+  }
+
+  private static SourceClock.Times timesOf(SourceCheckpoint saved) {
+    boolean isCurrent = saved.getWallRevision() == saved.getRevision();
+    return new SourceClock.Times(
+        saved.getClock(),
+        saved.getProduced(),
+        isCurrent ? saved.getWallClock() : 0,
+        isCurrent ? saved.getStopped() : 0);
   }
 
   private long producedMillis() {
@@ -695,7 +706,8 @@ final class FolderStream implements Closeable {
       summary.setHold(CollectHold.DISK_ABSENT);
     }
     scanner.fault().ifPresent(summary::addFaults);
-    return summary.addAllFaults(SourceFaults.overdue(source, waitedMillis, now - producedMillis()));
+    return summary.addAllFaults(
+        SourceFaults.overdue(source, waitedMillis, clock.silentMillis(producedMillis())));
   }
 
   @Override
