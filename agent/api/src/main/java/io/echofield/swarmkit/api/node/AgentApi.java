@@ -76,6 +76,7 @@ public final class AgentApi implements DeclaredCalls {
   private final TaskCalls tasks;
   private final AgentInfo info;
   private final Runnable stop;
+  private final TaskSources sources;
   private final FleetHistory history = new FleetHistory();
   private final SortedMap<String, Call> calls = new TreeMap<>();
   private volatile Map<Author, LinkName> restoredLinks = Map.of();
@@ -93,6 +94,7 @@ public final class AgentApi implements DeclaredCalls {
     this.ackCalls = new AckCalls(client, history, this::problems);
     this.info = info;
     this.stop = stop;
+    this.sources = sources;
     this.tasks = new TaskCalls(client, info, actions, sources, history.alertIndex());
     Stream.of(nodeCalls(), linkCalls(), healthCalls(), ledgerCalls(), tasks.calls())
         .flatMap(List::stream)
@@ -349,6 +351,11 @@ public final class AgentApi implements DeclaredCalls {
    */
   public void withdrawResolvedAcks() {
     ackCalls.withdrawResolved();
+  }
+
+  /** Whether this node was removed from its swarm. Must not be called on the driver thread. */
+  public boolean isRemoved() {
+    return sources.isRemoved();
   }
 
   private List<LinkStatus> statuses() {

@@ -20,6 +20,7 @@ import io.echofield.swarmkit.feature.collect.status.SourceList;
 import io.echofield.swarmkit.feature.collect.status.SourceLoss;
 import io.echofield.swarmkit.feature.collect.status.SourceMetrics;
 import io.echofield.swarmkit.wire.collect.KnownSource;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,13 @@ final class CollectReporter implements Feature, ExecutionHook {
                 core ->
                     core.roster().members().stream()
                         .map(member -> member.name().text())
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toCollection(HashSet::new)));
+    // An open swarm has no members, and a node may learn of its removal without a new roster.
+    if (node.api().isRemoved()) {
+      members.remove(status.self());
+    } else {
+      members.add(status.self());
+    }
     return status.withLedger(
         members, losses.isEmpty() ? Map.of() : lossRecords().acknowledged(losses));
   }

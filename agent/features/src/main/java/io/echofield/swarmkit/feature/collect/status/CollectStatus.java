@@ -64,7 +64,7 @@ public record CollectStatus(
   /** Returns a copy that knows the names of the members, and the acknowledgements. */
   public CollectStatus withLedger(Set<String> members, Map<SourceLoss, LossExtent> extents) {
     Set<String> others =
-        received.stream()
+        sources().stream()
             .map(KnownSource::getStation)
             .filter(name -> !members.contains(name))
             .collect(Collectors.toSet());

@@ -250,7 +250,7 @@ class CollectStatusTest {
 
   @Test
   void aRemovedStationIsNotSending() {
-    assertThat(rowOf(base(NOW, report("a")).withLedger(Set.of("base"), Map.of())).text())
+    assertThat(rowOf(station(false, 1).withLedger(Set.of("base"), Map.of())).text())
         .isEqualTo("removed from the swarm");
   }
 }
