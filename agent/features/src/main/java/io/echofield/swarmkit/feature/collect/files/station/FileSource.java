@@ -233,7 +233,7 @@ public final class FileSource implements Source, AutoCloseable {
         .setReport(
             report()
                 .addAllLostHashes(stream.lostHashes())
-                .addAllRemaining(stream.remainingAges())
+                .addAllRemaining(stream.backlog().remainingAges())
                 .setAwaitsReceipt(awaitsReceipt))
         .build();
   }

@@ -12,16 +12,13 @@ import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
-import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceFailure;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
-import io.echofield.swarmkit.wire.collect.RemainingAge;
 import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
-import io.echofield.swarmkit.wire.collect.StreamFork;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.Closeable;
 import java.io.IOException;
@@ -56,6 +53,7 @@ final class FolderStream implements Closeable {
   private final FileTracker tracker;
   private final FolderScanner scanner;
   private final PiecePlanner planner;
+  private final Rewinder rewinder;
   private Optional<PlannedPiece> outstanding = Optional.empty();
   private boolean hasArrival;
   private boolean reusesContent;
@@ -64,9 +62,6 @@ final class FolderStream implements Closeable {
   private String tooLarge = "";
 
   private CollectHold tooLargeHold = CollectHold.NOT_HELD;
-
-  /** Whether the receiver has been ahead of this stream since it was opened. */
-  private boolean wasOvertaken;
 
   /** A fixed piece whose content the receiver could not get. */
   private Optional<StreamPosition> unavailable = Optional.empty();
@@ -102,6 +97,7 @@ final class FolderStream implements Closeable {
     this.index = files.index();
     this.tracker = new FileTracker(source, files);
     this.scanner = new FolderScanner(files, tracker, watcher);
+    this.rewinder = new Rewinder(source, files, tracker, history);
     this.planner = new PiecePlanner(folder, tracker, random);
     try {
       recover(checkpoint.get());
@@ -233,27 +229,6 @@ final class FolderStream implements Closeable {
     StreamPosition position = PieceFormat.positionOf(offer);
     return !isFixed(position)
         || (heldAt.isPresent() && unavailable.equals(Optional.of(position)) && !offer.getSkip());
-  }
-
-  /**
-   * Returns the age of what stays behind if a carrier takes all fixed pieces, or all but the last.
-   */
-  List<RemainingAge> remainingAges() throws IOException {
-    long last = checkpoint.get().getPosition().getNumber();
-    RemainingAge unpacked = ageAfter(last, now());
-    return fixed.isEmpty()
-        ? List.of(unpacked)
-        : List.of(ageAfter(last - 1, fixed.get(last).getWaitingSince()), unpacked);
-  }
-
-  private RemainingAge ageAfter(long piece, long packedSinceMillis) {
-    long millis =
-        Math.max(0, now() - Math.min(packedSinceMillis, index.tally().oldestMillis(now())));
-    return RemainingAge.newBuilder()
-        .setPiece(piece)
-        .setSeconds(millis / 1_000)
-        .setLate(millis > source.maxWaitMillis())
-        .build();
   }
 
   /** Returns the piece that follows the confirmed position, if there is one yet. */
@@ -587,8 +562,11 @@ final class FolderStream implements Closeable {
    * replaced.
    */
   private void continueFrom(ByteString receiverId, StreamPosition position) throws IOException {
-    beginBranch(receiverId, position);
-    wasOvertaken |= position.getNumber() > confirmed().getNumber();
+    rewinder.rewind(
+        position,
+        confirmed().getNumber(),
+        receiverId.equals(checkpoint.get().getReceiver()),
+        fixed.oldestMillis(now()));
     setOutstanding(Optional.empty());
     checkpoint.save(
         changed()
@@ -602,47 +580,6 @@ final class FolderStream implements Closeable {
     index.setConfirmedPiece(position.getNumber());
     history.add(position);
     scanner.requestScan();
-  }
-
-  /**
-   * Sends again what a receiver at this position may lack, and counts what the station no longer
-   * has.
-   */
-  private void beginBranch(ByteString receiverId, StreamPosition position) throws IOException {
-    LossRecord losses = files.losses();
-    long own = confirmed().getNumber();
-    Optional<Integer> branch = history.branchOf(position, losses.branch());
-    StreamFork fork =
-        StreamFork.newBuilder()
-            .setParent(branch.orElse(losses.branch()))
-            .setPiece(
-                branch.isPresent() ? position.getNumber() : Math.min(own, position.getNumber()))
-            .build();
-    if (branch.isEmpty() && position.getNumber() > own) {
-      files.missing().onStationRestored();
-    }
-    long shared = Math.min(own, losses.lastSharedPiece(fork));
-    tracker.resendAfter(
-        lastPieceAtReceiver(receiverId, position),
-        piece -> piece <= shared,
-        fixed.oldestMillis(now()));
-    history.endBranch(losses.branch());
-    boolean isSameDisk =
-        position.getNumber() > 0 && receiverId.equals(checkpoint.get().getReceiver());
-    losses.fork(fork, isSameDisk ? FileLoss.Cause.RESTORED : FileLoss.Cause.FORMER_DISK);
-  }
-
-  /** Returns the number of the last delivered piece that a receiver at this position still has. */
-  private long lastPieceAtReceiver(ByteString receiverId, StreamPosition position) {
-    long own = confirmed().getNumber();
-    if (position.getNumber() <= own) {
-      return history.contains(position) ? position.getNumber() : 0;
-    }
-    // A receiver that is ahead may have been restored too, so all is sent again. If that recurs
-    // without a restart, a clone is sending, and the two would repeat their files for ever. This
-    // guess is good enough to skip a transfer, but not to delete files.
-    boolean hasClone = wasOvertaken && receiverId.equals(checkpoint.get().getReceiver());
-    return hasClone && source.deletion().isEmpty() ? own : 0;
   }
 
   /** Returns the checkpoint with the present times and the outstanding piece. */
@@ -684,22 +621,15 @@ final class FolderStream implements Closeable {
     }
   }
 
+  FolderBacklog backlog() {
+    return new FolderBacklog(source, index.tally(), fixed, checkpoint.get(), now());
+  }
+
   /** Returns a summary of the source's backlog and errors. */
   SourceSummary.Builder summary() {
-    long now = now();
-    FileTally tally = index.tally();
-    FileSegment unfinished = checkpoint.get().getUnfinished();
-    long sentBytes = PieceFormat.end(unfinished) - unfinished.getBase();
-    long waitedMillis =
-        Math.max(0, now - Math.min(tally.oldestMillis(now), fixed.oldestMillis(now)));
+    FolderBacklog backlog = backlog();
     SourceSummary.Builder summary =
-        SourceSummary.newBuilder()
-            .setWaitingFiles(
-                Math.max(tally.waitingFiles() + fixed.files(), fixed.isEmpty() ? 0 : 1))
-            .setWaitingBytes(Math.max(0, tally.waitingBytes() - sentBytes) + fixed.bytes())
-            .setOldestAgeSeconds(waitedMillis / 1_000)
-            .addAllLosses(files.losses().losses())
-            .addAllFaults(tracker.faults());
+        backlog.summary().addAllLosses(files.losses().losses()).addAllFaults(tracker.faults());
     if (tracker.ready().waitsForRoom() || isOfferingTooLarge()) {
       summary.setHold(tooLargeHold).setTooLarge(SourceFaults.printable(tooLarge));
     } else if (files.missing().waitingOnAbsentDisks() > 0) {
@@ -707,7 +637,7 @@ final class FolderStream implements Closeable {
     }
     scanner.fault().ifPresent(summary::addFaults);
     return summary.addAllFaults(
-        SourceFaults.overdue(source, waitedMillis, clock.silentMillis(producedMillis())));
+        SourceFaults.overdue(source, backlog.waitedMillis(), clock.silentMillis(producedMillis())));
   }
 
   @Override

@@ -1,0 +1,74 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
+import io.echofield.swarmkit.wire.collect.FileLoss;
+import io.echofield.swarmkit.wire.collect.StreamFork;
+import io.echofield.swarmkit.wire.collect.StreamPosition;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Decides what a source sends again, and what is lost, if its receiver has an unexpected position.
+ * Not thread-safe.
+ */
+final class Rewinder {
+  private final FolderSetting source;
+  private final SourceFiles files;
+  private final FileTracker tracker;
+  private final PieceHistory history;
+
+  /** Whether the receiver has been ahead of the stream since that was opened. */
+  private boolean wasOvertaken;
+
+  Rewinder(FolderSetting source, SourceFiles files, FileTracker tracker, PieceHistory history) {
+    this.source = source;
+    this.files = files;
+    this.tracker = tracker;
+    this.history = history;
+  }
+
+  /**
+   * Sends again what a receiver at this position may lack, and counts what the station no longer
+   * has.
+   *
+   * @param own the last piece that was confirmed
+   * @param fixedSinceMillis since when the data in fixed pieces has waited
+   */
+  void rewind(StreamPosition position, long own, boolean isSameReceiver, long fixedSinceMillis)
+      throws IOException {
+    LossRecord losses = files.losses();
+
+    Optional<Integer> branch = history.branchOf(position, losses.branch());
+    StreamFork fork =
+        StreamFork.newBuilder()
+            .setParent(branch.orElse(losses.branch()))
+            .setPiece(
+                branch.isPresent() ? position.getNumber() : Math.min(own, position.getNumber()))
+            .build();
+    if (branch.isEmpty() && position.getNumber() > own) {
+      files.missing().onStationRestored();
+    }
+    long shared = Math.min(own, losses.lastSharedPiece(fork));
+    tracker.resendAfter(
+        lastPieceAtReceiver(position, own, isSameReceiver),
+        piece -> piece <= shared,
+        fixedSinceMillis);
+    history.endBranch(losses.branch());
+    boolean isSameDisk = position.getNumber() > 0 && isSameReceiver;
+    losses.fork(fork, isSameDisk ? FileLoss.Cause.RESTORED : FileLoss.Cause.FORMER_DISK);
+    wasOvertaken |= position.getNumber() > own;
+  }
+
+  /** Returns the number of the last delivered piece that a receiver at this position still has. */
+  private long lastPieceAtReceiver(StreamPosition position, long own, boolean isSameReceiver) {
+
+    if (position.getNumber() <= own) {
+      return history.contains(position) ? position.getNumber() : 0;
+    }
+    // A receiver that is ahead may have been restored too, so all is sent again. If that recurs
+    // without a restart, a clone is sending, and the two would repeat their files for ever. This
+    // guess is good enough to skip a transfer, but not to delete files.
+    boolean hasClone = wasOvertaken && isSameReceiver;
+    return hasClone && source.deletion().isEmpty() ? own : 0;
+  }
+}
