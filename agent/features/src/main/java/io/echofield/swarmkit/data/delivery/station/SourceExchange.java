@@ -42,6 +42,10 @@ public final class SourceExchange<T> {
   private SourceSummary reported = SourceSummary.getDefaultInstance();
   private long reportedMillis;
   private boolean hasNews;
+  private long reportedSerial;
+
+  /** Whether an earlier report may have reached the base after the latest one. */
+  private boolean mayBeOvertaken;
 
   /** A report that awaits its receipt. */
   private final class OpenReport {
@@ -153,6 +157,7 @@ public final class SourceExchange<T> {
     Optional<OpenReport> answered =
         pending.filter(open -> open.serial == serial && base.orElseThrow().author().equals(from));
     answered.ifPresent(open -> open.hold = source.kind().known(hold));
+    mayBeOvertaken |= serial != reportedSerial;
     return answered.isPresent();
   }
 
@@ -177,7 +182,9 @@ public final class SourceExchange<T> {
     pending = Optional.of(open);
     reported = report.getSummary();
     reportedMillis = clock.getAsLong();
+    reportedSerial = open.serial;
     hasNews = false;
+    mayBeOvertaken = false;
     notes.send(
         base.get().author(),
         CollectNote.newBuilder()
@@ -205,7 +212,7 @@ public final class SourceExchange<T> {
     if (!summary.getLossesList().equals(reported.getLossesList())) {
       return reportedMillis + (base.orElseThrow().isCostly() ? COSTLY_LOSS_MILLIS : LOSS_MILLIS);
     }
-    boolean stale = summary.getWaitingFiles() != reported.getWaitingFiles();
+    boolean stale = mayBeOvertaken || summary.getWaitingFiles() != reported.getWaitingFiles();
     return reportedMillis
         + (stale && !base.orElseThrow().isCostly() ? REFRESH_MILLIS : IDLE_REPORT_MILLIS);
   }

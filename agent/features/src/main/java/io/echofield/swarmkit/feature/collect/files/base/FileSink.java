@@ -72,6 +72,10 @@ public final class FileSink implements Sink {
       SourceKey key, SourceReport report, Fetcher fetcher) throws IOException {
     PieceOffer offer = report.getOffer();
     takeNoteOf(key, report);
+    if (report.getSummary().getWaitingFiles() == 0
+        && !report.getConfirmed().equals(store.inbox(key).position())) {
+      registry.recordOutOfStep(key);
+    }
     if (!report.hasOffer()
         && report.getSummary().getWaitingFiles() == 0
         && report.getSummary().getFaultsCount() == 0) {

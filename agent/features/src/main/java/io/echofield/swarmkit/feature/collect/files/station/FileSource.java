@@ -22,6 +22,7 @@ import io.echofield.swarmkit.wire.collect.PlannedPiece;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
+import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -117,10 +118,13 @@ public final class FileSource implements Source, AutoCloseable {
     }
     baseHasLostHashes = true;
     Optional<PieceOffer> offered = answered.map(stream::offer);
+    StreamPosition reported = stream.confirmed();
     if (folderFault.isEmpty()) {
       stream.accept(from, receipt);
     }
-    if (answered.isEmpty()) {
+    if (answered.isEmpty() && !reported.equals(stream.confirmed())) {
+      exchange.restart();
+    } else if (answered.isEmpty()) {
       exchange.end();
     } else if (!stream.next().map(stream::offer).equals(offered)) {
       adaptPieceSize(answered.get(), receipt.getDiscard());
