@@ -69,7 +69,8 @@ final class FileExaminer {
             stat,
             disk.id(),
             isTailKnown ? before.tail() : Sighting.readTail(folder, path, stat.size()));
-    TrackedFile file = withPresentTimes(known.withSighting(seen)).with(Mark.MISSING, false);
+    TrackedFile file =
+        withPresentTimes(known.withSighting(seen)).with(Mark.MISSING, false).with(Mark.GONE, false);
     if (!before.hasDisk()) {
       file =
           file.with(Mark.COMPANION, isCompanion(path))
@@ -141,9 +142,9 @@ final class FileExaminer {
     TrackedFile changed = mayBeUnchanged ? file : withNewContent(file);
     if (!isSameInode && !hasGrown) {
       boolean isOnOtherDisk = seen.disk() != before.disk() && known.homePiece() == 0;
-      boolean wasDeleted = known.is(Mark.MISSING) && known.is(Mark.HANDLED);
+
       missing.addReplaced(
-          path, known, !NameConventions.isNumbered(path) && !isOnOtherDisk && !wasDeleted);
+          path, known, !NameConventions.isNumbered(path) && !isOnOtherDisk && !known.is(Mark.GONE));
       onNewFile.accept(path);
       return changed.with(Mark.LASTING, false).with(Mark.GROWN, false).with(Mark.EDITED, false);
     } else if (mayBeUnchanged) {
@@ -151,10 +152,8 @@ final class FileExaminer {
     }
     boolean isEdit =
         known.is(Mark.LASTING) || clock.getAsLong() >= known.waitingSinceMillis() + ONE_GO_MILLIS;
-    // gzip and mv finish a copy by giving it the time of the file that they then delete.
-    boolean mayBeCopy =
-        seen.modifiedNanos() < before.modifiedNanos()
-            && (file.is(Mark.COMPRESSED) || seen.endsLike(before) || hasGrown);
+    // gzip finishes a file by giving it the time of the one that it then deletes.
+    boolean mayBeCopy = seen.modifiedNanos() < before.modifiedNanos() && file.is(Mark.COMPRESSED);
     boolean reusesName = known.homePiece() > 0 && !hasGrown;
     return changed
         .with(Mark.LASTING, known.is(Mark.LASTING) && !mayBeCopy && !reusesName)

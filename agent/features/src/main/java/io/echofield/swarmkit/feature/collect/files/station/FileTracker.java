@@ -414,7 +414,8 @@ final class FileTracker implements FileDeleter.Changes {
           if (!pieces.contains(file.homePiece())) {
             return;
           }
-          if (last.piece() > file.homePiece()) {
+          if (last.piece() > file.homePiece()
+              && !(last.renamed() && pieces.contains(last.piece()))) {
             index.put(key, file.withDelivered(last, last.piece()));
           } else if (!file.isDelivered() && !file.isInDoubt()) {
             TrackedFile waiting = file.undeliveredSince(Long.MAX_VALUE, false);

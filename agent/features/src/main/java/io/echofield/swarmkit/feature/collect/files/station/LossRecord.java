@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Durably counts the files that have left a station, and knows which of them the receiver lacks.
@@ -157,8 +158,10 @@ final class LossRecord {
 
   /**
    * Begins a new branch. The files of the pieces that do not lead to it are missing for this cause.
+   *
+   * @param isGuess whether the receiver's piece is unknown
    */
-  void fork(StreamFork fork, FileLoss.Cause cause) {
+  void fork(StreamFork fork, FileLoss.Cause cause, boolean isGuess) {
     state.addForks(fork);
     ranges.cutAfter(branch -> lastPiece(branch, branch()));
     ranges.replaceAll(
@@ -166,7 +169,12 @@ final class LossRecord {
           if (range.getLast() <= lastPiece(range.getBranch(), branch())) {
             return List.of(withCause(range, FileLoss.Cause.NONE));
           }
-          return List.of(isMissing(range) ? range : withCause(range, cause));
+          DeliveredRange.Builder lacking =
+              (isMissing(range) ? range : withCause(range, cause)).toBuilder();
+          if (isGuess || mayBeRepeated(range)) {
+            lacking.getFilesBuilder().setEstimated(true);
+          }
+          return List.of(lacking.build());
         });
     if (branch() == PieceHistory.BRANCHES_MAX) {
       ranges.replaceAll(
@@ -175,6 +183,15 @@ final class LossRecord {
       state.clearForks();
     }
     save();
+  }
+
+  /**
+   * Whether the receiver has earlier pieces that the branch of a range had given up, and so may
+   * have sent again.
+   */
+  private boolean mayBeRepeated(DeliveredRange range) {
+    return IntStream.range(0, range.getBranch())
+        .anyMatch(earlier -> lastPiece(earlier, branch()) > lastPiece(earlier, range.getBranch()));
   }
 
   /** Counts the files of confirmed pieces that a restored receiver has since moved past. */

@@ -54,7 +54,7 @@ final class MissingFiles {
     this.index = index;
     this.losses = losses;
     this.clock = clock;
-    this.renames = new RenameDetector(folder, source.settleMillis());
+    this.renames = new RenameDetector(folder);
   }
 
   /** Takes note that a record's path has no file. */
@@ -223,7 +223,7 @@ final class MissingFiles {
         renames.remove(sought.key());
         TrackedFile file = index.get(sought.key());
         if (file.is(Mark.MISSING)) {
-          index.put(sought.key(), file.with(Mark.HANDLED, true));
+          index.put(sought.key(), file.with(Mark.HANDLED, true).with(Mark.GONE, true));
         }
       }
     }
@@ -240,6 +240,9 @@ final class MissingFiles {
           }
         });
     flush();
+    if (index.tally().missingFiles() > 0) {
+      index.sync();
+    }
     losses.setFolder(source.folder());
   }
 

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 
 /**
  * The IDs of a source's latest delivered pieces. They show how far back a restored receiver has
- * gone. A missing ID only means that more is sent again, so additions are not synced.
+ * gone. Without an ID, more is sent again, and a loss is only estimated.
  */
 final class PieceHistory {
   /** Maximum number of branches, as {@link LossRecord} counts them. */
@@ -32,7 +32,12 @@ final class PieceHistory {
       return;
     }
     try (FileTree.Handle file = tree.openToWrite(FILE, FileTree.PRIVATE)) {
+      boolean isNew = file.size() == 0;
       file.write(offset(position), ProtoBytes.bytes(position.getPiece()).slice(0, ID_BYTES));
+      file.sync();
+      if (isNew) {
+        tree.syncFolder("");
+      }
     } catch (IOException e) {
       // Ignore the error, because delivery must continue on a full disk.
     }
@@ -65,9 +70,7 @@ final class PieceHistory {
   /** Durably sets the pieces of the present branch aside, before their numbers are used again. */
   void endBranch(int present) throws IOException {
     if (tree.stat(FILE).isPresent()) {
-      try (FileTree.Handle file = tree.openToWrite(FILE, FileTree.PRIVATE)) {
-        file.sync();
-      }
+
       tree.rename(FILE, pathOf(present));
     }
     for (int branch = 0; present == BRANCHES_MAX - 1 && branch <= present; branch++) {

@@ -18,8 +18,11 @@ final class RenameDetector {
   /** Maximum number of files, which then take about 5 MB. Further ones wait for the next scan. */
   private static final int FILES_MAX = 8_192;
 
+  /** A file that left so soon after a change may have changed once more, unseen. */
+  private static final long WRITING_MILLIS = 1_000;
+
   private final FileTree folder;
-  private final long settleMillis;
+
   private final Map<FileIndex.Key, Sought> soughtByKey = new LinkedHashMap<>();
   private final NavigableMap<Clue, Sought> soughtByClue =
       new TreeMap<>(
@@ -52,9 +55,8 @@ final class RenameDetector {
     }
   }
 
-  RenameDetector(FileTree folder, long settleMillis) {
+  RenameDetector(FileTree folder) {
     this.folder = folder;
-    this.settleMillis = settleMillis;
   }
 
   boolean isFull() {
@@ -125,7 +127,7 @@ final class RenameDetector {
     TrackedFile earlier = sought.file();
     Sighting seen = file.seen();
     boolean wasBeingWritten =
-        sought.sinceMillis() - earlier.changedMillis() < settleMillis && !earlier.is(Mark.MISSING);
+        sought.sinceMillis() - earlier.changedMillis() < WRITING_MILLIS && earlier.isQueued();
     boolean mayBeFinished =
         earlier.is(Mark.EDITED) && (wasBeingWritten || seen.endsLike(earlier.seen()));
     return seen.looksLike(earlier.seen())

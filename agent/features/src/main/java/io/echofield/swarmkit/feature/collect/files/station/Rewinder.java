@@ -55,7 +55,10 @@ final class Rewinder {
         fixedSinceMillis);
     history.endBranch(losses.branch());
     boolean isSameDisk = position.getNumber() > 0 && isSameReceiver;
-    losses.fork(fork, isSameDisk ? FileLoss.Cause.RESTORED : FileLoss.Cause.FORMER_DISK);
+    losses.fork(
+        fork,
+        isSameDisk ? FileLoss.Cause.RESTORED : FileLoss.Cause.FORMER_DISK,
+        branch.isEmpty() && position.getNumber() > 0);
     wasOvertaken |= position.getNumber() > own;
   }
 

@@ -16,9 +16,10 @@ import java.util.concurrent.TimeUnit;
  */
 record Sighting(long fingerprint, long size, long modifiedNanos, int disk, int inode, int tail) {
   static final Sighting NONE = new Sighting(0, 0, 0, 0, 0, 0);
-  static final int TAIL_BITS = 22;
+  static final int TAIL_BITS = 21;
 
-  private static final int TAIL_BYTES = 4_096;
+  private static final int TAIL_BYTES_MIN = 64;
+  private static final int TAIL_BYTES_MAX = 4_096;
 
   static Sighting of(FileTree.Stat stat, int disk, int tail) {
     int inode = Long.hashCode(stat.inode());
@@ -33,7 +34,8 @@ record Sighting(long fingerprint, long size, long modifiedNanos, int disk, int i
 
   /** Returns the checksum of the bytes before an offset; 0 if they cannot be read. */
   static int readTail(FileTree folder, String path, long end) {
-    int length = (int) Math.min(TAIL_BYTES, end);
+    // The first half is left out, because a header may still be filled in.
+    int length = (int) Math.min(Math.min(TAIL_BYTES_MAX, end), Math.max(TAIL_BYTES_MIN, end / 2));
     try (FileTree.Handle file = folder.openToRead(path)) {
       int checksum = Crc.of(file.read(end - length, length).toArray(), 0, length);
       return Math.max(1, checksum >>> (Integer.SIZE - TAIL_BITS));

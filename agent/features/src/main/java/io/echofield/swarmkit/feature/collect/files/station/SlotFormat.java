@@ -20,15 +20,22 @@ import java.util.Set;
 final class SlotFormat {
   /** The marks that are stored, from the lowest bit of the flags on. */
   private static final List<Mark> MARKS =
-      List.of(Mark.MISSING, Mark.LASTING, Mark.GROWN, Mark.EDITED, Mark.COMPANION, Mark.COMPRESSED);
+      List.of(
+          Mark.MISSING,
+          Mark.LASTING,
+          Mark.GROWN,
+          Mark.EDITED,
+          Mark.COMPANION,
+          Mark.COMPRESSED,
+          Mark.GONE);
 
-  private static final int RENAMED = 1 << 6;
-  private static final int AT_HOME = 1 << 7;
+  private static final int RENAMED = 1 << 7;
+  private static final int AT_HOME = 1 << 8;
 
   /** The last two bytes have no body check, but how many pieces earlier the content came home. */
-  private static final int AT_HOME_EARLIER = 1 << 8;
+  private static final int AT_HOME_EARLIER = 1 << 9;
 
-  private static final int HAS_FLAGS = 1 << 9;
+  private static final int HAS_FLAGS = 1 << 10;
 
   private SlotFormat() {}
 

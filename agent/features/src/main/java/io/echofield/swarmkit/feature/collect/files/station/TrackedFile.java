@@ -78,6 +78,8 @@ record TrackedFile(
     HANDLED,
     /** It is no longer at its path. */
     MISSING,
+    /** It was missing for so long that a new file at its path does not just overwrite it. */
+    GONE,
     /** It has lasted long enough to be sent. */
     LASTING,
     /** It was seen growing, and has not been rewritten since. */

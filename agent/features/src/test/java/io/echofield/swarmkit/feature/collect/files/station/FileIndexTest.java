@@ -72,7 +72,7 @@ class FileIndexTest {
                 + Texts.format("%02x%08x%016x%016x%016x%016x%02x", 4, 2, 3, 4, 5, 6, 7)
                 + "ab".repeat(32)
                 + Texts.format("%016x%016x%016x%016x", 8, 9, 10, 11)
-                + "a080000c000d");
+                + "a040000c000d");
   }
 
   @Test
