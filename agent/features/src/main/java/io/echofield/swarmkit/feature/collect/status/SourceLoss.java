@@ -48,10 +48,16 @@ public record SourceLoss(
                 loss.getCause(),
                 new LossExtent(counted, files, clamp(loss.getEarliest()), clamp(loss.getLatest())),
                 loss.getEstimated(),
-                !deleted && source.getHold() == CollectHold.OUT_OF_STEP));
+                !deleted && isOutOfStep(source)));
       }
     }
     return List.copyOf(found.values());
+  }
+
+  /** The summary keeps this hold while the receiver has another, such as the quota. */
+  private static boolean isOutOfStep(KnownSource source) {
+    return source.getHold() == CollectHold.OUT_OF_STEP
+        || source.getSummary().getHold() == CollectHold.OUT_OF_STEP;
   }
 
   private static long clamp(long reported) {

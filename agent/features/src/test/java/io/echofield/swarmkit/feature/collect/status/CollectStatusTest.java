@@ -219,6 +219,11 @@ class CollectStatusTest {
     assertThat(status.problems("/data")).isEmpty();
     assertThat(rowOf(status).lostFiles()).contains(0L);
     assertThat(rowOf(status).text()).contains("17 files may be missing", "unconfirmed");
+
+    KnownSource.Builder refused =
+        lost(FileLoss.Cause.FORMER_DISK, 17, 1, 2).setHold(CollectHold.QUOTA_REACHED);
+    refused.getSummaryBuilder().setHold(CollectHold.OUT_OF_STEP);
+    assertThat(rowOf(base(NOW, refused)).problems()).containsExactly("collect-quota");
   }
 
   @Test
