@@ -51,11 +51,10 @@ final class ReadyQueue {
   }
 
   /**
-   * Whether a file can be deferred without asking the receiver, which has no room for another
-   * already.
+   * Whether a file can be deferred without asking the receiver, which has declined another already.
    */
   boolean isTooLarge(String path, long bytes) {
-    return waitsForRoom() && bytes > roomBytes && !path.equals(retried);
+    return deferred.size() > 0 && 0 < roomBytes && roomBytes < bytes && !path.equals(retried);
   }
 
   boolean waitsForRoom() {
