@@ -64,6 +64,9 @@ class CollectCrashTest {
             CollectSimulation.sourceWith(DELETIONS.get(Math.floorMod(seed, DELETIONS.size()))));
     copies = new BaseCopies(() -> sim.collected);
     audit = new SourceAudit(sim.fromOutside(), copies, sim::receivedSources);
+    // A full disk cannot wait for a new receipt.
+    audit.confirmedByLostDisk =
+        () -> sim.disks.isFull.getAsBoolean() ? copies.beforeLosses() : List.of();
     sim.afterStep = audit.folder::onAgentStep;
     sim.afterReport = audit::requireTrueRow;
     sim.lossy = sim.random.nextBoolean();

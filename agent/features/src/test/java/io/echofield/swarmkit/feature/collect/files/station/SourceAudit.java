@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 final class SourceAudit {
   final WrittenFolder folder;
 
-  /** What a lost disk had whose receipts may still reach the station on a carrier. */
+  /** What a lost disk had on whose receipts the station may still rely. */
   Supplier<List<Copy>> confirmedByLostDisk = List::of;
 
   private final AuditedStation station;
@@ -106,7 +106,16 @@ final class SourceAudit {
     SourceRow row = row().orElseThrow();
     assertThat(row.waitingFiles()).as("waiting at rest: %s", row).contains(0L);
     List<WrittenFile> certain = missing(folder.gone(), Long.MAX_VALUE);
-    List<WrittenFile> possible = folder.gone().stream().filter(this::mayCountAsLost).toList();
+    List<SourceRow.Loss> losses = row.losses().orElse(List.of());
+    // A second backup or a late carrier can bring files back without the station's knowledge.
+    List<Copy> inDoubt =
+        losses.stream().anyMatch(loss -> loss.estimated().isPresent())
+            ? base.beforeLosses()
+            : List.of();
+    List<WrittenFile> possible =
+        folder.gone().stream()
+            .filter(file -> mayCountAsLost(file) || isIn(inDoubt, file, file.content))
+            .toList();
     bounds.add(hardship, certain.size(), lostFiles(), possible.size());
     if (hardship == Hardship.ORDINARY) {
       assertThat(lostFiles()).as("losses after ordinary events: %s", row).isZero();
@@ -114,8 +123,9 @@ final class SourceAudit {
     assertThat(certain)
         .as("losses that are not told: %s", row)
         .hasSizeLessThanOrEqualTo(lostFiles());
+
     assertThat(possible).as("false losses: %s", row).hasSizeGreaterThanOrEqualTo(lostFiles());
-    requireTruePeriods(row.losses().orElse(List.of()), certain);
+    requireTruePeriods(losses, certain);
   }
 
   private static void requireTruePeriods(List<SourceRow.Loss> losses, List<WrittenFile> lost) {
@@ -132,8 +142,11 @@ final class SourceAudit {
         && Instant.parse(loss.latest()).getEpochSecond() >= file.modified.getMin();
   }
 
+  /** Whether the base certainly has a file, under any of its names. */
   boolean isAtHome(WrittenFile file) {
-    return isIn(base.recorded(), file, file.content);
+    List<Copy> whole =
+        base.recorded().stream().filter(copy -> copy.content().equals(file.content)).toList();
+    return !file.content.isEmpty() && !file.returned && isIn(whole, file, file.content);
   }
 
   boolean isShortLived(WrittenFile file) {
@@ -147,7 +160,7 @@ final class SourceAudit {
   private List<WrittenFile> missing(List<WrittenFile> files, long asOfMillis) {
     List<Copy> visible = base.visible();
     return files.stream()
-        .filter(file -> file.seenMillis < asOfMillis)
+        .filter(file -> Math.max(file.seenMillis, file.noticeableMillis) < asOfMillis)
         .filter(file -> file.seen.filter(content -> !isIn(visible, file, content)).isPresent())
         .toList();
   }

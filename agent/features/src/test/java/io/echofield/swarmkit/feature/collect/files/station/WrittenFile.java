@@ -40,6 +40,9 @@ final class WrittenFile {
   /** Whether its content has changed without any of its attributes. */
   boolean mapped;
 
+  /** Whether a power cut has brought it back. To the agent it is then a new file. */
+  boolean returned;
+
   boolean gone;
 
   String path() {

@@ -29,6 +29,9 @@ final class WrittenFolder {
   private final List<WrittenFile> files = new ArrayList<>();
   private long session = -1;
 
+  /** Whether the agent was restored, and may not know that yet. */
+  private boolean restored;
+
   WrittenFolder(AuditedStation station) {
     this.station = station;
     this.disk = station.folder();
@@ -58,6 +61,7 @@ final class WrittenFolder {
         .forEach(old -> old.seen = Optional.empty());
     WrittenFile file = create(path);
     file.createdMillis = 0;
+    file.returned = true;
     file.content = content;
     file.modified.accept(modifiedSeconds(path));
     markChanged(file);
@@ -117,6 +121,7 @@ final class WrittenFolder {
     disk.removeDurably(file.path());
     station.disks().openPaths.remove(file.path());
     file.gone = true;
+    file.seen = file.seen.filter(content -> !restored);
     markChanged(file);
     announce(file.path());
   }
@@ -128,6 +133,8 @@ final class WrittenFolder {
     markChanged(file);
     file.content = content;
     file.gone = true;
+    file.returned = false;
+    restored = false;
     file.atRest = true;
     markSeen(file);
   }
@@ -154,6 +161,7 @@ final class WrittenFolder {
 
   /** Called when the agent's own state is restored or erased, so that it may forget any file. */
   void onAgentRestored() {
+    restored = true;
     for (WrittenFile file : files) {
       file.seen = Optional.empty();
       file.atRest = false;
@@ -186,8 +194,9 @@ final class WrittenFolder {
     file.atRest = false;
   }
 
+  /** An empty file is left out, because nothing tells it from another. */
   private void markSeen(WrittenFile file) {
-    if (!file.seen.equals(Optional.of(file.content))) {
+    if (!file.content.isEmpty() && !file.seen.equals(Optional.of(file.content))) {
       file.seen = Optional.of(file.content);
       file.seenMillis = station.now();
     }
