@@ -38,6 +38,7 @@ provide() {
         need curl curl
         need git git
         need ip iproute2
+        need logrotate logrotate
         need man man-db
         need mkfs.btrfs btrfs-progs
         need mkfs.ext4 e2fsprogs
@@ -46,6 +47,7 @@ provide() {
         need openssl openssl
         need ping iputils-ping
         need ps procps
+        need sqlite3 sqlite3
         need strace strace
         need xz xz-utils
         need_file /usr/share/i18n/locales/de_DE locales

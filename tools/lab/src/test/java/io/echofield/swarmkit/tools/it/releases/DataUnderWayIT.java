@@ -20,6 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.Test;
 @Needs.Mosquitto
 class DataUnderWayIT extends WithEarlierRelease {
   private static final int SMALL_BYTES = 200_000;
+
+  private static final int NOTE_BYTES = 1_000;
 
   /** More than the van takes. */
   private static final int LARGE_BYTES = 21_000_000;
@@ -74,8 +77,13 @@ class DataUnderWayIT extends WithEarlierRelease {
       awaitDeleted("second.mp4");
       awaitDeleted(LOG);
       takeFromBase(LOG);
+      for (String name : List.of("first-renamed.txt", "second-renamed.txt")) {
+        awaitDeleted(name);
+        takeFromBase(name);
+      }
       assertLateCarriersRepeatNothing();
-      assertNoFileIsLost();
+      switchTo(now, linkTo(basePort));
+      assertNoLossIsReported();
     }
   }
 
@@ -91,9 +99,15 @@ class DataUnderWayIT extends WithEarlierRelease {
     unloadAtStation(trip);
   }
 
-  /** The drive gets one picture and one message. The van gets two of each, and a part of a film. */
+  /**
+   * The drive gets one picture and one message. The van gets two of each, and a part of a film.
+   * Both get two notes, of which one is then renamed and the other deleted.
+   */
   private void loadAtStation(String trip) throws Exception {
     growLog();
+    for (String note : notes(trip)) {
+      write(camera(note), NOTE_BYTES);
+    }
     record(trip + "-drive.jpg", SMALL_BYTES);
     publish();
     awaitWaitingMessages(1);
@@ -113,9 +127,15 @@ class DataUnderWayIT extends WithEarlierRelease {
     record(trip + ".mp4", LARGE_BYTES);
     awaitOnVan(trip + ".mp4", true);
     van.stop();
-
+    String renamed = trip + "-renamed.txt";
+    Files.copy(Files.move(camera(trip + "-draft.txt"), camera(renamed)), original(renamed));
+    Files.delete(camera(trip + "-cleaned.txt"));
     publish();
     awaitWaitingMessages(3);
+  }
+
+  private static List<String> notes(String trip) {
+    return List.of(trip + "-draft.txt", trip + "-cleaned.txt");
   }
 
   /** Each carrier delivers, and gets receipts and a put. */
@@ -123,6 +143,10 @@ class DataUnderWayIT extends WithEarlierRelease {
     put(trip + "-drive.tar", SMALL_BYTES);
     insertDrive(base);
     takeFromBase(trip + "-drive.jpg");
+    for (String note : notes(trip)) {
+      write(original(note), NOTE_BYTES);
+      takeFromBase(note);
+    }
     awaitMessagesExceptLast(2);
 
     Lab.Node van = startVanAt(basePort);
@@ -172,6 +196,21 @@ class DataUnderWayIT extends WithEarlierRelease {
     assertThat(collected("")).isEmptyDirectory();
     assertThat(camera("")).isEmptyDirectory();
     assertThat(folder.resolve("maps")).isEmptyDirectory();
+  }
+
+  /** The deletion of one more picture shows that the base has a report of this run. */
+  private void assertNoLossIsReported() throws IOException {
+    record("last.jpg", SMALL_BYTES);
+    awaitDeleted("last.jpg");
+    for (Lab.Node node : List.of(station, base)) {
+      await(Lab.START_MAX)
+          .untilAsserted(
+              () ->
+                  assertThat(node.ask("file.list", Map.of()).docs("sources"))
+                      .filteredOn(row -> row.text("source").equals("camera"))
+                      .extracting(row -> row.text("text"))
+                      .containsExactly("up to date"));
+    }
   }
 
   private void createSwarm() throws Exception {
@@ -322,10 +361,12 @@ class DataUnderWayIT extends WithEarlierRelease {
   private void assertNoFileIsLost() throws IOException {
     for (Path original : FolderListing.of(original(""))) {
       String name = original.getFileName().toString();
-      Path archived = folder.resolve("archive").resolve(name);
-      assertThat(Files.mismatch(Files.exists(archived) ? archived : camera(name), original))
-          .as(name)
-          .isEqualTo(-1);
+      Path kept =
+          Stream.of(folder.resolve("archive").resolve(name), camera(name))
+              .filter(Files::exists)
+              .findFirst()
+              .orElse(collected(name));
+      assertThat(Files.mismatch(kept, original)).as(name).isEqualTo(-1);
     }
   }
 
