@@ -146,7 +146,13 @@ final class FileExaminer {
       missing.addReplaced(
           path, known, !NameConventions.isNumbered(path) && !isOnOtherDisk && !known.is(Mark.GONE));
       onNewFile.accept(path);
-      return changed.with(Mark.LASTING, false).with(Mark.GROWN, false).with(Mark.EDITED, false);
+      // With the age of a deleted file, a new one would be overdue before it has settled.
+      long since = known.is(Mark.MISSING) ? clock.getAsLong() : changed.waitingSinceMillis();
+      return changed
+          .withTimes(changed.changedMillis(), since)
+          .with(Mark.LASTING, false)
+          .with(Mark.GROWN, false)
+          .with(Mark.EDITED, false);
     } else if (mayBeUnchanged) {
       return changed;
     }

@@ -408,6 +408,7 @@ final class FileTracker implements FileDeleter.Changes {
 
   /** Stops counting on failed pieces for the files that were in them under another path. */
   void markMissedUnderOtherPaths(Set<Long> pieces) {
+    files.missing().reset();
     index.forEach(
         (key, file) -> {
           Delivered last = file.delivered();

@@ -94,6 +94,13 @@ final class FixedPieces {
         file, (long) block * BLOCK_BYTES, ALLOCATED_BYTES, PlannedPiece.parser());
   }
 
+  /** Whether any piece was ever planned for a carrier. */
+  boolean wasUsed() throws IOException {
+    try (FileTree.Handle file = tree.openToRead(FILE)) {
+      return read(file, 0).isPresent();
+    }
+  }
+
   /** Durably adds the next piece. */
   void add(PlannedPiece piece) throws IOException {
     int block = usedBlocks.nextClearBit(0);

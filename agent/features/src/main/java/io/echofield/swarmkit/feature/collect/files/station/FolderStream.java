@@ -97,7 +97,7 @@ final class FolderStream implements Closeable {
     this.index = files.index();
     this.tracker = new FileTracker(source, files);
     this.scanner = new FolderScanner(files, tracker, watcher);
-    this.rewinder = new Rewinder(source, files, tracker, history);
+    this.rewinder = new Rewinder(source, files, tracker, history, fixed);
     this.planner = new PiecePlanner(folder, tracker, random);
     try {
       recover(checkpoint.get());
@@ -353,6 +353,7 @@ final class FolderStream implements Closeable {
       confirm(receiver, receipt);
     } else if (!position.equals(confirmed())) {
       continueFrom(ProtoBytes.proto(receiver.bytes()), position);
+      rewinder.countSkipped(receipt);
     } else if (!fixed.isEmpty()) {
       if (receipt.getChanged() || isHeldInVain(receipt)) {
         unavailable = fixed.position(position.getNumber() + 1);

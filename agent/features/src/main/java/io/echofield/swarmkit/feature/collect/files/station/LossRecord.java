@@ -159,7 +159,7 @@ final class LossRecord {
   /**
    * Begins a new branch. The files of the pieces that do not lead to it are missing for this cause.
    *
-   * @param isGuess whether the receiver's piece is unknown
+   * @param isGuess whether the receiver may have some of them nevertheless
    */
   void fork(StreamFork fork, FileLoss.Cause cause, boolean isGuess) {
     state.addForks(fork);
@@ -201,9 +201,28 @@ final class LossRecord {
     ranges.replaceAll(
         range ->
             !isMissing(range) && first <= range.getFirst() && range.getLast() <= last
-                ? giveUp(withCause(range, FileLoss.Cause.RESTORED))
+                ? giveUpPassed(range)
                 : List.of(range));
     save();
+  }
+
+  /** Counts the files of pieces that lead to the present branch, but that its receiver skipped. */
+  void loseSkipped(Set<Long> pieces) {
+    ranges.replaceAll(
+        range ->
+            !isMissing(range)
+                    && range.getFirst() == range.getLast()
+                    && pieces.contains(range.getFirst())
+                ? giveUpPassed(range)
+                : List.of(range));
+    save();
+  }
+
+  /** The number is an estimate, because the receiver may have stored or salvaged some files. */
+  private List<DeliveredRange> giveUpPassed(DeliveredRange range) {
+    state.addLosses(
+        range.getFiles().toBuilder().setCause(FileLoss.Cause.RESTORED).setEstimated(true));
+    return List.of();
   }
 
   private List<DeliveredRange> giveUp(DeliveredRange range) {

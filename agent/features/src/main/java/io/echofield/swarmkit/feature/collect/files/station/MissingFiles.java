@@ -108,7 +108,7 @@ final class MissingFiles {
             .withDelivered(earlier.delivered().asRenamed(), earlier.homePiece());
     if (!overwritten) {
       add(key, file);
-    } else if (matters(file) && index.isConfirmed(file.delivered().piece())) {
+    } else if (matters(file)) {
       renames.add(new RenameDetector.Sought(key, file, clock.getAsLong()));
     }
   }
@@ -225,6 +225,8 @@ final class MissingFiles {
         if (file.is(Mark.MISSING)) {
           index.put(sought.key(), file.with(Mark.HANDLED, true).with(Mark.GONE, true));
         }
+      } else {
+        searchMillis = Math.min(searchMillis, sought.sinceMillis() + grace);
       }
     }
     awaitsReceipt = false;

@@ -129,7 +129,8 @@ final class RenameDetector {
     boolean wasBeingWritten =
         sought.sinceMillis() - earlier.changedMillis() < WRITING_MILLIS && earlier.isQueued();
     boolean mayBeFinished =
-        earlier.is(Mark.EDITED) && (wasBeingWritten || seen.endsLike(earlier.seen()));
+        (earlier.is(Mark.EDITED) && wasBeingWritten)
+            || (seen.size() > 0 && seen.endsLike(earlier.seen()));
     return seen.looksLike(earlier.seen())
         || seen.continues(earlier.seen(), folder, path)
         || (mayBeFinished && !file.is(Mark.LASTING));

@@ -2,10 +2,13 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.FileLoss;
+import io.echofield.swarmkit.wire.collect.PieceFailure;
+import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.StreamFork;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Decides what a source sends again, and what is lost, if its receiver has an unexpected position.
@@ -16,15 +19,22 @@ final class Rewinder {
   private final SourceFiles files;
   private final FileTracker tracker;
   private final PieceHistory history;
+  private final FixedPieces fixed;
 
   /** Whether the receiver has been ahead of the stream since that was opened. */
   private boolean wasOvertaken;
 
-  Rewinder(FolderSetting source, SourceFiles files, FileTracker tracker, PieceHistory history) {
+  Rewinder(
+      FolderSetting source,
+      SourceFiles files,
+      FileTracker tracker,
+      PieceHistory history,
+      FixedPieces fixed) {
     this.source = source;
     this.files = files;
     this.tracker = tracker;
     this.history = history;
+    this.fixed = fixed;
   }
 
   /**
@@ -55,11 +65,26 @@ final class Rewinder {
         fixedSinceMillis);
     history.endBranch(losses.branch());
     boolean isSameDisk = position.getNumber() > 0 && isSameReceiver;
-    losses.fork(
-        fork,
-        isSameDisk ? FileLoss.Cause.RESTORED : FileLoss.Cause.FORMER_DISK,
-        branch.isEmpty() && position.getNumber() > 0);
+    // A late carrier may bring confirmed pieces once more, and no receipt tells of that.
+    boolean isGuess = fixed.wasUsed() || (branch.isEmpty() && position.getNumber() > 0);
+    losses.fork(fork, isSameDisk ? FileLoss.Cause.RESTORED : FileLoss.Cause.FORMER_DISK, isGuess);
     wasOvertaken |= position.getNumber() > own;
+  }
+
+  /**
+   * Called after {@link #rewind}. A restored receiver may have got to its position by skipping
+   * pieces that it had once confirmed.
+   */
+  void countSkipped(PieceReceipt receipt) {
+    files
+        .losses()
+        .loseSkipped(
+            receipt.getFailuresList().stream()
+                .filter(
+                    failure ->
+                        failure.getFirst() == failure.getLast() && failure.getSegments().isEmpty())
+                .map(PieceFailure::getFirst)
+                .collect(Collectors.toSet()));
   }
 
   /** Returns the number of the last delivered piece that a receiver at this position still has. */

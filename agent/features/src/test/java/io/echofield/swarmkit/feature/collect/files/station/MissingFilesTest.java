@@ -206,4 +206,38 @@ class MissingFilesTest extends SourceStory {
     assertThat(ranges.compacted().stream().mapToLong(range -> range.getFiles().getFiles()).sum())
         .isBetween(later * 97 / 100, later * 103 / 100);
   }
+
+  @Test
+  void aFileThatIsRenamedAndTouchedUnseenIsNoLoss() {
+    letWait("a");
+    sim.station.stop(false);
+    sim.folder.move("a", "b");
+    sim.write("b", sim.folder.files().get("b"), 99);
+    reconnect();
+    assertThat(losses()).isEmpty();
+  }
+
+  @Test
+  void aNewFileWithTheNameOfAMissingOneSettlesFirst() {
+    letWait("a");
+    sim.run(600);
+    sim.remove("a");
+    sim.linkUp = true;
+    take("a");
+    sim.run(20);
+    assertThat(sim.collected.files()).isEmpty();
+    reconnect();
+  }
+
+  @Test
+  void aScanDuringTheSearchDoesNotDelayTheCount() {
+    letWait("a");
+    sim.remove("a");
+    sim.run(25);
+    take("day/b");
+    sim.announce("day");
+    sim.remove("day");
+    sim.run(10);
+    assertThat(losses()).containsExactly("DELETED 1 1..1");
+  }
 }

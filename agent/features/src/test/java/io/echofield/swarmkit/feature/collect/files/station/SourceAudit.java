@@ -61,6 +61,7 @@ final class SourceAudit {
   void beforeLossOfBase() {
     requireDeletedFiles();
     deleted.clear();
+    folder.onBaseRestored();
   }
 
   void requireDeletedFiles() {

@@ -43,6 +43,9 @@ final class WrittenFile {
   /** Whether a power cut has brought it back. To the agent it is then a new file. */
   boolean returned;
 
+  /** Whether it has yet to settle under a new name. A power cut may then make it look new. */
+  boolean justRenamed;
+
   boolean gone;
 
   String path() {

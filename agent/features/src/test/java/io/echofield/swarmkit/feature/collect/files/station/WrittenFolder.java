@@ -32,6 +32,8 @@ final class WrittenFolder {
   /** Whether the agent was restored, and may not know that yet. */
   private boolean restored;
 
+  private boolean everRestored;
+
   WrittenFolder(AuditedStation station) {
     this.station = station;
     this.disk = station.folder();
@@ -108,6 +110,7 @@ final class WrittenFolder {
           station.disks().openPaths.add(path);
         }
         name(file, path);
+        file.justRenamed = true;
         markChanged(file);
       }
     }
@@ -136,6 +139,7 @@ final class WrittenFolder {
     file.returned = false;
     restored = false;
     file.atRest = true;
+    file.justRenamed = false;
     markSeen(file);
   }
 
@@ -145,6 +149,9 @@ final class WrittenFolder {
     boolean restarted = session != station.agent().session;
     session = station.agent().session;
     for (WrittenFile file : files) {
+      if (restarted && file.justRenamed) {
+        file.seen = Optional.empty();
+      }
       if (restarted || (file.noticedMillis.isEmpty() && now >= file.noticeableMillis)) {
         file.noticedMillis = OptionalLong.of(now);
       }
@@ -152,6 +159,7 @@ final class WrittenFolder {
           && now - file.noticedMillis.orElse(now)
               >= station.source().settleMillis() + MARGIN_MILLIS) {
         file.atRest = true;
+        file.justRenamed = false;
         if (!file.gone && !file.mapped) {
           markSeen(file);
         }
@@ -162,9 +170,17 @@ final class WrittenFolder {
   /** Called when the agent's own state is restored or erased, so that it may forget any file. */
   void onAgentRestored() {
     restored = true;
+    everRestored = true;
     for (WrittenFile file : files) {
       file.seen = Optional.empty();
       file.atRest = false;
+    }
+  }
+
+  /** The base may go back to a time that a restored agent has forgotten. */
+  void onBaseRestored() {
+    if (everRestored) {
+      onAgentRestored();
     }
   }
 

@@ -1,0 +1,65 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.feature.carry.van.SimulatedVan;
+import io.echofield.swarmkit.feature.collect.files.PieceFailures;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.wire.collect.PieceReceipt;
+import io.echofield.swarmkit.wire.collect.StreamPosition;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a station counts as lost if its receipts come by van. */
+@Needs.Time
+@Gate
+class CarriedLossesTest {
+  @TempDir Path folder;
+  private CarrySimulation sim;
+  private CarryStation station;
+  private SimulatedVan van;
+
+  @BeforeEach
+  void loadLog() throws IOException {
+    sim = new CarrySimulation(folder, 1);
+    station = sim.stations.get(0);
+    van = sim.vans.get(0);
+    station.write("log", sim.randomBytes(100));
+    sim.drive(van, station, sim.base);
+  }
+
+  @Test
+  void aLogThatIsRotatedAwayBeforeItsReceiptComesIsNoLoss() throws IOException {
+    station.stop(false);
+    station.folder.move("log", "log.1");
+    station.write("log", sim.randomBytes(100));
+    sim.pass(60);
+    station.remove("log.1");
+    sim.drive(van, station, sim.base, station);
+
+    assertThat(station.sender.summary().getLossesList()).isEmpty();
+  }
+
+  @Test
+  void aLossIsAnEstimateAndStaysIfTheBaseCatchesUpBySkipping() throws IOException {
+    sim.drive(van, station);
+    StreamPosition delivered = station.stream.confirmed();
+    for (PieceReceipt.Builder receipt :
+        List.of(
+            PieceReceipt.newBuilder(),
+            PieceReceipt.newBuilder()
+                .setPosition(delivered)
+                .addFailures(PieceFailures.ofPiece(1)))) {
+      station.stream.accept(sim.base.self.author(), receipt.build());
+
+      assertThat(station.sender.summary().getLossesList())
+          .singleElement()
+          .matches(loss -> loss.getFiles() == 1 && loss.getEstimated());
+    }
+  }
+}
