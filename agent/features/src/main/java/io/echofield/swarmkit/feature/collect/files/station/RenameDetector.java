@@ -10,6 +10,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -105,7 +106,17 @@ final class RenameDetector {
     }
     return Optional.ofNullable(
             soughtByKey.get(FileIndex.Key.of(NameConventions.uncompressed(path))))
-        .or(() -> first(ClueKind.TIME, seen, sought -> true));
+        .or(
+            () ->
+                first(ClueKind.TIME, seen, sought -> mayBeCompressed(sought.file().seen(), seen)));
+  }
+
+  /** Some compressors drop the fraction of the second, and the last write may have gone unseen. */
+  private static boolean mayBeCompressed(Sighting original, Sighting compressed) {
+    long millis = TimeUnit.NANOSECONDS.toMillis(compressed.modifiedNanos());
+    return original.size() > 0
+        && (millis % 1_000 == 0
+            || millis >= TimeUnit.NANOSECONDS.toMillis(original.modifiedNanos()));
   }
 
   private Optional<Sought> first(ClueKind kind, Sighting seen, Predicate<Sought> matches) {
