@@ -30,6 +30,9 @@ public final class PieceFormat {
   /** The base counts the room for files and folders in blocks of this size. */
   public static final int BLOCK_BYTES = 4_096;
 
+  /** With this much room on the base, other files are worth storing although one does not fit. */
+  public static final long USEFUL_ROOM_BYTES = 128 * 1_024;
+
   private PieceFormat() {}
 
   /** Returns the bytes of a piece that precede its segments. */

@@ -94,7 +94,7 @@ public final class FileSink implements Sink {
     }
     store.dropUnfinishedFile(key, offer);
     long room = store.quota(key).pieceRoomBytes();
-    if (!offer.getFixed() && offer.getSize() > room && room >= PieceUnpacker.USEFUL_ROOM_BYTES) {
+    if (!offer.getFixed() && offer.getSize() > room && room >= PieceFormat.USEFUL_ROOM_BYTES) {
       return Optional.of(PieceReceipt.newBuilder().setDiscard(true));
     }
     Optional<Path> folder = store.admitOrPass(key, offer);

@@ -223,7 +223,7 @@ final class PieceStore {
   private boolean hasRoomForOthers(SourceKey key, PieceOffer tooLarge) throws IOException {
     long room = quota(key).pieceRoomBytes();
     return tooLarge.getFixed()
-        && room >= PieceUnpacker.USEFUL_ROOM_BYTES
+        && room >= PieceFormat.USEFUL_ROOM_BYTES
         && (tooLarge.getNeededBytes() > 0 || room >= quota(key).limitBytes() / FULL_QUOTA_DIVISOR);
   }
 

@@ -16,8 +16,6 @@ import java.util.List;
  * after a crash at any point. Used for one piece; not thread-safe.
  */
 final class PieceUnpacker {
-  /** With this much room, other files are worth storing although one does not fit. */
-  static final long USEFUL_ROOM_BYTES = 128 * 1_024;
 
   private final FileTree tree;
   private final SourceInbox inbox;
@@ -48,7 +46,7 @@ final class PieceUnpacker {
           // Over a link, a smaller piece helps, unless the room is needed for a copy of stored
           // bytes.
           if ((!offer.getFixed() && version.base() == 0)
-              || quota.pieceRoomBytes() < USEFUL_ROOM_BYTES) {
+              || quota.pieceRoomBytes() < PieceFormat.USEFUL_ROOM_BYTES) {
             finish(store);
             throw cause;
           }

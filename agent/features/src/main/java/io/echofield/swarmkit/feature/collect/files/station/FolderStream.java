@@ -40,8 +40,6 @@ import java.util.random.RandomGenerator;
  */
 final class FolderStream implements Closeable {
 
-  private static final long USEFUL_ROOM_BYTES = 128 * 1_024;
-
   private final FolderSetting source;
   private final SourceClock clock;
   private final CheckpointFile checkpoint;
@@ -378,7 +376,7 @@ final class FolderStream implements Closeable {
         receipt.getHold() == CollectHold.QUOTA_REACHED
             || receipt.getHold() == CollectHold.RECEIVER_FULL;
     if (!lacksRoom
-        || receipt.getRoomBytes() < USEFUL_ROOM_BYTES
+        || receipt.getRoomBytes() < PieceFormat.USEFUL_ROOM_BYTES
         || piece.getHeader().getSegmentsCount() > 1) {
       tooLarge = "";
       return;

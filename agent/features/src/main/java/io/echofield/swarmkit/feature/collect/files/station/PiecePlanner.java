@@ -28,7 +28,7 @@ final class PiecePlanner {
 
   /** Size at which a header is closed, which leaves room for one more segment. */
   private static final int HEADER_BYTES_FULL =
-      PieceFormat.HEADER_BYTES_MAX - 2 * TreePaths.BYTES_MAX - VersionDigest.HEAD_BYTES_MAX;
+      PieceFormat.HEADER_BYTES_MAX - 2 * TreePaths.BYTES_MAX - PieceFormat.HEAD_BYTES_MAX;
 
   /**
    * Tolerance for comparing modification times. FAT rounds them to 2 s, but only after the file

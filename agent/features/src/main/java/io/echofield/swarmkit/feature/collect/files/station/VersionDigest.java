@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.data.io.ByteRanges;
 import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Delivered;
 import java.io.IOException;
 import java.security.MessageDigest;
@@ -19,7 +20,6 @@ import java.util.zip.CRC32;
  * @param newHead the first bytes, if only they keep it from extending the delivered version
  */
 record VersionDigest(Bytes hash, int bodyCheck, boolean extendsDelivered, Optional<Bytes> newHead) {
-  static final int HEAD_BYTES_MAX = 16 * 1_024;
 
   /** A smaller file has too little body to be recognised by it. */
   private static final int FILE_BYTES_MIN = 1_024;
@@ -27,7 +27,7 @@ record VersionDigest(Bytes hash, int bodyCheck, boolean extendsDelivered, Option
   /** Reads the first {@code size} bytes of a file once. */
   static VersionDigest of(Manifest.Content file, long size, Delivered delivered)
       throws IOException {
-    Bytes first = file.read(0, (int) Math.min(HEAD_BYTES_MAX, size));
+    Bytes first = file.read(0, (int) Math.min(PieceFormat.HEAD_BYTES_MAX, size));
     Body body = new Body(size);
     Body earlierBody = new Body(delivered.size());
     Manifest.Content checked =
@@ -74,7 +74,7 @@ record VersionDigest(Bytes hash, int bodyCheck, boolean extendsDelivered, Option
   }
 
   private static int headBytes(long size) {
-    return (int) Math.min(HEAD_BYTES_MAX, size / 2);
+    return (int) Math.min(PieceFormat.HEAD_BYTES_MAX, size / 2);
   }
 
   /** The checksum of a version without its head. */
