@@ -113,6 +113,8 @@ public final class SourceInbox {
       tree.delete(markerPath(old.get(i)));
     }
     if (old.isEmpty()) {
+      // A killed process may have made the inbox without syncing it.
+      tree.createFolders(folder);
       tree.createFolder(markerPath(next));
     } else {
       tree.rename(markerPath(old.get(0)), markerPath(next));
