@@ -90,9 +90,9 @@ class CollectWritersIT {
     assertThat(outputOf(sqlite)).isEqualTo("wal");
     await("the closed database is deleted", TIMEOUT)
         .until(() -> Files.notExists(original(database)));
-    // The base keeps the outdated log, which SQLite would apply to a database beside it.
-    Path alone = Files.copy(copy(database), folder.resolve("readings.db"));
-    assertThat(outputOf(start("sqlite3", alone.toString(), "select a from r"))).isEqualTo("1\n2");
+
+    assertThat(outputOf(start("sqlite3", copy(database).toString(), "select a from r")))
+        .isEqualTo("1\n2");
     awaitUpToDate("database");
   }
 

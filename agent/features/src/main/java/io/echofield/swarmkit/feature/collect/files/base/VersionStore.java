@@ -23,6 +23,7 @@ final class VersionStore {
   private static final long COPIES_BYTES_MAX = 64 * 1_024;
 
   private final FileTree tree;
+  private final Collection<IncomingVersion> piece;
   private final StoredNames names;
   private final VersionWriter writer;
   private final RenameFinder finder;
@@ -46,6 +47,7 @@ final class VersionStore {
       StoredNames names,
       Collection<IncomingVersion> piece) {
     this.tree = tree;
+    this.piece = piece;
     this.names = names;
     this.writer = new VersionWriter(tree, inbox, quota);
     this.finder = new RenameFinder(tree, inbox, names, piece);
@@ -128,9 +130,24 @@ final class VersionStore {
     if (addsVersion) {
       recordMove(path, writer.setAside(path, old.get()));
       limit.count(path, old.get().size());
+      setAsideOutdatedJournals(version);
     }
     copy.ifPresent(kept -> recordMove(path, kept));
     writer.publish(draft, path);
+  }
+
+  /** SQLite would apply an outdated journal to the newer database beside it, which loses rows. */
+  private void setAsideOutdatedJournals(IncomingVersion database) throws IOException {
+    for (String journal : List.of(database.path() + "-wal", database.path() + "-journal")) {
+      Optional<FileTree.Stat> stat =
+          StoredNames.exists(tree, journal) ? tree.stat(journal) : Optional.empty();
+      if (stat.filter(old -> old.isFile() && old.modifiedNanos() < database.segment().getModified())
+              .isPresent()
+          && piece.stream().noneMatch(other -> other.path().equals(journal))) {
+        writer.setAside(journal, stat.get());
+        limit.count(journal, stat.get().size());
+      }
+    }
   }
 
   private Optional<String> syncedCopyOf(String path) throws IOException {
