@@ -74,7 +74,7 @@ final class FileExaminer {
     if (!before.hasDisk()) {
       file =
           file.with(Mark.COMPANION, isCompanion(path))
-              .with(Mark.COMPRESSED, !NameConventions.uncompressed(path).equals(path));
+              .with(Mark.COMPRESSED, NameConventions.isCompressed(path));
     }
     if (known.equals(TrackedFile.UNKNOWN)) {
       onNewFile.accept(path);

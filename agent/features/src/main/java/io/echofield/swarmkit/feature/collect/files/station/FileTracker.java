@@ -14,7 +14,9 @@ import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceFailure;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -55,6 +57,7 @@ final class FileTracker implements FileDeleter.Changes {
   private static final long RESEND_MILLIS_MAX = 6 * 3_600_000;
 
   private static final int CHANGES_TOLERATED = 2;
+  private static final int MOVED_PIECES_MAX = 8;
   private static final String REFUSED = "the base cannot store it: ";
 
   private final FolderSetting source;
@@ -63,6 +66,9 @@ final class FileTracker implements FileDeleter.Changes {
   private final FileIndex index;
   private final FileExaminer examiner;
   private final LongSupplier clock;
+
+  /** The last piece of each hash whose file had left its path when the receipt came. */
+  private final Map<Bytes, Long> pieceByMovedHash = new HashMap<>();
 
   private long readyCount;
   private String readError = "";
@@ -112,6 +118,7 @@ final class FileTracker implements FileDeleter.Changes {
     index.reset(
         (key, file) ->
             counted.test(key, file) ? Optional.empty() : Optional.of(change.apply(file)));
+    pieceByMovedHash.clear();
     files.missing().reset();
     PathQueue.deleteAll(files.state());
     settling = new DueQueue(files.state(), "settling", source.settleMillis() / SWEEPS_PER_DELAY);
@@ -148,6 +155,7 @@ final class FileTracker implements FileDeleter.Changes {
     FileIndex.Key key = FileIndex.Key.of(path);
     if (!filter.includesFile(TreePaths.name(path))) {
       index.remove(key);
+      stat.filter(Stat::isFile).ifPresent(found -> files.missing().onExcluded(path, found));
       return;
     } else if (stat.filter(Stat::isFile).isEmpty()) {
       files.missing().add(key, index.get(key));
@@ -341,6 +349,10 @@ final class FileTracker implements FileDeleter.Changes {
    */
   void markDelivered(String path, Delivered version, long modifiedNanos) {
     TrackedFile known = index.get(path);
+    if (known.seen().modifiedNanos() != modifiedNanos && isConfirmed(version)) {
+      pieceByMovedHash.values().removeIf(piece -> piece < version.piece() - MOVED_PIECES_MAX);
+      pieceByMovedHash.put(version.hash(), version.piece());
+    }
     if (known.equals(TrackedFile.UNKNOWN)) {
       return;
     }
@@ -358,6 +370,11 @@ final class FileTracker implements FileDeleter.Changes {
             .withDelivered(isProven ? version : version.withFingerprint(0), home)
             .withTimes(Math.min(now, known.changedMillis()), now)
             .withFailures(isConfirmed(version) ? 0 : known.failures()));
+  }
+
+  /** Returns once whether a content has just arrived under a path that it had left meanwhile. */
+  boolean pollMoved(Bytes hash) {
+    return pieceByMovedHash.remove(hash) != null;
   }
 
   boolean isConfirmed(Delivered version) {

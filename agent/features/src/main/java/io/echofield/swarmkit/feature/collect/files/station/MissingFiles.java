@@ -113,6 +113,22 @@ final class MissingFiles {
     }
   }
 
+  /**
+   * Takes note of a file that the source leaves out. A waiting file that has got such a name was
+   * not just overwritten.
+   */
+  void onExcluded(String path, FileTree.Stat stat) {
+    TrackedFile file =
+        TrackedFile.UNKNOWN
+            .withSighting(Sighting.of(stat, 0, 0))
+            .with(Mark.COMPRESSED, NameConventions.isCompressed(path));
+    renames
+        .find(path, file)
+        .filter(
+            sought -> sought.file().homePiece() == 0 && !index.get(sought.key()).is(Mark.MISSING))
+        .ifPresent(sought -> add(sought.key(), sought.file()));
+  }
+
   /** Takes note that a missing file's path has a file again. */
   void remove(FileIndex.Key key) {
     renames.remove(key);

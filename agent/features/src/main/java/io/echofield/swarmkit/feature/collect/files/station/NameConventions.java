@@ -38,6 +38,10 @@ final class NameConventions {
         .map(suffix -> path.substring(0, path.length() - suffix.length()));
   }
 
+  static boolean isCompressed(String path) {
+    return COMPRESSION.matcher(path).find();
+  }
+
   /** Returns a path without a suffix such as {@code .gz}. */
   static String uncompressed(String path) {
     return COMPRESSION.matcher(path).replaceFirst("");

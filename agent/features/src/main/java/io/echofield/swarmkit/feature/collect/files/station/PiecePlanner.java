@@ -220,6 +220,9 @@ final class PiecePlanner {
     if (earlier.renamed() && segment.getBase() > 0) {
       segment.setRenamedHash(ProtoBytes.proto(earlier.hash()));
     }
+    if (reusesContent && stat.size() > 0 && tracker.pollMoved(digest.hash())) {
+      segment.clearHead().setBase(stat.size()).setRenamedHash(segment.getHash());
+    }
     return Optional.of(new Version(segment.build(), fingerprint(file), digest.bodyCheck()));
   }
 

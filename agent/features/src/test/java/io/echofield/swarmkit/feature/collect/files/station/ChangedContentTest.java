@@ -105,4 +105,34 @@ class ChangedContentTest extends SourceStory {
 
     assertAllAtHome();
   }
+
+  @Test
+  void aFileThatIsRenamedBeforeItsReceiptComesTravelsOnce() {
+    take("a");
+    sim.beforeDownload = () -> sim.linkUp = false;
+    sim.run(60);
+    assertThat(sim.collected.files()).hasSize(1);
+
+    sim.beforeDownload = () -> {};
+    sim.folder.move("a", "b");
+    sim.run(120);
+    sim.linkUp = true;
+    sim.run(60);
+
+    assertAllAtHome();
+    assertThat(sim.sentBytes).isLessThan(11_000);
+  }
+
+  @Test
+  void theJournalOfADatabaseThatWasClosedBecomesAnOlderVersion() {
+    take("db", "db-wal");
+    sim.run(60);
+    take("db");
+    sim.remove("db-wal");
+    sim.run(60);
+
+    assertThat(sim.collected.files())
+        .hasSize(3)
+        .doesNotContainKey(CollectSimulation.HOME + "db-wal");
+  }
 }

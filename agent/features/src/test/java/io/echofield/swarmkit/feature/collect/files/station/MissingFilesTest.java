@@ -240,4 +240,15 @@ class MissingFilesTest extends SourceStory {
     sim.run(10);
     assertThat(losses()).containsExactly("DELETED 1 1..1");
   }
+
+  @Test
+  void aWaitingLogThatRotationTakesOutOfTheFilterIsLost() {
+    configure("/camera", Optional.empty(), "*.1");
+    letWait("log");
+    sim.folder.move("log", "log.1");
+    take("log");
+    sim.run(120);
+
+    assertThat(losses()).containsExactly("DELETED 1 1..1");
+  }
 }
