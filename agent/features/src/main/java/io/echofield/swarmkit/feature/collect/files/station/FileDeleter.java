@@ -317,7 +317,8 @@ final class FileDeleter {
   private boolean isInUse(String path, TrackedFile file, SourceDisks.Uses uses) throws IOException {
     boolean isEarly =
         deletesEarly() && clock.getAsLong() < file.changedMillis() + Deletion.DAILY.dueMillis();
-    return keepRules.mayBeInUse(path, file, uses) || (isEarly && keepRules.isLiveDatabase(path, file));
+    return keepRules.mayBeInUse(path, file, uses)
+        || (isEarly && keepRules.isLiveDatabase(path, file));
   }
 
   private long nextRecheckMillis() {

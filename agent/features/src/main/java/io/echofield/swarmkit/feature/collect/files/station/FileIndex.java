@@ -80,7 +80,17 @@ final class FileIndex implements Closeable {
   }
 
   /** A slot in a page that has been read; its offset is -1 if there is none. */
-  private record Place(int number, ByteBuffer page, int slot) {
+  private static final class Place {
+    final int number;
+    final byte[] page;
+    final int slot;
+
+    Place(int number, byte[] page, int slot) {
+      this.number = number;
+      this.page = page;
+      this.slot = slot;
+    }
+
     boolean exists() {
       return slot >= 0;
     }
@@ -90,7 +100,7 @@ final class FileIndex implements Closeable {
     }
 
     Key key() {
-      return Key.at(page.array(), slot);
+      return Key.at(page, slot);
     }
   }
 
@@ -156,7 +166,7 @@ final class FileIndex implements Closeable {
     if (place.exists()) {
       tally.remove(decode(place));
     } else {
-      place = new Place(place.number(), place.page(), findFree(place.page().array()));
+      place = new Place(place.number, place.page, findFree(place.page));
       if (!place.exists()) {
         boolean stored = grow() && put(key, record);
         overflowed |= !stored;
@@ -218,7 +228,7 @@ final class FileIndex implements Closeable {
           byte[] key = place.key().bytes();
           TrackedFile old = decode(place);
           // A power cut can leave two slots with one key.
-          boolean isFirst = find(place.page().array(), key) == place.slot();
+          boolean isFirst = find(place.page, key) == place.slot;
           Optional<TrackedFile> kept = isFirst ? change.apply(place.key(), old) : Optional.empty();
           if (!kept.equals(Optional.of(old))) {
             write(place, kept.map(record -> encode(key, record)).orElse(FREE_SLOT));
@@ -234,7 +244,7 @@ final class FileIndex implements Closeable {
       byte[] page = readPage(number);
       for (int slot = 0; slot < PAGE_BYTES; slot += SLOT_BYTES) {
         if (!skipped.get(bitOf(number, slot)) && isUsed(page, slot)) {
-          action.accept(new Place(number, ByteBuffer.wrap(page), slot));
+          action.accept(new Place(number, page, slot));
         }
       }
     }
@@ -244,7 +254,7 @@ final class FileIndex implements Closeable {
     byte[] bytes = key.bytes();
     int number = pageOf(bytes, 0, pages);
     byte[] page = readPage(number);
-    return new Place(number, ByteBuffer.wrap(page), find(page, bytes));
+    return new Place(number, page, find(page, bytes));
   }
 
   private static int bitOf(int number, int slot) {
@@ -253,7 +263,7 @@ final class FileIndex implements Closeable {
 
   private TrackedFile decode(Place place) {
     return place.exists()
-        ? SlotFormat.read(place.page().position(place.slot() + KEY_BYTES))
+        ? SlotFormat.read(ByteBuffer.wrap(place.page).position(place.slot + KEY_BYTES))
             .with(TrackedFile.Mark.HANDLED, handled.get(place.bit()))
         : TrackedFile.UNKNOWN;
   }
@@ -353,12 +363,12 @@ final class FileIndex implements Closeable {
   }
 
   private void write(Place place, Bytes bytes) {
-    if (bytes.equals(Bytes.copyOf(place.page().array(), place.slot(), place.slot() + SLOT_BYTES))) {
+    if (bytes.equals(Bytes.copyOf(place.page, place.slot, place.slot + SLOT_BYTES))) {
       return;
     }
     try {
       unsynced = true;
-      file.write((long) place.number() * PAGE_BYTES + place.slot(), bytes);
+      file.write((long) place.number * PAGE_BYTES + place.slot, bytes);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
