@@ -140,7 +140,7 @@ final class RenameDetector {
     boolean wasBeingWritten =
         sought.sinceMillis() - earlier.changedMillis() < WRITING_MILLIS && earlier.isQueued();
     boolean mayBeFinished =
-        (earlier.is(Mark.EDITED) && wasBeingWritten)
+        (earlier.is(Mark.EDITED) && wasBeingWritten && seen.size() >= earlier.seen().size())
             || (seen.size() > 0 && seen.endsLike(earlier.seen()));
     return seen.looksLike(earlier.seen())
         || seen.continues(earlier.seen(), folder, path)

@@ -251,4 +251,16 @@ class MissingFilesTest extends SourceStory {
 
     assertThat(losses()).containsExactly("DELETED 1 1..1");
   }
+
+  @Test
+  void aSmallerFileWithTheInodeOfADeletedOneHidesNoLoss() {
+    sim.folder.reusesInodes = true;
+    letWait("log");
+    append("log", 10);
+    sim.folder.removeDurably("log");
+    sim.announce("log");
+    take("a");
+    reconnect();
+    assertThat(losses()).hasSize(1);
+  }
 }
