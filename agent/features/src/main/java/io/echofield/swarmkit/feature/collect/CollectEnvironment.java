@@ -21,6 +21,7 @@ import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.feature.collect.files.RememberedDisk;
 import io.echofield.swarmkit.feature.collect.files.station.FolderInput;
+import io.echofield.swarmkit.feature.collect.files.station.RoomTurns;
 import io.echofield.swarmkit.feature.collect.messages.station.TopicInput;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
@@ -48,6 +49,7 @@ final class CollectEnvironment implements NoteSender {
   private final TransferServices transfers;
   private final CollectSettings settings;
   private final NoteCodec codec;
+  private final RoomTurns roomTurns = new RoomTurns();
   private final MachineBrokers brokers;
 
   CollectEnvironment(
@@ -88,7 +90,8 @@ final class CollectEnvironment implements NoteSender {
 
   private SourceInput newInput(SourceSetting source, RealFileTree state, Worker worker) {
     if (source instanceof FolderSetting files) {
-      return new FolderInput(files, () -> treeOf(files), state, transport(), this, worker);
+      return new FolderInput(
+          files, () -> treeOf(files), state, transport(), this, roomTurns, worker);
     }
     return new TopicInput(
         (TopicSetting) source, brokers, clientId(), state, transport(), this, worker);

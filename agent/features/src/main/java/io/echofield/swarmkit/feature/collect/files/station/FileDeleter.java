@@ -11,11 +11,9 @@ import io.echofield.swarmkit.wire.collect.SourceFault;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
@@ -30,7 +28,7 @@ final class FileDeleter {
   private static final long RECHECK_MILLIS_MAX = 60_000;
 
   /** How long a full disk waits for a new receipt. After that, the earlier ones must do. */
-  private static final long RECEIPT_MILLIS_MAX = 20_000;
+  private static final long RECEIPT_MILLIS_MAX = 3_000;
 
   /** How many of the oldest files one pass over the queue selects. */
   private static final int OLDEST_MAX = 2_000;
@@ -56,8 +54,8 @@ final class FileDeleter {
   private final NavigableSet<Aged> oldest = new TreeSet<>(OLDEST_FIRST);
   private final Map<String, TrackedFile> deleted = new HashMap<>();
 
-  /** The IDs of the disks that may have files to delete. */
-  private final Set<Integer> disksWithFiles = new HashSet<>();
+  /** By the ID of a disk, the date of the next file to delete there, or an earlier one. */
+  private final Map<Integer, Long> oldestNanosByDisk = new HashMap<>();
 
   /** The size of the largest recent file. */
   private long fileBytes;
@@ -98,7 +96,7 @@ final class FileDeleter {
     index.queue(path, file, Stage.AGING);
     aging.add(path, dueMillis(file));
     onFileReady(file);
-    disksWithFiles.add(file.seen().disk());
+    oldestNanosByDisk.merge(file.seen().disk(), file.seen().modifiedNanos(), Math::min);
     if (!oldest.isEmpty() && OLDEST_FIRST.compare(aged(path, file), oldest.last()) < 0) {
       oldest.add(aged(path, file));
       oldest.pollLast();
@@ -127,8 +125,7 @@ final class FileDeleter {
     if (now >= nextRecheckMillis()) {
       recheckKept();
     }
-    boolean hasCandidates = deletesEarly() || now >= nextSweepMillis();
-    wantsRoom = hasCandidates && disks.mounted().stream().anyMatch(this::needsRoom);
+    wantsRoom = deletesEarly() && disks.mounted().stream().anyMatch(this::mustMakeRoom);
     if (wantsRoom) {
       askedMillis = Math.min(askedMillis, now);
       if (now >= askedMillis + RECEIPT_MILLIS_MAX) {
@@ -176,7 +173,7 @@ final class FileDeleter {
         });
     undeletable.sweep(clock.getAsLong(), path -> retry(path, uses));
     if (deletesEarly()) {
-      makeRoom(uses);
+      disks.mounted().forEach(disk -> makeRoom(disk, uses));
     }
     wantsRoom = false;
     recordDeleted();
@@ -194,28 +191,31 @@ final class FileDeleter {
     return rule.minimumMillis() < rule.dueMillis();
   }
 
-  private boolean needsRoom(SourceDisks.Disk disk) {
-    return disksWithFiles.contains(disk.id()) && disks.needsRoom(disk, fileBytes);
+  private boolean mustMakeRoom(SourceDisks.Disk disk) {
+    return disks.mustMakeRoom(
+        disk, fileBytes, oldestNanosByDisk.getOrDefault(disk.id(), Long.MAX_VALUE));
   }
 
-  private void makeRoom(SourceDisks.Uses uses) {
-    for (SourceDisks.Disk disk : disks.mounted()) {
-      // Only a pass that has made progress is repeated.
-      long candidates = Long.MAX_VALUE;
-      while (needsRoom(disk)) {
-        if (oldest.isEmpty() || !disks.diskOf(oldest.first().path()).equals(disk)) {
-          selectOldest(disk);
-          if (oldest.isEmpty() || aging.size() >= candidates) {
-            disksWithFiles.remove(disk.id());
-            break;
-          }
-          candidates = aging.size();
+  private void makeRoom(SourceDisks.Disk disk, SourceDisks.Uses uses) {
+    // Only a pass that has made progress is repeated.
+    long candidates = Long.MAX_VALUE;
+    while (mustMakeRoom(disk)) {
+      if (oldest.isEmpty() || !disks.diskOf(oldest.first().path()).equals(disk)) {
+        selectOldest(disk);
+        if (oldest.isEmpty() || aging.size() >= candidates) {
+          oldestNanosByDisk.remove(disk.id());
+          continue;
         }
+        candidates = aging.size();
+      } else {
         Aged next = oldest.pollFirst();
         TrackedFile file = index.get(next.path());
         if (isAging(file) && file.changedMillis() == next.changedMillis()) {
           delete(next.path(), uses);
         }
+      }
+      if (!oldest.isEmpty()) {
+        oldestNanosByDisk.put(disk.id(), oldest.first().modifiedNanos());
       }
     }
   }

@@ -57,6 +57,7 @@ public final class FolderInput implements SourceInput {
       FileTree state,
       PieceTransport transport,
       NoteSender notes,
+      RoomTurns turns,
       Worker worker) {
     this.source = source;
     this.folders = folders;
@@ -66,7 +67,9 @@ public final class FolderInput implements SourceInput {
     this.notes = notes;
     this.worker = worker;
     this.disk = new RememberedDisk(FolderDisk.strict(Path.of(source.folder())), state, "disk");
-    this.disks = new RealSourceDisks(Path.of(source.folder()), Path.of("/"));
+    this.disks =
+        new RealSourceDisks(
+            Path.of(source.folder()), Path.of("/"), source.name(), turns, () -> worker.schedule(0));
   }
 
   @Override

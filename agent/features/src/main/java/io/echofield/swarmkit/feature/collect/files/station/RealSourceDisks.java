@@ -38,6 +38,9 @@ final class RealSourceDisks implements SourceDisks {
 
   private final FolderDisk folder;
   private final Path machine;
+  private final String source;
+  private final RoomTurns turns;
+  private final Runnable wake;
 
   /** The folder's own disk has the empty path. */
   private Map<String, Attached> diskByPath = Map.of();
@@ -60,7 +63,10 @@ final class RealSourceDisks implements SourceDisks {
   }
 
   /** {@code machine} is the root folder, in which tests invent mounts. */
-  RealSourceDisks(Path folder, Path machine) {
+  RealSourceDisks(Path folder, Path machine, String source, RoomTurns turns, Runnable wake) {
+    this.source = source;
+    this.turns = turns;
+    this.wake = wake;
     this.folder = new FolderDisk(folder);
     this.machine = machine;
   }
@@ -175,6 +181,13 @@ final class RealSourceDisks implements SourceDisks {
       }
     }
     return false;
+  }
+
+  @Override
+  public boolean mustMakeRoom(Disk disk, long fileBytes, long oldestNanos) {
+    RoomTurns.Seat seat = new RoomTurns.Seat(source, disk.id());
+    long largestBytes = turns.offer(seat, new RoomTurns.Offer(fileBytes, oldestNanos, wake));
+    return needsRoom(disk, largestBytes) && turns.isTurnOf(seat, LinkThread.monoMillis());
   }
 
   @Override

@@ -45,6 +45,15 @@ interface SourceDisks {
   boolean needsRoom(Disk disk, long fileBytes);
 
   /**
+   * Whether a disk needs room, and no other source has an older file to delete there.
+   *
+   * @param oldestNanos the date of the oldest deletable file; {@link Long#MAX_VALUE} without one
+   */
+  default boolean mustMakeRoom(Disk disk, long fileBytes, long oldestNanos) {
+    return oldestNanos != Long.MAX_VALUE && needsRoom(disk, fileBytes);
+  }
+
+  /**
    * Begins a round of deletions. The result looks at the processes on its first use, and again if
    * the round takes long.
    */

@@ -32,7 +32,7 @@ class RealSourceDisksTest {
     write("data/a", "content");
     folder = machine.resolve("data").toRealPath();
     file = folder.resolve("a");
-    disks = new RealSourceDisks(folder, machine);
+    disks = new RealSourceDisks(folder, machine, "camera", new RoomTurns(), () -> {});
     mount();
   }
 
@@ -50,7 +50,9 @@ class RealSourceDisksTest {
   }
 
   private Use realUse() throws IOException {
-    return new RealSourceDisks(folder, Path.of("/")).uses().of("a");
+    return new RealSourceDisks(folder, Path.of("/"), "camera", new RoomTurns(), () -> {})
+        .uses()
+        .of("a");
   }
 
   @Test
@@ -130,7 +132,8 @@ class RealSourceDisksTest {
     assertThat(disks.mounted()).isEqualTo(first);
 
     write("run/udev/data/b8:33", "E:ID_FS_UUID=AAAA-0002\n");
-    assertThat(new RealSourceDisks(folder, machine).mounted()).isNotEqualTo(first);
+    assertThat(new RealSourceDisks(folder, machine, "camera", new RoomTurns(), () -> {}).mounted())
+        .isNotEqualTo(first);
   }
 
   @Test
