@@ -168,8 +168,12 @@ public final class SourceList {
           carriers
               .map(CarrierRow::places)
               .orElse(source.hasCarried() ? "" : SourceProblems.text(hold));
-      case QUOTA_REACHED, RECEIVER_FULL, RECEIVER_FAILED, NOT_PUBLISHED, DISK_ABSENT, OUT_OF_STEP ->
+      case QUOTA_REACHED, RECEIVER_FULL, RECEIVER_FAILED, NOT_PUBLISHED, DISK_ABSENT ->
           SourceProblems.text(hold);
+      case OUT_OF_STEP ->
+          source.hasCarried()
+              ? SourceProblems.text(hold)
+              : "unconfirmed until the station reports again";
     };
   }
 

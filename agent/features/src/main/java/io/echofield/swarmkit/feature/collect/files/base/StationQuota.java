@@ -94,7 +94,7 @@ public final class StationQuota {
       throw new NoRoomException(
           CollectHold.QUOTA_REACHED,
           Texts.format(
-              "%s holds %s in %d files; its quota is %s, and %s more do not fit",
+              "%s holds %s in %d files and folders, hidden ones included; its quota is %s, and %s more do not fit",
               tree.locate(station),
               Texts.size(usedBytes),
               usedFiles,
