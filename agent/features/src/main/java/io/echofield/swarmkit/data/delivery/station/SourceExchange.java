@@ -178,13 +178,17 @@ public final class SourceExchange<T> {
     if (!hasNews && clock.getAsLong() < due) {
       return due;
     }
+    // A receipt does not say which repetition it answers.
+    mayBeOvertaken =
+        pending.filter(earlier -> earlier.serial == reportedSerial).isPresent()
+            && (mayBeOvertaken || !report.getSummary().equals(reported));
     OpenReport open = pending.orElseGet(() -> new OpenReport(Optional.empty()));
     pending = Optional.of(open);
     reported = report.getSummary();
     reportedMillis = clock.getAsLong();
     reportedSerial = open.serial;
     hasNews = false;
-    mayBeOvertaken = false;
+
     notes.send(
         base.get().author(),
         CollectNote.newBuilder()
