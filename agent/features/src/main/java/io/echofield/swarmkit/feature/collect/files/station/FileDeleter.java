@@ -267,7 +267,7 @@ final class FileDeleter {
         changes.onOtherContent(path);
       } else if (!keepIfInUse(path, file, uses) && isUnchanged(path, file)) {
         folder.delete(path);
-        index.put(FileIndex.Key.of(path), file.with(Mark.MISSING, true));
+        index.put(FileIndex.Key.of(path), file.with(Mark.MISSING, true).with(Mark.GONE, true));
         deleted.put(path, file);
       }
     } catch (IOException e) {

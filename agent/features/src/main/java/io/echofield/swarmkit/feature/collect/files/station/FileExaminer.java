@@ -138,13 +138,31 @@ final class FileExaminer {
                 && seen.disk() == before.disk()
                 && !known.is(Mark.MISSING));
     boolean hasGrown = (isSameInode || before.size() > 0) && seen.continues(before, folder, path);
-    boolean mayBeUnchanged = seen.endsLike(before) && file.homePiece() > 0;
+    boolean mayBeUnchanged =
+        seen.endsLike(before)
+            && file.homePiece() > 0
+            && (file.isInDoubt() || hasPackedContent(folder, path, file));
     TrackedFile changed = mayBeUnchanged ? file : withNewContent(file);
-    if (!isSameInode && !hasGrown) {
-      boolean isOnOtherDisk = seen.disk() != before.disk() && known.homePiece() == 0;
+    // A wiped card gives the same names and inode numbers to new pictures.
+    boolean isNextShot =
+        NameConventions.isShot(path)
+            && !known.isQueued()
+            && seen.tail() != before.tail()
+            && before.hasDisk()
+            && !(isSameInode && known.is(Mark.GROWN));
+    if ((!isSameInode || isNextShot) && !hasGrown) {
+      boolean isOnOtherDisk = seen.disk() != before.disk();
 
+      // A crash may have kept the source from recording its own deletion.
+      boolean wasDeleted =
+          known.is(Mark.GONE)
+              || (known.stage() == TrackedFile.Stage.AGING
+                  && !known.is(Mark.HANDLED)
+                  && !known.is(Mark.MISSING));
       missing.addReplaced(
-          path, known, !NameConventions.isNumbered(path) && !isOnOtherDisk && !known.is(Mark.GONE));
+          path,
+          known,
+          !NameConventions.isNumbered(path) && !isOnOtherDisk && !isNextShot && !wasDeleted);
       onNewFile.accept(path);
       // With the age of a deleted file, a new one would be overdue before it has settled.
       long since = known.is(Mark.MISSING) ? clock.getAsLong() : changed.waitingSinceMillis();
@@ -191,6 +209,15 @@ final class FileExaminer {
       return file.size() == version.size()
           && ByteRanges.hash(file, version.size()).equals(version.hash());
     } catch (EOFException e) {
+      return false;
+    }
+  }
+
+  /** Compares a file at once, for the rare records that cannot stay in doubt. */
+  static boolean hasPackedContent(FileTree folder, String path, TrackedFile file) {
+    try (FileTree.Handle content = folder.openToRead(path)) {
+      return file.packedHash().equals(Optional.of(ByteRanges.hash(content, file.seen().size())));
+    } catch (IOException e) {
       return false;
     }
   }

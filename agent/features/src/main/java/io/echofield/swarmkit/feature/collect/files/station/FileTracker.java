@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.io.FileTree.Stat;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Delivered;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Mark;
@@ -339,8 +340,14 @@ final class FileTracker implements FileDeleter.Changes {
   }
 
   /** Records the hash of a file that goes into a piece. */
-  void markPacked(Candidate file, Bytes hash) {
-    index.put(FileIndex.Key.of(file.path()), index.get(file.path()).packedAs(hash));
+  void markPacked(FileSegment version) {
+    TrackedFile known = index.get(version.getPath());
+    if (known.seen().hasDisk()
+        && known.seen().size() == version.getSize()
+        && known.seen().modifiedNanos() == version.getModified()) {
+      index.put(
+          FileIndex.Key.of(version.getPath()), known.packedAs(ProtoBytes.bytes(version.getHash())));
+    }
   }
 
   /**
@@ -356,8 +363,10 @@ final class FileTracker implements FileDeleter.Changes {
     if (known.equals(TrackedFile.UNKNOWN)) {
       return;
     }
+    // A file that has only been touched since is in doubt, and is compared.
     boolean isCurrent =
-        known.seen().size() == version.size() && known.seen().modifiedNanos() == modifiedNanos;
+        known.seen().size() == version.size()
+            && (known.seen().modifiedNanos() == modifiedNanos || known.isQueued());
     long home = known.homePiece() == 0 && isCurrent ? version.piece() : known.homePiece();
     // A card may have been exchanged for one with the same attributes since the piece was planned.
     boolean isProven =

@@ -118,6 +118,7 @@ final class FolderStream implements Closeable {
       recordDelivery(saved.getPiece());
     } else if (saved.hasPiece()) {
       setOutstanding(Optional.of(saved.getPiece()));
+      saved.getPiece().getHeader().getSegmentsList().forEach(tracker::markPacked);
     }
   }
 

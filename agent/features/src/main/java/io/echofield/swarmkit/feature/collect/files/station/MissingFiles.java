@@ -32,6 +32,7 @@ final class MissingFiles {
   private static final int ABSENT_FILES_MAX = 500_000;
 
   private final FolderSetting source;
+  private final FileTree folder;
   private final FileIndex index;
   private final LossRecord losses;
   private final LongSupplier clock;
@@ -51,6 +52,7 @@ final class MissingFiles {
       LossRecord losses,
       LongSupplier clock) {
     this.source = source;
+    this.folder = folder;
     this.index = index;
     this.losses = losses;
     this.clock = clock;
@@ -146,11 +148,17 @@ final class MissingFiles {
     RenameDetector.Sought sought = found.get();
     TrackedFile stored = index.get(sought.key());
     TrackedFile earlier = stored.is(Mark.MISSING) ? stored : sought.file();
+    TrackedFile renamed =
+        file.is(Mark.LASTING) ? file : inherit(path, file, earlier, sought.file().changedMillis());
+    // After a crash, two records are merged again, but without one the file's past would be lost.
+    index.put(FileIndex.Key.of(path), renamed);
     renames.remove(sought.key());
     index.remove(sought.key());
-    if (file.is(Mark.LASTING)) {
-      return file;
-    }
+    return renamed;
+  }
+
+  private TrackedFile inherit(
+      String path, TrackedFile file, TrackedFile earlier, long changedMillis) {
     TrackedFile renamed =
         file.with(Mark.LASTING, true)
             .with(Mark.GROWN, earlier.is(Mark.GROWN))
@@ -159,10 +167,12 @@ final class MissingFiles {
                 earlier.is(Mark.EDITED) && file.is(Mark.COMPRESSED) == earlier.is(Mark.COMPRESSED))
             .withDelivered(earlier.delivered().asRenamed(), earlier.homePiece())
             .withTimes(
-                (file.seen().looksLike(earlier.seen()) ? sought.file() : file).changedMillis(),
+                file.seen().looksLike(earlier.seen()) ? changedMillis : file.changedMillis(),
                 (earlier.stage().hasUndeliveredData() ? earlier : file).waitingSinceMillis());
+    boolean mayDiffer = earlier.isInDoubt() || !file.seen().looksLike(earlier.seen());
     boolean hasSameContent =
-        file.seen().endsLike(earlier.seen())
+        (file.seen().endsLike(earlier.seen())
+                && (!mayDiffer || FileExaminer.hasPackedContent(folder, path, renamed)))
             || (file.is(Mark.COMPRESSED) && !earlier.is(Mark.COMPRESSED));
     return hasSameContent ? renamed : renamed.withNewContent(file.changedMillis());
   }
@@ -266,7 +276,7 @@ final class MissingFiles {
 
   private void review(FileIndex.Key key, TrackedFile file, boolean isMounted) {
     boolean isAtHome = file.homePiece() > 0 && index.isConfirmed(file.homePiece());
-    if (!isMounted && isAtHome && absentDelivered++ < ABSENT_FILES_MAX) {
+    if (!isMounted && isAtHome && !file.is(Mark.MISSING) && absentDelivered++ < ABSENT_FILES_MAX) {
       index.put(key, file.withStage(Stage.IDLE).with(Mark.HANDLED, false));
     } else if (!file.is(Mark.MISSING)) {
       add(key, file);

@@ -14,6 +14,9 @@ final class NameConventions {
       List.of("-wal", "-shm", "-journal", ".wal", "-lock");
 
   private static final Pattern COMPRESSION = Pattern.compile("\\.(gz|bz2|xz|zst|lz4|zip)$");
+  private static final Pattern SHOT =
+      Pattern.compile(
+          "(?i)([0-9]{3}|_[0-9]+)\\.(jpe?g|png|tiff?|heic|dng|raw|cr[23]|nef|arw|wav|flac|mp[34]|m4a|mov|avi|mkv)$");
   private static final Pattern NUMBERED = Pattern.compile("\\.[0-9]{1,3}$");
   private static final Pattern ROTATED = Pattern.compile("(\\.[0-9]{1,3}|[._-][0-9][0-9_-]{7,})$");
 
@@ -50,6 +53,14 @@ final class NameConventions {
   /** Whether rotation gives this name to one log after the other, as with {@code app.log.7.gz}. */
   static boolean isNumbered(String path) {
     return NUMBERED.matcher(uncompressed(path)).find();
+  }
+
+  /**
+   * Whether a name is that of a counted picture or recording, as {@code IMG_0001.JPG}. The next one
+   * of that name is no newer version of it.
+   */
+  static boolean isShot(String path) {
+    return SHOT.matcher(path).find();
   }
 
   /**

@@ -202,7 +202,7 @@ final class PiecePlanner {
           file.path(), earlier.withFingerprint(fingerprint(file)), stat.modifiedNanos());
       return Optional.empty();
     }
-    tracker.markPacked(file, digest.hash());
+
     FileSegment.Builder segment =
         FileSegment.newBuilder()
             .setPath(file.path())
@@ -223,6 +223,7 @@ final class PiecePlanner {
     if (reusesContent && stat.size() > 0 && tracker.pollMoved(digest.hash())) {
       segment.clearHead().setBase(stat.size()).setRenamedHash(segment.getHash());
     }
+    tracker.markPacked(segment.build());
     return Optional.of(new Version(segment.build(), fingerprint(file), digest.bodyCheck()));
   }
 

@@ -263,4 +263,28 @@ class MissingFilesTest extends SourceStory {
     reconnect();
     assertThat(losses()).hasSize(1);
   }
+
+  @Test
+  void picturesOfAWipedCardAreLostAlthoughTheirNamesComeBack() {
+    letWait("IMG_0001.JPG", "latest.jpg");
+    sim.station.stop(false);
+    take("IMG_0001.JPG", "latest.jpg");
+    reconnect();
+
+    assertThat(losses()).containsExactly("DELETED 1 1..1");
+  }
+
+  @Test
+  void aNewBaseLacksTheFilesOfAnEarlierCardWithTheSameNames() {
+    take("a");
+    sim.run(60);
+    sim.station.stop(false);
+    sim.disks.disk = new SourceDisks.Disk(2, false);
+    take("a");
+    sim.run(120);
+    sim.replaceBase();
+    reconnect();
+
+    assertThat(losses()).containsExactly("FORMER_DISK 1 1..1");
+  }
 }
