@@ -17,6 +17,7 @@ final class BaseCopies {
   /** The archived files whose arrival the present disk has recorded. */
   private List<Copy> archivedFromDisk = new ArrayList<>();
 
+  private final List<Copy> unrecorded = new ArrayList<>();
   private final List<Copy> beforeLosses = new ArrayList<>();
 
   /** A file on the base. Its path has a suffix if it is an older version. */
@@ -53,6 +54,14 @@ final class BaseCopies {
     };
   }
 
+  /**
+   * Called after a crash with what was there before the last piece. The base may have no record of
+   * the rest.
+   */
+  void onCrash(List<Copy> before) {
+    visible().stream().filter(copy -> !before.contains(copy)).forEach(unrecorded::add);
+  }
+
   /** Called before the disk is erased, replaced or restored. */
   void beforeLoss() {
     beforeLosses.addAll(visible());
@@ -69,9 +78,11 @@ final class BaseCopies {
     return join(archived, disk.get().syncedFiles());
   }
 
-  /** As {@link #synced}, without archived files of which a restored base cannot know. */
+  /** As {@link #synced}, without the files of which a restored or crashed base cannot know. */
   List<Copy> recorded() {
-    return join(archivedFromDisk, disk.get().syncedFiles());
+    return join(archivedFromDisk, disk.get().syncedFiles()).stream()
+        .filter(copy -> !unrecorded.contains(copy))
+        .toList();
   }
 
   /** Returns all that the owner had at some moment when a disk was lost. */

@@ -97,7 +97,12 @@ class CarryCrashTest {
     }
     try {
       for (int step = 0; step < STEPS; step++) {
+        List<BaseCopies.Copy> before = audit.base.visible();
+        long session = sim.base.session;
         step();
+        if (sim.base.session != session || !sim.base.running) {
+          audit.base.onCrash(before);
+        }
       }
       finish();
       sim.stations.forEach(station -> audit.of(station).requireAllAccountedFor(hardship, BOUNDS));

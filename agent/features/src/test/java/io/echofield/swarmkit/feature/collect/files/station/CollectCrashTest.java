@@ -41,6 +41,8 @@ class CollectCrashTest {
   private BaseCopies copies;
   private SourceAudit audit;
   private EventMix events;
+  private Optional<List<BaseCopies.Copy>> beforeLastPiece = Optional.empty();
+  private long baseSession;
   private final List<Runnable> baseBackups = new ArrayList<>();
   private final List<Runnable> stationBackups = new ArrayList<>();
 
@@ -66,8 +68,13 @@ class CollectCrashTest {
     audit = new SourceAudit(sim.fromOutside(), copies, sim::receivedSources);
     // A full disk cannot wait for a new receipt.
     audit.confirmedByLostDisk =
-        () -> sim.disks.isFull.getAsBoolean() ? copies.beforeLosses() : List.of();
-    sim.afterStep = audit.folder::onAgentStep;
+        () ->
+            sim.disks.isFull.getAsBoolean()
+                    && sim.source.deletion().equals(Optional.of(Deletion.WHEN_FULL))
+                ? copies.beforeLosses()
+                : List.of();
+    sim.beforeDownload = () -> beforeLastPiece = Optional.of(copies.visible());
+    sim.afterStep = this::afterStep;
     sim.afterReport = audit::requireTrueRow;
     sim.lossy = sim.random.nextBoolean();
     addEvents(hardship);
@@ -78,6 +85,15 @@ class CollectCrashTest {
           "-Dechofield.collect.seeds=1 -Dechofield.seed=" + seed + ": " + e + "\n" + sim.story(),
           e);
     }
+  }
+
+  private void afterStep() {
+    if (sim.base.session != baseSession) {
+      beforeLastPiece.ifPresent(copies::onCrash);
+    }
+    baseSession = sim.base.session;
+    beforeLastPiece = Optional.empty();
+    audit.folder.onAgentStep();
   }
 
   private void run(Hardship hardship) throws IOException {

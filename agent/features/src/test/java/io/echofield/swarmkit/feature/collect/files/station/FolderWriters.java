@@ -55,7 +55,10 @@ final class FolderWriters {
       case 6 -> rotateLogs();
       case 7, 8, 9 -> recordSound();
       case 10 -> anyFile().ifPresent(this::changeAttributes);
-      case 11 -> anyFile().ifPresent(file -> folder.move(file.path(), "renamed-" + ++names));
+      case 11 ->
+          anyFile()
+              .filter(file -> !file.justRewritten)
+              .ifPresent(file -> folder.move(file.path(), "renamed-" + ++names));
       case 12 -> renameAlbum();
       case 13 -> writeShortLivedFile();
       case 14 -> openOrCloseFile();

@@ -40,11 +40,20 @@ final class WrittenFile {
   /** Whether its content has changed without any of its attributes. */
   boolean mapped;
 
-  /** Whether a power cut has brought it back. To the agent it is then a new file. */
+  /**
+   * Whether it is a new file to the agent, because a power cut brought it back or the agent was
+   * restored.
+   */
   boolean returned;
 
   /** Whether it has yet to settle under a new name. A power cut may then make it look new. */
   boolean justRenamed;
+
+  /**
+   * Whether it was rewritten, and the agent may not know. Under a new name it would be another
+   * file.
+   */
+  boolean justRewritten;
 
   boolean gone;
 

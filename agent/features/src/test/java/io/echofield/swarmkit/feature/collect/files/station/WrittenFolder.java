@@ -84,6 +84,7 @@ final class WrittenFolder {
             + content.size()
             + " bytes, dated "
             + modifiedSeconds);
+    file.justRewritten |= !content.startsWith(file.content);
     file.content = content;
     file.seen = file.seen.filter(content::startsWith);
     file.modified.accept(modifiedSeconds);
@@ -152,7 +153,7 @@ final class WrittenFolder {
       if (restarted && file.justRenamed) {
         file.seen = Optional.empty();
       }
-      if (restarted || (file.noticedMillis.isEmpty() && now >= file.noticeableMillis)) {
+      if ((restarted || file.noticedMillis.isEmpty()) && now >= file.noticeableMillis) {
         file.noticedMillis = OptionalLong.of(now);
       }
       if (!file.atRest
@@ -160,6 +161,7 @@ final class WrittenFolder {
               >= station.source().settleMillis() + MARGIN_MILLIS) {
         file.atRest = true;
         file.justRenamed = false;
+        file.justRewritten = false;
         if (!file.gone && !file.mapped) {
           markSeen(file);
         }
@@ -174,6 +176,7 @@ final class WrittenFolder {
     for (WrittenFile file : files) {
       file.seen = Optional.empty();
       file.atRest = false;
+      file.returned |= !file.gone;
     }
   }
 
