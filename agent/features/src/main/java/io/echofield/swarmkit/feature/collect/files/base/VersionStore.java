@@ -33,7 +33,7 @@ final class VersionStore {
   /** For a stored file, the station's path under which a copy of it is expected. */
   private final HintTable copies;
 
-  /** For a version that a late piece has set aside, the name that it got. */
+  /** For a version that a late piece has brought, the name that it got. */
   private final HintTable lateNames;
 
   // by the destination of a verified version
@@ -97,6 +97,11 @@ final class VersionStore {
   /** Stores a verified version under its name. Returns false if it no longer matches its hash. */
   boolean store(IncomingVersion version) throws IOException {
     String path = version.path();
+    if (lateNames.get(identity(version)).equals(Optional.of(TreePaths.name(path)))
+        && tree.stat(path).isEmpty()) {
+      // The source does not know of the late piece, and the owner has moved its file away.
+      return true;
+    }
     String earlier = origins.getOrDefault(path, path);
     // Another file of the piece may have taken its place, as on a disk that ignores case.
     if (version.base() > 0
@@ -265,6 +270,7 @@ final class VersionStore {
     Optional<FileTree.Stat> present = tree.stat(path);
     if (present.isEmpty()) {
       writer.publish(writer.draft(version, earlier), path);
+      lateNames.put(identity(version), TreePaths.name(path));
       return;
     }
     limit.require(version, present.get().size());
