@@ -184,9 +184,7 @@ public final class VanClient implements Carrier, AutoCloseable {
       // The van has lost this parcel, which must not end the stop.
       return Optional.empty();
     }
-    if (fetching.isEmpty()) {
-      deleteOldDownloads();
-    }
+
     Path folder = staging.downloadFolder(van.author());
     PieceTransport.Fetching started =
         transport.fetch(
@@ -212,14 +210,6 @@ public final class VanClient implements Carrier, AutoCloseable {
   @Override
   public void remove(SignedParcel parcel) throws IOException {
     requireDone(call(CarryNote.newBuilder().setRemove(ProtoBytes.proto(parcel.id()))));
-  }
-
-  private void deleteOldDownloads() {
-    try {
-      staging.deleteOldDownloads(System.currentTimeMillis());
-    } catch (IOException e) {
-      // What another van has left must not keep this one from delivering.
-    }
   }
 
   private static void requireDone(VanAnswer answer) throws IOException {
