@@ -167,7 +167,7 @@ public final class FileSink implements Sink {
       PieceFailures.addToNote(receipt, store.failures(key));
       receipt
           .setRoomBytes(store.quota(key).pieceRoomBytes())
-          .setPosition(store.inbox(key).position());
+          .setPosition(store.durablePosition(key));
     } catch (IOException e) {
       receipt.setHold(CollectHold.RECEIVER_FAILED);
     }
@@ -214,7 +214,7 @@ public final class FileSink implements Sink {
     try {
       PieceReceipt.Builder receipt =
           PieceReceipt.newBuilder()
-              .setPosition(store.inbox(key).position())
+              .setPosition(store.durablePosition(key))
               .setReusesContent(true)
               .setRoomBytes(store.quota(key).pieceRoomBytes())
               .addAllFailures(store.failures(key));

@@ -56,6 +56,7 @@ final class PieceStore {
   private final Supplier<Optional<Long>> quotaBytes;
   private final SourceRegistry registry;
   private final LongSupplier clock;
+  private final Set<SourceKey> syncedSources = new HashSet<>();
   private final Map<String, StationQuota> quotaByStation = new HashMap<>();
   private final Map<SourceKey, NavigableMap<Long, String>> refusalsBySource = new HashMap<>();
 
@@ -83,6 +84,15 @@ final class PieceStore {
   StationQuota quota(SourceKey key) {
     return quotaByStation.computeIfAbsent(
         key.station(), station -> new StationQuota(tree, station, quotaBytes, clock));
+  }
+
+  /** Returns the position for a receipt. A killed process may have left it unsynced. */
+  StreamPosition durablePosition(SourceKey key) throws IOException {
+    if (!syncedSources.contains(key)) {
+      inbox(key).sync();
+      syncedSources.add(key);
+    }
+    return inbox(key).position();
   }
 
   /** Whether a piece is the next one of its source. */
@@ -377,6 +387,7 @@ final class PieceStore {
 
   void forget(SourceKey key) throws IOException {
     refusalsBySource.remove(key);
+    syncedSources.remove(key);
     inbox(key).deletePartialData();
   }
 

@@ -88,6 +88,12 @@ public final class SourceInbox {
         .orElse(StreamPosition.getDefaultInstance());
   }
 
+  void sync() throws IOException {
+    if (tree.stat(folder).isPresent()) {
+      tree.syncFolder(folder);
+    }
+  }
+
   FailureMarkers failures() {
     return new FailureMarkers(tree, folder);
   }
