@@ -155,7 +155,7 @@ final class FileExaminer {
 
       // A crash may have kept the source from recording its own deletion.
       boolean wasDeleted =
-          known.is(Mark.GONE)
+          missing.isGone(known)
               || (known.stage() == TrackedFile.Stage.AGING
                   && !known.is(Mark.HANDLED)
                   && !known.is(Mark.MISSING));

@@ -562,6 +562,8 @@ final class FolderStream implements Closeable {
    * replaced.
    */
   private void continueFrom(ByteString receiverId, StreamPosition position) throws IOException {
+    // A backup may have this piece, although its receipt never came.
+    outstanding.map(PieceFormat::positionOf).ifPresent(history::add);
     rewinder.rewind(
         position,
         confirmed().getNumber(),

@@ -45,6 +45,7 @@ final class LossRecord {
     this.state = file.load().orElse(DepartedFiles.getDefaultInstance()).toBuilder();
     this.ranges = new DeliveredRanges(state.getDeliveredList());
     this.losses = addUp();
+    this.unsaved = !allocate();
   }
 
   /** Whether the source's records are of this folder. Those of another one show no loss. */
@@ -266,18 +267,25 @@ final class LossRecord {
     state.clearLosses().addAllLosses(finalLosses);
     state.clearDelivered().addAllDelivered(ranges.compacted());
     losses = addUp();
-    try {
-      file.allocate();
-    } catch (IOException e) {
-      // A station that was upgraded on a full disk must go on delivering and deleting.
-      unsaved = true;
+    unsaved = !allocate();
+    if (unsaved) {
       return;
     }
     try {
       file.save(state.setRevision(state.getRevision() + 1).build());
-      unsaved = false;
+
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  private boolean allocate() {
+    try {
+      file.allocate();
+      return true;
+    } catch (IOException e) {
+      // A station that was upgraded on a full disk must go on delivering and deleting.
+      return false;
     }
   }
 }

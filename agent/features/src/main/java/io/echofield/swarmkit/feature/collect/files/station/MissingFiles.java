@@ -93,6 +93,12 @@ final class MissingFiles {
     searchMillis = Math.min(searchMillis, clock.getAsLong() + graceMillis());
   }
 
+  /** Whether a file has been missing for too long to be overwritten by a new one at its path. */
+  boolean isGone(TrackedFile file) {
+    return file.is(Mark.GONE)
+        || (file.is(Mark.MISSING) && clock.getAsLong() >= file.changedMillis() + graceMillis());
+  }
+
   private long graceMillis() {
     return Math.min(GRACE_MILLIS_MAX, source.settleMillis());
   }
