@@ -18,6 +18,7 @@ import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -36,12 +37,16 @@ public final class SinkExchange implements AutoCloseable {
   /** A download is given up if its source has not repeated the offer for this long. */
   private static final long ABANDONED_MILLIS = 900_000;
 
+  /** A serial that is further below the last one is from another start of the source. */
+  private static final long OVERTAKEN_SERIALS_MAX = 1 << 20;
+
   private final Sink sink;
   private final SourceRegistry registry;
   private final PieceTransport transport;
   private final NoteSender notes;
   private final Executor ownThread;
   private final LongSupplier clock;
+  private final Map<SourceKey, Request> lastRequests = new HashMap<>();
   private final Map<SourceKey, Arrival> arrivals = new LinkedHashMap<>();
 
   /** Removed sources whose last parcels may still need what has arrived before. */
@@ -80,10 +85,22 @@ public final class SinkExchange implements AutoCloseable {
     if (report.getRetired()) {
       forget(key);
       request.answer(CollectNote.newBuilder().setReceipt(PieceReceipt.getDefaultInstance()));
-    } else if (sink.isValid(report) && registry.recordReport(key, report)) {
+    } else if (!isOvertaken(request)
+        && sink.isValid(report)
+        && registry.recordReport(key, report)) {
       retiring.remove(key);
+      lastRequests.put(key, request);
       sink.onReport(key, report, request).ifPresent(request::answer);
     }
+  }
+
+  /** This ends after a while, because a machine may have been reset to a snapshot. */
+  private boolean isOvertaken(Request request) {
+    Request last = lastRequests.getOrDefault(request.key, request);
+    long behind = last.serial - request.serial;
+    return 0 < behind
+        && behind < OVERTAKEN_SERIALS_MAX
+        && request.millis - last.millis < ABANDONED_MILLIS;
   }
 
   private void onFetched(Arrival arrival, PieceTransport.FetchResult result) {
@@ -159,6 +176,7 @@ public final class SinkExchange implements AutoCloseable {
 
   private void forget(SourceKey key) {
     stopDownload(key);
+    lastRequests.remove(key);
     registry.remove(key);
     sink.forget(key);
   }

@@ -35,13 +35,13 @@ public final class SourceExchange<T> {
   private final PieceTransport transport;
   private final NoteSender notes;
   private final LongSupplier clock;
-  private final RandomGenerator random;
 
   private Optional<BaseContact> base = Optional.empty();
   private Optional<OpenReport> pending = Optional.empty();
   private SourceSummary reported = SourceSummary.getDefaultInstance();
   private long reportedMillis;
   private boolean hasNews;
+  private long lastSerial;
   private long reportedSerial;
 
   /** Whether an earlier report may have reached the base after the latest one. */
@@ -50,7 +50,7 @@ public final class SourceExchange<T> {
   /** A report that awaits its receipt. */
   private final class OpenReport {
     /** Never 0, which is the serial of a note without one. */
-    private final long serial = random.nextLong() | 1;
+    private final long serial = nextSerial();
 
     private final long startMillis = clock.getAsLong();
     private final Optional<T> offer;
@@ -86,7 +86,13 @@ public final class SourceExchange<T> {
     this.transport = transport;
     this.notes = notes;
     this.clock = clock;
-    this.random = random;
+    this.lastSerial = random.nextLong() | 1;
+  }
+
+  /** Serials rise from a random start, so that the base can tell a delayed report. */
+  private long nextSerial() {
+    lastSerial += 2;
+    return lastSerial;
   }
 
   /** Returns the base; empty while it is unreachable. */
