@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
+import io.echofield.swarmkit.data.io.ByteRanges;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
@@ -17,6 +18,9 @@ final class PieceHistory {
 
   private static final String FILE = "history";
   private static final int ID_BYTES = 8;
+
+  /** Room that is taken in advance, for the pieces of a station whose disk is full. */
+  private static final int SPARE_BYTES = 2_048;
 
   /** Capacity of the ring: 1 MiB, or three months at one piece a minute. */
   private static final int PIECES_MAX = 1 << 17;
@@ -37,6 +41,12 @@ final class PieceHistory {
       file.sync();
       if (isNew) {
         tree.syncFolder("");
+      }
+      if (file.size() < offset(position) + SPARE_BYTES) {
+        ByteRanges.allocate(
+            file,
+            file.size(),
+            Math.min((long) PIECES_MAX * ID_BYTES, offset(position) + 2L * SPARE_BYTES));
       }
     } catch (IOException e) {
       // Ignore the error, because delivery must continue on a full disk.
