@@ -146,10 +146,10 @@ final class FileExaminer {
     // A wiped card gives the same names and inode numbers to new pictures.
     boolean isNextShot =
         NameConventions.isShot(path)
-            && !known.isQueued()
+            && (!known.isQueued() || NameConventions.isInCameraFolder(path))
             && seen.tail() != before.tail()
             && before.hasDisk()
-            && !(isSameInode && known.is(Mark.GROWN));
+            && !(isSameInode && (known.is(Mark.GROWN) || known.isQueued()));
     if ((!isSameInode || isNextShot) && !hasGrown) {
       boolean isOnOtherDisk = seen.disk() != before.disk();
 

@@ -63,6 +63,11 @@ final class NameConventions {
     return SHOT.matcher(path).find();
   }
 
+  /** Whether a path is in the standard folder of cameras, where no program updates a file. */
+  static boolean isInCameraFolder(String path) {
+    return ("/" + path).contains("/DCIM/");
+  }
+
   /**
    * Whether a name is that of an old log, and so says nothing about where its program writes now.
    */

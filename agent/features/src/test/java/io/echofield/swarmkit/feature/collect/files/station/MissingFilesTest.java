@@ -287,4 +287,14 @@ class MissingFilesTest extends SourceStory {
 
     assertThat(losses()).containsExactly("FORMER_DISK 1 1..1");
   }
+
+  @Test
+  void picturesOfACameraFolderThatIsMadeAnewAreLost() {
+    letWait("DCIM/IMG_0001.JPG");
+    sim.folder.move("DCIM", ".trash");
+    take("DCIM/IMG_0001.JPG");
+    reconnect();
+
+    assertThat(losses()).containsExactly("DELETED 1 1..1");
+  }
 }
