@@ -43,7 +43,8 @@ final class LibraryPacker {
    * Jars that are not compressed, so that the package's xz can compress across their classes. Each
    * megabyte that this saves in the package costs 2.5 MB of disk; other jars cost more.
    */
-  private static final String UNCOMPRESSED = "{elsa,guava,guice,jackson-core,jmdns,logback,lz4-java,snakeyaml}-*";
+  private static final String UNCOMPRESSED =
+      "{elsa,guava,guice,jackson-core,jmdns,logback,lz4-java,snakeyaml}-*";
 
   /** Other large jars, which only lose the names of their local variables. */
   private static final String COMPRESSED = "{kotlin-stdlib,protobuf-java}-*";
