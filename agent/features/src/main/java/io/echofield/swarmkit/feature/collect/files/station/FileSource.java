@@ -90,7 +90,10 @@ public final class FileSource implements Source, AutoCloseable {
     if (!contact.map(BaseContact::route).equals(exchange.base().map(BaseContact::route))) {
       pieceBytes = Math.min(pieceBytes, PIECE_BYTES_FIRST);
     }
-    baseHasLostHashes &= contact.equals(exchange.base());
+    if (!contact.equals(exchange.base())) {
+      baseHasLostHashes = false;
+      contact.map(BaseContact::author).ifPresent(stream::onContact);
+    }
     exchange.setBase(contact);
     folderFault = fault;
   }

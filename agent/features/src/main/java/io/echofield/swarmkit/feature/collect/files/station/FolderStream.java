@@ -55,6 +55,7 @@ final class FolderStream implements Closeable {
   private Optional<PlannedPiece> outstanding = Optional.empty();
   private boolean hasArrival;
   private boolean reusesContent;
+  private boolean awaitsNewReceiver;
 
   /** The last file that was too large for the receiver's room, and the receiver's reason. */
   private String tooLarge = "";
@@ -137,7 +138,7 @@ final class FolderStream implements Closeable {
     if (!scanner.isBehind()) {
       tracker.settle();
     }
-    tracker.deleter().ifPresent(FileDeleter::advance);
+    trustedDeleter().ifPresent(FileDeleter::advance);
     if (clock.pollSave()) {
       saveClock();
     }
@@ -147,8 +148,18 @@ final class FolderStream implements Closeable {
     long next =
         Math.min(
             Math.min(scanner.nextScanMillis(), clock.nextSaveMillis()),
-            tracker.deleter().map(FileDeleter::nextAdvanceMillis).orElse(Long.MAX_VALUE));
+            trustedDeleter().map(FileDeleter::nextAdvanceMillis).orElse(Long.MAX_VALUE));
     return scanner.isBehind() ? next : Math.min(next, tracker.nextSettleMillis());
+  }
+
+  /** Takes note of the receiver that a link leads to. */
+  void onContact(Author receiver) {
+    awaitsNewReceiver = !checkpoint.get().getReceiver().equals(ProtoBytes.proto(receiver.bytes()));
+  }
+
+  /** Returns the deleter unless its receipts are those of a former receiver. */
+  private Optional<FileDeleter> trustedDeleter() {
+    return tracker.deleter().filter(deleter -> !awaitsNewReceiver);
   }
 
   long nextDeleteMillis() {
@@ -333,6 +344,7 @@ final class FolderStream implements Closeable {
    * has passed {@link #acceptCarried}.
    */
   void accept(Author receiver, PieceReceipt receipt) throws IOException {
+    awaitsNewReceiver = false;
     reusesContent = receipt.getReusesContent();
     tracker.ready().setRoom(receipt.getRoomBytes());
     resendAfterLateFailures(receipt);

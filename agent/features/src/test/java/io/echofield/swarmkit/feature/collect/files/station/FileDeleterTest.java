@@ -129,4 +129,19 @@ class FileDeleterTest extends SourceStory {
 
     assertThat(sim.folder.files()).containsOnlyKeys("db");
   }
+
+  @Test
+  void theReceiptsOfAFormerBaseMakeNoRoomOnceItsSuccessorIsKnown() {
+    delete(Deletion.WHEN_FULL);
+    take("a");
+    sim.run(60);
+
+    sim.replaceBase();
+    sim.afterStep = () -> sim.base.stop(false);
+    holdAtMost(0);
+    sim.run(60);
+
+    assertThat(sim.collected.files()).isEmpty();
+    assertThat(sim.folder.files()).containsOnlyKeys("a");
+  }
 }
