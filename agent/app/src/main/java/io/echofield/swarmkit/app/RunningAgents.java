@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
@@ -171,7 +172,7 @@ public final class RunningAgents {
       if (AgentRecord.read(record)
           .filter(entry -> entry.process().equals(agent.process()))
           .isPresent()) {
-        attempt(failures, () -> Files.deleteIfExists(record));
+        attempt(failures, () -> AtomicFile.delete(record));
         attempt(failures, () -> Files.deleteIfExists(ServiceFolder.tokenFile(record)));
       }
     }

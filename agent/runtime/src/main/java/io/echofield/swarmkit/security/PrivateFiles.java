@@ -71,9 +71,8 @@ public final class PrivateFiles {
   public static void write(Path file, Bytes content) throws KeyException {
     Path folder = folderOf(file);
     ensureFolder(folder);
-    try (AtomicFile draft = AtomicFile.privateBeside(file)) {
-      draft.out().write(content.toArray());
-      draft.commit(file);
+    try {
+      AtomicFile.writePrivate(file, draft -> content.toArray());
     } catch (IOException e) {
       throw new KeyException("cannot write " + file + ": " + describe(e), e);
     }

@@ -56,10 +56,7 @@ public final class PrivateText {
 
   /** Replaces a file without syncing its folder, so a power cut may bring the old text back. */
   public static void writeCache(Path file, String text) throws IOException {
-    try (AtomicFile draft = AtomicFile.privateBeside(file)) {
-      draft.out().write(text.getBytes(StandardCharsets.UTF_8));
-      draft.commitWithoutFolderSync(file);
-    }
+    AtomicFile.writePrivateWithoutFolderSync(file, draft -> text.getBytes(StandardCharsets.UTF_8));
   }
 
   /**
@@ -93,14 +90,11 @@ public final class PrivateText {
   }
 
   /**
-   * Like {@link #write(Path, String)}; {@code supplier} gets the path of the new, still empty file,
-   * which keeps its inode when it is moved into place.
+   * Like {@link #write(Path, String)}; {@code supplier} gets the path of the new file, which keeps
+   * its inode when it is moved into place.
    */
   public static void write(Path file, TextSupplier supplier) throws IOException {
-    try (AtomicFile draft = AtomicFile.privateBeside(file)) {
-      draft.out().write(supplier.text(draft.path()).getBytes(StandardCharsets.UTF_8));
-      draft.commit(file);
-    }
+    AtomicFile.writePrivate(file, draft -> supplier.text(draft).getBytes(StandardCharsets.UTF_8));
   }
 
   /**

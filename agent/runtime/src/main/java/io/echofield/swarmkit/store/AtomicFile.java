@@ -22,12 +22,21 @@ import java.util.stream.Stream;
  * A temporary file that atomically replaces another: readers see the old or the new content, even
  * after a power cut. Closing it without a commit deletes it. Not thread-safe.
  *
- * <p>The static methods return when their change is durable.
+ * <p>The static methods return when their change is durable. On a full disk they use {@link
+ * SpareFiles}. An instance does not, so it suits files that are dispensable or unbounded in number.
  */
 public final class AtomicFile implements Closeable {
   private final Path tempFile;
   private final FileChannel channel;
   private boolean committed;
+
+  /**
+   * Produces a file's content from its temporary file, which keeps its inode. May be called again
+   * with another one.
+   */
+  public interface DraftContent {
+    byte[] bytes(Path draft) throws IOException;
+  }
 
   /** Creates an empty temporary file, replacing any that a killed process left behind. */
   public AtomicFile(Path tempFile, FileAttribute<?>... attributes) throws IOException {
@@ -55,11 +64,34 @@ public final class AtomicFile implements Closeable {
   public static void write(Path tempFile, Path file, byte[] content) throws IOException {
     try (AtomicFile fresh = new AtomicFile(tempFile)) {
       fresh.out().write(content);
-      fresh.commit(file);
+      fresh.commitWithoutFolderSync(file);
+    } catch (IOException e) {
+      SpareFiles.replace(file, draft -> content, /* secret= */ false, e);
+    }
+    syncParent(file);
+  }
+
+  /** Replaces a file atomically by one that only its owner can read. */
+  public static void writePrivate(Path file, DraftContent content) throws IOException {
+    writePrivateWithoutFolderSync(file, content);
+    syncParent(file);
+  }
+
+  /** Like {@link #writePrivate}, but a power cut may bring the old content back. */
+  public static void writePrivateWithoutFolderSync(Path file, DraftContent content)
+      throws IOException {
+    try (AtomicFile fresh = privateBeside(file)) {
+      fresh.out().write(content.bytes(fresh.path()));
+      fresh.commitWithoutFolderSync(file);
+    } catch (IOException e) {
+      SpareFiles.replace(file, content, /* secret= */ true, e);
     }
   }
 
-  /** Renames a file within its folder, replacing any existing target. Its content is not synced. */
+  /**
+   * Renames a file within its file system, replacing any existing target. Its content is not
+   * synced.
+   */
   public static void rename(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     syncParent(to);
@@ -67,7 +99,7 @@ public final class AtomicFile implements Closeable {
 
   /** Deletes a file; returns whether it existed. */
   public static boolean delete(Path file) throws IOException {
-    boolean existed = Files.deleteIfExists(file);
+    boolean existed = SpareFiles.takeBack(file) || Files.deleteIfExists(file);
     if (existed) {
       syncParent(file);
     }
@@ -80,10 +112,13 @@ public final class AtomicFile implements Closeable {
         Stream.iterate(folder.toAbsolutePath(), Objects::nonNull, Path::getParent)
             .takeWhile(each -> !Files.isDirectory(each))
             .toList();
-    if (!missing.isEmpty()) {
-      Files.createDirectories(folder, attributes);
-    }
-    for (Path each : missing) {
+    for (int i = missing.size() - 1; i >= 0; i--) {
+      Path each = missing.get(i);
+      try {
+        Files.createDirectories(each, attributes);
+      } catch (IOException e) {
+        SpareFiles.createFolder(each, e);
+      }
       syncParent(each);
     }
   }

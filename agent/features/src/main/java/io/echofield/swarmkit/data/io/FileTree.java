@@ -145,8 +145,19 @@ public interface FileTree extends Closeable {
     }
   }
 
-  /** Replaces a private file atomically and durably, by way of a draft in the same folder. */
+  /**
+   * Replaces a private file atomically and durably, by way of a draft in the same folder. For a
+   * small file in the data folder, this also works on a full disk.
+   */
   default void replace(String draft, String path, Bytes content) throws IOException {
+    replaceIfRoom(draft, path, content);
+  }
+
+  /**
+   * Like {@link #replace}, but fails on a full disk: for files that are dispensable or unbounded in
+   * number.
+   */
+  default void replaceIfRoom(String draft, String path, Bytes content) throws IOException {
     delete(draft);
     try (Handle file = openToWrite(draft, PRIVATE)) {
       file.write(0, content);

@@ -105,7 +105,7 @@ public final class PrivateFolder {
   /** Replaces a file atomically and durably. */
   public void writeText(String name, String text) throws IOException {
     try (FileTree tree = open()) {
-      tree.replace(name + ".new", name, Bytes.copyOf(text.getBytes(StandardCharsets.UTF_8)));
+      tree.replaceIfRoom(name + ".new", name, Bytes.copyOf(text.getBytes(StandardCharsets.UTF_8)));
     }
   }
 

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.link.drop.SharedPermissions;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.store.SpareFiles;
 import io.echofield.swarmkit.wire.v1.Space;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -249,6 +250,22 @@ public final class RealFileTree implements FileTree {
         parent ->
             SharedPermissions.share(
                 Files.createDirectory(parent.path().resolve(TreePaths.name(path)))));
+  }
+
+  @Override
+  public void replace(String draft, String path, Bytes content) throws IOException {
+    try {
+      replaceIfRoom(draft, path, content);
+    } catch (IOException e) {
+      changeParent(
+          path,
+          parent ->
+              SpareFiles.replace(
+                  parent.path().resolve(TreePaths.name(path)),
+                  spare -> content.toArray(),
+                  /* secret= */ true,
+                  e));
+    }
   }
 
   @Override

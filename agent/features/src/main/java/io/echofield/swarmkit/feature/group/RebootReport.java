@@ -21,6 +21,7 @@ import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +122,7 @@ final class RebootReport implements ExecutionHook {
         context.client().write(new Command.AddNote(key, CONFIRMATION_PREFIX + words[1]));
       }
     }
-    Files.delete(file());
+    AtomicFile.delete(file());
   }
 
   private Path file() {

@@ -175,7 +175,7 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
     // The names start with the time, so this sorts them by age.
     List<Path> files = FolderListing.of(folder, ReportTexts.FILE_PREFIX + "*.txt");
     for (Path old : files.subList(0, Math.max(0, files.size() - FILES_MAX))) {
-      Files.deleteIfExists(old);
+      AtomicFile.delete(old);
     }
   }
 }

@@ -6,6 +6,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.store.AtomicFile;
+import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.store.SpareFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +32,10 @@ public final class SavedFile {
 
   /** How a file differs from a private, durable one in an existing folder. */
   public enum Trait {
-    /** Its folder is not synced, so a power cut may bring the old content back. */
+    /**
+     * Its folder is not synced, so a power cut may bring the old content back. It is not saved on a
+     * full disk.
+     */
     CACHE,
     /** A write creates its folder if that is missing. */
     CREATES_FOLDER,
@@ -221,11 +226,16 @@ public final class SavedFile {
               ? AtomicFile.beside(path)
               : AtomicFile.privateBeside(path)) {
         draft.out().write(content.toArray());
+        draft.commitWithoutFolderSync(path);
+      } catch (IOException e) {
         if (traits.contains(Trait.CACHE)) {
-          draft.commitWithoutFolderSync(path);
-        } else {
-          draft.commit(path);
+          throw e;
         }
+        SpareFiles.replace(
+            path, draft -> content.toArray(), !traits.contains(Trait.NOT_PRIVATE), e);
+      }
+      if (!traits.contains(Trait.CACHE)) {
+        FolderSync.force(path.toAbsolutePath().getParent());
       }
     }
 

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -141,7 +142,7 @@ public final class LastRun implements AutoCloseable {
     try {
       openStream.get().close();
       openStream = Optional.empty();
-      Files.deleteIfExists(file);
+      AtomicFile.delete(file);
       if (previousExit.isPresent()) {
         PrivateText.write(file, previousExit.get().line());
       }

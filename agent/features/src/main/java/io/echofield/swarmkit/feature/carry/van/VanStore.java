@@ -184,7 +184,7 @@ public final class VanStore {
         new ParcelFile.Trailer(ProtoBytes.encode(parcel.stored()), ParcelFile.NO_KEY).encode();
     String path = ParcelFile.path(PARCELS, parcel);
     if (parcel.isInline()) {
-      tree.replace(TreePaths.child(PARCELS, "parcel.tmp"), path, trailer);
+      tree.replaceIfRoom(TreePaths.child(PARCELS, "parcel.tmp"), path, trailer);
     } else {
       String download = downloadFolder(parcel.origin());
       if (tree.stat(pieceIn(download)).isEmpty()) {
