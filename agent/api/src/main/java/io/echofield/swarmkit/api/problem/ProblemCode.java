@@ -50,6 +50,7 @@ public enum ProblemCode implements ProblemKind {
   COLLECT_DROPPED(ON_SITE),
   COLLECT_NOT_PUBLISHED(ON_SITE),
   COLLECT_REFUSED(ON_SITE),
+  COLLECT_FROM_REMOVED(YOU),
   COLLECT_LOST(YOU, "critical"),
   COLLECT_LOST_IN_RESTORE(YOU, "critical"),
   COLLECT_ON_FORMER_DISK(YOU, "critical"),

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.Bytes;
  *
  * @param size the size of its content
  * @param loadedMillis when the carrier got it, by a clock that may be wrong; not signed
+ * @param orphaned whether it was meant for a former base, or its origin was removed
  */
 public record Parcel(
     Author origin,
@@ -17,12 +18,27 @@ public record Parcel(
     long end,
     int size,
     Bytes details,
-    long loadedMillis) {
-  /** The kind of collected files. A new base inherits those that were sent to a former one. */
+    long loadedMillis,
+    boolean orphaned) {
+  // The kinds of collected data, of which a carrier may have the only copy.
   public static final String COLLECT = "collect";
+  public static final String MESSAGES = "messages";
 
-  public Parcel withDestination(Author heir) {
-    return new Parcel(origin, heir, shipment, start, end, size, details, loadedMillis);
+  public Parcel(
+      Author origin,
+      Author destination,
+      String shipment,
+      long start,
+      long end,
+      int size,
+      Bytes details,
+      long loadedMillis) {
+    this(origin, destination, shipment, start, end, size, details, loadedMillis, false);
+  }
+
+  /** Returns this parcel as an orphan that a base unloads. */
+  public Parcel orphanFor(Author base) {
+    return new Parcel(origin, base, shipment, start, end, size, details, loadedMillis, true);
   }
 
   /** Whether this is the {@link Shipment#status} of its shipment, and not a range. */

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** What a source delivers. */
 public enum SourceKind {
   FILES(Parcel.COLLECT, CollectHold.RECEIVER_FAILED),
-  MESSAGES("messages", CollectHold.NOT_PUBLISHED);
+  MESSAGES(Parcel.MESSAGES, CollectHold.NOT_PUBLISHED);
 
   private final String cargo;
   private final CollectHold failure;

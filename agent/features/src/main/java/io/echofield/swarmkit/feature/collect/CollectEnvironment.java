@@ -120,6 +120,10 @@ final class CollectEnvironment implements NoteSender {
     return settings.current().get(CollectModule.BROKER);
   }
 
+  CollectSettings settings() {
+    return settings;
+  }
+
   MachineBrokers brokers() {
     return brokers;
   }

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Carriers;
@@ -21,9 +22,11 @@ import io.echofield.swarmkit.feature.collect.files.station.FileSource;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSettingReader;
 import io.echofield.swarmkit.setting.Setting;
+import io.echofield.swarmkit.setting.ValueReader;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Sends a station's files and MQTT messages to the base. */
 public final class CollectModule extends FeatureModule {
@@ -58,13 +61,28 @@ public final class CollectModule extends FeatureModule {
           SourceSettingReader::broker,
           link -> link.map(LinkName::text).orElse(SourceSettingReader.EMBEDDED));
 
+  // The removed stations whose carried data the base stores, and those whose data it deletes.
+  static final Setting<List<NodeId>> RESCUE = stations("collected.rescue");
+  static final Setting<List<NodeId>> DISCARD = stations("collected.discard");
+
   // Names of the sources' state folder and the receiver's registry file in the data folder.
   static final String STATE_FOLDER = "collect";
   static final String REGISTRY_FILE = "collected-sources";
 
   @Override
   public List<Setting<?>> settings() {
-    return List.of(SOURCES, FOLDER, QUOTA, BROKER);
+    return List.of(SOURCES, FOLDER, QUOTA, BROKER, RESCUE, DISCARD);
+  }
+
+  private static Setting<List<NodeId>> stations(String key) {
+    return new Setting.Single<>(
+        key,
+        List.of(),
+        text -> ValueReader.nodeIds(text.equals("none") ? "" : text),
+        names ->
+            names.isEmpty()
+                ? "none"
+                : names.stream().map(NodeId::text).collect(Collectors.joining(" ")));
   }
 
   @Provides

@@ -20,6 +20,7 @@ import io.echofield.swarmkit.feature.collect.status.SourceList;
 import io.echofield.swarmkit.feature.collect.status.SourceLoss;
 import io.echofield.swarmkit.feature.collect.status.SourceMetrics;
 import io.echofield.swarmkit.wire.collect.KnownSource;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -148,8 +149,12 @@ final class CollectReporter implements Feature, ExecutionHook {
       return List.of();
     }
     CollectStatus status = status();
-    return (status.losses().isEmpty() ? status : withLedger(status))
-        .problems(settings.current().get(CollectModule.FOLDER));
+    List<Reason> found =
+        new ArrayList<>(
+            (status.losses().isEmpty() ? status : withLedger(status))
+                .problems(settings.current().get(CollectModule.FOLDER)));
+    found.addAll(collect.service().orElseThrow().removedStations().problems());
+    return found;
   }
 
   @Override

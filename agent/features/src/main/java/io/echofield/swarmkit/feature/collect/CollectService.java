@@ -47,6 +47,7 @@ final class CollectService implements AutoCloseable {
   private volatile boolean started;
 
   private final RetiredSources retired;
+  private final RemovedStations removedStations;
 
   @GuardedBy("this")
   private Optional<Situation> applied = Optional.empty();
@@ -67,6 +68,7 @@ final class CollectService implements AutoCloseable {
   CollectService(CollectEnvironment environment, Carriers carriers) {
     this.carriers = carriers;
     this.environment = environment;
+    this.removedStations = new RemovedStations(environment.settings());
     this.retired = new RetiredSources(environment::stateOf, environment);
   }
 
@@ -116,6 +118,16 @@ final class CollectService implements AutoCloseable {
 
   boolean hasStarted() {
     return started;
+  }
+
+  RemovedStations removedStations() {
+    return removedStations;
+  }
+
+  /** Schedules an update although the node state is the same. */
+  synchronized void applyAgain() {
+    applied = Optional.empty();
+    timer.schedule(0);
   }
 
   SourceLog log() {

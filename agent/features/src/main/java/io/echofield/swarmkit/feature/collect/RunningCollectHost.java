@@ -1,7 +1,9 @@
 package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.delivery.Confined;
 import io.echofield.swarmkit.data.delivery.SourceKind;
@@ -26,6 +28,24 @@ final class RunningCollectHost implements DeliveryHost {
   @Override
   public Optional<Member> member(Author author) {
     return node.client().query(core -> core.roster().member(author));
+  }
+
+  @Override
+  public Optional<Member> formerMember(Author author) {
+    return node.client().query(core -> core.roster().formerMember(author));
+  }
+
+  @Override
+  public Cargo.Need needFromRemoved(String station) {
+    return collect
+        .activeService()
+        .map(service -> service.removedStations().need(new NodeId(station)))
+        .orElse(Cargo.Need.LATER);
+  }
+
+  @Override
+  public void forgetRemovedStations() {
+    collect.service().ifPresent(CollectService::applyAgain);
   }
 
   @Override

@@ -140,6 +140,11 @@ public final class SinkExchange implements AutoCloseable {
         : Cargo.Need.NEVER;
   }
 
+  /** Decides about the data of a removed station, whose name may be another machine's by now. */
+  public Cargo.Need needWithoutReceipt(SourceKey key, Parcel parcel) {
+    return sink.isValid(parcel) ? sink.need(key, parcel) : Cargo.Need.NEVER;
+  }
+
   /** See {@link Sink#unload}. */
   public boolean unload(SourceKey key, Parcel parcel, Optional<Manifest.Content> content)
       throws IOException {
@@ -169,7 +174,9 @@ public final class SinkExchange implements AutoCloseable {
     Set<String> names = members.values().stream().map(NodeId::text).collect(Collectors.toSet());
     for (KnownSource known : registry.all()) {
       if (SourceKind.of(known.getSummary()) == kind && !names.contains(known.getStation())) {
-        forget(SourceKey.of(known));
+        // Its incomplete file stays, because a carrier may have the rest.
+        lastRequests.remove(SourceKey.of(known));
+        registry.remove(SourceKey.of(known));
       }
     }
   }

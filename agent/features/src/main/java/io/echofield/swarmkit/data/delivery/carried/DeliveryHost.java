@@ -2,6 +2,7 @@ package io.echofield.swarmkit.data.delivery.carried;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.delivery.Confined;
@@ -27,10 +28,27 @@ public interface DeliveryHost {
   /** Returns the base to which this node sends its data; empty while the node is starting. */
   Optional<Author> currentBase();
 
+  /** Returns a member that was removed. */
+  default Optional<Member> formerMember(Author author) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the owner's decision about a removed station's data; {@code LATER} until there is one.
+   */
+  default Cargo.Need needFromRemoved(String station) {
+    return Cargo.Need.LATER;
+  }
+
+  /** Takes the sources of removed stations off {@link #receivedSources}. */
+  default void forgetRemovedStations() {}
+
   /** Returns the source that has sent a parcel. */
   default SourceKey keyOf(Parcel parcel) throws IOException {
     Member station =
-        member(parcel.origin()).orElseThrow(() -> new IOException("a station was removed"));
+        member(parcel.origin())
+            .or(() -> formerMember(parcel.origin()))
+            .orElseThrow(() -> new IOException("a station is unknown"));
     return new SourceKey(station.name().text(), parcel.name());
   }
 

@@ -84,8 +84,7 @@ public final class SourceCargo implements Cargo {
 
   /** Whether the present base inherits one of this station's parcels. */
   private boolean isForFormerBase(Parcel parcel) {
-    return kind == SourceKind.FILES
-        && !(parcel.isStatus() && host.isBase(parcel.origin()))
+    return !(parcel.isStatus() && host.isBase(parcel.origin()))
         && !host.currentBase()
             .map(parcel.destination()::equals)
             .orElseGet(() -> host.isBase(parcel.destination()));
@@ -136,10 +135,15 @@ public final class SourceCargo implements Cargo {
     } else if (parcel.isStatus()) {
       return parcel.size() <= statusBytesMax ? Need.NOW : Need.NEVER;
     }
+    if (!host.isBase(parcel.destination())) {
+      return Need.NEVER;
+    }
     SourceKey key = host.keyOf(parcel);
-    return host.isBase(parcel.destination())
-        ? callSink(sink -> sink.need(key, parcel))
-        : Need.NEVER;
+    if (host.member(parcel.origin()).isPresent()) {
+      return callSink(sink -> sink.need(key, parcel));
+    }
+    Need wish = host.needFromRemoved(key.station());
+    return wish == Need.NOW ? callSink(sink -> sink.needWithoutReceipt(key, parcel)) : wish;
   }
 
   @Override
@@ -196,6 +200,9 @@ public final class SourceCargo implements Cargo {
                 sink.onUnloadedAll(key);
                 return true;
               });
+      if (last.orphaned()) {
+        host.forgetRemovedStations();
+      }
     }
   }
 

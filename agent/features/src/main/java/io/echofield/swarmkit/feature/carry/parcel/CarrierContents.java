@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.wire.carry.StoredParcel;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -29,6 +30,7 @@ final class CarrierContents {
   private final Depot depot;
   private final Map<ShipmentKey, Map<Bytes, SignedParcel>> byShipment = new LinkedHashMap<>();
   private final Set<ShipmentKey> forOtherBases = new LinkedHashSet<>();
+  private Set<Author> removedOrigins = Set.of();
   private boolean hasUnknownOrigins;
 
   CarrierContents(Carrier carrier, Depot depot) {
@@ -50,11 +52,19 @@ final class CarrierContents {
         carrier.list().stream().sorted(Comparator.comparing(SignedParcel::id)).toList();
     Set<SignedParcel> ended = new HashSet<>(depot.facts().ended(listed));
     Map<Author, Member> members = depot.facts().members();
+    Map<Author, Member> signers = new HashMap<>(members);
+    removedOrigins =
+        ended.stream()
+            .map(SignedParcel::origin)
+            .filter(origin -> !members.containsKey(origin))
+            .collect(Collectors.toSet());
+    removedOrigins.forEach(
+        origin -> depot.facts().formerMember(origin).ifPresent(one -> signers.put(origin, one)));
     byShipment.clear();
     forOtherBases.clear();
     hasUnknownOrigins = false;
     for (SignedParcel parcel : listed) {
-      Member origin = members.get(parcel.origin());
+      Member origin = signers.get(parcel.origin());
       if (ended.contains(parcel) && !parcel.isForAnyBase(members)) {
         carrier.remove(parcel);
       } else if (origin == null) {
@@ -82,6 +92,10 @@ final class CarrierContents {
     return forOtherBases.isEmpty() || !depot.facts().isNewestBase(depot.self())
         ? List.of()
         : List.copyOf(forOtherBases);
+  }
+
+  boolean isFromRemoved(SignedParcel parcel) {
+    return removedOrigins.contains(parcel.origin());
   }
 
   int count() {

@@ -28,6 +28,11 @@ public final class LedgerFacts implements SwarmFacts {
   }
 
   @Override
+  public Optional<Member> formerMember(Author author) {
+    return node.client().query(core -> core.roster().formerMember(author));
+  }
+
+  @Override
   public List<SignedParcel> ended(List<SignedParcel> parcels) {
     List<SignedParcel> ended = new ArrayList<>();
     node.client()

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.wire.carry.ParcelLabel;
 import io.echofield.swarmkit.wire.carry.ParcelRoute;
 import io.echofield.swarmkit.wire.carry.StoredParcel;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -71,16 +72,15 @@ public record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
   }
 
   /**
-   * Whether this has collected files or their report, from one of these members to a present or
-   * former base.
+   * Whether this goes to a present or former base, and has collected data or the report of one of
+   * these members.
    */
   public boolean isForAnyBase(Map<Author, Member> members) {
     Member from = members.get(origin());
     Member to = members.get(destination());
-    return from != null
-        && (to == null || to.hasAuthority())
-        && !(isStatus() && from.hasAuthority())
-        && parcel().kind().equals(Parcel.COLLECT);
+    return (to == null || to.hasAuthority())
+        && !(isStatus() && (from == null || from.hasAuthority()))
+        && List.of(Parcel.COLLECT, Parcel.MESSAGES).contains(parcel().kind());
   }
 
   ShipmentKey shipment() {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,8 +53,14 @@ final class Unloader {
                 Comparator.comparingLong(
                     parcels -> parcels.stream().mapToLong(SignedParcel::diskBytes).sum()))
             .toList();
-    for (List<SignedParcel> parcels :
-        Stream.concat(shipments.stream(), inherited().stream()).toList()) {
+    List<List<SignedParcel>> all = new ArrayList<>(shipments);
+    for (List<SignedParcel> parcels : inherited()) {
+      // Inherited messages are the older ones, and subscribers expect them in order.
+      boolean isFirst =
+          !parcels.isEmpty() && parcels.get(0).parcel().kind().equals(Parcel.MESSAGES);
+      all.add(isFirst ? 0 : all.size(), parcels);
+    }
+    for (List<SignedParcel> parcels : all) {
       Optional<Cargo> cargo = parcels.stream().findFirst().flatMap(depot::cargoOf);
       if (cargo.isPresent()) {
         unloadShipment(cargo.get(), parcels);
@@ -89,6 +94,9 @@ final class Unloader {
     for (SignedParcel parcel : parcels) {
       Cargo.Need need = offer(cargo, parcel);
       if (need == Cargo.Need.LATER) {
+        if (contents.isFromRemoved(parcel)) {
+          result.setKeptReason("it comes from a removed machine; see echofield status");
+        }
         break;
       } else if (need == Cargo.Need.NEVER) {
         contents.remove(parcel);
@@ -122,7 +130,9 @@ final class Unloader {
   }
 
   private Parcel addressed(SignedParcel signed) {
-    return signed.parcel().withDestination(depot.self());
+    return signed.destination().equals(depot.self()) && !contents.isFromRemoved(signed)
+        ? signed.parcel()
+        : signed.parcel().orphanFor(depot.self());
   }
 
   /** Unloads a parcel if it is needed now, and returns the need that remains. */

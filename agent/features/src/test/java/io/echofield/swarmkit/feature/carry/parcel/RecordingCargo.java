@@ -17,6 +17,7 @@ public final class RecordingCargo implements Cargo {
   public final List<Bytes> received = new ArrayList<>();
   private final List<Shipment> shipments = new ArrayList<>();
   public int damaged;
+  String kind = "test";
   public Function<Parcel, Need> needs = parcel -> Need.NOW;
 
   /** Runs before a parcel is stored, and may refuse it. */
@@ -50,7 +51,7 @@ public final class RecordingCargo implements Cargo {
         new Shipment() {
           @Override
           public Shipment.Heading heading() {
-            return RecordingCargo.heading(to, name);
+            return new Shipment.Heading(to.author(), kind + "/" + name, name, Optional.empty(), "");
           }
 
           @Override
@@ -75,7 +76,7 @@ public final class RecordingCargo implements Cargo {
 
   @Override
   public String kind() {
-    return "test";
+    return kind;
   }
 
   @Override

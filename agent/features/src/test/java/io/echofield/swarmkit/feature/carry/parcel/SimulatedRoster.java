@@ -23,6 +23,7 @@ public final class SimulatedRoster implements SwarmFacts, DriveKeys {
 
   private final Map<Author, Member> members = new HashMap<>();
   private final Set<Author> removed = new HashSet<>();
+  private final Map<Author, Member> everKnown = new HashMap<>();
   private int newestKey;
 
   /** How many parcels were compared with the ledger. */
@@ -30,6 +31,7 @@ public final class SimulatedRoster implements SwarmFacts, DriveKeys {
 
   public void add(Member member) {
     members.put(member.author(), member);
+    everKnown.put(member.author(), member);
   }
 
   public void remove(Author member) {
@@ -49,6 +51,7 @@ public final class SimulatedRoster implements SwarmFacts, DriveKeys {
 
   private void learn(SimulatedRoster other) {
     members.putAll(other.members);
+    everKnown.putAll(other.everKnown);
     other.removed.forEach(this::remove);
     members.keySet().removeAll(removed);
     newestKey = Math.max(newestKey, other.newestKey);
@@ -70,6 +73,11 @@ public final class SimulatedRoster implements SwarmFacts, DriveKeys {
   @Override
   public Map<Author, Member> members() {
     return Collections.unmodifiableMap(members);
+  }
+
+  @Override
+  public Optional<Member> formerMember(Author author) {
+    return Optional.of(author).filter(removed::contains).map(everKnown::get);
   }
 
   @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.cargo.Cargo;
+import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.feature.carry.drive.SimulatedDrive;
 import io.echofield.swarmkit.feature.carry.van.SimulatedVan;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -238,5 +240,38 @@ class UnloaderTest {
     assertThatThrownBy(() -> unloadAt(base)).isInstanceOf(CancellationException.class);
     unloadAt(station);
     assertThat(atStation.received).containsExactly(receipt(2));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aNewBaseUnloadsTheMessagesForTheFormerOneFirst(Kind kind) throws IOException {
+    atStation.kind = Parcel.MESSAGES;
+    load(kind);
+    SimulatedMember heir = new SimulatedMember(folder, "base-2");
+    RecordingCargo atHeir = new RecordingCargo(heir);
+    atHeir.kind = Parcel.MESSAGES;
+    heir.roster.remove(base.author());
+    heir.roster.syncWith(station.roster);
+    atStation.shipments().clear();
+    atStation.send(heir, List.of(OTHER));
+    carrier.visit(station);
+    carrier.visit(heir);
+    assertThat(atHeir.received).containsExactly(FIRST, SECOND, THIRD, OTHER);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"VAN,collect,3", "DRIVE,messages,3", "VAN,test,0", "DRIVE,test,0"})
+  void onlyCollectedDataOutlastsTheRemovalOfItsStation(Kind kind, String cargo, int kept)
+      throws IOException {
+    atStation.kind = cargo;
+    atBase.kind = cargo;
+    RecordingCargo.sendStatus(station, atStation.shipments().get(0).heading(), OTHER);
+    load(kind);
+    base.roster.remove(station.author());
+    carrier.roster().syncWith(base.roster);
+    atBase.needs = parcel -> parcel.orphaned() ? Cargo.Need.LATER : Cargo.Need.NOW;
+    unloadAt(base);
+    assertThat(atBase.received).isEmpty();
+    assertThat(carrier.files()).hasSize(kept);
   }
 }

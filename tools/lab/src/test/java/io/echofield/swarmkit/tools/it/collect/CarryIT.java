@@ -25,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A station without any link to the base. Its van is switched off on each journey. */
 @Needs.Time
@@ -149,6 +151,38 @@ class CarryIT {
     insert(BASE);
     assertThat(status(BASE, get)).isEqualTo("done");
     assertThat(parcels(folder.resolve("drive"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rescue", "discard"})
+  void theDataOfARemovedStationWaitsForTheOwnersDecision(String decision) throws Exception {
+    fleet.start(VAN);
+    String get = get("maps/missing");
+    await("the van knows the swarm", TIMEOUT).until(() -> status(VAN, get).equals("open"));
+    driveTo(stationPort);
+    await("the van has the picture", TIMEOUT).until(() -> bytesOnVan() > 900_000);
+    assertThat(fleet.type("swarm remove station --yes").exit()).isZero();
+    driveTo(fleet.port());
+    await("the base asks", TIMEOUT).until(this::asksAboutRemovedStation);
+    Path picture = folder.resolve("collected/station/camera/1.jpg");
+    assertThat(picture).doesNotExist();
+
+    fleet.stop(BASE);
+    Path config = fleet.file(BASE, "config.yaml");
+    Files.writeString(
+        config,
+        Files.readString(config)
+            .replace("collected: {", "collected: {" + decision + ": station, "));
+    fleet.start(BASE);
+    await("the van is empty", TIMEOUT).until(() -> parcels(vanFolder()).isEmpty());
+    assertThat(Files.exists(picture)).isEqualTo(decision.equals("rescue"));
+    assertThat(asksAboutRemovedStation()).isFalse();
+    await("no source is listed", TIMEOUT)
+        .until(() -> fleet.ask("file.list", Map.of()).docs("sources").isEmpty());
+  }
+
+  private boolean asksAboutRemovedStation() {
+    return fleet.type("status -o json").out().contains("collect-from-removed");
   }
 
   /** Leaves the drive in a machine only until {@code sync inbox} has succeeded. */

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.collect.messages.MessageBatch;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
@@ -83,18 +84,60 @@ final class BatchPublisher {
   /** Publishes the new messages of a batch, if it is their turn. */
   void publish(MessageBatch batch) throws IOException {
     BatchOffer offer = batch.offer();
-    if (!consider(offer)) {
-      return;
+    if (consider(offer)) {
+      send(batch, positions, offer.getStream(), /* inTurn= */ true);
+      registry.recordPublished(key, offer.getEnd(), true);
     }
+  }
+
+  /** Like {@link #consider}, for a batch that its source may never send again. */
+  boolean considerOrphan(BatchOffer offer) throws IOException {
+    if (orphanPositions().endOf(slotOf(offer)) >= offer.getEnd()) {
+      return false;
+    }
+    outlet.requireConnection();
+    return true;
+  }
+
+  /**
+   * Publishes such a batch even out of turn. A later position does not show that its messages have
+   * arrived, because the source may have dropped them.
+   */
+  void publishOrphan(MessageBatch batch) throws IOException {
+    BatchOffer offer = batch.offer();
+    PublishedPositions orphans = orphanPositions();
+    if (positions.needs(offer)) {
+      publish(batch);
+      positions.sync();
+    } else {
+      send(batch, orphans, slotOf(offer), /* inTurn= */ false);
+      registry.recordPublished(key, 0, true);
+    }
+    orphans.advance(slotOf(offer), offer.getEnd());
+    orphans.sync();
+  }
+
+  private PublishedPositions orphanPositions() throws IOException {
+    return new PublishedPositions(tree, TreePaths.child(folder(), "orphans"));
+  }
+
+  /** Orphans come in any order, so each has a position of its own. */
+  private static long slotOf(BatchOffer orphan) {
+    return orphan.getStream() + orphan.getFirst();
+  }
+
+  private void send(MessageBatch batch, PublishedPositions sent, long slot, boolean inTurn)
+      throws IOException {
+    BatchOffer offer = batch.offer();
     List<CollectedMessage> messages =
         batch
             .messages()
             .orElseThrow(() -> new IOException("a batch of " + folder() + " is malformed"));
-    long next = Math.max(offer.getFirst(), positions.endOf(offer.getStream()));
+    long next = Math.max(offer.getFirst(), sent.endOf(slot));
     long end = offer.getFirst() + messages.size();
     // Fail before publishing if the disk cannot record it. Otherwise each retry would repeat
     // messages.
-    positions.advance(offer.getStream(), next);
+    sent.advance(slot, next);
     while (next < end) {
       OrderedPublisher.Progress progress =
           outlet.publish(
@@ -102,26 +145,31 @@ final class BatchPublisher {
                   .limit(GROUP_MESSAGES_MAX)
                   .mapToObj(
                       number ->
-                          outgoing(offer, number, messages.get((int) (number - offer.getFirst()))))
+                          outgoing(
+                              offer,
+                              inTurn,
+                              number,
+                              messages.get((int) (number - offer.getFirst()))))
                   .toList());
       setAside(progress.refused());
       next += progress.count();
-      positions.advance(offer.getStream(), next);
+      sent.advance(slot, next);
       if (progress.failure().isPresent()) {
         throw new IOException(progress.failure().get());
       }
     }
     if (next < offer.getEnd()) {
-      positions.advance(offer.getStream(), offer.getEnd());
+      sent.advance(slot, offer.getEnd());
     }
-    registry.recordPublished(key, offer.getEnd(), true);
   }
 
-  private BrokerMessage outgoing(BatchOffer offer, long number, CollectedMessage message) {
+  /** A message out of turn is not retained, because it might replace a newer one. */
+  private BrokerMessage outgoing(
+      BatchOffer offer, boolean inTurn, long number, CollectedMessage message) {
     return new BrokerMessage(
         MachineBrokers.COLLECTED_ROOT + "/" + key.station() + "/" + message.getTopic(),
         ProtoBytes.bytes(message.getPayload()),
-        message.getRetained(),
+        inTurn && message.getRetained(),
         List.of(
             Map.entry("time", Instant.ofEpochMilli(message.getTime()).toString()),
             Map.entry("stream", HexFormat.of().toHexDigits(offer.getStream())),

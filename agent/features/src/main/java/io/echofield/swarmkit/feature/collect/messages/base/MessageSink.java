@@ -118,7 +118,12 @@ public final class MessageSink implements Sink {
   @Override
   public Cargo.Need need(SourceKey key, Parcel parcel) {
     BatchOffer offer = MessageBatch.offerOf(parcel).orElseThrow();
-    return attempt(key, publisher -> publisher.consider(offer) ? Cargo.Need.NOW : Cargo.Need.NEVER)
+    return attempt(
+            key,
+            publisher ->
+                (parcel.orphaned() ? publisher.considerOrphan(offer) : publisher.consider(offer))
+                    ? Cargo.Need.NOW
+                    : Cargo.Need.NEVER)
         .orElse(Cargo.Need.LATER);
   }
 
@@ -134,7 +139,11 @@ public final class MessageSink implements Sink {
     return attempt(
             key,
             publisher -> {
-              publisher.publish(batch);
+              if (parcel.orphaned()) {
+                publisher.publishOrphan(batch);
+              } else {
+                publisher.publish(batch);
+              }
               return publisher.receipt(true);
             })
         .isPresent();

@@ -67,6 +67,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
   boolean metered;
   boolean slow;
   boolean lossy;
+  boolean expectsRetained = true;
   long longestDelayMillis;
   MessageSpool spool;
   MessageSource sender;
@@ -143,6 +144,13 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
                   packed.content().read(0, size));
             }
           });
+    }
+
+    /** Treats the load as if it had been meant for a former base. */
+    void orphan() {
+      for (Parcel parcel : List.copyOf(parcels.keySet())) {
+        parcels.put(parcel.orphanFor(BASE), parcels.remove(parcel));
+      }
     }
 
     void visitBase(int parcelsMax) {
@@ -314,7 +322,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
               new BrokerMessage(
                   "collected/station/sensors/" + id % 3,
                   payload(id, message.payload().size()),
-                  id % 2 == 0,
+                  expectsRetained && id % 2 == 0,
                   message.properties()));
       assertThat(message.properties().get(0))
           .isEqualTo(Map.entry("time", Instant.ofEpochMilli(wallMillis(id)).toString()));

@@ -77,4 +77,33 @@ class MessageSourceTest {
     assertThat(world.spool.state().getDropped()).isPositive();
     assertThat(world.published).isSorted().hasSize(30);
   }
+
+  private MessageSimulation.Courier loadedForFormerBase() {
+    MessageSimulation.Courier drive = world.new Courier();
+    drive.visitStation(100);
+    drive.orphan();
+    return drive;
+  }
+
+  @Test
+  void orphansThatComeFirstArePublishedOnce() {
+    world.produce(5, 20);
+    loadedForFormerBase().visitBase(100);
+    loadedForFormerBase().visitBase(100);
+    world.run(20_000);
+    assertThat(world.published).containsExactly(0, 1, 2, 3, 4);
+  }
+
+  @Test
+  void orphansThatTheSpoolHasDroppedArePublishedAfterLaterMessages() {
+    world.produce(5, 20);
+    List<MessageSimulation.Courier> drives = List.of(loadedForFormerBase(), loadedForFormerBase());
+    world.produce(30, 50_000);
+    world.run(20_000);
+    assertThat(world.published).contains(34).doesNotContain(0);
+    world.published.clear();
+    world.expectsRetained = false;
+    drives.forEach(drive -> drive.visitBase(100));
+    assertThat(world.published).containsExactly(0, 1, 2, 3, 4);
+  }
 }
