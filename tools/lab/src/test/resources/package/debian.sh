@@ -42,19 +42,29 @@ for unit in /lib/systemd/system/echofield*; do
 done
 
 step 'let the service delete in the ordinary folders of a camera that runs as root'
-(umask 022 && mkdir -p /srv/echofield/new/day /srv/{old/{day,bound},outside} && touch /srv/{echofield/new,old}/day/1.jpg)
-as echofield rm /srv/echofield/new/day/1.jpg || fail 'a new folder needs setfacl'
-# A moved folder inherits nothing, like one of an earlier release.
-mkdir -m 0700 /srv/old/private
-ln -s /srv/outside /srv/old/link
-mv /srv/old /srv/echofield/
-mount --bind /srv/outside /srv/echofield/old/bound
-/usr/share/echofield/allow-subfolders
-as echofield rm -f /srv/echofield/old/day/1.jpg || fail 'an existing folder needs setfacl'
-said=$(ls -ld /srv/outside /srv/echofield/{collected,old/private})
+camera=/srv/echofield/camera
+(umask 022 && mkdir -p $camera/{day,bound,disk} /srv/outside /srv/echofield/other)
+mkdir -m 0700 $camera/private
+ln -s /srv/outside $camera/link
+mount --bind /srv/outside $camera/bound
+mount -t tmpfs -o mode=755 disk $camera/disk
+touch $camera/{day,disk}/1.jpg
+request_rights() { printf 'allow-subfolders\nfolder=%s\n' "$1" | echofield act-as-root; }
+[[ $(request_rights $camera) == untried* ]] || fail 'rights were given without consent'
+cp /etc/echofield/service.yaml /tmp/service.yaml
+echo "accept: {files: [$camera, /srv/outside]}" >>/etc/echofield/service.yaml
+for folder in /srv/outside $camera/link; do
+  [[ $(request_rights "$folder") == untried* ]] || fail "rights were given in $folder"
+done
+request_rights $camera
+cp /tmp/service.yaml /etc/echofield/service.yaml
+as echofield rm -f $camera/{day,disk}/1.jpg || fail 'a folder needs setfacl'
+said=$(ls -ld /srv/outside /srv/echofield/{collected,other} $camera/private)
 [[ $said != *+* ]] || fail "too many folders have an ACL: $said"
-umount /srv/echofield/old/bound
-rm -r /srv/outside /srv/echofield/{new,old}
+(umask 077 && touch $camera/day/secret)
+[[ $(stat -c %a $camera/day/secret) == 600 ]] || fail 'the umask is ignored'
+umount $camera/{bound,disk}
+rm -r /srv/outside /srv/echofield/{camera,other}
 
 step 'command the service as root'
 rm /etc/echofield/echo_config.yaml

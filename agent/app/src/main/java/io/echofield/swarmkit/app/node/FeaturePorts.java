@@ -14,6 +14,7 @@ import io.echofield.swarmkit.app.features.Timers;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.refusal.RefusalMapper;
+import io.echofield.swarmkit.app.root.RootFolderRights;
 import io.echofield.swarmkit.app.root.RootLogs;
 import io.echofield.swarmkit.app.settings.links.LinkSecrets;
 import io.echofield.swarmkit.app.settings.stored.StoredInboxes;
@@ -30,6 +31,7 @@ import io.echofield.swarmkit.feature.carry.CarryKeys;
 import io.echofield.swarmkit.feature.carry.InboxStore;
 import io.echofield.swarmkit.feature.collect.CollectModule;
 import io.echofield.swarmkit.feature.collect.CollectSettings;
+import io.echofield.swarmkit.feature.collect.FolderRights;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.feature.encryption.EncryptionSwitch;
@@ -119,6 +121,11 @@ final class FeaturePorts extends AbstractModule {
   @Provides
   CollectSettings collectSettings() {
     return () -> node.settings().features();
+  }
+
+  @Provides
+  FolderRights folderRights() {
+    return new RootFolderRights();
   }
 
   @Provides

@@ -207,6 +207,9 @@ public final class RootProcess {
     if (RootLogs.isLogRequest(request) && mode != RemedyMode.OFF) {
       return RootLogs.serve(request, settings, caller());
     }
+    if (RootFolderRights.isRequest(request) && mode != RemedyMode.OFF) {
+      return RootFolderRights.serve(request, settings.features(), deadline);
+    }
     AllServices all = new AllServices(settings);
     Optional<Action> wildcardRestart = all.requestedRestart(request);
     boolean actsInDryRun =

@@ -42,6 +42,9 @@ public final class RealFileTree implements FileTree {
   /** Opens the top folder. */
   public interface Opener {
     Root open() throws IOException;
+
+    /** Tries to get the right to write to a folder that has just denied it. */
+    default void requestWriteAccess(Path folder) throws IOException {}
   }
 
   private interface FolderAction<T> {
@@ -290,7 +293,10 @@ public final class RealFileTree implements FileTree {
   @Override
   public void requireWritable(String path) throws IOException {
     Path folder = root().folder().path().resolve(path);
-    folder.getFileSystem().provider().checkAccess(folder, AccessMode.WRITE);
+    if (!Files.isWritable(folder)) {
+      opener.requestWriteAccess(folder);
+      folder.getFileSystem().provider().checkAccess(folder, AccessMode.WRITE);
+    }
   }
 
   @Override

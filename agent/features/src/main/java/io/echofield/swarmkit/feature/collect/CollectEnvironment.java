@@ -51,12 +51,15 @@ final class CollectEnvironment implements NoteSender {
   private final NoteCodec codec;
   private final RoomTurns roomTurns = new RoomTurns();
   private final MachineBrokers brokers;
+  private final FolderRights rights;
 
   CollectEnvironment(
       FeatureContext node,
       TransferServices transfers,
       CollectSettings settings,
-      MachineBrokers brokers) {
+      MachineBrokers brokers,
+      FolderRights rights) {
+    this.rights = rights;
     this.brokers = brokers;
     this.node = node;
     this.transfers = transfers;
@@ -100,9 +103,17 @@ final class CollectEnvironment implements NoteSender {
   private RealFileTree treeOf(FolderSetting source) {
     return new RealFileTree(
         Path.of(source.folder()),
-        () -> {
-          Set<Object> keys = protectedKeys();
-          return new RealFileTree.Root(openFolder(source), keys);
+        new RealFileTree.Opener() {
+          @Override
+          public RealFileTree.Root open() throws IOException {
+            Set<Object> keys = protectedKeys();
+            return new RealFileTree.Root(openFolder(source), keys);
+          }
+
+          @Override
+          public void requestWriteAccess(Path folder) throws IOException {
+            rights.request(source.folder(), folder);
+          }
         });
   }
 

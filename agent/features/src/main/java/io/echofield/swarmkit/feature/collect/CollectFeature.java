@@ -32,6 +32,7 @@ final class CollectFeature implements Feature {
   private final CollectSettings settings;
   private final Carriers carriers;
   private final MachineBrokers brokers;
+  private final FolderRights rights;
   private volatile boolean running;
   private volatile Optional<Author> carryTarget = Optional.empty();
   private volatile boolean openSwarm;
@@ -46,7 +47,9 @@ final class CollectFeature implements Feature {
       TransferServices transfers,
       CollectSettings settings,
       Carriers carriers,
-      MachineBrokers brokers) {
+      MachineBrokers brokers,
+      FolderRights rights) {
+    this.rights = rights;
     this.brokers = brokers;
     this.carriers = carriers;
     this.node = node;
@@ -70,7 +73,7 @@ final class CollectFeature implements Feature {
       service =
           Optional.of(
               new CollectService(
-                  new CollectEnvironment(node, transfers, settings, brokers), carriers));
+                  new CollectEnvironment(node, transfers, settings, brokers, rights), carriers));
     }
   }
 

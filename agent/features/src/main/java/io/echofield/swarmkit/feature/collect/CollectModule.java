@@ -92,8 +92,9 @@ public final class CollectModule extends FeatureModule {
       TransferServices transfers,
       CollectSettings settings,
       Carriers carriers,
-      MachineBrokers brokers) {
-    return new CollectFeature(node, transfers, settings, carriers, brokers);
+      MachineBrokers brokers,
+      FolderRights rights) {
+    return new CollectFeature(node, transfers, settings, carriers, brokers, rights);
   }
 
   @ProvidesIntoSet
