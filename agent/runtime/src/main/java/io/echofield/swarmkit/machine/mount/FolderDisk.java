@@ -148,7 +148,12 @@ public final class FolderDisk {
 
   /** Records the folder's current mount point as the expected mount point. */
   public void rememberMount() {
-    lastMountPoint = MountTable.current(proc).mountOf(realPath()).map(Mount::point);
+    expectMount(MountTable.current(proc).mountOf(realPath()).map(Mount::point));
+  }
+
+  /** Sets the expected mount point, such as one that an earlier process has saved. */
+  public void expectMount(Optional<Path> point) {
+    lastMountPoint = point;
   }
 
   /**

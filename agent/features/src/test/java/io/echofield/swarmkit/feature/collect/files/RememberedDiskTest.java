@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RememberedDiskTest {
   @TempDir Path root;
   private Path card;
+  private String setting = "settle 1s";
 
   @BeforeEach
   void mountCard() throws IOException {
@@ -30,6 +31,7 @@ class RememberedDiskTest {
   private RememberedDisk start(Path folder) {
     return new RememberedDisk(
         new FolderDisk(folder, root, root.resolve("fstab"), false),
+        setting,
         RealFileTree.creating(root),
         "disk");
   }
@@ -62,5 +64,18 @@ class RememberedDiskTest {
     assertThat(disk.check()).isEmpty();
     mount("");
     assertThat(disk.check()).isPresent();
+  }
+
+  @Test
+  void onlyAChangeOfTheSettingAfterTheDiskWasMissedGivesItUp() throws IOException {
+    assertThat(start(card).check()).isEmpty();
+    mount("");
+    setting = "settle 2s";
+    assertThat(start(card).check()).isPresent();
+    assertThat(start(card).check()).isPresent();
+    setting = "settle 3s";
+    assertThat(start(card).check()).isEmpty();
+    setting = "settle 2s";
+    assertThat(start(card).check()).isEmpty();
   }
 }

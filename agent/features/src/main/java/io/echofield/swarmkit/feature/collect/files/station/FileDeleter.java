@@ -125,7 +125,7 @@ final class FileDeleter {
     if (now >= nextRecheckMillis()) {
       recheckKept();
     }
-    wantsRoom = deletesEarly() && disks.mounted().stream().anyMatch(this::mustMakeRoom);
+    wantsRoom = deletesEarly() && disks.lastMounted().stream().anyMatch(this::mustMakeRoom);
     if (wantsRoom) {
       askedMillis = Math.min(askedMillis, now);
       if (now >= askedMillis + RECEIPT_MILLIS_MAX) {

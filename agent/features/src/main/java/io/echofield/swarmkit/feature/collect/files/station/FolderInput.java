@@ -13,6 +13,7 @@ import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.collect.files.RememberedDisk;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
+import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
@@ -33,6 +34,8 @@ public final class FolderInput implements SourceInput {
 
   /** How long changes are gathered before they are examined. */
   private static final long GATHER_MILLIS = 500;
+
+  private static final String DISK_FILE = "disk";
 
   private final FolderSetting source;
   private final Supplier<RealFileTree> folders;
@@ -66,7 +69,9 @@ public final class FolderInput implements SourceInput {
     this.transport = transport;
     this.notes = notes;
     this.worker = worker;
-    this.disk = new RememberedDisk(FolderDisk.strict(Path.of(source.folder())), state, "disk");
+    this.disk =
+        new RememberedDisk(
+            FolderDisk.strict(Path.of(source.folder())), source.text(), state, DISK_FILE);
     this.disks =
         new RealSourceDisks(
             Path.of(source.folder()), Path.of("/"), source.name(), turns, () -> worker.schedule(0));
@@ -86,7 +91,7 @@ public final class FolderInput implements SourceInput {
     Optional<SourceFault> fault = checkFolder(scanner);
     if (watcher.isPresent()) {
       FolderWatcher.Changes changes = watcher.get().drain();
-      RealSourceDisks.MountChange mounts = disks.poll(changes.lostFolders());
+      RealSourceDisks.MountChange mounts = disks.pollIfDue(changes, LinkThread.monoMillis());
       if (mounts == RealSourceDisks.MountChange.MOUNTED) {
         scanner.onMounted();
       } else if (mounts == RealSourceDisks.MountChange.UNMOUNTED || changes.incomplete()) {
@@ -99,7 +104,11 @@ public final class FolderInput implements SourceInput {
   }
 
   private Session open() throws IOException {
-    state.delete(RetiredSources.MARKER);
+    if (state.stat(RetiredSources.MARKER).isPresent()) {
+      // A source that is added again expects no disk.
+      state.delete(DISK_FILE);
+      state.delete(RetiredSources.MARKER);
+    }
     RandomGenerator random = new SecureRandom();
     Predicate<String> watch =
         path -> watcher.isPresent() && watcher.get().watch(path) && disks.reportsChanges(path);

@@ -33,6 +33,9 @@ final class RealSourceDisks implements SourceDisks {
   private static final long USES_MILLIS_MIN = 500;
   private static final int USES_FACTOR = 4;
 
+  /** Shortest pause between two polls without an event. Each receipt causes a step. */
+  private static final long POLL_MILLIS_MIN = 1_000;
+
   /** Exists only in EchoField's own image, where all writers are outside the container. */
   private static final String CONTAINER_PROGRAM = "usr/bin/echofield-container";
 
@@ -47,6 +50,7 @@ final class RealSourceDisks implements SourceDisks {
 
   private boolean hasNewMount;
   private boolean hasLostMount;
+  private long nextPollMillis = Long.MIN_VALUE;
 
   /** What has happened to the mounts. {@code MOUNTED} may include the other. */
   enum MountChange {
@@ -85,6 +89,21 @@ final class RealSourceDisks implements SourceDisks {
     hasNewMount = false;
     hasLostMount = false;
     return change;
+  }
+
+  /** Like {@link #poll}, but reads the mount table only after an event or a pause. */
+  MountChange pollIfDue(FolderWatcher.Changes changes, long nowMillis) {
+    boolean isQuiet =
+        changes.paths().isEmpty() && changes.lostFolders().isEmpty() && !changes.incomplete();
+    if (isQuiet
+        && !hasNewMount
+        && !hasLostMount
+        && !diskByPath.isEmpty()
+        && nowMillis < nextPollMillis) {
+      return MountChange.NONE;
+    }
+    nextPollMillis = nowMillis + POLL_MILLIS_MIN;
+    return poll(changes.lostFolders());
   }
 
   /** Treats all disks as newly mounted, because a remount may go unnoticed without watches. */
@@ -142,6 +161,11 @@ final class RealSourceDisks implements SourceDisks {
   @Override
   public List<Disk> mounted() {
     update(Set.of());
+    return lastMounted();
+  }
+
+  @Override
+  public List<Disk> lastMounted() {
     return diskByPath.values().stream()
         .filter(one -> !one.mount().automatic())
         .map(Attached::disk)

@@ -35,6 +35,11 @@ interface SourceDisks {
   /** Returns the disks that are mounted now: that of the folder, and those below it. */
   List<Disk> mounted();
 
+  /** Like {@link #mounted}, but may be a second old. */
+  default List<Disk> lastMounted() {
+    return mounted();
+  }
+
   /** Returns the disk of a path as of the last call of {@link #mounted}, without a system call. */
   Disk diskOf(String path);
 
