@@ -26,6 +26,7 @@ import io.echofield.swarmkit.api.problem.Problems;
 import io.echofield.swarmkit.api.rule.PeerRepairCounts;
 import io.echofield.swarmkit.api.task.TaskCalls;
 import io.echofield.swarmkit.api.task.TaskSources;
+import io.echofield.swarmkit.core.alert.AlertIndex;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -322,6 +323,11 @@ public final class AgentApi implements DeclaredCalls {
   private ApiAnswer status(boolean withRemoved) {
     updateHashAndTasks();
     return problemsNow((snapshot, all) -> new NodeDocuments(snapshot).status(withRemoved, all));
+  }
+
+  /** Returns the index of alerts and acknowledgements. Only the driver thread may use it. */
+  public AlertIndex alertIndex() {
+    return history.alertIndex();
   }
 
   /** Restores the fleet history that an earlier process saved. */

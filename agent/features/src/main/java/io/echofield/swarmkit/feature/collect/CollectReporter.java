@@ -39,7 +39,7 @@ final class CollectReporter implements Feature, ExecutionHook {
   private final CollectSettings settings;
 
   @GuardedBy("this")
-  private Optional<LossRecords> lossRecords = Optional.empty();
+  private Optional<LossNotifier> lossNotifier = Optional.empty();
 
   /** Tells the dashboard to show the sources. */
   private record InUse(boolean hasSources) {}
@@ -62,19 +62,19 @@ final class CollectReporter implements Feature, ExecutionHook {
 
   @Override
   public void close() {
-    Optional<LossRecords> started;
+    Optional<LossNotifier> started;
     synchronized (this) {
-      started = lossRecords;
+      started = lossNotifier;
     }
-    started.ifPresent(LossRecords::close);
+    started.ifPresent(LossNotifier::close);
   }
 
-  /** Returns the records, which are loaded only with the first loss. */
-  private synchronized LossRecords lossRecords() {
-    if (lossRecords.isEmpty()) {
-      lossRecords = Optional.of(new LossRecords(node, () -> withLedger(status())));
+  /** Returns the notifier, which is loaded only with the first loss. */
+  private synchronized LossNotifier lossNotifier() {
+    if (lossNotifier.isEmpty()) {
+      lossNotifier = Optional.of(new LossNotifier(node, () -> withLedger(status())));
     }
-    return lossRecords.get();
+    return lossNotifier.get();
   }
 
   private CollectStatus withLedger(CollectStatus status) {
@@ -93,7 +93,7 @@ final class CollectReporter implements Feature, ExecutionHook {
       members.add(status.self());
     }
     return status.withLedger(
-        members, losses.isEmpty() ? Map.of() : lossRecords().acknowledged(losses));
+        members, losses.isEmpty() ? Map.of() : lossNotifier().acknowledged(losses));
   }
 
   private boolean isActive() {
@@ -178,7 +178,7 @@ final class CollectReporter implements Feature, ExecutionHook {
     collect.service().orElseThrow().log().update(status);
     // Only the base knows whether a station's count is final.
     if (!status.received().isEmpty() && !status.losses().isEmpty()) {
-      lossRecords().alertSoon(status.losses());
+      lossNotifier().alertSoon(status.losses());
     }
     return Optional.of(Findings.of(status.readings()));
   }

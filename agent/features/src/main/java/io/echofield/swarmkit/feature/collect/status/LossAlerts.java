@@ -59,10 +59,20 @@ public final class LossAlerts {
     file.save(lines.toString());
   }
 
+  /** Whether an open loss has grown since its last alert. */
+  public boolean hasUntold(CollectStatus status) {
+    return status.losses().stream().filter(status::isOpen).anyMatch(loss -> !isTold(loss));
+  }
+
+  private boolean isTold(SourceLoss loss) {
+    Raised last = raisedByName.get(name(loss));
+    return last != null && last.extent().covers(loss.extent());
+  }
+
   private boolean isDue(SourceLoss loss, CollectStatus status) {
     Raised last = raisedByName.get(name(loss));
     return last == null
-        || (!last.extent().covers(loss.extent())
+        || (!isTold(loss)
             && (status.isAcknowledged(loss, last.extent())
                 || Math.abs(status.nowMillis() - last.wallMillis()) >= REPEAT_MILLIS));
   }

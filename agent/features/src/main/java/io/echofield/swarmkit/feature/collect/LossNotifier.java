@@ -21,25 +21,29 @@ import java.util.stream.Collectors;
  * Reads the acknowledgements of losses from the ledger, and writes the base's alerts to it. A loss
  * is an event and not a reading, so it changes no machine's health. Thread-safe.
  */
-final class LossRecords implements AutoCloseable {
+final class LossNotifier implements AutoCloseable {
   /** Losses within this time share an alert, and files that are still being unloaded raise none. */
   private static final long ALERT_DELAY_MILLIS = 20_000;
+
+  /** Pause between two checks of a loss that has grown, but whose next alert is not due. */
+  private static final long RECHECK_MILLIS = 600_000;
 
   private final FeatureContext node;
   private final Supplier<CollectStatus> current;
   private final Worker worker = new Worker("collect-losses", this::raiseAlerts);
 
   /** Confined to the driver thread. */
-  private final AlertIndex index = new AlertIndex();
+  private final AlertIndex index;
 
   /** Confined to the worker. */
   private Optional<LossAlerts> alerts = Optional.empty();
 
-  /** The losses at the last check, if none was open. They need no check until they change. */
-  private volatile List<SourceLoss> ended = List.of();
+  /** The losses at the last check. They need no check until they change. */
+  private volatile List<SourceLoss> checked = List.of();
 
-  LossRecords(FeatureContext node, Supplier<CollectStatus> current) {
+  LossNotifier(FeatureContext node, Supplier<CollectStatus> current) {
     this.node = node;
+    this.index = node.api().alertIndex();
     this.current = current;
   }
 
@@ -72,7 +76,7 @@ final class LossRecords implements AutoCloseable {
 
   /** Schedules the alerts that these losses may need. Never blocks. */
   void alertSoon(List<SourceLoss> losses) {
-    if (!losses.equals(ended)) {
+    if (!losses.equals(checked)) {
       worker.schedule(ALERT_DELAY_MILLIS);
     }
   }
@@ -93,7 +97,10 @@ final class LossRecords implements AutoCloseable {
                 node.client()
                     .command(new RuleNotification(text, "collect").toCommand(), "collect")
                     .orRefuse());
-    ended = status.losses().stream().anyMatch(status::isOpen) ? List.of() : status.losses();
+    checked = status.losses();
+    if (alerts.get().hasUntold(status)) {
+      worker.schedule(RECHECK_MILLIS);
+    }
   }
 
   @Override
