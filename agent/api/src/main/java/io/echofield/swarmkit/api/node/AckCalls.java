@@ -63,10 +63,9 @@ final class AckCalls {
 
     Command toRecord(long untilMillis, String note) {
       HealthState level = part.severityBySubject.get(subject);
-      return part.extent()
-          .map(extent -> AlertTasks.finalAcknowledgement(machine.id(), subject, extent, note))
-          .orElseGet(
-              () -> AlertTasks.acknowledgement(machine.id(), subject, level, untilMillis, note));
+      return part.endsByAck()
+          ? AlertTasks.finalAcknowledgement(machine.id(), subject, part.reason.text("extent"), note)
+          : AlertTasks.acknowledgement(machine.id(), subject, level, untilMillis, note);
     }
 
     boolean hasName(String word) {
@@ -184,7 +183,7 @@ final class AckCalls {
             names.size() == 1 ? Optional.of(names.get(0)) : Optional.empty(),
             names.size() == 1 ? Optional.empty() : Optional.of(names),
             until,
-            until.isPresent() && chosen.stream().anyMatch(problem -> problem.extent().isEmpty())
+            until.isPresent() && chosen.stream().anyMatch(problem -> !problem.endsByAck())
                 ? Optional.of(undo)
                 : Optional.empty(),
             List.copyOf(skipped),

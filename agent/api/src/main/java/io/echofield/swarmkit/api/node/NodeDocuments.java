@@ -98,7 +98,7 @@ final class NodeDocuments {
             senders(),
             withCommands(problems));
     // A loss is in no machine's health.
-    boolean hasLoss = problems.stream().anyMatch(problem -> problem.extent().isPresent());
+    boolean hasLoss = problems.stream().anyMatch(Problem::endsByAck);
     return answerWithExitCode("status", status, isHealthy() && !hasLoss);
   }
 

@@ -119,7 +119,7 @@ final class OwnProblems {
   }
 
   private void addExternal(Reason reason) {
-    if (reason.text("extent").isEmpty()) {
+    if (!ProblemCode.endsByAck(reason.code().word())) {
       add(reason);
       return;
     }

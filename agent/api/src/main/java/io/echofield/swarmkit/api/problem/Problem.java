@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A problem of one or more machines. {@link Problems} creates and populates it; afterwards it is
@@ -194,9 +195,8 @@ public final class Problem {
     return advice.text("consent");
   }
 
-  /** Returns how much there is of a problem that {@code ack} ends; empty for other problems. */
-  public Optional<String> extent() {
-    return Documents.unlessEmpty(reason.text("extent"));
+  public boolean endsByAck() {
+    return ProblemCode.endsByAck(reason.code().word());
   }
 
   /** Returns the main subject of this problem. */
@@ -218,15 +218,40 @@ public final class Problem {
    * step.
    */
   private String explanation() {
-    List<String> sentences = new ArrayList<>(List.of(MessageCatalog.of(reason, "why")));
+    return join(Stream.concat(Stream.of(MessageCatalog.of(reason, "why")), detailTexts().stream()));
+  }
+
+  private List<String> detailTexts() {
+    List<String> texts = new ArrayList<>();
     Set<Reason.Code> advised = new HashSet<>(Set.of(reason.code()));
     for (Reason detail : details) {
-      sentences.add(MessageCatalog.of(detail));
-      if (detail.code() instanceof ProblemCode && advised.add(detail.code())) {
-        sentences.add(MessageCatalog.of(detail, "next"));
+      boolean advises = detail.code() instanceof ProblemCode && advised.add(detail.code());
+      texts.add(
+          join(
+              Stream.of(
+                  MessageCatalog.of(detail), advises ? MessageCatalog.of(detail, "next") : "")));
+    }
+    return texts;
+  }
+
+  /** Returns the explanation with a paragraph for each problem; empty if there is only this one. */
+  private Optional<List<String>> paragraphs() {
+    List<String> paragraphs = new ArrayList<>(List.of(MessageCatalog.of(reason, "why")));
+    List<String> texts = detailTexts();
+    for (int i = 0; i < details.size(); i++) {
+      if (details.get(i).code() instanceof ProblemCode) {
+        paragraphs.add(texts.get(i));
+      } else {
+        // A cause follows its reading. All other details are about the main problem.
+        int at = details.get(i).is(Phrase.READING_CAUSE) ? paragraphs.size() - 1 : 0;
+        paragraphs.set(at, join(Stream.of(paragraphs.get(at), texts.get(i))));
       }
     }
-    return sentences.stream().filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
+    return paragraphs.size() > 1 ? Optional.of(paragraphs) : Optional.empty();
+  }
+
+  private static String join(Stream<String> sentences) {
+    return sentences.filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
   }
 
   /** Returns this problem as an element of the JSON list {@code problems}. */
@@ -249,6 +274,7 @@ public final class Problem {
         details.stream().map(detail -> detail.code().word()).toList(),
         MessageCatalog.of(reason),
         Documents.unlessEmpty(explanation()),
+        paragraphs(),
         step.flatMap(one -> ReasonParts.part(one, "next")),
         step.flatMap(one -> ReasonParts.part(one, MessageCatalog.COMMAND)),
         step.flatMap(one -> Documents.unlessEmpty(one.text("type_on"))),

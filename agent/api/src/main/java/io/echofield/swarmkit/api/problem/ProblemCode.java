@@ -5,6 +5,8 @@ import static io.echofield.swarmkit.api.problem.Responsible.ON_SITE;
 import static io.echofield.swarmkit.api.problem.Responsible.OPERATOR;
 import static io.echofield.swarmkit.api.problem.Responsible.YOU;
 
+import java.util.stream.Stream;
+
 /** The problems of nodes, links and tasks, with their default state and who must act. */
 public enum ProblemCode implements ProblemKind {
   // Health readings. These problems take the state of the machine.
@@ -154,5 +156,11 @@ public enum ProblemCode implements ProblemKind {
       case PAUSED, PAUSED_UNTIL -> "pause";
       default -> "";
     };
+  }
+
+  /** Whether the problem with this code word is an event, which {@code ack} ends for good. */
+  public static boolean endsByAck(String word) {
+    return Stream.of(COLLECT_LOST, COLLECT_LOST_IN_RESTORE, COLLECT_ON_FORMER_DISK)
+        .anyMatch(code -> code.word().equals(word));
   }
 }

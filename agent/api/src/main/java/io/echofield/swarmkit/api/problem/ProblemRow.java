@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param who who must act: the code of a {@link Responsible}
  * @param fields the values of the placeholders in the problem's messages
  * @param details the codes of the further sentences in {@code why}
+ * @param whyParts if {@code why} names further problems: its part about this one, and one for each
+ *     of those
  * @param typeOn the node on which to run the command, if not this one
  * @param byItself whether the problem needs no attention
  * @param ack the command that acknowledges the problem
@@ -31,6 +33,7 @@ public record ProblemRow(
     List<String> details,
     String what,
     Optional<String> why,
+    Optional<List<String>> whyParts,
     Optional<String> next,
     Optional<String> command,
     Optional<String> typeOn,
@@ -74,6 +77,7 @@ public record ProblemRow(
         details,
         what,
         why,
+        whyParts,
         next.map(text -> appendOptions(text, options)),
         command.map(text -> appendOptions(text, options)),
         typeOn,

@@ -286,6 +286,8 @@ class ProblemsTest {
         .containsEntry("what", name(van) + " has 2.1 % of its disk left.")
         .containsEntry("why", name(van) + " is at 96 °C. Check its fan, or switch it off.")
         .containsEntry(
+            "why_parts", List.of("", name(van) + " is at 96 °C. Check its fan, or switch it off."))
+        .containsEntry(
             "next",
             "Delete files that are no longer needed there. To delete files of root or other"
                 + " users, log in or use a root script.");

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
 import io.echofield.swarmkit.api.node.Senders;
 import io.echofield.swarmkit.api.problem.Presence;
+import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.core.text.ShellWord;
 import java.time.Duration;
 import java.time.Instant;
@@ -148,7 +149,7 @@ public final class AlertFormatter {
             .orElse("No longer acknowledged:");
     Map<String, List<String>> textsByTitle = new TreeMap<>();
     for (AnswerFields problem : answer.docs("problems")) {
-      boolean hasEnded = problem.doc("fields").has("extent");
+      boolean hasEnded = ProblemCode.endsByAck(problem.text("code"));
       textsByTitle
           .computeIfAbsent(
               hasEnded ? "Ended; a further loss is reported again:" : title,

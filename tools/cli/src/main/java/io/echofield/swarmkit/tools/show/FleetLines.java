@@ -115,6 +115,14 @@ final class FleetLines {
         // Never wrap the command, because users copy it.
         lines.add(indent + Table.printable(problem.command().orElse("")));
       }
+      for (String further : furtherProblems(problem)) {
+        lines.addAll(
+            Paragraph.wrapAdvice(
+                indent + "Also: ",
+                indent + Paragraph.INDENT,
+                Table.printable(further),
+                colours.columns()));
+      }
     }
     return lines;
   }
@@ -122,7 +130,15 @@ final class FleetLines {
   /** Returns the sentences that describe a problem. */
   static String text(ProblemRow problem) {
     return Lines.joinNonEmpty(
-        " ", problem.what(), problem.why().orElse(""), problem.known().orElse(""));
+        " ",
+        problem.what(),
+        problem.whyParts().map(parts -> parts.get(0)).or(problem::why).orElse(""),
+        problem.known().orElse(""));
+  }
+
+  /** Returns the machine's other problems, each with its next step. */
+  static List<String> furtherProblems(ProblemRow problem) {
+    return problem.whyParts().orElse(List.of()).stream().skip(1).toList();
   }
 
   private static String title(ProblemRow problem) {

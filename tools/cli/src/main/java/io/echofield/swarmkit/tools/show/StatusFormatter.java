@@ -158,6 +158,7 @@ public final class StatusFormatter {
       String what = FleetLines.text(row.problem());
       lines.add("  - " + what + (since.isEmpty() ? "" : " This has lasted " + since + "."));
       lines.addLabelled("    next: ", row.next());
+      FleetLines.furtherProblems(row.problem()).forEach(further -> lines.add("  - " + further));
     }
     return problems.isEmpty() ? List.of() : lines.toList();
   }
