@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.machine.process;
 
-import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.machine.KernelFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -9,7 +8,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -63,9 +61,14 @@ public final class FilesInUse {
 
   private void addProcess(long pid, Predicate<Path> isSkipped) throws IOException {
     try {
-      for (Path descriptor : FolderListing.of(ProcessTable.PROC.resolve(pid + "/fd"), "*")) {
-        addDescriptor(pid, descriptor, isSkipped);
-      }
+      OpenFiles.forEachOf(
+          pid,
+          isSkipped,
+          (descriptor, target, file) -> {
+            if (pid != ownPid || OpenFiles.isOpenForWriting(pid, descriptor)) {
+              openKeys.add(file.fileKey());
+            }
+          });
       addInodes(ProcessTable.PROC.resolve(pid + "/maps"), MAPPING);
     } catch (AccessDeniedException e) {
       // With our user and group, it is a protected process such as ssh-agent, which most users
@@ -82,23 +85,6 @@ public final class FilesInUse {
 
   private static Optional<String> groupOf(long pid) {
     return KernelFiles.wordAfter(ProcessTable.read(pid, "status"), "Gid:", 0);
-  }
-
-  private void addDescriptor(long pid, Path descriptor, Predicate<Path> isSkipped)
-      throws AccessDeniedException {
-    try {
-      Path target = Files.readSymbolicLink(descriptor);
-      if (target.isAbsolute()
-          && !isSkipped.test(target)
-          && Files.isRegularFile(descriptor)
-          && (pid != ownPid || OpenFiles.isOpenForWriting(pid, descriptor))) {
-        openKeys.add(Files.readAttributes(descriptor, BasicFileAttributes.class).fileKey());
-      }
-    } catch (AccessDeniedException e) {
-      throw e;
-    } catch (IOException e) {
-      // The descriptor was closed concurrently.
-    }
   }
 
   private void addInodes(Path table, Pattern pattern) throws IOException {

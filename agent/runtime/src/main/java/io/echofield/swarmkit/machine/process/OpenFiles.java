@@ -1,8 +1,9 @@
 package io.echofield.swarmkit.machine.process;
 
-import io.echofield.swarmkit.machine.KernelFiles;
+import io.echofield.swarmkit.machine.FolderListing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Finds which processes have files open, on systems with /proc. Only root sees the processes of
@@ -64,43 +66,58 @@ public final class OpenFiles {
       if (System.nanoTime() - deadlineNanos >= 0) {
         break;
       }
-      // The list is empty if the process has ended or belongs to another user.
-      for (Path file : KernelFiles.list(ProcessTable.PROC.resolve(pid + "/fd"), "*")) {
-        readDescriptor(pid, file, device).ifPresent(uses::add);
+      try {
+        forEachOf(
+            pid,
+            path -> false,
+            (descriptor, target, file) -> {
+              if (device.isEmpty()
+                  || device.get().equals(Files.getAttribute(descriptor, "unix:dev"))) {
+                uses.add(describe(pid, descriptor, target.toString(), file));
+              }
+            });
+      } catch (IOException e) {
+        // The process has ended or belongs to another user.
       }
     }
     return uses;
   }
 
-  private static Optional<OpenFile> readDescriptor(
-      long pid, Path descriptor, Optional<Object> device) {
-    try {
-      String target = Files.readSymbolicLink(descriptor).toString();
-      if (!target.startsWith("/")) {
-        return Optional.empty();
+  interface DescriptorVisitor {
+    void visit(Path descriptor, Path target, BasicFileAttributes file) throws IOException;
+  }
+
+  /** Visits the regular files that a process has open, without touching the skipped ones. */
+  static void forEachOf(long pid, Predicate<Path> isSkipped, DescriptorVisitor visitor)
+      throws IOException {
+    for (Path descriptor : FolderListing.of(ProcessTable.PROC.resolve(pid + "/fd"), "*")) {
+      try {
+        Path target = Files.readSymbolicLink(descriptor);
+        if (target.isAbsolute() && !isSkipped.test(target) && Files.isRegularFile(descriptor)) {
+          visitor.visit(
+              descriptor, target, Files.readAttributes(descriptor, BasicFileAttributes.class));
+        }
+      } catch (AccessDeniedException e) {
+        throw e;
+      } catch (IOException e) {
+        // The descriptor was closed concurrently.
       }
-      BasicFileAttributes file = Files.readAttributes(descriptor, BasicFileAttributes.class);
-      boolean isElsewhere =
-          device.isPresent() && !device.get().equals(Files.getAttribute(descriptor, "unix:dev"));
-      if (!file.isRegularFile() || isElsewhere) {
-        return Optional.empty();
-      }
-      boolean deleted = target.endsWith(DELETED);
-      String path = deleted ? target.substring(0, target.length() - DELETED.length()) : target;
-      String name = ProcessTable.stat(pid).map(ProcessTable.Stat::name).orElse("?");
-      return Optional.of(
-          new OpenFile(
-              file.fileKey(),
-              Path.of(path),
-              file.size(),
-              deleted,
-              isOpenForWriting(pid, descriptor),
-              pid,
-              name));
-    } catch (IOException e) {
-      // The descriptor was closed concurrently.
-      return Optional.empty();
     }
+  }
+
+  private static OpenFile describe(
+      long pid, Path descriptor, String target, BasicFileAttributes file) throws IOException {
+    boolean deleted = target.endsWith(DELETED);
+    String path = deleted ? target.substring(0, target.length() - DELETED.length()) : target;
+    String name = ProcessTable.stat(pid).map(ProcessTable.Stat::name).orElse("?");
+    return new OpenFile(
+        file.fileKey(),
+        Path.of(path),
+        file.size(),
+        deleted,
+        isOpenForWriting(pid, descriptor),
+        pid,
+        name);
   }
 
   static boolean isOpenForWriting(long pid, Path descriptor) throws IOException {
