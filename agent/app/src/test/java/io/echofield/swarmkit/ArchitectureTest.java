@@ -1,44 +1,32 @@
 package io.echofield.swarmkit;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static io.echofield.swarmkit.AgentClasses.ANNOTATIONS;
+import static io.echofield.swarmkit.AgentClasses.CORE;
+import static io.echofield.swarmkit.AgentClasses.MAIN;
+import static io.echofield.swarmkit.AgentClasses.ROOT;
+import static io.echofield.swarmkit.AgentClasses.check;
+import static io.echofield.swarmkit.AgentClasses.collect;
+import static io.echofield.swarmkit.AgentClasses.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.graph.GraphBuilder;
 import com.google.common.graph.Graphs;
 import com.google.common.graph.MutableGraph;
 import com.google.inject.multibindings.ProvidesIntoSet;
-import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import io.echofield.swarmkit.api.PointInTime;
-import io.echofield.swarmkit.api.node.AgentApi;
-import io.echofield.swarmkit.app.Agent;
-import io.echofield.swarmkit.check.host.HostChecks;
-import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureModule;
-import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
-import io.echofield.swarmkit.link.mqtt.MqttLink;
-import io.echofield.swarmkit.remedy.TimeSpan;
-import io.echofield.swarmkit.store.mapdb.MapDbStore;
 import io.echofield.swarmkit.testing.Checkout;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,8 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,14 +44,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Who may use whom. A deterministic core inside a thin shell: app, adapters, ports, core, JDK. */
 @Needs.Time
 @Gate
-class ArchitectureTest {
-  private static final String ROOT = "io.echofield.swarmkit";
-  private static final String CORE = ROOT + ".core..";
+class ArchitectureTest implements DeterminismRules, InputOutputRules {
   private static final String WIRE = ROOT + ".wire";
   private static final String SCHEMA = ROOT + ".wire.v1..";
-
-  /** Only the compiler reads these. */
-  private static final String ANNOTATIONS = "com.google.errorprone.annotations..";
 
   private static final String[] PORTS =
       in(
@@ -95,229 +76,6 @@ class ArchitectureTest {
           "notice.host",
           "security",
           "api");
-
-  /** The classes of the agent and of the virtual swarm; neither tests nor the generated schema. */
-  private static final JavaClasses MAIN =
-      new ClassFileImporter()
-          .importUrls(
-              Stream.of(
-                      SwarmNode.class,
-                      NodeDriver.class,
-                      VirtualSwarm.class,
-                      MapDbStore.class,
-                      MqttLink.class,
-                      HostChecks.class,
-                      AgentApi.class,
-                      Feature.class,
-                      Agent.class)
-                  .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
-                  .toList());
-
-  private static final List<JavaAccess<?>> CORE_ACCESSES =
-      MAIN.stream()
-          .filter(resideInAPackage(CORE))
-          .flatMap(type -> type.getAccessesFromSelf().stream())
-          .toList();
-
-  /** Exactly these packages of the JDK, not what lies below them. */
-  private static final DescribedPredicate<JavaClass> JDK_OF_CORE =
-      resideInAnyPackage(
-              "java.lang",
-              "java.lang.invoke",
-              "java.lang.runtime",
-              "java.math",
-              "java.nio.charset",
-              "java.util",
-              "java.util.function",
-              "java.util.random",
-              "java.util.regex",
-              "java.util.stream")
-          .or(
-              belongToAnyOf(
-                  // Bytes in memory: neither reads or writes anything else.
-                  java.io.ByteArrayOutputStream.class,
-                  java.nio.ByteBuffer.class,
-                  java.security.MessageDigest.class,
-                  java.security.GeneralSecurityException.class,
-                  Mac.class,
-                  SecretKeySpec.class))
-          .as("the white list of the JDK");
-
-  private static final DescribedPredicate<JavaClass> CLOCKS_CHANCE_AND_THE_MACHINE =
-      belongToAnyOf(
-              Thread.class,
-              ThreadGroup.class,
-              ThreadLocal.class,
-              InheritableThreadLocal.class,
-              Runtime.class,
-              Process.class,
-              ProcessBuilder.class,
-              ProcessHandle.class,
-              ClassLoader.class,
-              java.util.Random.class,
-              java.util.SplittableRandom.class,
-              java.util.UUID.class,
-              java.util.Date.class,
-              java.util.Calendar.class,
-              java.util.TimeZone.class,
-              java.util.Timer.class,
-              java.util.TimerTask.class,
-              java.util.Scanner.class,
-              java.util.ServiceLoader.class,
-              java.util.ResourceBundle.class)
-          .as("clocks, chance, threads, processes or files");
-
-  private static final DescribedPredicate<JavaClass> WITHOUT_ORDER =
-      belongToAnyOf(
-              java.util.HashMap.class,
-              java.util.HashSet.class,
-              java.util.Hashtable.class,
-              java.util.IdentityHashMap.class,
-              java.util.WeakHashMap.class)
-          .and(not(belongToAnyOf(java.util.LinkedHashMap.class, java.util.LinkedHashSet.class)))
-          .as("collections whose order differs from run to run");
-
-  private static String[] in(String... packages) {
-    return Stream.of(packages).map(name -> ROOT + "." + name).toArray(String[]::new);
-  }
-
-  private static void check(ArchRule rule) {
-    rule.check(MAIN);
-  }
-
-  @Test
-  void coreUsesOnlyAWhiteListOfTheJdk() {
-    check(
-        classes()
-            .that()
-            .resideInAPackage(CORE)
-            .should()
-            .onlyDependOnClassesThat(
-                resideInAPackage(CORE).or(JDK_OF_CORE).or(resideInAPackage(ANNOTATIONS))));
-  }
-
-  @Test
-  void coreUsesNoClocksRandomnessThreadsOrFiles() {
-    check(
-        noClasses()
-            .that()
-            .resideInAPackage(CORE)
-            .should()
-            .dependOnClassesThat(CLOCKS_CHANCE_AND_THE_MACHINE));
-  }
-
-  @Test
-  void coreUsesNoUnorderedCollections() {
-    check(noClasses().that().resideInAPackage(CORE).should().dependOnClassesThat(WITHOUT_ORDER));
-  }
-
-  @ParameterizedTest(name = "{0}.{1}")
-  @CsvSource({
-    "java.lang.System, currentTimeMillis",
-    "java.lang.System, nanoTime",
-    "java.lang.System, identityHashCode",
-    "java.lang.System, getenv",
-    "java.lang.System, getProperty",
-    "java.lang.System, out",
-    "java.lang.System, err",
-    "java.lang.System, exit",
-    "java.lang.Math, random",
-    "java.lang.StrictMath, random",
-    "java.util.random.RandomGenerator, of",
-    "java.util.random.RandomGenerator, getDefault",
-    "java.util.Collections, shuffle",
-    "java.util.Locale, getDefault",
-    "java.nio.charset.Charset, defaultCharset",
-    "java.util.Set, of",
-    "java.util.Set, copyOf",
-    "java.util.Map, of",
-    "java.util.Map, ofEntries",
-    "java.util.Map, copyOf",
-    "java.util.stream.Collectors, toSet",
-    "java.util.stream.Collectors, toUnmodifiableSet",
-    "java.util.stream.Collectors, toMap",
-    "java.util.stream.Collectors, toUnmodifiableMap",
-    "java.util.stream.Collectors, toConcurrentMap",
-    "java.util.stream.Collectors, groupingBy",
-    "java.util.stream.Collectors, groupingByConcurrent",
-    "java.util.Collection, parallelStream",
-    "java.util.stream.BaseStream, parallel"
-  })
-  void coreNeverUsesForbiddenMembers(String owner, String member) {
-    // An ArchRule would describe every access of the core in words, for each of these members.
-    assertThat(CORE_ACCESSES).isNotEmpty().noneMatch(target(owner, member));
-  }
-
-  /** The packages that read what people write; other files are the agent's own or the system's. */
-  @ParameterizedTest(name = "Files.{0}")
-  @ValueSource(
-      strings = {
-        "readString",
-        "readAllLines",
-        "readAllBytes",
-        "lines",
-        "newBufferedReader",
-        "newInputStream"
-      })
-  void filesOfPeopleAreReadByFileText(String method) {
-    check(
-        noClasses()
-            .that()
-            .resideInAnyPackage(
-                in(
-                    "app.settings..",
-                    "app.links",
-                    "feature.pause",
-                    "feature.shared",
-                    "notice..",
-                    "link.tls"))
-            // These read /proc and a binary key store.
-            .and()
-            .haveNameNotMatching(".*\\.(ProgramPreflight|Tls)")
-            .should()
-            .accessTargetWhere(target("java.nio.file.Files", method)));
-  }
-
-  @ParameterizedTest(name = "{0}.parse")
-  @ValueSource(
-      strings = {
-        "Duration",
-        "Period",
-        "Instant",
-        "LocalDate",
-        "LocalTime",
-        "LocalDateTime",
-        "OffsetDateTime",
-        "ZonedDateTime"
-      })
-  void timesOfPeopleAreReadByTimeSpanAndPointInTime(String type) {
-    check(
-        noClasses()
-            .that()
-            .resideInAnyPackage(
-                in(
-                    "api..",
-                    "app.calls",
-                    "app.settings..",
-                    "feature.pause",
-                    "feature.history",
-                    "feature.carry..",
-                    "setting",
-                    "check..",
-                    "remedy.."))
-            .and(not(belongToAnyOf(TimeSpan.class, PointInTime.class)))
-            .should()
-            .accessTargetWhere(target("java.time." + type, "parse")));
-  }
-
-  /** A method, a field or a method reference, on the type or on what inherits it. */
-  private static DescribedPredicate<JavaAccess<?>> target(String owner, String member) {
-    return DescribedPredicate.describe(
-        owner + "." + member,
-        access ->
-            access.getTarget().getName().equals(member)
-                && access.getTarget().getOwner().isAssignableTo(owner));
-  }
 
   @ParameterizedTest(name = "only {0} sees {1}")
   @CsvSource({
@@ -534,30 +292,6 @@ class ArchitectureTest {
             .haveNameMatching(ROOT + ".*[.](Task.*|Ledger|TransferKind|Command)"));
   }
 
-  /** Simulated power cuts reach only what goes through it. Bundles are copies of the ledger. */
-  @Test
-  void theDataPathChangesFilesOnlyThroughFileTree() {
-    String changes =
-        "(write|create|delete|move|copy|rename|mkdir|set|newOutput|newByte|newBufferedW|open|force|truncate|ensure|beside|commit).*";
-    check(
-        noClasses()
-            .that()
-            .resideInAnyPackage(
-                in("data..", "feature.collect..", "feature.transfer..", "feature.carry.."))
-            .and()
-            .resideOutsideOfPackages(in("data.io", "feature.carry.bundle"))
-            .should()
-            .accessTargetWhere(
-                DescribedPredicate.describe(
-                    "a change of a file",
-                    access ->
-                        access
-                                .getTargetOwner()
-                                .getSimpleName()
-                                .matches("Files?|FileChannel|AtomicFile|PrivateText|FolderSync")
-                            && access.getName().matches(changes))));
-  }
-
   @Test
   void thePackageFeatureHasOnlyWhatFeaturesImplementOrAreGiven() {
     check(
@@ -589,55 +323,6 @@ class ArchitectureTest {
     assertThat(counts.entrySet())
         .filteredOn(name -> name.getValue() > 1)
         .containsExactly(Map.entry("Rule.java", 2L));
-  }
-
-  /** Reads the sources, because the command line and the broker are not on the class path. */
-  @Test
-  void onlyAtomicFileReplacesFiles() throws IOException {
-    List<Path> files = new ArrayList<>();
-    for (String folder : List.of("agent", "broker-embed", "tools/cli")) {
-      collect(Checkout.ROOT.resolve(folder).toFile(), files);
-    }
-    List<String> renaming = new ArrayList<>();
-    for (Path file : files) {
-      if (file.toString().contains("/src/main/java/")
-          && Stream.of("Files.move", "Files::move", "renameTo")
-              .anyMatch(Files.readString(file)::contains)) {
-        renaming.add(file.getFileName().toString());
-      }
-    }
-    assertThat(renaming)
-        .containsExactlyInAnyOrder(
-            "AtomicFile.java",
-            "RealDisk.java", // the store orders its own syncs
-            "SwarmMove.java", // moves folders, and replaces nothing
-            "ScriptHome.java", // likewise
-            "InitScripts.java"); // moves another program's PID file away
-  }
-
-  @ParameterizedTest(name = "Files.{0}")
-  @ValueSource(strings = {"write", "writeString", "newOutputStream", "newBufferedWriter"})
-  void stateIsWrittenThroughAtomicFile(String method) {
-    check(
-        noClasses()
-            .that()
-            .resideInAnyPackage(in("app..", "feature..", "data..", "security"))
-            // These append, or create a marker, an index with a checksum or a new file.
-            .and()
-            .haveNameNotMatching(
-                ".*[.](KeptOutput|RootStop|EventFiles|HistoryCopy|ArchiveFolder.*|ConfigTemplate)")
-            .should()
-            .accessTargetWhere(target("java.nio.file.Files", method)));
-  }
-
-  /** Leaves out the output of builds, which other tests change meanwhile. */
-  private static void collect(File file, List<Path> files) {
-    File[] children = file.getName().equals("target") ? new File[0] : file.listFiles();
-    if (children == null) {
-      files.add(file.toPath());
-    } else {
-      Stream.of(children).forEach(child -> collect(child, files));
-    }
   }
 
   /** Not even the cycles through the package {@code app} are cycles of classes. */
