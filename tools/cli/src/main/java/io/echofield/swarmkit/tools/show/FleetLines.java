@@ -129,11 +129,12 @@ final class FleetLines {
 
   /** Returns the sentences that describe a problem. */
   static String text(ProblemRow problem) {
-    return Lines.joinNonEmpty(
-        " ",
-        problem.what(),
-        problem.whyParts().map(parts -> parts.get(0)).or(problem::why).orElse(""),
-        problem.known().orElse(""));
+    return Lines.joinNonEmpty(" ", problem.what(), ownWhy(problem), problem.known().orElse(""));
+  }
+
+  /** Returns the explanation without the {@link #furtherProblems}. */
+  static String ownWhy(ProblemRow problem) {
+    return problem.whyParts().map(parts -> parts.get(0)).or(problem::why).orElse("");
   }
 
   /** Returns the machine's other problems, each with its next step. */

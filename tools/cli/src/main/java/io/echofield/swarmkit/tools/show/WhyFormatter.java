@@ -91,9 +91,10 @@ public final class WhyFormatter {
           Lines.joinNonEmpty(
               " ",
               repeats ? "" : problem.what(),
-              problem.why().orElse(""),
+              FleetLines.ownWhy(problem),
               problem.known().orElse("")));
       next(problem, name, lines);
+      FleetLines.furtherProblems(problem).forEach(lines::add);
     }
     String link = why.link().orElse("");
     String onLink = link.isEmpty() || OwnLinks.isBuiltIn(link) ? "" : " on the link " + link;

@@ -56,6 +56,18 @@ class RealSourceDisksTest {
   }
 
   @Test
+  void withoutAnEventTheMountsAreReadOnceASecond() throws IOException {
+    FolderWatcher.Changes none = new FolderWatcher.Changes(Set.of(), Set.of(), false);
+    assertThat(disks.pollIfDue(none, 0)).isEqualTo(MountChange.MOUNTED);
+    mount("2 1 0:9999 / @/card rw - tmpfs none rw");
+    assertThat(disks.pollIfDue(none, 999)).isEqualTo(MountChange.NONE);
+    assertThat(disks.pollIfDue(none, 1_000)).isEqualTo(MountChange.MOUNTED);
+    mount();
+    assertThat(disks.pollIfDue(new FolderWatcher.Changes(Set.of(), Set.of("card"), false), 1_001))
+        .isEqualTo(MountChange.UNMOUNTED);
+  }
+
+  @Test
   void aFileThatAnotherProcessReadsIsInUse() throws Exception {
     Process reader = new ProcessBuilder("sleep", "600").redirectInput(file.toFile()).start();
     try {
