@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Port: stores all durable state of one node. Not thread-safe, except for {@link #close}. */
 public interface NodeStore extends AutoCloseable {
@@ -78,6 +79,14 @@ public interface NodeStore extends AutoCloseable {
    */
   default List<Path> lostFiles() {
     return List.of();
+  }
+
+  /**
+   * Returns the file that records a repair of damage, until an operator deletes it. Thread-safe;
+   * takes no lock.
+   */
+  default Optional<Path> damageMarker() {
+    return Optional.empty();
   }
 
   /**

@@ -16,7 +16,6 @@ import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.Progress;
 import io.echofield.swarmkit.store.StoreException;
-import io.echofield.swarmkit.store.mapdb.JournalRepair;
 import io.echofield.swarmkit.store.mapdb.MapDbStore;
 import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
 import io.echofield.swarmkit.store.mapdb.verify.StoreCheck;
@@ -121,11 +120,6 @@ public final class LedgerMaintenance {
       throws AgentException {
     long before = countEntries(progress);
     List<String> steps = new ArrayList<>();
-    try {
-      steps.addAll(JournalRepair.repair(folder, codec, lockHolder));
-    } catch (StoreException e) {
-      throw StoreErrors.toAgentException(e);
-    }
     boolean intact = true;
     try (Agent node = Agent.offline(settings)) {
       steps.addAll(node.storeNotices());

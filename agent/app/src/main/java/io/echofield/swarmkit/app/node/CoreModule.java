@@ -16,6 +16,7 @@ import io.echofield.swarmkit.app.membership.keys.RosterComposer;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
 import io.echofield.swarmkit.app.membership.roster.EnrolmentDispatcher;
+import io.echofield.swarmkit.app.membership.roster.RosterBackup;
 import io.echofield.swarmkit.app.membership.roster.RosterMender;
 import io.echofield.swarmkit.app.membership.roster.RosterResender;
 import io.echofield.swarmkit.app.membership.roster.RosterWatch;
@@ -252,6 +253,11 @@ public final class CoreModule extends AbstractModule {
     enrolment.handleKeys(resender::onMessage);
     enrolment.awaitWhile(resender::awaitsAnswer);
     return Optional.of(new RosterWatch(identity.keys(), resender));
+  }
+
+  @ProvidesIntoSet
+  AfterCommitHook rosterBackup(Settings settings, EntryCodec entries) {
+    return new RosterBackup(new NodeFolders(settings.dataDir()).keys(), entries);
   }
 
   @ProvidesIntoSet

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Reports deleted files that the next start needs. The node keeps working from memory and open
- * files, so nothing else would show the loss in time. Produces no reading if all files exist.
+ * files, so nothing else would show the loss in time. Also reports a ledger that was damaged.
+ * Produces no reading if all is intact.
  */
 final class LostFilesCheck implements HealthCheck {
   private final NodeStore store;
@@ -71,9 +72,17 @@ final class LostFilesCheck implements HealthCheck {
     recordExistingKeys();
     List<Path> lost =
         keyFiles.stream().filter(seenKeyFiles::contains).filter(Files::notExists).toList();
-    return lost.isEmpty()
-        ? toFindings("ledger_files_lost", store.lostFiles())
-        : toFindings("key_files_lost", lost);
+    Findings found =
+        lost.isEmpty()
+            ? toFindings("ledger_files_lost", store.lostFiles())
+            : toFindings("key_files_lost", lost);
+    return store.damageMarker().map(LostFilesCheck::damageFindings).map(found::and).orElse(found);
+  }
+
+  private static Findings damageFindings(Path marker) {
+    Reading reading = new Reading("data_damaged", 1_000, HealthState.DEGRADED);
+    return new Findings(
+        List.of(reading), List.of(), new TreeMap<>(Map.of(reading.name(), marker + " exists")));
   }
 
   private static Findings toFindings(String name, List<Path> lost) {

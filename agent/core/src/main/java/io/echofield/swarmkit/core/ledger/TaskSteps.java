@@ -14,6 +14,10 @@ public final class TaskSteps {
   public static final String INTERRUPTED =
       "interrupted: the node stopped while it ran, outcome unknown";
 
+  /** Failure reason of a task whose result may have been in a damaged part of the store. */
+  public static final String RESULT_LOST =
+      "interrupted: the node's ledger was damaged and the task may have run, outcome unknown";
+
   private TaskSteps() {}
 
   /** Claims a free task, also after a failure while attempts are left. */
@@ -65,6 +69,11 @@ public final class TaskSteps {
   /** Returns the failure step for an attempt that was interrupted because its node stopped. */
   public static Body.Life interrupted(TaskView task) {
     return failed(task.gen(), task.term(), INTERRUPTED);
+  }
+
+  /** Returns the failure step for an attempt whose true result may be lost. */
+  public static Body.Life resultLost(Body.Life attempt) {
+    return failed(attempt.gen(), attempt.term(), RESULT_LOST);
   }
 
   /** Refuses a task without running it: a new term that fails immediately. */

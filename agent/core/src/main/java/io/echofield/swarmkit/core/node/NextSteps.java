@@ -36,6 +36,7 @@ final class NextSteps {
   private final RunningActions runningActions;
   private final TargetedTasks targetedTasks;
   private final RestoreGate restoreGate;
+  private final LostResults lostResults;
   private final OpenTransfers transfers = new OpenTransfers();
 
   NextSteps(
@@ -53,6 +54,7 @@ final class NextSteps {
     this.runningActions = runningActions;
     this.targetedTasks = new TargetedTasks(node, gate, repairs, claims.backlog());
     this.restoreGate = new RestoreGate(node, claims.backlog());
+    this.lostResults = new LostResults(node, claims.backlog());
   }
 
   RestoreGate restoreGate() {
@@ -68,6 +70,14 @@ final class NextSteps {
    * orders.
    */
   NextStep nextStep(TaskView task, boolean order, Now now) {
+    NextStep planned = plan(task, order, now);
+    // A rule's condition shows whether its repair is still needed.
+    return repairs.episode(task).isPresent()
+        ? planned
+        : lostResults.nextStep(task, planned, isRunning(task));
+  }
+
+  private NextStep plan(TaskView task, boolean order, Now now) {
     if (!task.accepted() || task.collision()) {
       transfers.remove(task.id().key());
       return new NextStep.Waits(

@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -42,6 +43,7 @@ public final class MemoryStore implements NodeStore {
   private LiveDigest digest = LiveDigest.EMPTY;
   private HealingState healing = HealingState.EMPTY;
   private StoredFloor floor = StoredFloor.NONE;
+  private Optional<SortedMap<LogId, Long>> headsAtLoss = Optional.empty();
   private boolean open;
 
   @Override
@@ -64,7 +66,15 @@ public final class MemoryStore implements NodeStore {
         counters,
         ledger.lastArrival(),
         healing,
-        floor);
+        floor,
+        headsAtLoss);
+  }
+
+  /** Simulates the repair of a store that has lost data after its logs had reached these heads. */
+  public void markRepaired(SortedMap<LogId, Long> heads) {
+    headsAtLoss = Optional.of(heads);
+    counters.put(Write.Counter.Name.EPOCH, 0L);
+    counters.put(Write.Counter.Name.OWN_SEQ, 0L);
   }
 
   @Override

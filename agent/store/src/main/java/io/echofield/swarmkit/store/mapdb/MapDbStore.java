@@ -28,6 +28,7 @@ import io.echofield.swarmkit.store.mapdb.run.Compactor;
 import io.echofield.swarmkit.store.mapdb.run.Run;
 import io.echofield.swarmkit.store.mapdb.run.RunBuilder;
 import io.echofield.swarmkit.store.mapdb.run.RunFiles;
+import io.echofield.swarmkit.store.mapdb.run.Scrubber;
 import io.echofield.swarmkit.store.mapdb.table.MapDbLedger;
 import io.echofield.swarmkit.store.mapdb.table.RestoredState;
 import io.echofield.swarmkit.store.mapdb.table.Tables;
@@ -58,6 +59,12 @@ import org.slf4j.LoggerFactory;
 public final class MapDbStore implements NodeStore {
   private static final Logger LOG = LoggerFactory.getLogger(MapDbStore.class);
 
+  /**
+   * Number of reopens, which take about a minute, before unreadable data is given up. The disk of a
+   * running node may have failed only for a moment.
+   */
+  private static final int REOPENS_BEFORE_REPAIR = 6;
+
   // Set at construction.
   private final Disk disk;
   private final ReadableDisk readableDisk;
@@ -77,6 +84,7 @@ public final class MapDbStore implements NodeStore {
 
   private volatile Optional<OpenLedger> openLedger = Optional.empty();
   private int format;
+  private int reopensLeft;
 
   private final AtomicBoolean compacting = new AtomicBoolean();
 
@@ -153,16 +161,23 @@ public final class MapDbStore implements NodeStore {
       FolderLock taken = FolderLock.acquireForReading(folder.root(), settings.holder());
       lock = Optional.of(taken);
       readableDisk.setReadOnly(taken.isShared());
+      Scrubber scrubber = new Scrubber(folder.disk(), true, warnings);
+      if (reopensLeft > 0) {
+        reopensLeft--;
+      } else {
+        scrubber = scrubber.treatUnreadableAsDamaged();
+      }
       Recovery.RecoveredLedger recovered =
-          new Recovery(folder, settings, entryCodec, warnings).recover();
+          new Recovery(folder, settings, entryCodec, scrubber, warnings).recover();
       OpenLedger ledger = new OpenLedger(recovered, files, settings, executor, compactor, warnings);
       openLedger = Optional.of(ledger);
       format = recovered.format();
       failed = false;
-      finishRecovery(ledger, recovered.holes());
-      Restored restored = RestoredState.of(ledger.tables(), batchCodec);
+      finishRecovery(ledger, recovered);
+      Restored restored = restored();
       restored.cursors().forEach(ledger::setCursor);
       opened = true;
+      reopensLeft = REOPENS_BEFORE_REPAIR;
       return restored;
     } catch (IOException e) {
       throw StoreFailures.duringOpen(folder.root(), e);
@@ -181,24 +196,36 @@ public final class MapDbStore implements NodeStore {
   }
 
   /** Makes the recovered ledger consistent before anything else uses it. */
-  private void finishRecovery(OpenLedger ledger, List<BatchRange> holes)
+  private void finishRecovery(OpenLedger ledger, Recovery.RecoveredLedger recovered)
       throws IOException, StoreException {
     Optional<LaterJournals> later = LaterJournals.find(folder, entryCodec);
-    if (!holes.isEmpty() || later.isPresent()) {
+    boolean hasHoles = !recovered.holes().isEmpty();
+    // On a full disk, the holes stay until a later start can salvage their entries.
+    boolean salvages = later.isPresent() || (hasHoles && folder.hasRoomToRepair());
+    if (salvages) {
       long saved =
           Salvage.recoverEntries(
               folder, ledger.tables(), entryCodec, writes -> write(ledger, writes));
-      if (saved > 0 && !holes.isEmpty()) {
+      if (saved > 0 && hasHoles) {
         warnings.accept(
             Texts.format(
                 "%d entries were salvaged from damaged files in %s", saved, folder.root()));
       }
+    }
+    // A repair resets the epoch first. Until the node opens a new one, that repair may be
+    // incomplete.
+    boolean wasRepairing = restored().counters().getOrDefault(Write.Counter.Name.EPOCH, -1L) == 0;
+    if (salvages || recovered.hasLoss() || (wasRepairing && !readableDisk.isReadOnly())) {
       LostParts.repair(
           ledger.tables(),
           RestoredState.of(ledger.tables(), batchCodec),
           writes -> write(ledger, writes));
-      if (!holes.isEmpty()) {
-        ledger.closeHoles(holes);
+      if (recovered.hasLoss() && (salvages || !hasHoles)) {
+        try {
+          ledger.finishRepair();
+        } catch (NoSpaceException e) {
+          LOG.warn("store repair=unfinished reason=\"{}\"", e.getMessage());
+        }
       }
       if (later.isPresent()) {
         finishJournalMerge(ledger, later.get());
@@ -226,7 +253,8 @@ public final class MapDbStore implements NodeStore {
 
   @Override
   public synchronized Restored restored() {
-    return read(tables -> RestoredState.of(tables, batchCodec));
+    return read(tables -> RestoredState.of(tables, batchCodec))
+        .withHeadsAtLoss(openLedger.flatMap(ledger -> ledger.heads().headsAtLoss()));
   }
 
   @Override
@@ -304,6 +332,11 @@ public final class MapDbStore implements NodeStore {
         .filter(Files::notExists)
         .filter(file -> filesInUse().anyMatch(file::equals))
         .toList();
+  }
+
+  @Override
+  public Optional<Path> damageMarker() {
+    return openLedger.flatMap(ledger -> ledger.quarantine().marker());
   }
 
   private Stream<Path> filesInUse() {
@@ -419,7 +452,7 @@ public final class MapDbStore implements NodeStore {
     reserve(ledger, payload);
     try {
       raiseFormat(batch.writes());
-      ledger.journal().append(payload);
+      ledger.heads().onCommitted(ledger.journal().append(payload), batch.writes());
     } catch (NoSpaceException e) {
       throw StoreFailures.noSpace(folder.root(), e);
     } catch (IOException e) {

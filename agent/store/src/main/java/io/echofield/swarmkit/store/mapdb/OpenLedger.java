@@ -4,6 +4,8 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.store.mapdb.cell.Memtable;
 import io.echofield.swarmkit.store.mapdb.journal.Journal;
 import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
+import io.echofield.swarmkit.store.mapdb.recovery.HeadsFile;
+import io.echofield.swarmkit.store.mapdb.recovery.Quarantine;
 import io.echofield.swarmkit.store.mapdb.recovery.Recovery;
 import io.echofield.swarmkit.store.mapdb.run.BatchRange;
 import io.echofield.swarmkit.store.mapdb.run.Compactor;
@@ -14,8 +16,10 @@ import io.echofield.swarmkit.store.mapdb.run.RunFiles;
 import io.echofield.swarmkit.store.mapdb.table.Tables;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +54,16 @@ final class OpenLedger {
   private final Consumer<String> warnings;
   private final Tables tables;
   private final Journal journal;
+  private final HeadsFile heads;
+  private final Quarantine quarantine;
+
+  /**
+   * Lost batches between the runs. No runs are merged meanwhile, because that would hide the loss.
+   */
+  private final Deque<BatchRange> holes;
+
+  /** Whether {@link #finishRepair} waits for free space. */
+  private boolean isRepairUnfinished;
 
   /** The number of the last batch flushed to a sorted run. */
   private long lastFlushedBatch;
@@ -80,6 +94,9 @@ final class OpenLedger {
     this.warnings = warnings;
     this.tables = recovered.tables();
     this.journal = recovered.journal();
+    this.heads = recovered.heads();
+    this.quarantine = recovered.quarantine();
+    this.holes = new ArrayDeque<>(recovered.holes());
     this.lastFlushedBatch = recovered.lastFlushedBatch();
   }
 
@@ -89,6 +106,14 @@ final class OpenLedger {
 
   Journal journal() {
     return journal;
+  }
+
+  HeadsFile heads() {
+    return heads;
+  }
+
+  Quarantine quarantine() {
+    return quarantine;
   }
 
   List<Run> runs() {
@@ -124,6 +149,9 @@ final class OpenLedger {
    */
   void runMaintenance(boolean merge) {
     try {
+      if (isRepairUnfinished && journal.bytes() >= retryAtBytes) {
+        finishRepair();
+      }
       Optional<BatchRange> merged = compactor.pollMergedRun();
       if (merged.isPresent()) {
         replace(merged.get());
@@ -135,8 +163,10 @@ final class OpenLedger {
       if (isFull() && journal.bytes() >= retryAtBytes) {
         beginFlush();
       }
-      dropSegments();
-      if (merge) {
+      if (holes.isEmpty()) {
+        dropSegments();
+      }
+      if (merge && holes.isEmpty()) {
         compactor.mergeIfNeeded(runs(), settings.segmentBytes());
       }
     } catch (IOException | DBException | InternalError e) {
@@ -153,16 +183,26 @@ final class OpenLedger {
             >= HEAP_BYTES_PER_JOURNAL_BYTE * settings.segmentBytes();
   }
 
-  /** Writes an empty run for each range of lost batches, so that later opens do not report it. */
-  void closeHoles(List<BatchRange> holes) throws IOException {
+  /**
+   * Replaces the damaged files by runs, so that later opens find no damage. Each hole gets an empty
+   * run. On a full disk, the maintenance does this once there is room.
+   */
+  void finishRepair() throws IOException {
+    isRepairUnfinished = true;
+    if (!files.folder().hasRoomToRepair()) {
+      return;
+    }
     // Flush the batches after the hole first: once the hole is closed, a journal replay would
     // reject them.
     flush();
-    for (BatchRange hole : holes) {
-      RunBuilder.build(files, hole, new Memtable());
-      install(hole, List.of());
+    while (!holes.isEmpty()) {
+      RunBuilder.build(files, holes.getFirst(), new Memtable());
+      install(holes.getFirst(), List.of());
+      holes.removeFirst();
     }
+    quarantine.finish();
     journal.deleteOldSegments(lastFlushedBatch, Long.MAX_VALUE, 0);
+    isRepairUnfinished = false;
   }
 
   /**
@@ -193,7 +233,11 @@ final class OpenLedger {
       }
     }
     runs().forEach(Run::close);
-    journal.close();
+    try {
+      journal.close();
+    } finally {
+      heads.close();
+    }
   }
 
   /** Writes all unflushed batches as one sorted run and waits for completion. */

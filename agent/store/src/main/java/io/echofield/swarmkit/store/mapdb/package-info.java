@@ -15,6 +15,8 @@
  * <pre>
  * lock                       who holds the folder
  * format                     version of this layout
+ * heads                      how far the journal and the logs have got
+ * damaged                    exists after a repair, until an operator deletes it
  * journal/FIRST.log          segments, named by their first batch number
  * runs/FIRST-LAST.db, .seal  runs, named by their batches, and their seals
  * *.corrupt-TIME             damaged files in quarantine

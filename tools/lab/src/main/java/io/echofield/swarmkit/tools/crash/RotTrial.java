@@ -5,9 +5,7 @@ import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.MapDbStore;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -87,15 +85,15 @@ final class RotTrial {
       if (difference.isEmpty()) {
         return intactOutcome(store.notices());
       }
-      boolean reported = store.notices().stream().anyMatch(notice -> notice.contains("are lost"));
+      boolean reported =
+          store.notices().stream()
+              .anyMatch(notice -> notice.contains("are lost") || notice.contains("quarantined"));
       if (reported) {
         new SalvageCheck(load.model(batches), damagedFolder, evidence).check(store, restored);
         return "put aside, the rest salvaged and the loss told";
       }
       return checkTruncatedJournal(store, restored, damage, difference.get());
-    } catch (StoreException e) {
-      return checkRefusal(damagedFolder, damage, e);
-    } catch (RuntimeException e) {
+    } catch (StoreException | RuntimeException e) {
       throw new InvariantViolation("the store failed: " + e, damagedFolder);
     }
   }
@@ -136,30 +134,5 @@ final class RotTrial {
     return store.notices().isEmpty()
         ? "end of the journal gone, as if it had not been written"
         : "end of the journal cut and told";
-  }
-
-  /**
-   * Checks that a refused open changed nothing: once the original file is restored, the store is
-   * complete.
-   */
-  private String checkRefusal(
-      Path damagedFolder, Damage.AppliedDamage damage, StoreException refusal)
-      throws InvariantViolation, IOException {
-    if (refusal.reason() != StoreException.Reason.DAMAGED) {
-      throw new InvariantViolation(
-          "the store refused to open with reason " + refusal.reason() + ": " + refusal.getMessage(),
-          damagedFolder);
-    }
-    Files.copy(
-        pristine.resolve(damage.file()),
-        damagedFolder.resolve(damage.file()),
-        StandardCopyOption.REPLACE_EXISTING);
-    Inspection.of(
-        TestStore.createDeterministic(Disk.real(), damagedFolder),
-        damagedFolder,
-        load,
-        batches,
-        batches);
-    return "refused with the place, and good again with the file restored";
   }
 }

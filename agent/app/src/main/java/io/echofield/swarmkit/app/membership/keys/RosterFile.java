@@ -21,8 +21,8 @@ import java.util.Optional;
  *
  * <p>Format, big-endian: 8 bytes {@code EFROSTR1}, a 32-bit count, for each entry a 32-bit length
  * and its canonical bytes, and the CRC-32C of everything before. Later rosters arrive as entries of
- * the ledger, and so does one that is too long for this file. The head of a retention floor may
- * follow.
+ * the ledger, and so does one that is too long for this file. The base adds them to the file. The
+ * head of a retention floor may follow.
  */
 public final class RosterFile {
   public static final String NAME = "roster.bin";

@@ -56,6 +56,7 @@ final class HealthyReadings {
           Map.entry("repairs_week", NONE),
           Map.entry("key_files_lost", NONE),
           Map.entry("ledger_files_lost", NONE),
+          Map.entry("data_damaged", NONE),
           Map.entry("store_failed", NONE),
           Map.entry("store_full", NONE),
           Map.entry("swap_pct", new Range(0, 10)),

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.node.context;
 
 import io.echofield.swarmkit.core.health.HealthBoard;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.Proofs;
 import io.echofield.swarmkit.core.ledger.RosterState;
@@ -14,6 +15,8 @@ import io.echofield.swarmkit.core.sync.SyncHost;
 import io.echofield.swarmkit.core.sync.engine.SyncEngine;
 import io.echofield.swarmkit.core.time.HybridClock;
 import io.echofield.swarmkit.core.time.HybridTime;
+import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * State shared by the components of a node: the ledger, the peers, the sync engine, and the current
@@ -32,6 +35,7 @@ public final class NodeContext {
   public final IncarnationDetector incarnations;
   public final SyncEngine engine;
   public final HealthBoard board;
+  public final Optional<SortedMap<LogId, Long>> headsAtLoss;
   public final Rejections rejections = new Rejections();
   public final StoreMode storeMode = new StoreMode();
   public final ResourceLimits limits = new ResourceLimits();
@@ -50,6 +54,7 @@ public final class NodeContext {
     this.parts = parts;
     this.settings = settings;
     self = parts.signer().author();
+    headsAtLoss = restored.headsAtLoss();
     roster = new RosterState(parts.hash(), parts.verifier(), parts.authorityKey(), parts.signer());
     restored.peers().forEach(peer -> roster.learnKey(peer.publicKey()));
     restored

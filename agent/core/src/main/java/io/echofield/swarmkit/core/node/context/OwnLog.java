@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.node.context;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.BlankSigner;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -15,6 +16,7 @@ import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.Proofs;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.time.HybridClock;
@@ -38,6 +40,9 @@ public final class OwnLog {
 
   /** Maximum number of older head signatures cached as belonging to this incarnation. */
   private static final int OWN_SIGNATURES_MAX = 1_024;
+
+  /** Number of timestamps tried for an entry that needs a low ID. */
+  private static final int LOW_ID_DRAFTS = 512;
 
   // Set at construction.
   private final Signer signer;
@@ -137,11 +142,27 @@ public final class OwnLog {
    *     then
    */
   public Entry compose(Bytes task, Body body, long wallMillis) {
-    Entry entry =
-        codec.compose(new Draft(id(), lastSeq + 1, 0, task, clock.stamp(wallMillis), body), signer);
+    // Of two failures of one attempt, all releases show the one with the higher ID. A low ID lets
+    // the
+    // true failure win if a peer still has it.
+    int drafts =
+        body instanceof Body.Life life && life.equals(TaskSteps.resultLost(life))
+            ? LOW_ID_DRAFTS
+            : 1;
+    Entry entry = draft(task, body, wallMillis);
+    for (int i = 1; i < drafts; i++) {
+      Entry other = draft(task, body, wallMillis);
+      entry = other.id().compareTo(entry.id()) < 0 ? other : entry;
+    }
     lastSeq++;
-    chain = chain.map(before -> hash.chain(before, entry.id()));
+    EntryId id = entry.id();
+    chain = chain.map(before -> hash.chain(before, id));
     return entry;
+  }
+
+  private Entry draft(Bytes task, Body body, long wallMillis) {
+    return codec.compose(
+        new Draft(id(), lastSeq + 1, 0, task, clock.stamp(wallMillis), body), signer);
   }
 
   /**

@@ -16,6 +16,9 @@ import java.nio.file.attribute.BasicFileAttributes;
 public final class StoreFolder {
   public static final String TEMPORARY_SUFFIX = ".tmp";
 
+  /** Free space that is enough for a new segment and a few small runs. */
+  private static final long REPAIR_BYTES = 24L << 20;
+
   private final Path root;
   private final Disk disk;
 
@@ -66,6 +69,19 @@ public final class StoreFolder {
       throw new UncheckedIOException(e);
     }
     return bytes[0];
+  }
+
+  /** Whether the repair of damage may create files. */
+  public boolean hasRoomToRepair() throws IOException {
+    if (disk.freeBytes(root) < REPAIR_BYTES) {
+      return false;
+    }
+    try {
+      tryWriting();
+      return true;
+    } catch (NoSpaceException e) {
+      return false; // The quota or the inodes are used up.
+    }
   }
 
   /** Writes a small file durably and deletes it. */

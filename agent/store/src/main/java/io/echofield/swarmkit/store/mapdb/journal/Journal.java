@@ -95,7 +95,7 @@ public final class Journal implements AutoCloseable {
    * @param lastArrival called after the replay: returns the last arrival number
    * @param warnings receives a warning for each truncation
    * @throws StoreException DAMAGED if a batch after {@code afterBatch} is missing or damaged while
-   *     later ones exist
+   *     later ones exist, unless the sink accepts that
    */
   public static Journal open(
       StoreFolder folder,
@@ -103,12 +103,12 @@ public final class Journal implements AutoCloseable {
       long afterBatch,
       SegmentReader.Sink sink,
       LongSupplier lastArrival,
+      Scrubber scrubber,
       Consumer<String> warnings)
       throws IOException, StoreException {
     Disk disk = folder.disk();
     disk.makeFolder(folder.journal());
     disk.forceFolder(folder.root());
-    Scrubber scrubber = new Scrubber(disk, true, warnings);
     List<Path> segments = segments(folder);
     NavigableMap<Long, CompletedSegment> completedSegments = new TreeMap<>();
     int first = firstNeededIndex(segments, afterBatch);
@@ -119,22 +119,36 @@ public final class Journal implements AutoCloseable {
     for (int i = first; i < segments.size(); i++) {
       Path segment = segments.get(i);
       if (firstBatchOf(segment) > next) {
-        throw StoreFailures.damaged(
-            segment, 0, "the segment starts after batch " + next + ", which is missing");
+        sink.onDamage(
+            segment(folder, next),
+            StoreFailures.damaged(
+                segment, 0, "the segment starts after batch " + next + ", which is missing"));
       }
       SegmentReader.ReadResult end =
-          SegmentReader.read(disk, segment, scrubber, skippingThrough(afterBatch, sink));
+          SegmentReader.read(segment, scrubber, skippingThrough(afterBatch, sink));
       boolean last = i == segments.size() - 1;
-      long later = last ? end.laterBatch() : firstBatchOf(segments.get(i + 1)) - 1;
+      long later =
+          last
+              ? Math.max(end.laterBatch(), sink.durableBatch())
+              : firstBatchOf(segments.get(i + 1)) - 1;
       if (later >= end.nextBatch() && later >= next) {
-        throw StoreFailures.damaged(
+        sink.onDamage(
             segment,
-            end.offset(),
-            Texts.format(
-                "batch %d is unreadable, although the later batch %d is intact",
-                end.nextBatch(), later));
-      }
-      if (end.trailingBytes() > 0) {
+            StoreFailures.damaged(
+                segment,
+                end.offset(),
+                Texts.format(
+                    "batch %d is unreadable, although batch %d was stored",
+                    end.nextBatch(), later)));
+        next = Math.max(next, end.nextBatch());
+        end =
+            SegmentReader.readSkippingDamage(
+                segment, firstBatchOf(segment), scrubber, skippingThrough(next - 1, sink));
+        if (last && folder.hasRoomToRepair()) {
+          // Leave the damaged file as it is. The skipped number shows the loss to the next open.
+          next = Math.max(next, end.nextBatch()) + 1;
+        }
+      } else if (end.trailingBytes() > 0) {
         warnings.accept(
             Texts.format(
                 "cut %d bytes of an incomplete batch from %s at byte %d",
@@ -314,7 +328,7 @@ public final class Journal implements AutoCloseable {
     try (DiskFile file = disk.openToRead(segment)) {
       long bytes = file.length();
       if (bytes >= header.length) {
-        file.read(0, header, 0, header.length);
+        boolean unused = Scrubber.readBlocks(file, 0, header, header.length);
       }
       boolean good = SegmentFormat.isHeader(header, firstBatchOf(segment));
       return new CompletedSegment(bytes, good ? SegmentFormat.arrivalsBefore(header) : 0);

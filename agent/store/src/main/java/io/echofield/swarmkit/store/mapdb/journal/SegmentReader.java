@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.store.mapdb.journal;
 
 import io.echofield.swarmkit.store.StoreException;
-import io.echofield.swarmkit.store.mapdb.disk.Disk;
 import io.echofield.swarmkit.store.mapdb.run.Scrubber;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,6 +31,21 @@ public final class SegmentReader {
     default boolean isDecodable(byte[] payload) {
       return true;
     }
+
+    /**
+     * Returns a batch that is known to have been durable: a journal that ends before it is damaged.
+     */
+    default long durableBatch() {
+      return 0;
+    }
+
+    /**
+     * Called when a segment is damaged or missing. If it returns, the remaining intact batches
+     * follow.
+     */
+    default void onDamage(Path segment, StoreException damage) throws StoreException {
+      throw damage;
+    }
   }
 
   /**
@@ -48,43 +62,40 @@ public final class SegmentReader {
       long nextBatch, int offset, int trailingBytes, long laterBatch, long arrivalsBefore) {}
 
   /** Passes every batch of the readable part to the sink. */
-  public static ReadResult read(Disk disk, Path path, Scrubber scrubber, Sink sink)
+  public static ReadResult read(Path path, Scrubber scrubber, Sink sink)
       throws IOException, StoreException {
-    return read(disk, path, Journal.firstBatchOf(path), scrubber, sink);
+    return read(path, Journal.firstBatchOf(path), scrubber, sink);
   }
 
   /** Reads a segment whose first batch cannot be derived from its file name. */
-  public static ReadResult read(Disk disk, Path path, long firstBatch, Scrubber scrubber, Sink sink)
+  public static ReadResult read(Path path, long firstBatch, Scrubber scrubber, Sink sink)
       throws IOException, StoreException {
-    return new SegmentReader(path, firstBatch, disk.read(path), scrubber).read(sink);
+    return new SegmentReader(path, firstBatch, scrubber.read(path), scrubber).read(sink);
   }
 
   /**
    * For repair: passes every intact record to the sink, even after damaged ones.
    *
    * @param firstBatch the number of the segment's first batch
-   * @param nextSegmentBatch the first batch of the next segment, {@link Long#MAX_VALUE} if there is
-   *     none
-   * @return whether part of the segment could not be read
+   * @return where the last intact record ends
    */
-  public static boolean readSkippingDamage(
-      Disk disk, Path path, long firstBatch, long nextSegmentBatch, Scrubber scrubber, Sink sink)
-      throws IOException, StoreException {
-    SegmentReader reader = new SegmentReader(path, firstBatch, disk.read(path), scrubber);
+  public static ReadResult readSkippingDamage(
+      Path path, long firstBatch, Scrubber scrubber, Sink sink) throws IOException, StoreException {
+    SegmentReader reader = new SegmentReader(path, firstBatch, scrubber.read(path), scrubber);
     ReadResult end = reader.read(sink);
-    boolean holes = end.offset() == 0;
+    int offset = end.offset();
     long next = end.nextBatch();
     for (int at = SegmentFormat.nextRecord(reader.segment, end.offset(), next);
         at >= 0;
         at = SegmentFormat.nextRecord(reader.segment, at, next)) {
       long batch = SegmentFormat.batchAt(reader.segment, at);
-      holes |= batch != next;
       byte[] payload = reader.payload(at, batch);
       sink.batch(batch, payload);
       at += SegmentFormat.RECORD_HEADER_BYTES + payload.length;
       next = batch + 1;
+      offset = at;
     }
-    return holes || (nextSegmentBatch != Long.MAX_VALUE && next < nextSegmentBatch);
+    return new ReadResult(next, offset, reader.endOfData(offset) - offset, 0, end.arrivalsBefore());
   }
 
   private ReadResult read(Sink sink) throws IOException, StoreException {

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.store.mapdb.disk.StoreFailures;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.run.Scrubber;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,9 +53,16 @@ public final class FormatFile {
     return line + CheckedText.checksumLine(line);
   }
 
-  /** Whether the format file is intact, whatever its version. */
-  public static boolean isReadable(StoreFolder folder, Scrubber scrubber) throws IOException {
-    return text(folder, scrubber).isPresent();
+  /**
+   * Whether the file is damaged and may be rewritten. It may not if it still names a newer version.
+   */
+  static boolean needsRewrite(StoreFolder folder, Scrubber scrubber) throws IOException {
+    if (text(folder, scrubber).isPresent()) {
+      return false;
+    }
+    Matcher line =
+        LINE.matcher(new String(scrubber.read(folder.format()), StandardCharsets.ISO_8859_1));
+    return !line.matches() || Integer.parseInt(line.group(1)) <= NEWEST_VERSION;
   }
 
   private static Optional<String> text(StoreFolder folder, Scrubber scrubber) throws IOException {

@@ -21,6 +21,7 @@ import io.echofield.swarmkit.store.mapdb.cell.Cell;
 import io.echofield.swarmkit.store.mapdb.cell.CellKeys;
 import io.echofield.swarmkit.store.mapdb.table.Tables;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +72,8 @@ public final class LostParts {
   private void resetEpochAndCursors() throws StoreException {
     write(new Write.Counter(Write.Counter.Name.EPOCH, 0));
     write(new Write.Counter(Write.Counter.Name.OWN_SEQ, 0));
+    // Makes the node search for due any-node tasks.
+    write(new Write.Counter(Write.Counter.Name.ROSTER_VERSION, 0));
     for (LinkName link : restored.cursors().keySet()) {
       write(new Write.Cursor(link, 0));
     }
@@ -126,7 +129,11 @@ public final class LostParts {
           sum = sum.plus(stored.entry().id());
           count++;
         }
-        write(new Write.Live(task, ids));
+        // Only changes are written, because the disk may be full.
+        if (!Arrays.equals(
+            tables.live(task), live.stream().mapToLong(StoredEntry::arrival).toArray())) {
+          write(new Write.Live(task, ids));
+        }
         if (mayBeDue(live)) {
           write(new Write.Due(task, true));
         }

@@ -97,7 +97,6 @@ record NumberedFile(Path path, long firstBatch, long lastBatch, Kind kind, Strin
   SegmentReader.ReadResult read(StoreFolder folder, WriteWire batchCodec, Consumer<Write> sink)
       throws IOException, StoreException {
     return SegmentReader.read(
-        folder.disk(),
         path,
         firstBatch,
         new Scrubber(folder.disk(), false, flipped -> {}),

@@ -1,17 +1,23 @@
 package io.echofield.swarmkit.store.mapdb.recovery;
 
 import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.cell.Memtable;
+import io.echofield.swarmkit.store.mapdb.disk.NoSpaceException;
+import io.echofield.swarmkit.store.mapdb.disk.ReadOnlyException;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.journal.Journal;
+import io.echofield.swarmkit.store.mapdb.journal.SegmentReader;
 import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
 import io.echofield.swarmkit.store.mapdb.run.BatchRange;
 import io.echofield.swarmkit.store.mapdb.run.LayeredCells;
 import io.echofield.swarmkit.store.mapdb.run.Scrubber;
 import io.echofield.swarmkit.store.mapdb.table.Tables;
+import io.echofield.swarmkit.store.mapdb.table.WriteBatch;
 import io.echofield.swarmkit.wire.WriteWire;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -29,43 +35,48 @@ public final class Recovery {
   private final Consumer<String> warnings;
   private final Scrubber scrubber;
   private final RunChain chain;
+  private final HeadsFile heads;
+  private final Quarantine quarantine;
 
   public Recovery(
       StoreFolder folder,
       StoreSettings settings,
       EntryCodec entryCodec,
+      Scrubber scrubber,
       Consumer<String> warnings) {
     this.folder = folder;
     this.settings = settings;
     this.entryCodec = entryCodec;
     this.batchCodec = new WriteWire(entryCodec);
     this.warnings = warnings;
-    this.scrubber = new Scrubber(folder.disk(), true, warnings);
+    this.scrubber = scrubber;
+    this.heads = new HeadsFile(folder);
+    this.quarantine = new Quarantine(folder, warnings);
     this.chain = new RunChain(folder, entryCodec, scrubber, warnings);
   }
 
   /** A recovered ledger and its open journal. */
-  public static final class RecoveredLedger {
+  public final class RecoveredLedger {
     private final int format;
     private final Tables tables;
     private final Journal journal;
     private final long lastFlushedBatch;
-    private final List<BatchRange> holes;
+    private final boolean hasLoss;
 
     /**
      * Creates an instance.
      *
      * @param format the folder's format version
      * @param lastFlushedBatch the last batch that is in a run, or missing
-     * @param holes the missing batch ranges, for which the ledger has not been repaired yet
+     * @param hasLoss whether batches of the runs or of the journal are lost
      */
-    public RecoveredLedger(
-        int format, Tables tables, Journal journal, long lastFlushedBatch, List<BatchRange> holes) {
+    private RecoveredLedger(
+        int format, Tables tables, Journal journal, long lastFlushedBatch, boolean hasLoss) {
       this.format = format;
       this.tables = tables;
       this.journal = journal;
       this.lastFlushedBatch = lastFlushedBatch;
-      this.holes = holes;
+      this.hasLoss = hasLoss;
     }
 
     public int format() {
@@ -84,34 +95,57 @@ public final class Recovery {
       return lastFlushedBatch;
     }
 
+    /** Returns the batches that are missing between the runs. */
     public List<BatchRange> holes() {
-      return holes;
+      return List.copyOf(chain.holes());
+    }
+
+    public boolean hasLoss() {
+      return hasLoss;
+    }
+
+    public HeadsFile heads() {
+      return heads;
+    }
+
+    public Quarantine quarantine() {
+      return quarantine;
     }
   }
 
   public RecoveredLedger recover() throws IOException, StoreException {
     boolean initialised = FormatFile.exists(folder);
-    int format = initialised ? FormatFile.check(folder, scrubber) : FormatFile.FIRST_VERSION;
+    boolean isFormatDamaged = initialised && FormatFile.needsRewrite(folder, scrubber);
+    int format = FormatFile.FIRST_VERSION;
+    if (initialised && !isFormatDamaged) {
+      format = FormatFile.check(folder, scrubber);
+    }
+    heads.load();
     LocalisedFileNames.correct(folder, entryCodec);
     try {
       chain.build();
+      if (isFormatDamaged || chain.foundDamage()) {
+        quarantine.markDamaged();
+      }
       findHoleBeforeJournal(initialised);
       chain.clearUnsealed();
       Tables tables = new Tables(new LayeredCells(new Memtable(), chain.runs()), entryCodec);
       long lastFlushedBatch = chain.nextBatch() - 1;
+      JournalReplay replay = new JournalReplay(tables);
       Journal journal =
           Journal.open(
-              folder,
-              settings,
-              lastFlushedBatch,
-              new Replay(folder, batchCodec, tables, chain.invalidWritePolicy()),
-              tables::lastArrival,
-              warnings);
+              folder, settings, lastFlushedBatch, replay, tables::lastArrival, scrubber, warnings);
       if (!initialised) {
         FormatFile.set(folder, format);
+      } else if (isFormatDamaged) {
+        format = FormatFile.NEWEST_VERSION;
+        rewriteFormat();
       }
-      return new RecoveredLedger(
-          format, tables, journal, lastFlushedBatch, List.copyOf(chain.holes()));
+      if (replay.hasLoss) {
+        replay.reportLossBefore(heads.lastBatch() + 1);
+        heads.onLoss(tables);
+      }
+      return new RecoveredLedger(format, tables, journal, lastFlushedBatch, replay.hasLoss);
     } catch (IOException | StoreException | RuntimeException | Error e) {
       chain.close();
       throw e;
@@ -137,6 +171,60 @@ public final class Recovery {
                   chain.holes().stream()
                       .map(hole -> hole.first() + " to " + hole.last())
                       .collect(Collectors.joining(", "))));
+    }
+  }
+
+  /** Call after the replay, which fails on the writes of a newer format. */
+  private void rewriteFormat() throws IOException {
+    try {
+      FormatFile.set(folder, FormatFile.NEWEST_VERSION);
+      warnings.accept("%s was rewritten".formatted(folder.format()));
+    } catch (NoSpaceException | ReadOnlyException e) {
+      warnings.accept("%s is damaged, and the next start rewrites it".formatted(folder.format()));
+    }
+  }
+
+  /** Replays the intact batches of the journal, also those after damage. */
+  private final class JournalReplay implements SegmentReader.Sink {
+    private final Tables tables;
+    private Replay replay;
+    private long nextBatch = chain.nextBatch();
+    private boolean hasLoss = !chain.holes().isEmpty();
+
+    JournalReplay(Tables tables) {
+      this.tables = tables;
+      this.replay = new Replay(folder, batchCodec, tables, chain.invalidWritePolicy());
+    }
+
+    @Override
+    public void batch(long number, byte[] payload) throws StoreException {
+      reportLossBefore(number);
+      replay.batch(number, payload);
+      nextBatch = number + 1;
+    }
+
+    @Override
+    public boolean isDecodable(byte[] payload) {
+      return replay.isDecodable(payload);
+    }
+
+    @Override
+    public long durableBatch() {
+      return heads.lastBatch();
+    }
+
+    @Override
+    public void onDamage(Path segment, StoreException damage) {
+      hasLoss = true;
+      replay = new Replay(folder, batchCodec, tables, WriteBatch.InvalidWritePolicy.SKIP);
+      quarantine.addSegment(segment);
+    }
+
+    void reportLossBefore(long batch) {
+      if (batch > nextBatch) {
+        warnings.accept(
+            Texts.format("batches %d to %d of the journal are lost", nextBatch, batch - 1));
+      }
     }
   }
 }

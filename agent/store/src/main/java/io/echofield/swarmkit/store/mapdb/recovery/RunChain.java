@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.cell.Memtable;
+import io.echofield.swarmkit.store.mapdb.disk.NoSpaceException;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.journal.Journal;
 import io.echofield.swarmkit.store.mapdb.journal.SegmentReader;
@@ -95,6 +96,10 @@ public final class RunChain {
     return holes;
   }
 
+  boolean foundDamage() {
+    return !damagedRanges.isEmpty() || !holes.isEmpty();
+  }
+
   /** The first batch after the runs and holes. */
   public long nextBatch() {
     return nextBatch;
@@ -182,7 +187,11 @@ public final class RunChain {
     }
     BatchRange missing = new BatchRange(nextBatch, last);
     if (isInJournal(missing)) {
-      rebuildFromJournal(missing);
+      try {
+        rebuildFromJournal(missing);
+      } catch (NoSpaceException e) {
+        markMissingBefore(last + 1);
+      }
     } else {
       markMissingBefore(last + 1);
     }
@@ -195,7 +204,7 @@ public final class RunChain {
       long first = Journal.firstBatchOf(segment);
       if (first <= expected && expected <= missing.last()) {
         SegmentReader.ReadResult end =
-            SegmentReader.read(folder.disk(), segment, scrubber, (number, payload) -> {});
+            SegmentReader.read(segment, scrubber, (number, payload) -> {});
         expected = Math.max(expected, end.nextBatch());
       }
     }
@@ -210,7 +219,6 @@ public final class RunChain {
       long first = nextBatch;
       long[] last = {0};
       SegmentReader.read(
-          folder.disk(),
           segment,
           scrubber,
           (number, payload) -> {

@@ -21,7 +21,6 @@ import io.echofield.swarmkit.wire.WriteWire;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +36,6 @@ public final class Salvage {
    * Overlap between chunks. It exceeds an entry's length, so that no entry is lost at a boundary.
    */
   private static final int OVERLAP_BYTES = 2_048;
-
-  /** Size of a disk block, the unit in which reads fail. */
-  private static final int BLOCK_BYTES = 4_096;
 
   private final Tables tables;
   private final LostParts.Committer committer;
@@ -84,13 +80,11 @@ public final class Salvage {
   /** Salvages the entries of a journal segment, which may have some that a run has lost. */
   private void readSegment(Disk disk, Path segment, long firstBatch, WriteWire batchCodec)
       throws IOException, StoreException {
-    boolean unused =
+    SegmentReader.ReadResult unused =
         SegmentReader.readSkippingDamage(
-            disk,
             segment,
             firstBatch,
-            Long.MAX_VALUE,
-            new Scrubber(disk, false, flipped -> {}),
+            new Scrubber(disk, false, flipped -> {}).treatUnreadableAsDamaged(),
             (number, payload) ->
                 decodeWrites(batchCodec, payload)
                     .forEach(
@@ -109,22 +103,9 @@ public final class Salvage {
       long bytes = file.length();
       for (long position = 0; position < bytes; position += RunChecksums.PIECE_BYTES) {
         int length = (int) Math.min(piece.length, bytes - position);
-        readSkippingBadBlocks(file, position, piece, length);
+        boolean unusedReadable = Scrubber.readBlocks(file, position, piece, length);
         int unused = EntryValue.salvage(piece, length, codec, foundEntries::add);
         store();
-      }
-    }
-  }
-
-  /** Reads a chunk, filling unreadable blocks with zeros. */
-  private static void readSkippingBadBlocks(
-      DiskFile file, long position, byte[] piece, int length) {
-    for (int block = 0; block < length; block += BLOCK_BYTES) {
-      int bytes = Math.min(BLOCK_BYTES, length - block);
-      try {
-        file.read(position + block, piece, block, bytes);
-      } catch (IOException e) {
-        Arrays.fill(piece, block, block + bytes, (byte) 0);
       }
     }
   }

@@ -186,6 +186,13 @@ public final class Compactor {
       long count = 0;
       long bloomKeys = 0;
       for (BatchRange span : neighbours) {
+        // Otherwise the merged run would have the damage, and valid checksums.
+        Optional<String> damage =
+            new Scrubber(files.disk(), false, flipped -> {}).checkRun(files, span);
+        if (damage.isPresent()) {
+          throw new IOException(
+              "%s is damaged: %s; restart the agent".formatted(files.data(span), damage.get()));
+        }
         Run run = Run.openToMerge(files, span);
         runs.add(run);
         count += run.count();

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -18,6 +19,9 @@ import java.util.function.Supplier;
  * in memory. Not thread-safe.
  */
 public final class Scrubber {
+  /** Size of a disk block, the unit in which reads fail. */
+  private static final int BLOCK_BYTES = 4_096;
+
   private final Disk disk;
   private final boolean correctOnDisk;
   private final Consumer<String> warnings;
@@ -70,11 +74,12 @@ public final class Scrubber {
       try {
         file.read(position, piece, 0, length);
       } catch (IOException e) {
-        if (unreadableIsDamaged) {
+        if (!unreadableIsDamaged) {
+          throw e;
+        } else if (!readBlocks(file, position, piece, length)) {
           return Optional.of(
               Texts.format("it cannot be read after byte %d: %s", position, e.getMessage()));
         }
-        throw e;
       }
       int pattern = seal.crcs().get(i) ^ Crc.of(piece, 0, length);
       if (pattern != 0) {
@@ -108,7 +113,7 @@ public final class Scrubber {
     if (!disk.exists(file)) {
       return Optional.empty();
     }
-    byte[] bytes = disk.read(file);
+    byte[] bytes = read(file);
     Supplier<String> text = () -> new String(bytes, StandardCharsets.ISO_8859_1);
     if (!isIntact.test(text.get())) {
       int position =
@@ -119,6 +124,39 @@ public final class Scrubber {
       overwrite(file, position, bytes[position]);
     }
     return Optional.of(text.get());
+  }
+
+  /** Returns a file's content; see {@link #treatUnreadableAsDamaged}. */
+  public byte[] read(Path path) throws IOException {
+    try {
+      return disk.read(path);
+    } catch (IOException e) {
+      if (!unreadableIsDamaged) {
+        throw e;
+      }
+      try (DiskFile file = disk.openToRead(path)) {
+        byte[] content = new byte[Math.toIntExact(file.length())];
+        boolean unused = readBlocks(file, 0, content, content.length);
+        return content;
+      }
+    }
+  }
+
+  /**
+   * Reads block by block, and fills unreadable blocks with ones. Returns whether all were readable.
+   */
+  public static boolean readBlocks(DiskFile file, long position, byte[] to, int length) {
+    boolean readable = true;
+    for (int block = 0; block < length; block += BLOCK_BYTES) {
+      int bytes = Math.min(BLOCK_BYTES, length - block);
+      try {
+        file.read(position + block, to, block, bytes);
+      } catch (IOException e) {
+        Arrays.fill(to, block, block + bytes, (byte) -1);
+        readable = false;
+      }
+    }
+    return readable;
   }
 
   /** Corrects a byte, durably if files may be changed, and reports it. */

@@ -279,7 +279,6 @@ public final class StoreView implements AutoCloseable {
       }
       SegmentReader.ReadResult read =
           SegmentReader.read(
-              folder.disk(),
               segment,
               scrubber,
               (number, payload) -> {
@@ -304,7 +303,7 @@ public final class StoreView implements AutoCloseable {
     private void requireNotGrown(Path segment, SegmentReader.ReadResult read)
         throws IOException, StoreException {
       SegmentReader.ReadResult again =
-          SegmentReader.read(folder.disk(), segment, scrubber, (number, payload) -> {});
+          SegmentReader.read(segment, scrubber, (number, payload) -> {});
       if (again.nextBatch() > read.nextBatch()) {
         throw new NoSuchFileException(segment + " changed while it was read");
       }

@@ -163,18 +163,16 @@ final class JournalTest {
     TestFolders.flip(segment, ends[1] - 1, 3);
     TestFolders.flip(segment, ends[1] - 2, 3);
     List<Long> numbers = new ArrayList<>();
-    boolean holes =
+    SegmentReader.ReadResult end =
         SegmentReader.readSkippingDamage(
-            Disk.real(),
             segment,
             1,
-            Long.MAX_VALUE,
             new Scrubber(Disk.real(), true, notices::add),
             (number, payload) -> {
               numbers.add(number);
               assertThat(payload).isEqualTo(written.get((int) number - 1));
             });
-    assertThat(holes).isTrue();
+    assertThat(end.offset()).isEqualTo(ends[4]);
     assertThat(numbers).containsExactly(1L, 3L, 4L, 5L);
   }
 
@@ -366,7 +364,13 @@ final class JournalTest {
           }
         };
     return Journal.open(
-        journalFolder(), settings, afterBatch, sink, () -> afterBatch + read.size(), notices::add);
+        journalFolder(),
+        settings,
+        afterBatch,
+        sink,
+        () -> afterBatch + read.size(),
+        new Scrubber(disk, true, notices::add),
+        notices::add);
   }
 
   private List<byte[]> write(StoreSettings settings, int batches) throws Exception {

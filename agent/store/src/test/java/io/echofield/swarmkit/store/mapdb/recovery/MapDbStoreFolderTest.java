@@ -67,7 +67,7 @@ final class MapDbStoreFolderTest {
     assertThat(TestFolders.files(folder)).isEqualTo(before);
     Files.writeString(folder.resolve("format"), "echofield-store 1\n");
     assertRefused(store(folder, "alpha"), StoreException.Reason.DAMAGED, "development versions");
-    Files.writeString(folder.resolve("format"), "what?\n");
+    Files.writeString(folder.resolve("format"), "echofield-store 5\nche");
     assertRefused(store(folder, "alpha"), StoreException.Reason.DAMAGED, "no format version");
   }
 

@@ -237,30 +237,6 @@ final class MapDbStoreCrashTest {
     }
   }
 
-  @Test
-  void damageInTheMiddleOfTheJournalIsRefusedAndNothingIsTouched() throws Exception {
-    RandomWrites source = fill(10);
-    Path node = root.resolve("node");
-    try (MapDbStore store = store("node", NO_RUNS)) {
-      store.open();
-      commit(store, source.batch(2));
-      commit(store, source.batch(2));
-    }
-    Path segment = TestFolders.last(node.resolve("journal"), ".log");
-    byte[] whole = Files.readAllBytes(segment);
-    TestFolders.flip(segment, 48, 2);
-    TestFolders.flip(segment, 49, 2);
-    try (MapDbStore store = store("node", SMALL)) {
-      assertThatThrownBy(store::open)
-          .isInstanceOfSatisfying(
-              StoreException.class,
-              e -> assertThat(e.reason()).isEqualTo(StoreException.Reason.DAMAGED))
-          .hasMessageContaining(segment + " is damaged at byte 24");
-    }
-    Files.write(segment, whole);
-    assertRecovers(node, source, new SplittableRandom(10)).close();
-  }
-
   /**
    * A flipped bit anywhere in the folder of a closed store is corrected or harmless; it never
    * causes a wrong answer.
@@ -277,7 +253,7 @@ final class MapDbStoreCrashTest {
       long at = random.nextLong(Files.size(file));
       TestFolders.flip(file, at, random.nextInt(8));
       try (MapDbStore store = assertRecovers(rotten, source, random)) {
-        boolean idle = file.endsWith("lock") || !needed(file);
+        boolean idle = file.endsWith("lock") || file.endsWith("heads") || !needed(file);
         assertThat(store.notices()).as("%s at %d", file, at).hasSize(idle ? 0 : 1);
       }
       FolderRemoval.remove(rotten);

@@ -16,7 +16,6 @@ import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.Progress;
 import io.echofield.swarmkit.store.StoreException;
-import io.echofield.swarmkit.store.mapdb.JournalRepair;
 import io.echofield.swarmkit.store.mapdb.MapDbStore;
 import io.echofield.swarmkit.store.mapdb.TestFolders;
 import io.echofield.swarmkit.store.mapdb.cell.Cell;
@@ -172,9 +171,6 @@ final class StoreCareTest {
     }
     StoredEntry victim = written.get(17);
     damageInJournal(victim);
-    assertThatThrownBy(() -> store(NO_RUNS).open())
-        .isInstanceOf(StoreException.class)
-        .hasMessageContaining("is damaged at byte");
     assertThat(check().faults().toString()).contains("cannot be read but later ones can");
     List<String> done = repair();
     assertThat(done).hasSize(2);
@@ -272,7 +268,6 @@ final class StoreCareTest {
       Files.delete(segment);
     }
     assertThat(check().faults().toString()).contains("there is no journal");
-    assertThat(repair()).isEmpty();
     try (MapDbStore store = store(segments)) {
       assertThat(store.open().counter(Write.Counter.Name.EPOCH)).isZero();
       assertThat(store.notices()).anyMatch(notice -> notice.contains("are lost"));
@@ -352,7 +347,10 @@ final class StoreCareTest {
   }
 
   private List<String> repair() throws StoreException {
-    return JournalRepair.repair(root.resolve("store"), NodeStoreContract.CODEC, "test");
+    try (MapDbStore store = store(NO_RUNS)) {
+      store.open();
+      return store.notices();
+    }
   }
 
   private MapDbStore store(StoreSettings settings) {

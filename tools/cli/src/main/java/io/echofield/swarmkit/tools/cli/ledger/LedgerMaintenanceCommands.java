@@ -105,7 +105,7 @@ public final class LedgerMaintenanceCommands {
       description = {
         "Repairs a damaged ledger; stop the agent first.",
         "Recovers data from the ledger's intact files, the journal, intact entries in damaged",
-        "files and a snapshot. Quarantines damaged files, never deletes them, and reports every",
+        "files and a snapshot. Quarantines damaged files, keeps the newest, and reports every",
         "step. Peers then supply what is still missing."
       },
       footerHeading =

@@ -62,9 +62,6 @@ class LedgerCareIT extends InLab {
     node.kill9();
     damageInJournal("pump number 3");
 
-    Lab.Result refused = lab.run("status", "--data-dir", lab.data(NAME).toString());
-    assertThat(refused.exit()).isEqualTo(1);
-    assertThat(refused.err()).contains("is damaged at byte", "ledger repair").hasLineCount(1);
     Lab.Result verified = lab.run(atRest("ledger", "verify", "-o", "json"));
     assertThat(verified.exit()).isEqualTo(1);
     assertThat(verified.json().docs("faults").get(0).text("place")).contains(".log at byte ");
