@@ -14,7 +14,8 @@ import java.util.Optional;
 
 /**
  * What has become of a source's latest pieces, in a ring by their numbers. No receipt depends on a
- * record being there, so nothing is synced. Not thread-safe.
+ * record, but without it another piece with its number may be dropped as a duplicate. Not
+ * thread-safe.
  */
 final class PieceLog {
   private static final int ID_BYTES = 8;
@@ -55,6 +56,7 @@ final class PieceLog {
   void add(PieceRecord record) {
     try (FileTree.Handle file = tree.openToWrite(path, FileTree.PRIVATE)) {
       file.write(offset(record.getNumber()), CheckedRecord.encode(record));
+      file.sync();
     } catch (IOException e) {
       // The piece is then judged by its number alone.
     }

@@ -259,4 +259,20 @@ class OnlyCopyTest {
     assertThat(row().getSummary().getOldestAgeSeconds()).isZero();
     assertThat(SourceFaults.kinds(row().getSummary())).doesNotContain(SourceFault.Kind.LATE);
   }
+
+  @Test
+  void aPowerCutDoesNotMakeTheBaseTakeANewPieceForADuplicate() throws IOException {
+    for (String path : List.of("a", "b")) {
+      write(path);
+      sim.drive(drive, station, sim.base);
+    }
+    sim.base.stop(true);
+    station.stop(false);
+    station.state.erase();
+    write("c");
+
+    sim.drive(other, station, sim.base);
+
+    assertThat(atHome()).containsExactly("a", "b", "c");
+  }
 }
