@@ -15,7 +15,7 @@ final class CheckpointFile {
 
   CheckpointFile(FileTree tree) throws IOException {
     file =
-        new SlotFile<>(
+        SlotFile.inOneFile(
             tree, FILE, SLOT_BYTES, SourceCheckpoint.parser(), SourceCheckpoint::getRevision);
     file.allocate();
     current = file.load().orElse(SourceCheckpoint.getDefaultInstance());

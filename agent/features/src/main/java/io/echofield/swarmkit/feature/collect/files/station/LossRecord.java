@@ -36,12 +36,14 @@ final class LossRecord {
   private final DeliveredRanges ranges;
 
   private List<FileLoss> losses;
+  private List<FileLoss> lossesInBothSlots = List.of();
   private boolean hasReceipt;
   private boolean unsaved;
 
   LossRecord(FileTree tree) throws IOException {
     this.file =
-        new SlotFile<>(tree, FILE, SLOT_BYTES, DepartedFiles.parser(), DepartedFiles::getRevision);
+        SlotFile.inTwoFiles(
+            tree, FILE, SLOT_BYTES, DepartedFiles.parser(), DepartedFiles::getRevision);
     this.state = file.load().orElse(DepartedFiles.getDefaultInstance()).toBuilder();
     this.ranges = new DeliveredRanges(state.getDeliveredList());
     this.losses = addUp();
@@ -187,12 +189,15 @@ final class LossRecord {
   }
 
   /**
-   * Whether the receiver has earlier pieces that the branch of a range had given up, and so may
+   * Whether the receiver has earlier pieces that the stream had given up before a range, and so may
    * have sent again.
    */
   private boolean mayBeRepeated(DeliveredRange range) {
     return IntStream.range(0, range.getBranch())
-        .anyMatch(earlier -> lastPiece(earlier, branch()) > lastPiece(earlier, range.getBranch()));
+        .anyMatch(
+            earlier ->
+                IntStream.rangeClosed(earlier + 1, range.getBranch())
+                    .anyMatch(later -> lastPiece(earlier, branch()) > lastPiece(earlier, later)));
   }
 
   /** Counts the files of confirmed pieces that a restored receiver has since moved past. */
@@ -273,6 +278,11 @@ final class LossRecord {
     }
     try {
       file.save(state.setRevision(state.getRevision() + 1).build());
+      if (!losses.equals(lossesInBothSlots)) {
+        // Damage to one slot must not take a loss back.
+        file.save(state.setRevision(state.getRevision() + 1).build());
+        lossesInBothSlots = losses;
+      }
 
     } catch (IOException e) {
       throw new UncheckedIOException(e);
