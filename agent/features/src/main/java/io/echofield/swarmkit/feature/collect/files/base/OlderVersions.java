@@ -2,7 +2,6 @@ package io.echofield.swarmkit.feature.collect.files.base;
 
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.TreePaths;
-import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -31,9 +30,7 @@ final class OlderVersions {
     static final Total NONE = new Total(0, 0);
 
     Total plus(long fileBytes) {
-      long blocks =
-          Math.max(1, (fileBytes + PieceFormat.BLOCK_BYTES - 1) / PieceFormat.BLOCK_BYTES);
-      return new Total(files + 1, bytes + blocks * PieceFormat.BLOCK_BYTES);
+      return new Total(files + 1, bytes + StationQuota.inBlocks(fileBytes));
     }
   }
 

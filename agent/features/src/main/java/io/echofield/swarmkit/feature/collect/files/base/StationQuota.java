@@ -158,7 +158,8 @@ public final class StationQuota {
     }
   }
 
-  private static long inBlocks(long bytes) {
+  /** Returns the room that a file takes. */
+  static long inBlocks(long bytes) {
     return Math.max(1, (bytes + PieceFormat.BLOCK_BYTES - 1) / PieceFormat.BLOCK_BYTES)
         * PieceFormat.BLOCK_BYTES;
   }

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.feature.collect.files.base;
 
 import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.feature.collect.files.NameConventions;
 import java.io.IOException;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,9 +25,6 @@ final class VersionLimit {
   private static final long LOG_BYTES_MAX = 64 * 1_024;
 
   private static final Pattern TOTAL = Pattern.compile(" (\\d{1,18}) (\\d{1,18})");
-  private static final Pattern NUMBERED = Pattern.compile("\\.\\d{1,4}(\\.\\w+){0,2}\\z");
-  private static final List<String> FIRST_ROTATED =
-      List.of(".1", ".1.gz", ".1.bz2", ".1.xz", ".1.zst");
 
   private final FileTree tree;
   private final StationQuota quota;
@@ -73,10 +70,10 @@ final class VersionLimit {
   /** Whether a log moves to the next number, or begins again beside its numbered predecessor. */
   private boolean isRotation(IncomingVersion version, long presentBytes) {
     return version.isRenamed()
-        ? NUMBERED.matcher(version.segment().getPath()).find()
+        ? NameConventions.mayBeNumbered(version.segment().getPath())
         : version.size() < presentBytes
-            && FIRST_ROTATED.stream()
-                .anyMatch(suffix -> StoredNames.exists(tree, version.path() + suffix));
+            && NameConventions.firstRotations(version.path())
+                .anyMatch(path -> StoredNames.exists(tree, path));
   }
 
   private OlderVersions.Total total(String path) {

@@ -26,7 +26,7 @@ final class VersionStore {
   private final Collection<IncomingVersion> piece;
   private final StoredNames names;
   private final VersionWriter writer;
-  private final RenameFinder finder;
+  private final OriginFinder finder;
   private final OlderVersions older;
   private final VersionLimit limit;
 
@@ -50,7 +50,7 @@ final class VersionStore {
     this.piece = piece;
     this.names = names;
     this.writer = new VersionWriter(tree, inbox, quota);
-    this.finder = new RenameFinder(tree, inbox, names, piece);
+    this.finder = new OriginFinder(tree, inbox, names, piece);
     this.older = new OlderVersions(tree, piece);
     this.limit = new VersionLimit(tree, inbox, quota, older);
     this.copies = new HintTable(new HintLog(tree, inbox.path("copies")), COPIES_BYTES_MAX);

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.data.io.ByteRanges;
 import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.feature.collect.files.NameConventions;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Delivered;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Mark;
 import java.io.EOFException;
@@ -143,41 +144,54 @@ final class FileExaminer {
             && file.homePiece() > 0
             && (file.isInDoubt() || hasPackedContent(folder, path, file));
     TrackedFile changed = mayBeUnchanged ? file : withNewContent(file);
-    // A wiped card gives the same names and inode numbers to new pictures.
-    boolean isNextShot =
-        NameConventions.isShot(path)
-            && (!known.isQueued() || NameConventions.isInCameraFolder(path))
-            && seen.tail() != before.tail()
-            && before.hasDisk()
-            && !(isSameInode && (known.is(Mark.GROWN) || known.isQueued()));
+    boolean isNextShot = isNextShot(path, known, seen, isSameInode);
     if ((!isSameInode || isNextShot) && !hasGrown) {
-      boolean isOnOtherDisk = seen.disk() != before.disk();
-
-      // A crash may have kept the source from recording its own deletion.
-      boolean wasDeleted =
-          missing.isGone(known)
-              || (known.stage() == TrackedFile.Stage.AGING
-                  && !known.is(Mark.HANDLED)
-                  && !known.is(Mark.MISSING));
-      missing.addReplaced(
-          path,
-          known,
-          !NameConventions.isNumbered(path) && !isOnOtherDisk && !isNextShot && !wasDeleted);
-      onNewFile.accept(path);
-      // With the age of a deleted file, a new one would be overdue before it has settled.
-      long since = known.is(Mark.MISSING) ? clock.getAsLong() : changed.waitingSinceMillis();
-      return changed
-          .withTimes(changed.changedMillis(), since)
-          .with(Mark.LASTING, false)
-          .with(Mark.GROWN, false)
-          .with(Mark.EDITED, false);
-    } else if (mayBeUnchanged) {
-      return changed;
+      return afterReplacement(path, known, changed, isNextShot);
     }
+    return mayBeUnchanged ? changed : afterEdit(known, changed, hasGrown);
+  }
+
+  /** A wiped card gives the same names and inode numbers to new pictures. */
+  private static boolean isNextShot(
+      String path, TrackedFile known, Sighting seen, boolean isSameInode) {
+    return NameConventions.isShot(path)
+        && (!known.isQueued() || NameConventions.isInCameraFolder(path))
+        && seen.tail() != known.seen().tail()
+        && known.seen().hasDisk()
+        && !(isSameInode && (known.is(Mark.GROWN) || known.isQueued()));
+  }
+
+  /** Handles a file that has taken the path of another. */
+  private TrackedFile afterReplacement(
+      String path, TrackedFile known, TrackedFile changed, boolean isNextShot) {
+    boolean isOnOtherDisk = changed.seen().disk() != known.seen().disk();
+    boolean isLog = NameConventions.isLog(path);
+    boolean isOverwritten =
+        !(isLog
+            || NameConventions.isNumbered(path)
+            || isOnOtherDisk
+            || isNextShot
+            || missing.isGone(known));
+    missing.addReplaced(path, known.with(Mark.GROWN, isLog || known.is(Mark.GROWN)), isOverwritten);
+    onNewFile.accept(path);
+    // With the age of a deleted file, a new one would be overdue before it has settled.
+    long since = known.is(Mark.MISSING) ? clock.getAsLong() : changed.waitingSinceMillis();
+    return changed
+        .withTimes(changed.changedMillis(), since)
+        .with(Mark.LASTING, false)
+        .with(Mark.GROWN, false)
+        .with(Mark.EDITED, false);
+  }
+
+  /** Handles a file that has changed in place. */
+  private TrackedFile afterEdit(TrackedFile known, TrackedFile changed, boolean hasGrown) {
+    Sighting before = known.seen();
+    Sighting seen = changed.seen();
     boolean isEdit =
         known.is(Mark.LASTING) || clock.getAsLong() >= known.waitingSinceMillis() + ONE_GO_MILLIS;
     // gzip finishes a file by giving it the time of the one that it then deletes.
-    boolean mayBeCopy = seen.modifiedNanos() < before.modifiedNanos() && file.is(Mark.COMPRESSED);
+    boolean mayBeCopy =
+        seen.modifiedNanos() < before.modifiedNanos() && changed.is(Mark.COMPRESSED);
     boolean reusesName = known.homePiece() > 0 && !hasGrown;
     return changed
         .with(Mark.LASTING, known.is(Mark.LASTING) && !mayBeCopy && !reusesName)

@@ -342,9 +342,7 @@ final class FileTracker implements FileDeleter.Changes {
   /** Records the hash of a file that goes into a piece. */
   void markPacked(FileSegment version) {
     TrackedFile known = index.get(version.getPath());
-    if (known.seen().hasDisk()
-        && known.seen().size() == version.getSize()
-        && known.seen().modifiedNanos() == version.getModified()) {
+    if (known.seen().hasDisk() && known.seen().fits(version)) {
       index.put(
           FileIndex.Key.of(version.getPath()), known.packedAs(ProtoBytes.bytes(version.getHash())));
     }
@@ -355,6 +353,7 @@ final class FileTracker implements FileDeleter.Changes {
    * record is durable once the index is synced.
    */
   void markDelivered(String path, Delivered version, long modifiedNanos) {
+    files.missing().onDelivered(path, version);
     TrackedFile known = index.get(path);
     if (known.seen().modifiedNanos() != modifiedNanos && isConfirmed(version)) {
       pieceByMovedHash.values().removeIf(piece -> piece < version.piece() - MOVED_PIECES_MAX);

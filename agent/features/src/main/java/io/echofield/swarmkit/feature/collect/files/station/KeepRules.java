@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.TreePaths;
+import io.echofield.swarmkit.feature.collect.files.NameConventions;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Mark;
 import io.echofield.swarmkit.wire.collect.SeriesStart;
 import java.io.IOException;

@@ -1,10 +1,14 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.feature.collect.files.NameConventions;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Mark;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Stage;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.FileSegment;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 
 /**
  * Finds out what has become of the files that have left their paths. Not thread-safe.
@@ -39,7 +42,9 @@ final class MissingFiles {
   private final RenameDetector renames;
   private final Map<FileIndex.Key, TrackedFile> concluded = new LinkedHashMap<>();
 
-  private Set<FileIndex.Key> offered = Set.of();
+  private final Map<FileIndex.Key, FileSegment> offered = new HashMap<>();
+  private long lastScanMillis;
+  private long scanBeforeLastMillis;
   private long searchMillis = Long.MAX_VALUE;
   private boolean awaitsReceipt;
   private long absentDelivered;
@@ -64,17 +69,29 @@ final class MissingFiles {
     if (known.is(Mark.MISSING) || known.equals(TrackedFile.UNKNOWN)) {
       return;
     }
-    if (matters(known)) {
+    if (matters(known) && !isMissingAlready(key, known)) {
       index.put(
           key,
           known
               .with(Mark.MISSING, true)
+              .with(Mark.GONE, isGone(known))
               .with(Mark.HANDLED, false)
               .withTimes(clock.getAsLong(), known.waitingSinceMillis()));
       seek(key, known);
     } else {
       index.remove(key);
     }
+  }
+
+  /** Whether a waiting file was renamed without an event, and deleted before a scan showed that. */
+  private boolean isMissingAlready(FileIndex.Key key, TrackedFile file) {
+    return file.isQueued()
+        && file.homePiece() == 0
+        && !offered.containsKey(key)
+        && renames
+            .findDouble(file, scanBeforeLastMillis)
+            .filter(other -> index.get(other.key()).is(Mark.MISSING))
+            .isPresent();
   }
 
   private boolean matters(TrackedFile file) {
@@ -95,8 +112,11 @@ final class MissingFiles {
 
   /** Whether a file has been missing for too long to be overwritten by a new one at its path. */
   boolean isGone(TrackedFile file) {
+    // A crash may have kept the source from recording its own deletion.
     return file.is(Mark.GONE)
-        || (file.is(Mark.MISSING) && clock.getAsLong() >= file.changedMillis() + graceMillis());
+        || (file.is(Mark.MISSING)
+            ? clock.getAsLong() >= file.changedMillis() + graceMillis()
+            : file.stage() == Stage.AGING && !file.is(Mark.HANDLED));
   }
 
   private long graceMillis() {
@@ -109,7 +129,12 @@ final class MissingFiles {
    * @param overwritten whether it is no loss if the earlier file is gone
    */
   void addReplaced(String path, TrackedFile earlier, boolean overwritten) {
-    FileIndex.Key key = FileIndex.Key.of(path + "\0" + earlier.seen());
+    FileIndex.Key key =
+        Optional.ofNullable(offered.get(FileIndex.Key.of(path)))
+            .filter(earlier.seen()::fits)
+            .map(segment -> keyOfOffered(path, ProtoBytes.bytes(segment.getHash())))
+            .filter(free -> !index.get(free).is(Mark.MISSING))
+            .orElseGet(() -> FileIndex.Key.of(path + "\0" + earlier.seen()));
     TrackedFile file =
         earlier
             .with(Mark.MISSING, false)
@@ -118,6 +143,26 @@ final class MissingFiles {
       add(key, file);
     } else if (matters(file)) {
       renames.add(new RenameDetector.Sought(key, file, clock.getAsLong()));
+    }
+  }
+
+  /**
+   * Returns the key of a file that was replaced while it was on offer, by which its receipt finds
+   * it.
+   */
+  private static FileIndex.Key keyOfOffered(String path, Bytes hash) {
+    return FileIndex.Key.of(path + "\0" + hash.hex());
+  }
+
+  /** Records the delivery of a version if another file has taken its path meanwhile. */
+  void onDelivered(String path, TrackedFile.Delivered version) {
+    if (index.tally().missingFiles() > 0) {
+      FileIndex.Key key = keyOfOffered(path, version.hash());
+      TrackedFile file = index.get(key);
+      if (file.is(Mark.MISSING) && file.homePiece() == 0) {
+        index.put(
+            key, file.withStage(Stage.IDLE).withDelivered(version.asRenamed(), version.piece()));
+      }
     }
   }
 
@@ -187,10 +232,11 @@ final class MissingFiles {
    * Sets the files of the piece that is on offer over a link. The receiver may have them already.
    */
   void setOffered(List<FileSegment> segments) {
-    offered =
-        segments.stream()
-            .map(segment -> FileIndex.Key.of(segment.getPath()))
-            .collect(Collectors.toSet());
+    offered.clear();
+    for (FileSegment segment : segments) {
+      offered.put(FileIndex.Key.of(segment.getPath()), segment);
+      offered.put(keyOfOffered(segment.getPath(), ProtoBytes.bytes(segment.getHash())), segment);
+    }
     if (segments.isEmpty()) {
       onPieceConcluded();
     }
@@ -278,17 +324,20 @@ final class MissingFiles {
       index.sync();
     }
     losses.setFolder(source.folder());
+    scanBeforeLastMillis = lastScanMillis;
+    lastScanMillis = startMillis;
   }
 
   private void review(FileIndex.Key key, TrackedFile file, boolean isMounted) {
     boolean isAtHome = file.homePiece() > 0 && index.isConfirmed(file.homePiece());
     if (!isMounted && isAtHome && !file.is(Mark.MISSING) && absentDelivered++ < ABSENT_FILES_MAX) {
       index.put(key, file.withStage(Stage.IDLE).with(Mark.HANDLED, false));
+
     } else if (!file.is(Mark.MISSING)) {
       add(key, file);
     } else if (!file.is(Mark.HANDLED)) {
       seek(key, file);
-    } else if (!isAtHome && (file.homePiece() > 0 || offered.contains(key))) {
+    } else if (!isAtHome && (file.homePiece() > 0 || offered.containsKey(key))) {
       awaitsReceipt = true;
     } else if (!isAtHome
         && !isMounted

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.feature.collect.files.NameConventions;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Mark;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -41,7 +42,9 @@ final class RenameDetector {
      */
     LOOK,
     /** The time alone, which gzip and logrotate give to the compressed file. */
-    TIME
+    TIME,
+    /** Shared by all replaced logs, which may have grown unseen before they were compressed. */
+    ROTATION
   }
 
   private record Clue(ClueKind kind, long value, long owner) {
@@ -51,6 +54,7 @@ final class RenameDetector {
             case INODE -> seen.inode();
             case LOOK -> Objects.hash(seen.size(), seen.modifiedSeconds(), seen.tail());
             case TIME -> seen.modifiedSeconds();
+            case ROTATION -> 0;
           };
       return new Clue(kind, value, owner);
     }
@@ -82,8 +86,18 @@ final class RenameDetector {
   }
 
   private static Stream<Clue> cluesOf(Sought sought) {
+    TrackedFile file = sought.file();
     return Stream.of(ClueKind.values())
-        .filter(kind -> kind != ClueKind.TIME || !sought.file().is(Mark.COMPRESSED))
+        .filter(
+            kind ->
+                switch (kind) {
+                  case INODE, LOOK -> true;
+                  case TIME -> !file.is(Mark.COMPRESSED);
+                  case ROTATION ->
+                      !file.is(Mark.COMPRESSED)
+                          && file.is(Mark.GROWN)
+                          && file.delivered().renamed();
+                })
         .map(kind -> Clue.of(kind, sought.file().seen(), sought.key().low()));
   }
 
@@ -106,9 +120,25 @@ final class RenameDetector {
     }
     return Optional.ofNullable(
             soughtByKey.get(FileIndex.Key.of(NameConventions.uncompressed(path))))
+        .or(() -> first(ClueKind.TIME, seen, sought -> mayBeCompressed(sought.file().seen(), seen)))
         .or(
             () ->
-                first(ClueKind.TIME, seen, sought -> mayBeCompressed(sought.file().seen(), seen)));
+                first(
+                    ClueKind.ROTATION,
+                    seen,
+                    sought -> sought.file().seen().modifiedSeconds() <= seen.modifiedSeconds()));
+  }
+
+  /** Returns another record of the same file, if one of the two has appeared since a time. */
+  Optional<Sought> findDouble(TrackedFile file, long sinceMillis) {
+    return first(
+        ClueKind.INODE,
+        file.seen(),
+        other ->
+            file.seen().size() > 0
+                && other.file().seen().endsLike(file.seen())
+                && other.file().changedMillis() != file.changedMillis()
+                && Math.max(other.file().changedMillis(), file.changedMillis()) >= sinceMillis);
   }
 
   /** Some compressors drop the fraction of the second, and the last write may have gone unseen. */

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.store.Crc;
+import io.echofield.swarmkit.wire.collect.FileSegment;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
@@ -55,6 +56,11 @@ record Sighting(long fingerprint, long size, long modifiedNanos, int disk, int i
   /** Whether neither the size nor the last bytes show a difference. */
   boolean endsLike(Sighting other) {
     return size == other.size && (tail == other.tail || tail == 0 || other.tail == 0);
+  }
+
+  /** Whether a packed version has this size and time. */
+  boolean fits(FileSegment version) {
+    return size == version.getSize() && modifiedNanos == version.getModified();
   }
 
   boolean looksLike(Sighting other) {

@@ -297,4 +297,96 @@ class MissingFilesTest extends SourceStory {
 
     assertThat(losses()).containsExactly("DELETED 1 1..1");
   }
+
+  @Test
+  void aReceiptReachesAFileWhoseNameWasReusedMeanwhile() {
+    take("a");
+    sim.run(60);
+    take("a");
+    sim.beforeDownload = () -> sim.linkUp = false;
+    sim.run(60);
+    sim.beforeDownload = () -> {};
+    assertThat(sim.summary().getWaitingFiles()).isOne();
+
+    sim.remove("a");
+    sim.run(120);
+    take("a");
+    reconnect();
+
+    assertThat(losses()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 31, 42})
+  void aFileThatIsRenamedUnseenAndThenDeletedIsLostOnce(int seconds) {
+    letWait("a");
+    sim.run(seconds);
+
+    sim.folder.move("a", "b");
+    sim.announce("b");
+    sim.run(34);
+    sim.remove("b");
+    reconnect();
+
+    assertThat(losses()).containsExactly("DELETED 1 1..1");
+  }
+
+  @Test
+  void aNumberIsEstimatedIfTheBackupMayHaveFilesThatWereSentAgain() {
+    take("a");
+    sim.run(60);
+    Runnable backup = sim.collected.backUp();
+    sim.replaceBase();
+    sim.run(60);
+    sim.restoreBase(backup);
+    sim.run(60);
+    sim.remove("a");
+    sim.run(120);
+
+    sim.restoreBase(backup);
+    reconnect();
+
+    assertThat(sim.summary().getLossesList()).allMatch(FileLoss::getEstimated);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"departed", "departed-2", "index", "checkpoint"})
+  void junkInOneFileTakesNoLossBack(String name) {
+    letWait("a", "b");
+    sim.remove("a");
+    reconnect();
+
+    sim.station.stop(false);
+    sim.state.put(name, sim.randomBytes(sim.state.files().get(name).size()), 0);
+    reconnect();
+
+    assertThat(losses()).containsExactly("DELETED 1 1..1");
+  }
+
+  @Test
+  void aWaitingLogThatRotationTakesOutOfTheFolderIsLost() {
+    letWait("app.log");
+
+    sim.folder.move("app.log", ".elsewhere");
+    take("app.log");
+    sim.remove(".elsewhere");
+    reconnect();
+
+    assertThat(losses()).containsExactly("DELETED 1 1..1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"app.log.1.gz", "app-2027-01-15.log.gz"})
+  void aLogThatGrowsAndIsCompressedUnseenIsNoLoss(String name) {
+    letWait("app.log");
+    sim.station.stop(false);
+
+    append("app.log", 10);
+    take(name);
+    sim.remove("app.log");
+    take("app.log");
+    reconnect();
+
+    assertThat(losses()).isEmpty();
+  }
 }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * Finds the stored files on which the renamed files of one piece build. It asks the catalogue
  * first, and then looks by size in the former folder and the new one. Not thread-safe.
  */
-final class RenameFinder {
+final class OriginFinder {
   /** Bounds the files that are read for each renamed one. If none matches, it travels again. */
   private static final int CANDIDATES_MAX = 8;
 
@@ -68,7 +68,7 @@ final class RenameFinder {
     }
   }
 
-  RenameFinder(
+  OriginFinder(
       FileTree tree, SourceInbox inbox, StoredNames names, Collection<IncomingVersion> piece) {
     this.tree = tree;
     this.inbox = inbox;
