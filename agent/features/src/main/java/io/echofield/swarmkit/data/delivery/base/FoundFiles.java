@@ -56,7 +56,7 @@ public final class FoundFiles {
     known.setFoundFiles(Math.min(most, Math.max(total, known.getLostHashesCount() - missing)));
   }
 
-  private static long deleted(SourceSummary summary) {
+  static long deleted(SourceSummary summary) {
     return summary.getLossesList().stream()
         .filter(loss -> loss.getCause() == FileLoss.Cause.DELETED)
         .mapToLong(FileLoss::getFiles)

@@ -113,13 +113,15 @@ public final class SourceRegistry {
 
   /**
    * Like {@link #recordReport}, with the time at which the carrier got the report. An outdated one
-   * takes back neither a loss nor the hold OUT_OF_STEP.
+   * takes back neither a loss nor the hold OUT_OF_STEP. Returns false if it is ignored.
    */
   synchronized boolean recordCarriedReport(SourceKey key, Parcel parcel, CollectNote note) {
     SourceReport.Builder report = note.getReport().toBuilder();
     KnownSource before = get(key);
     boolean outdated = isOutdated(key, parcel);
-    if (outdated) {
+    if (outdated && isSuperseded(note, before)) {
+      return false;
+    } else if (outdated) {
       report.getSummaryBuilder().addAllLosses(before.getSummary().getLossesList());
       if (report.getLostHashesCount() < before.getLostHashesCount()) {
         report.clearLostHashes();
@@ -145,6 +147,14 @@ public final class SourceRegistry {
                     .setCounted(report.getConfirmed().getNumber()))
             .build());
     return true;
+  }
+
+  /** Whether more than the clock shows that a report without data precedes the recorded one. */
+  private static boolean isSuperseded(CollectNote note, KnownSource known) {
+    return !note.getReport().getAwaitsReceipt()
+        && note.getSerial() == known.getCarried().getSerial()
+        && FoundFiles.deleted(note.getReport().getSummary())
+            < FoundFiles.deleted(known.getSummary());
   }
 
   /**
