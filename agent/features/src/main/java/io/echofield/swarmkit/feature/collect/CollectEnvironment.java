@@ -48,6 +48,7 @@ final class CollectEnvironment implements NoteSender {
   private final FeatureContext node;
   private final TransferServices transfers;
   private final CollectSettings settings;
+  private final Supplier<Optional<Author>> receiver;
   private final NoteCodec codec;
   private final RoomTurns roomTurns = new RoomTurns();
   private final MachineBrokers brokers;
@@ -58,7 +59,9 @@ final class CollectEnvironment implements NoteSender {
       TransferServices transfers,
       CollectSettings settings,
       MachineBrokers brokers,
-      FolderRights rights) {
+      FolderRights rights,
+      Supplier<Optional<Author>> receiver) {
+    this.receiver = receiver;
     this.rights = rights;
     this.brokers = brokers;
     this.node = node;
@@ -94,7 +97,7 @@ final class CollectEnvironment implements NoteSender {
   private SourceInput newInput(SourceSetting source, RealFileTree state, Worker worker) {
     if (source instanceof FolderSetting files) {
       return new FolderInput(
-          files, () -> treeOf(files), state, transport(), this, roomTurns, worker);
+          files, () -> treeOf(files), state, transport(), this, receiver, roomTurns, worker);
     }
     return new TopicInput(
         (TopicSetting) source, brokers, clientId(), state, transport(), this, worker);

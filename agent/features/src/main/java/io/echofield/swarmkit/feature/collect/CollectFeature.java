@@ -34,7 +34,7 @@ final class CollectFeature implements Feature {
   private final MachineBrokers brokers;
   private final FolderRights rights;
   private volatile boolean running;
-  private volatile Optional<Author> carryTarget = Optional.empty();
+  private volatile Optional<Author> receiver = Optional.empty();
   private volatile boolean openSwarm;
   private volatile Optional<CollectService> service = Optional.empty();
 
@@ -73,7 +73,8 @@ final class CollectFeature implements Feature {
       service =
           Optional.of(
               new CollectService(
-                  new CollectEnvironment(node, transfers, settings, brokers, rights), carriers));
+                  new CollectEnvironment(node, transfers, settings, brokers, rights, this::base),
+                  carriers));
     }
   }
 
@@ -116,7 +117,7 @@ final class CollectFeature implements Feature {
     transfers.expectNotes(PieceTransport.Subject.COLLECT, isBase || service.isPresent());
     if (service.isPresent()) {
       Optional<BaseContact> contact = contact(core);
-      carryTarget =
+      receiver =
           contact.map(BaseContact::author).or(() -> core.roster().base().map(Member::author));
 
       service.get().update(new CollectService.Situation(values, rosterRevision, isBase, contact));
@@ -147,9 +148,9 @@ final class CollectFeature implements Feature {
     return openSwarm;
   }
 
-  /** Returns the member to which carriers take the data. */
+  /** Returns the member to which the data goes, even if only carriers reach it. */
   Optional<Author> base() {
-    return carryTarget;
+    return receiver;
   }
 
   /** Returns the carriers that have data of one of this node's sources. */

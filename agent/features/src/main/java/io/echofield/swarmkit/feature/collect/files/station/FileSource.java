@@ -92,7 +92,6 @@ public final class FileSource implements Source, AutoCloseable {
     }
     if (!contact.equals(exchange.base())) {
       baseHasLostHashes = false;
-      contact.map(BaseContact::author).ifPresent(stream::onContact);
     }
     exchange.setBase(contact);
     folderFault = fault;

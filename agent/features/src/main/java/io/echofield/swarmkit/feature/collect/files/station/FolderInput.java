@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.data.delivery.NoteSender;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
@@ -43,6 +44,7 @@ public final class FolderInput implements SourceInput {
   private final FileTree state;
   private final PieceTransport transport;
   private final NoteSender notes;
+  private final Supplier<Optional<Author>> receiver;
   private final Worker worker;
   private final RememberedDisk disk;
   private final RealSourceDisks disks;
@@ -60,6 +62,7 @@ public final class FolderInput implements SourceInput {
       FileTree state,
       PieceTransport transport,
       NoteSender notes,
+      Supplier<Optional<Author>> receiver,
       RoomTurns turns,
       Worker worker) {
     this.source = source;
@@ -68,6 +71,7 @@ public final class FolderInput implements SourceInput {
     this.state = state;
     this.transport = transport;
     this.notes = notes;
+    this.receiver = receiver;
     this.worker = worker;
     this.disk =
         new RememberedDisk(
@@ -99,6 +103,7 @@ public final class FolderInput implements SourceInput {
       }
       changes.paths().forEach(scanner::visit);
     }
+    session.get().stream().setReceiver(receiver.get());
     session.get().source().update(base, fault);
     return session.get().source();
   }

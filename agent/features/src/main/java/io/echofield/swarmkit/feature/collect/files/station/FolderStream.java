@@ -55,7 +55,7 @@ final class FolderStream implements Closeable {
   private Optional<PlannedPiece> outstanding = Optional.empty();
   private boolean hasArrival;
   private boolean reusesContent;
-  private boolean awaitsNewReceiver;
+  private Optional<Author> presentReceiver = Optional.empty();
 
   /** The last file that was too large for the receiver's room, and the receiver's reason. */
   private String tooLarge = "";
@@ -113,7 +113,8 @@ final class FolderStream implements Closeable {
     tracker.resendAfter(last, piece -> piece <= last, now());
     index.setConfirmedPiece(confirmed().getNumber());
     if (saved.hasConfirmed() && !fixed.load(saved.getConfirmed(), saved.getPosition())) {
-      continueFrom(saved.getReceiver(), saved.getConfirmed());
+      continueFrom(
+          saved.getReceiver(), PieceReceipt.newBuilder().setPosition(saved.getConfirmed()).build());
     } else if (saved.hasPiece()
         && PieceFormat.positionOf(saved.getPiece()).equals(saved.getPosition())) {
       recordDelivery(saved.getPiece());
@@ -152,14 +153,20 @@ final class FolderStream implements Closeable {
     return scanner.isBehind() ? next : Math.min(next, tracker.nextSettleMillis());
   }
 
-  /** Takes note of the receiver that a link leads to. */
-  void onContact(Author receiver) {
-    awaitsNewReceiver = !checkpoint.get().getReceiver().equals(ProtoBytes.proto(receiver.bytes()));
+  /** Sets the receiver to which the data goes now, whether or not it can be reached. */
+  void setReceiver(Optional<Author> receiver) {
+    presentReceiver = receiver;
+  }
+
+  private boolean isLastReceiver(Author receiver) {
+    return checkpoint.get().getReceiver().equals(ProtoBytes.proto(receiver.bytes()));
   }
 
   /** Returns the deleter unless its receipts are those of a former receiver. */
   private Optional<FileDeleter> trustedDeleter() {
-    return tracker.deleter().filter(deleter -> !awaitsNewReceiver);
+    return tracker
+        .deleter()
+        .filter(deleter -> presentReceiver.filter(this::isLastReceiver).isPresent());
   }
 
   long nextDeleteMillis() {
@@ -314,10 +321,9 @@ final class FolderStream implements Closeable {
    * it would take a whole journey.
    */
   boolean restartIfReplaced(Author receiver) throws IOException {
-    ByteString known = checkpoint.get().getReceiver();
-    boolean replaced = !known.isEmpty() && !known.equals(ProtoBytes.proto(receiver.bytes()));
+    boolean replaced = !checkpoint.get().getReceiver().isEmpty() && !isLastReceiver(receiver);
     if (replaced) {
-      continueFrom(ProtoBytes.proto(receiver.bytes()), StreamPosition.getDefaultInstance());
+      continueFrom(ProtoBytes.proto(receiver.bytes()), PieceReceipt.getDefaultInstance());
     }
     return replaced;
   }
@@ -344,7 +350,7 @@ final class FolderStream implements Closeable {
    * has passed {@link #acceptCarried}.
    */
   void accept(Author receiver, PieceReceipt receipt) throws IOException {
-    awaitsNewReceiver = false;
+
     reusesContent = receipt.getReusesContent();
     tracker.ready().setRoom(receipt.getRoomBytes());
     resendAfterLateFailures(receipt);
@@ -363,8 +369,7 @@ final class FolderStream implements Closeable {
     } else if (isFixed(position)) {
       confirm(receiver, receipt);
     } else if (!position.equals(confirmed())) {
-      continueFrom(ProtoBytes.proto(receiver.bytes()), position);
-      rewinder.countSkipped(receipt);
+      continueFrom(ProtoBytes.proto(receiver.bytes()), receipt);
     } else if (!fixed.isEmpty()) {
       if (receipt.getChanged() || isHeldInVain(receipt)) {
         unavailable = fixed.position(position.getNumber() + 1);
@@ -373,6 +378,9 @@ final class FolderStream implements Closeable {
       discard(receipt);
     } else if (outstanding.isPresent()) {
       deferIfTooLarge(receipt);
+    }
+    if (!isLastReceiver(receiver)) {
+      checkpoint.save(changed().setReceiver(ProtoBytes.proto(receiver.bytes())));
     }
     files.losses().onReceipt(/* stationWasRestored= */ false);
     tracker.deleter().ifPresent(FileDeleter::onReceipt);
@@ -573,11 +581,12 @@ final class FolderStream implements Closeable {
    * Adopts the receiver's position after a mismatch, which occurs when either side was restored or
    * replaced.
    */
-  private void continueFrom(ByteString receiverId, StreamPosition position) throws IOException {
+  private void continueFrom(ByteString receiverId, PieceReceipt receipt) throws IOException {
+    StreamPosition position = receipt.getPosition();
     // A backup may have this piece, although its receipt never came.
     outstanding.map(PieceFormat::positionOf).ifPresent(history::add);
     rewinder.rewind(
-        position,
+        receipt,
         confirmed().getNumber(),
         receiverId.equals(checkpoint.get().getReceiver()),
         fixed.oldestMillis(now()));

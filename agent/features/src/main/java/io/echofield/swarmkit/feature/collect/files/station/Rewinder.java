@@ -38,14 +38,14 @@ final class Rewinder {
   }
 
   /**
-   * Sends again what a receiver at this position may lack, and counts what the station no longer
-   * has.
+   * Sends again what the author of a receipt may lack, and counts what the station no longer has.
    *
    * @param own the last piece that was confirmed
    * @param fixedSinceMillis since when the data in fixed pieces has waited
    */
-  void rewind(StreamPosition position, long own, boolean isSameReceiver, long fixedSinceMillis)
+  void rewind(PieceReceipt receipt, long own, boolean isSameReceiver, long fixedSinceMillis)
       throws IOException {
+    StreamPosition position = receipt.getPosition();
     LossRecord losses = files.losses();
 
     Optional<Integer> branch = history.branchOf(position, losses.branch());
@@ -68,14 +68,14 @@ final class Rewinder {
     // A late carrier may bring confirmed pieces once more, and no receipt tells of that.
     boolean isGuess = fixed.wasUsed() || (branch.isEmpty() && position.getNumber() > 0);
     losses.fork(fork, isSameDisk ? FileLoss.Cause.RESTORED : FileLoss.Cause.FORMER_DISK, isGuess);
+    countSkipped(receipt);
     wasOvertaken |= position.getNumber() > own;
   }
 
   /**
-   * Called after {@link #rewind}. A restored receiver may have got to its position by skipping
-   * pieces that it had once confirmed.
+   * A restored receiver may have got to its position by skipping pieces that it had once confirmed.
    */
-  void countSkipped(PieceReceipt receipt) {
+  private void countSkipped(PieceReceipt receipt) {
     files
         .losses()
         .loseSkipped(

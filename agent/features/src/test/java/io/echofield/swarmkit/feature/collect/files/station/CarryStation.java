@@ -58,6 +58,7 @@ final class CarryStation extends CarryMachine implements RunningSource {
             true);
     run(
         () -> {
+          stream.setReceiver(Optional.of(self.roster.base()));
           sender.update(linkUp ? Optional.of(contact) : Optional.empty(), Optional.empty());
           long unused = sender.step();
           afterStep.run();

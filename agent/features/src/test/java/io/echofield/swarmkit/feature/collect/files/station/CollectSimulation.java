@@ -176,6 +176,7 @@ final class CollectSimulation extends SimulatedPieces {
       station.run(
           () -> {
             PacketRoute route = new PacketRoute(Optional.empty(), metered, false);
+            stream.setReceiver(Optional.of(baseKey));
             sender.update(
                 linkUp
                     ? Optional.of(new BaseContact(baseKey, base.session, route, !metered))

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.collect.files.NameConventions;
 import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -142,6 +143,21 @@ class FileDeleterTest extends SourceStory {
     sim.run(60);
 
     assertThat(sim.collected.files()).isEmpty();
+    assertThat(sim.folder.files()).containsOnlyKeys("a");
+  }
+
+  @Test
+  void aTakeoverEndsThoseReceiptsEvenIfTheStationRestartsOutOfReach() {
+    delete(Deletion.WHEN_FULL);
+    take("a");
+    sim.run(60);
+
+    sim.linkUp = false;
+    sim.replaceBase();
+    sim.station.stop(true);
+    holdAtMost(0);
+    sim.run(HOUR);
+
     assertThat(sim.folder.files()).containsOnlyKeys("a");
   }
 }
