@@ -87,6 +87,10 @@ public final class RootProcess {
   public void serve(InputStream in, PrintStream out) throws IOException {
     try (RootLifetime lifetime = RootLifetime.start()) {
       serve(in, out, lifetime);
+      // After the action, which may have made room.
+      if (Files.isDirectory(STATE_DIR)) {
+        usageCounter(STATE_DIR).keepReserve();
+      }
     }
   }
 

@@ -9,6 +9,8 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.security.UnixPermissions;
+import io.echofield.swarmkit.store.AtomicFile;
+import io.echofield.swarmkit.store.SpareFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -35,6 +37,9 @@ public final class RootUsageCounter {
    */
   private static final int TIMESTAMPS_MAX = 1_000;
 
+  /** Enough for that many timestamps. */
+  private static final int FILE_BYTES_MAX = 16 << 10;
+
   private final Path folder;
   private final InstantSource clock;
 
@@ -49,33 +54,45 @@ public final class RootUsageCounter {
    * @return the exceeded rate limit, if any; a refused run is not counted
    */
   Optional<Allowance> add(ActionName action, List<Allowance> limits) throws IOException {
-    PrivateText.ensureFolder(folder);
-    // The lock file cannot clash with an action's name. Only root can open it, because a reader's
-    // lock would block the root process.
-    Path mutex = folder.resolve(".lock");
-    try (FileChannel lock =
-        FileChannel.open(
-            mutex, Set.of(CREATE, WRITE), UnixPermissions.creationAttributes(mutex, "rw-------"))) {
+    try (FileChannel lock = openLock()) {
       FileLock unused = lock.lock(); // The lock is held until the channel closes.
-      Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
+
       Path file = folder.resolve(action.text());
       List<Long> uses = readUseTimes(file);
       long now = clock.millis();
       Optional<Allowance> reached = firstReachedLimit(uses, limits, now);
       if (reached.isEmpty()) {
         uses.add(now);
-        PrivateText.write(
-            file,
-            fresh -> {
-              Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-r--r--"));
-              return uses.stream()
-                  .skip(Math.max(0, uses.size() - TIMESTAMPS_MAX))
-                  .map(use -> use + "\n")
-                  .collect(Collectors.joining());
-            });
+        String lines =
+            uses.stream()
+                .skip(Math.max(0, uses.size() - TIMESTAMPS_MAX))
+                .map(use -> use + "\n")
+                .collect(Collectors.joining());
+        AtomicFile.write(folder.resolve(".new"), file, lines.getBytes(ISO_8859_1));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
       }
       return reached;
     }
+  }
+
+  /** Creates what {@link #add} needs on a full disk, as far as there is room. */
+  void keepReserve() {
+    try {
+      openLock().close();
+      new SpareFiles(folder).refill(FILE_BYTES_MAX);
+    } catch (IOException e) {
+      // The next request tries again.
+    }
+  }
+
+  private FileChannel openLock() throws IOException {
+    PrivateText.ensureFolder(folder);
+    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
+    // The lock file cannot clash with an action's name. Only root can open it, because a reader's
+    // lock would block the root process.
+    Path mutex = folder.resolve(".lock");
+    return FileChannel.open(
+        mutex, Set.of(CREATE, WRITE), UnixPermissions.creationAttributes(mutex, "rw-------"));
   }
 
   /**

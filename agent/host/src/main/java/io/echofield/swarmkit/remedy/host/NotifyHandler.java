@@ -102,7 +102,13 @@ public final class NotifyHandler implements RemediationHandler {
     }
     // Prefix the node's name, because some services show only the text.
     Alert alert = new Alert(node, node + ": " + text, "", now, false);
-    boolean accepted = false;
+    // Without a destination, the task's result carries the text if only space is missing.
+    Path file = dataFolder.resolve(FILE);
+    boolean accepted =
+        textWithoutAddress(parameters).isPresent()
+            && (Files.notExists(file)
+                ? Files.isWritable(dataFolder)
+                : Files.isRegularFile(file) && Files.isWritable(file));
     for (String destinationKey : DESTINATION_KEYS) {
       String to = parameters.get(destinationKey);
       if (to != null) {

@@ -13,14 +13,40 @@ import java.util.stream.Stream;
  *
  * @param deleteOnClose whether it is deleted on close
  */
-record WorkFolder(Path path, boolean deleteOnClose) implements AutoCloseable {
+public record WorkFolder(Path path, boolean deleteOnClose) implements AutoCloseable {
+  private static final String IN_MEMORY = "/dev/shm";
+
+  /** A disk with less free space may be full before a script and its input are written. */
+  private static final long FREE_BYTES_MIN = 4_000_000;
+
   static WorkFolder root() {
     return new WorkFolder(Path.of("/"), false);
   }
 
-  /** Creates a folder that only this user can enter. */
+  /** Creates a folder that only this user can enter: in RAM if the disk is full. */
   static WorkFolder create() throws IOException {
-    return new WorkFolder(Files.createTempDirectory("echofield-run-"), true);
+    return belowOrInMemory(Path.of(System.getProperty("java.io.tmpdir")));
+  }
+
+  /** Like {@link #create}, but always in RAM. */
+  public static WorkFolder inMemory() throws IOException {
+    return below(Path.of(IN_MEMORY));
+  }
+
+  private static WorkFolder belowOrInMemory(Path parent) throws IOException {
+    try {
+      return hasRoom(parent) || !hasRoom(Path.of(IN_MEMORY)) ? below(parent) : inMemory();
+    } catch (IOException e) {
+      return inMemory();
+    }
+  }
+
+  private static boolean hasRoom(Path parent) {
+    return parent.toFile().getUsableSpace() >= FREE_BYTES_MIN;
+  }
+
+  private static WorkFolder below(Path parent) throws IOException {
+    return new WorkFolder(Files.createTempDirectory(parent, "echofield-run-"), true);
   }
 
   /** Like {@link #create}, for the copy of a script: if possible, not on a noexec mount. */
@@ -34,17 +60,17 @@ record WorkFolder(Path path, boolean deleteOnClose) implements AutoCloseable {
    */
   static WorkFolder forCopy(String preferredParent) throws IOException {
     Path parent =
-        Stream.of(preferredParent, "/var/tmp", "/dev/shm")
+        Stream.of(preferredParent, "/var/tmp", IN_MEMORY)
             .map(Path::of)
+            .filter(WorkFolder::hasRoom)
             .filter(WorkFolder::allowsExecution)
             .findFirst()
             .orElse(Path.of(preferredParent));
-    return new WorkFolder(Files.createTempDirectory(parent, "echofield-run-"), true);
+    return belowOrInMemory(parent);
   }
 
   private static boolean allowsExecution(Path parent) {
-    try (WorkFolder trial =
-        new WorkFolder(Files.createTempDirectory(parent, "echofield-run-"), true)) {
+    try (WorkFolder trial = below(parent)) {
       return Files.isExecutable(trial.write("trial", "\n"));
     } catch (IOException e) {
       return false;
@@ -57,7 +83,7 @@ record WorkFolder(Path path, boolean deleteOnClose) implements AutoCloseable {
     return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 
-  /** Like {@link #create}, but returns the root folder if the disk is full. */
+  /** Like {@link #create}, but returns the root folder if that fails. */
   static WorkFolder createOrRoot() {
     try {
       return create();
