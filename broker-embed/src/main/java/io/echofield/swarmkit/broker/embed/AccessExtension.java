@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.broker.embed;
 
+import com.hivemq.bootstrap.ClientConnection;
 import com.hivemq.extension.sdk.api.ExtensionMain;
 import com.hivemq.extension.sdk.api.parameter.ExtensionStartInput;
 import com.hivemq.extension.sdk.api.parameter.ExtensionStartOutput;
@@ -7,7 +8,9 @@ import com.hivemq.extension.sdk.api.parameter.ExtensionStopInput;
 import com.hivemq.extension.sdk.api.parameter.ExtensionStopOutput;
 import com.hivemq.extension.sdk.api.services.Services;
 import com.hivemq.extension.sdk.api.services.admin.AdminService;
+import io.echofield.swarmkit.broker.BrokerAccess;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -20,6 +23,8 @@ import java.util.concurrent.TimeUnit;
 final class AccessExtension implements ExtensionMain {
   private final AccessPolicy policy;
   private final PacketRelay relay;
+  private final UnstoredAcknowledgements acknowledgements;
+  private final CompletableFuture<BrokerInternals> internals = new CompletableFuture<>();
   private final Logins logins = new Logins();
   private final ListenerProbe probe = new ListenerProbe();
   private final StoreSyncPeriod syncPeriod = new StoreSyncPeriod();
@@ -28,16 +33,16 @@ final class AccessExtension implements ExtensionMain {
   // process-wide static that a second broker overwrites.
   private volatile Eviction eviction;
   private volatile AdminService admin;
-  private volatile BrokerInternals internals;
 
-  AccessExtension(AccessPolicy policy) {
+  AccessExtension(AccessPolicy policy, UnstoredAcknowledgements acknowledgements) {
+    this.acknowledgements = acknowledgements;
     this.policy = policy;
     this.relay = new PacketRelay(policy);
   }
 
   /** Supplies the broker's internal components. Must be called once the broker has started. */
   void attach(BrokerInternals started) {
-    internals = started;
+    internals.complete(started);
     relay.attach(started);
   }
 
@@ -57,7 +62,7 @@ final class AccessExtension implements ExtensionMain {
 
   /** Removes everything that belongs to removed accounts. Call it only while the broker runs. */
   void evict() {
-    eviction.run(() -> internals.retainedMessages().getWithWildcards("#"));
+    eviction.run(() -> internals.join().retainedMessages().getWithWildcards("#"));
   }
 
   @Override
@@ -72,7 +77,7 @@ final class AccessExtension implements ExtensionMain {
         .setClientInitializer(
             (client, context) -> {
               context.addPublishInboundInterceptor(relay);
-              installBackpressure(client.getClientInformation().getClientId());
+              installToolHandlers(client.getClientInformation().getClientId());
             });
     long startNanos = System.nanoTime();
     eviction =
@@ -86,14 +91,26 @@ final class AccessExtension implements ExtensionMain {
   }
 
   /**
-   * Installs backpressure on a tool's connection. A tool that connects during startup gets it only
-   * when it reconnects.
+   * Installs the handlers of a tool's connection. During startup, this waits for {@link #attach}.
    */
-  private void installBackpressure(String clientId) {
-    if (ClientIds.isTool(clientId)) {
-      Optional.ofNullable(internals)
-          .map(parts -> parts.connections().get(clientId))
-          .ifPresent(connection -> PublishBackpressure.install(connection.getChannel()));
+  private void installToolHandlers(String clientId) {
+    if (!ClientIds.isTool(clientId)) {
+      return;
+    }
+    ClientConnection connection =
+        internals
+            .copy()
+            .orTimeout(InProcessBroker.START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+            .join()
+            .connections()
+            .get(clientId);
+    if (connection != null) {
+      PublishBackpressure.install(connection.getChannel());
+      // The node's other own account shows the full disk in Home Assistant, so it must not stall.
+      String account = ClientIds.ownerOf(clientId);
+      if (account.equals(BrokerAccess.AGENT_ACCOUNT) || !account.startsWith("-")) {
+        acknowledgements.install(connection.getChannel());
+      }
     }
   }
 

@@ -84,6 +84,10 @@ final class BrokerConfiguration {
     return values;
   }
 
+  static void storeNothing(NavigableMap<String, String> values) {
+    values.put("persistence/mode", "in-memory");
+  }
+
   /**
    * Adds the TLS listener for other machines.
    *

@@ -58,12 +58,14 @@ final class BrokerInternals {
       throws BrokerException {
     try {
       Injector parts = injector(broker);
-      syncPeriod.whenCollecting(() -> StoreSyncPeriod.lengthen(parts));
-      Field store = ClientQueueXodusLocalPersistence.class.getDeclaredField("payloadPersistence");
-      store.setAccessible(true);
       Object queues = parts.getInstance(ClientQueueLocalPersistence.class);
-      QueuedPayloads payloads = new QueuedPayloads((PublishPayloadPersistence) store.get(queues));
-      FinalFields.trySet(store, queues, payloads, "messages at QoS 0 are written to disk");
+      if (queues instanceof ClientQueueXodusLocalPersistence) {
+        syncPeriod.whenCollecting(() -> StoreSyncPeriod.lengthen(parts));
+        Field store = ClientQueueXodusLocalPersistence.class.getDeclaredField("payloadPersistence");
+        store.setAccessible(true);
+        QueuedPayloads payloads = new QueuedPayloads((PublishPayloadPersistence) store.get(queues));
+        FinalFields.trySet(store, queues, payloads, "messages at QoS 0 are written to disk");
+      }
       return new BrokerInternals(
           parts.getInstance(LocalTopicTree.class),
           parts.getInstance(ConnectionPersistence.class),

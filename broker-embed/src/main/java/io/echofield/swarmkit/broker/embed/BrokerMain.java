@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -47,7 +48,10 @@ final class BrokerMain {
     BrokerSettings settings = ChildProtocol.decode(commands);
     InProcessBroker broker =
         new InProcessBroker(
-            settings, configuration -> {}, step -> report(agent, ChildProtocol.encodeAwaits(step)));
+            settings,
+            List.of(args).contains(ChildCommand.IN_MEMORY),
+            configuration -> {},
+            step -> report(agent, ChildProtocol.encodeAwaits(step)));
     Daemons.start("agent-watch", () -> processCommands(commands, broker));
     try {
       agent.write(ChildProtocol.encodeReady(broker.start(state -> {})));

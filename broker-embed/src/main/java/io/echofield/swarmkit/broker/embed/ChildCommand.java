@@ -21,6 +21,9 @@ final class ChildCommand {
    */
   static final String MAIN_CLASS = "io.echofield.swarmkit.broker.embed.BrokerMain";
 
+  /** The argument with which the child stores nothing. */
+  static final String IN_MEMORY = "in-memory";
+
   /** Heap of the child. If it is too small, the child exits and is restarted. */
   static final int HEAP_MEBIBYTES_MAX = 48;
 

@@ -131,6 +131,10 @@ final class ChildProcess {
     return process.waitFor();
   }
 
+  boolean endsWithin(long millis) throws InterruptedException {
+    return process.waitFor(millis, TimeUnit.MILLISECONDS);
+  }
+
   String lastLines() {
     return lastLines.joined();
   }

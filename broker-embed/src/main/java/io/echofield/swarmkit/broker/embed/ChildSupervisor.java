@@ -10,7 +10,12 @@ import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.TlsListener;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.machine.process.WorkFolder;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +27,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Restarts the broker's child process whenever it dies, until the supervisor is stopped. Uses one
  * daemon thread.
+ *
+ * <p>The store needs free space even to open. So on a full disk the child is replaced by one that
+ * keeps its messages in RAM, until there is room again.
  */
 final class ChildSupervisor {
   private static final long STOP_TIMEOUT_MILLIS = 15_000;
@@ -37,6 +45,16 @@ final class ChildSupervisor {
 
   /** Interval at which a slow start logs what it is waiting for. */
   private static final long PROGRESS_LOG_INTERVAL_MILLIS = 5_000;
+
+  private static final long DISK_POLL_MILLIS = 5_000;
+
+  /**
+   * The broker returns to its disk once this much was free at {@link #RETURN_POLLS} consecutive
+   * polls.
+   */
+  private static final long RETURN_FREE_BYTES = 4 * BrokerFolders.FREE_BYTES_MIN;
+
+  private static final int RETURN_POLLS = 3;
 
   private static final Logger LOG = LoggerFactory.getLogger(ChildBroker.class);
 
@@ -69,6 +87,8 @@ final class ChildSupervisor {
   // This lock guards the flag below, so that no state is reported after STOPPED.
   private final Object listenerLock = new Object();
   private boolean stopReported;
+
+  private volatile boolean inMemory;
 
   ChildSupervisor(
       String classPath,
@@ -133,12 +153,31 @@ final class ChildSupervisor {
   }
 
   private BrokerEndpoints launch(BrokerSettings settings) throws BrokerException {
-    folders.prepare();
-    folders.sweepTemporary();
-    BrokerSettings given = nextSettings(settings);
-    ChildProcess newChild =
-        ChildProcess.launch(
-            ChildCommand.arguments(classPath, folders, Runtime.version().feature()), given);
+    inMemory = folders.lacksBytes(BrokerFolders.FREE_BYTES_MIN) || folders.refusesFiles();
+    if (!inMemory) {
+      return launchIn(settings.folder(), settings);
+    }
+    LOG.warn("broker=child store=memory reason=\"the disk is full\"");
+    // The child needs its folder only to start.
+    try (WorkFolder folder = WorkFolder.inMemory()) {
+      return launchIn(folder.path(), settings);
+    } catch (IOException e) {
+      throw new BrokerException(
+          Reason.FOLDER_NOT_WRITABLE, "no space left in broker folder " + settings.folder(), e);
+    }
+  }
+
+  private BrokerEndpoints launchIn(Path folder, BrokerSettings settings) throws BrokerException {
+    BrokerFolders used = BrokerFolders.of(folder);
+    used.prepare();
+    used.sweepTemporary();
+    BrokerSettings given = nextSettings(settings, folder);
+    List<String> arguments =
+        new ArrayList<>(ChildCommand.arguments(classPath, used, Runtime.version().feature()));
+    if (inMemory) {
+      arguments.add(ChildCommand.IN_MEMORY);
+    }
+    ChildProcess newChild = ChildProcess.launch(arguments, given);
     synchronized (accountsLock) {
       BrokerAccess latest;
       synchronized (this) {
@@ -159,12 +198,12 @@ final class ChildSupervisor {
   /**
    * Returns the settings for the next child process. A restarted child reuses the previous ports.
    */
-  private synchronized BrokerSettings nextSettings(BrokerSettings first) {
+  private synchronized BrokerSettings nextSettings(BrokerSettings first, Path folder) {
     Optional<Integer> tlsPort = boundEndpoints.flatMap(BrokerEndpoints::tlsPort);
     return new BrokerSettings(
         first.bind(),
         boundEndpoints.map(BrokerEndpoints::port).orElse(first.port()),
-        first.folder(),
+        folder,
         first.topicRoot(),
         first.anonymous(),
         first
@@ -183,13 +222,19 @@ final class ChildSupervisor {
       while (true) {
         long startNanos = System.nanoTime();
         ChildProcess current = currentChild();
+        boolean changesStore = awaitDiskChange(current);
+        if (changesStore) {
+          current.stop(STOP_TIMEOUT_MILLIS);
+        }
         int code = current.awaitExit();
         if (isStopping()) {
           return;
         }
         long uptimeMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
         failures = uptimeMillis >= HEALTHY_UPTIME_MILLIS ? 1 : failures + 1;
-        LOG.warn("broker=child state=died code={} last=\"{}\"", code, current.lastLines());
+        if (!changesStore) {
+          LOG.warn("broker=child state=died code={} last=\"{}\"", code, current.lastLines());
+        }
         notifyListener(BrokerState.RESTARTING);
         failures = restartWithBackoff(settings, failures);
         if (isStopping()) {
@@ -228,6 +273,26 @@ final class ChildSupervisor {
         LOG.warn("broker=child state=restarting failures={} why=\"{}\"", failures, e.getMessage());
       }
     }
+  }
+
+  /** Waits until the disk becomes full or has room again. Returns false if the child ends first. */
+  private boolean awaitDiskChange(ChildProcess current) throws InterruptedException {
+    int pollsWithRoom = 0;
+    String logged = current.lastLines();
+    while (!current.endsWithin(DISK_POLL_MILLIS)) {
+      String before = logged;
+      logged = current.lastLines();
+      // The probe writes to the disk, so a broker that logs no errors gets none.
+      boolean probes = inMemory || !logged.equals(before);
+      boolean full =
+          folders.lacksBytes(inMemory ? RETURN_FREE_BYTES : BrokerFolders.FREE_BYTES_MIN)
+              || (probes && folders.refusesFiles());
+      pollsWithRoom = full ? 0 : pollsWithRoom + 1;
+      if (inMemory ? pollsWithRoom == RETURN_POLLS : full) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void notifyListener(BrokerState state) {

@@ -39,6 +39,7 @@ public final class InProcessBroker implements LocalBroker {
 
   // Set at construction.
   private final BrokerSettings settings;
+  private final boolean inMemory;
   private final Consumer<NavigableMap<String, String>> configurationEditor;
   private final Consumer<String> stepListener;
 
@@ -77,7 +78,7 @@ public final class InProcessBroker implements LocalBroker {
    */
   InProcessBroker(
       BrokerSettings settings, Consumer<NavigableMap<String, String>> configurationEditor) {
-    this(settings, configurationEditor, step -> {});
+    this(settings, /* inMemory= */ false, configurationEditor, step -> {});
   }
 
   /**
@@ -85,8 +86,10 @@ public final class InProcessBroker implements LocalBroker {
    */
   InProcessBroker(
       BrokerSettings settings,
+      boolean inMemory,
       Consumer<NavigableMap<String, String>> configurationEditor,
       Consumer<String> stepListener) {
+    this.inMemory = inMemory;
     this.settings = settings;
     this.configurationEditor = configurationEditor;
     this.stepListener = stepListener;
@@ -100,11 +103,16 @@ public final class InProcessBroker implements LocalBroker {
     }
     Listeners requested = Listeners.of(settings);
     List<Bytes> pins = requested.ownKey().map(OwnKey::allPins).orElse(List.of());
-    AccessExtension extension = new AccessExtension(createAccessControl(pins));
     BrokerFolders folders = BrokerFolders.of(settings.folder());
+    AccessExtension extension =
+        new AccessExtension(
+            createAccessControl(pins), new UnstoredAcknowledgements(folders, inMemory));
     folders.prepare();
     requested.requireFree();
     NavigableMap<String, String> configuration = requested.configuration();
+    if (inMemory) {
+      BrokerConfiguration.storeNothing(configuration);
+    }
     configurationEditor.accept(configuration);
     BrokerConfiguration.write(folders.configurationFile(), configuration);
     BrokerTuning.quietLogs();

@@ -93,14 +93,18 @@ final class Client implements AutoCloseable {
 
   /** Returns the PUBACK's reason code. Accepted without subscribers is a success too. */
   int publish(String topic, String text, boolean retained) throws MqttException {
+    IMqttToken token = beginPublish(topic, text, retained);
+    token.waitForCompletion(WAIT_MILLIS);
+    int code = token.getReasonCodes()[0];
+    return code == NO_MATCHING_SUBSCRIBERS ? SUCCESS : code;
+  }
+
+  IMqttToken beginPublish(String topic, String text, boolean retained) throws MqttException {
     MqttMessage message = new MqttMessage(bytes(text));
     message.setQos(1);
     message.setRetained(retained);
     message.setProperties(new MqttProperties());
-    IMqttToken token = paho.publish(topic, message);
-    token.waitForCompletion(WAIT_MILLIS);
-    int code = token.getReasonCodes()[0];
-    return code == NO_MATCHING_SUBSCRIBERS ? SUCCESS : code;
+    return paho.publish(topic, message);
   }
 
   /** Publishes at QoS 0. */
