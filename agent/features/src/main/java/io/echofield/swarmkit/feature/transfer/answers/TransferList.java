@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.ReadOnly;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.data.cargo.CarrierRow;
@@ -179,6 +180,8 @@ public final class TransferList {
     } else if (way == TransferRoute.NARROW
         || (way == TransferRoute.FREE && waitsBesideSlowLine(transfer, other, core))) {
       return Optional.of(Obstacle.NARROW);
+    } else if (!transfer.task().isTaken() && hasFullDisk(transfer.target(), core)) {
+      return Optional.of(Obstacle.FULL);
     }
     // A receiver on a metered link reports that only once, possibly before this process started.
     boolean unpaid =
@@ -195,6 +198,14 @@ public final class TransferList {
                 unpaid && way == TransferRoute.METERED
                     ? Optional.of(Obstacle.METERED)
                     : Optional.empty());
+  }
+
+  private static boolean hasFullDisk(Author machine, SwarmNode core) {
+    return core.board()
+        .peer(machine)
+        .flatMap(Peer::report)
+        .flatMap(report -> report.reading(ReadOnly.Cause.FULL.reading()))
+        .isPresent();
   }
 
   private static boolean waitsBesideSlowLine(Transfer transfer, Author other, SwarmNode core) {
@@ -228,6 +239,7 @@ public final class TransferList {
       case NARROW -> "waits for a broker or HTTP link" + (mayBeCarried ? " or a carrier" : "");
       case METERED -> "waits for a link that is not metered";
       case BUDGET -> "waits for a link with enough data budget";
+      case FULL -> "waits for disk space";
       case GONE, UNKNOWN -> obstacle.name().toLowerCase(Locale.ROOT);
     };
   }

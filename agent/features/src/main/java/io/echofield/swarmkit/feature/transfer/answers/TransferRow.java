@@ -48,6 +48,8 @@ public record TransferRow(
     BUDGET,
     /** The sender does not have the file. */
     GONE,
+    /** The machine starts no transfer, because its disk is full. */
+    FULL,
     UNKNOWN
   }
 

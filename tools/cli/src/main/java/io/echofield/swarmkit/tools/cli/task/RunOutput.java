@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli.task;
 
+import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
@@ -17,6 +18,7 @@ import io.echofield.swarmkit.machine.process.CommandOutput;
 import io.echofield.swarmkit.remedy.ScriptEnd;
 import io.echofield.swarmkit.remedy.host.CommandOrder;
 import io.echofield.swarmkit.remedy.host.OneLine;
+import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Lists;
@@ -97,8 +99,15 @@ final class RunOutput {
     } else if (way == TransferRoute.NARROW && !awaitsCarrier) {
       blockReason = Obstacle.NARROW;
     } else {
-      transferId =
-          taskWait.query("task.add", fetch.with("unchecked", true)).as(TaskAdded.class).id();
+      try {
+        transferId =
+            taskWait.query("task.add", fetch.with("unchecked", true)).as(TaskAdded.class).id();
+      } catch (Failure e) {
+        if (e.exit() != Exit.CANNOT_CREATE) {
+          throw e;
+        }
+        blockReason = Obstacle.FULL;
+      }
     }
   }
 
@@ -201,6 +210,7 @@ final class RunOutput {
           case NARROW ->
               "a radio, folder or USB drive has brought only its end; to ask for the rest: "
                   + fetch;
+          case FULL -> "a disk is full, so only its end has arrived";
           case METERED -> "the link is metered; to fetch it anyway: " + fetch + " --yes";
           default -> "the machine has not sent it; try: " + fetch;
         };

@@ -295,7 +295,8 @@ final class Fetch implements AutoCloseable {
     return switch (transfer.waits().get()) {
       case METERED -> false;
       case BUDGET -> options.shouldWait();
-      case AWAY, NARROW, GONE, UNKNOWN -> options.shouldWait() || transfer.bytes().isPresent();
+      case AWAY, NARROW, GONE, FULL, UNKNOWN ->
+          options.shouldWait() || transfer.bytes().isPresent();
     };
   }
 
