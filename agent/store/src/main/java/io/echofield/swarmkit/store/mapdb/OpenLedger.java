@@ -200,6 +200,9 @@ final class OpenLedger {
       install(holes.getFirst(), List.of());
       holes.removeFirst();
     }
+    if (quarantine.isDamaged(journal.activeSegment())) {
+      return; // The journal could not leave it yet.
+    }
     quarantine.finish();
     journal.deleteOldSegments(lastFlushedBatch, Long.MAX_VALUE, 0);
     isRepairUnfinished = false;

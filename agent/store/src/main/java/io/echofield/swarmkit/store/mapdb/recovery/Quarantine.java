@@ -59,6 +59,10 @@ public final class Quarantine {
     markDamaged();
   }
 
+  public boolean isDamaged(Path segment) {
+    return damagedSegments.contains(segment);
+  }
+
   /** Renames the damaged segments. Call when all salvaged data is in sorted runs. */
   public void finish() throws IOException {
     if (isMarkerDue) {
