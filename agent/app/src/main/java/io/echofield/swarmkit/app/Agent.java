@@ -19,6 +19,7 @@ import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.HttpServers;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.node.SettingsSource;
+import io.echofield.swarmkit.app.node.VitalFiles;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -228,6 +229,7 @@ public final class Agent implements NodeHost, AutoCloseable {
   private void open() throws AgentException {
     // Completes a move to another swarm that a crash may have interrupted.
     Optional<Path> unusedArchive = SwarmMove.finish(new NodeFolders(settings.dataDir()));
+    new VitalFiles(new NodeFolders(settings.dataDir())).repair();
     AgentNode opened =
         live
             ? AgentNode.start(settings, features, brokers, brokerSlot, jobs, this::requestStop)

@@ -64,7 +64,8 @@ public final class PrivateFiles {
   }
 
   /**
-   * Writes a file durably and atomically: a reader sees the old content or the new one.
+   * Writes a file and its {@link SecondCopy} durably and atomically: a reader sees the old content
+   * or the new one.
    *
    * @throws KeyException if it cannot be written; the old content is untouched then
    */
@@ -72,7 +73,7 @@ public final class PrivateFiles {
     Path folder = folderOf(file);
     ensureFolder(folder);
     try {
-      AtomicFile.writePrivate(file, draft -> content.toArray());
+      SecondCopy.update(file, () -> AtomicFile.writePrivate(file, draft -> content.toArray()));
     } catch (IOException e) {
       throw new KeyException("cannot write " + file + ": " + describe(e), e);
     }

@@ -96,7 +96,7 @@ class BrokerCertificateTest {
     BrokerCertificate.loadOrCreate(keys).renew(names("10.1.2.3"));
     try (var files = Files.list(keys)) {
       assertThat(files)
-          .hasSize(2)
+          .hasSize(4)
           .allSatisfy(
               file ->
                   assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))

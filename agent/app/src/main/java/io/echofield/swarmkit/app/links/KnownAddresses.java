@@ -6,7 +6,9 @@ import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.RosterState;
+import io.echofield.swarmkit.security.SecondCopy;
 import io.echofield.swarmkit.store.state.SavedFile;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
@@ -34,6 +37,9 @@ public final class KnownAddresses {
 
   private final SavedFile file;
 
+  @GuardedBy("this")
+  private String savedText;
+
   // Persistent state, guarded by this.
   private long listNumber;
 
@@ -45,7 +51,8 @@ public final class KnownAddresses {
 
   KnownAddresses(Path keys) {
     file = SavedFile.at(keys.resolve(FILE_NAME), FILE_BYTES_MAX);
-    for (String line : file.readText(text -> text.lines().toList()).orElse(List.of())) {
+    savedText = file.readText(text -> text).orElse("");
+    for (String line : savedText.lines().toList()) {
       List<String> words = List.of(line.split(" ", -1));
       if (line.matches("list [0-9]{1,9}")) {
         listNumber = Long.parseLong(words.get(1));
@@ -125,6 +132,16 @@ public final class KnownAddresses {
     keptUrls.forEach(url -> lines.append("keep " + url + "\n"));
     pinsByMember.forEach(
         (member, pins) -> lines.append("member " + member + " " + String.join(" ", pins) + "\n"));
-    file.save(lines.toString());
+    String text = lines.toString();
+    try {
+      if (!text.equals(savedText)) {
+        AtomicBoolean saved = new AtomicBoolean();
+        SecondCopy.update(file.path(), () -> saved.set(file.save(text)));
+        savedText = saved.get() ? text : savedText;
+      }
+    } catch (IOException e) {
+      // An outdated copy is better than losing the new addresses.
+      file.save(text);
+    }
   }
 }

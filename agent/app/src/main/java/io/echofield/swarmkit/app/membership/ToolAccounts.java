@@ -6,6 +6,7 @@ import io.echofield.swarmkit.broker.ToolRules;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.security.SecondCopy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ import java.util.List;
  * and {@code w:} for writing, separated by tabs, which no filter can contain.
  */
 public final class ToolAccounts {
-  static final String FILE_NAME = "broker.accounts";
+  public static final String FILE_NAME = "broker.accounts";
   static final int ACCOUNTS_MAX = 256;
 
   private static final String HEADER = "echofield-broker-accounts: 1";
@@ -105,7 +106,7 @@ public final class ToolAccounts {
       each.write().forEach(filter -> text.append(SEPARATOR + WRITE_PREFIX).append(filter));
       text.append('\n');
     }
-    PrivateText.write(file, text.toString());
+    SecondCopy.update(file, () -> PrivateText.write(file, text.toString()));
     accounts = List.copyOf(next);
   }
 

@@ -5,12 +5,14 @@ import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
+import io.echofield.swarmkit.broker.BrokerDamageMarker;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.store.NodeStore;
+import io.echofield.swarmkit.store.mapdb.recovery.Quarantine;
 import jakarta.inject.Inject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,14 +21,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
  * Reports deleted files that the next start needs. The node keeps working from memory and open
- * files, so nothing else would show the loss in time. Also reports a ledger that was damaged.
- * Produces no reading if all is intact.
+ * files, so nothing else would show the loss in time. Also repairs the {@link VitalFiles}, and
+ * reports a data folder that was damaged. Produces no reading if all is intact.
  */
 final class LostFilesCheck implements HealthCheck {
+  /** An agent may run for years, and its broker reads its key again after each crash. */
+  private static final long REPAIR_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  private final NodeFolders folder;
+  private final boolean hasBroker;
   private final NodeStore store;
   private final List<Path> keyFiles;
 
@@ -36,9 +44,12 @@ final class LostFilesCheck implements HealthCheck {
    */
   private final Set<Path> seenKeyFiles = ConcurrentHashMap.newKeySet();
 
+  private volatile long repairedNanos = System.nanoTime();
+
   @Inject
   LostFilesCheck(Settings settings, NodeStore store) {
-    NodeFolders folder = new NodeFolders(settings.dataDir());
+    this.folder = new NodeFolders(settings.dataDir());
+    this.hasBroker = settings.broker().enabled();
     Stream<String> names =
         Stream.of(
             NodeKeyFile.NAME,
@@ -72,11 +83,22 @@ final class LostFilesCheck implements HealthCheck {
     recordExistingKeys();
     List<Path> lost =
         keyFiles.stream().filter(seenKeyFiles::contains).filter(Files::notExists).toList();
+    repairIfDue(!lost.isEmpty());
     Findings found =
         lost.isEmpty()
             ? toFindings("ledger_files_lost", store.lostFiles())
             : toFindings("key_files_lost", lost);
     return store.damageMarker().map(LostFilesCheck::damageFindings).map(found::and).orElse(found);
+  }
+
+  private void repairIfDue(boolean keyIsDeleted) {
+    if (keyIsDeleted || System.nanoTime() - repairedNanos > REPAIR_INTERVAL_NANOS) {
+      repairedNanos = System.nanoTime();
+      new VitalFiles(folder).repair();
+    }
+    if (hasBroker && BrokerDamageMarker.pathIn(folder.broker()).toFile().delete()) {
+      Quarantine.markDamaged(folder.store());
+    }
   }
 
   private static Findings damageFindings(Path marker) {

@@ -7,16 +7,20 @@ import io.echofield.swarmkit.app.settings.value.Layer;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.carry.van.CarryLimit;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.security.CopiedContent;
 import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.security.SecondCopy;
 import io.echofield.swarmkit.security.UnixPermissions;
 import io.echofield.swarmkit.setting.Wording;
 import io.echofield.swarmkit.store.AtomicFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -158,7 +162,13 @@ public record ConsentFile(Path path, boolean rootOwned) {
       if (rootOwned) {
         RootFiles.check(path);
       }
-      return YamlReader.read(path.toString(), FileText.read(path, ConfigFile.BYTES_MAX), faults)
+      Optional<Bytes> copy =
+          rootOwned ? Optional.empty() : SecondCopy.readIfDamaged(path, CopiedContent.DECISION);
+      String text =
+          copy.isPresent()
+              ? FileText.read(new ByteArrayInputStream(copy.get().toArray()), ConfigFile.BYTES_MAX)
+              : FileText.read(path, ConfigFile.BYTES_MAX);
+      return YamlReader.read(path.toString(), text, faults)
           .map(content -> FileReader.readConsent(content, faults))
           .orElseGet(Layer::new);
     } catch (IOException e) {
@@ -189,7 +199,13 @@ public record ConsentFile(Path path, boolean rootOwned) {
   public void write(Content content) throws IOException {
     if (rootOwned) {
       RootFiles.check(path.getParent());
+      replace(content);
+    } else {
+      SecondCopy.update(path, () -> replace(content));
     }
+  }
+
+  private void replace(Content content) throws IOException {
     if (content.consent().equals(Consent.NONE) && content.labels().isEmpty()) {
       AtomicFile.delete(path);
     } else {

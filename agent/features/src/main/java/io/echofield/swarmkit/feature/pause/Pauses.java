@@ -3,10 +3,12 @@ package io.echofield.swarmkit.feature.pause;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.machine.FolderListing;
+import io.echofield.swarmkit.security.SecondCopy;
 import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -32,6 +34,9 @@ public final class Pauses {
   /** Marker line in a pause file, indicating that a remote operator requested the pause. */
   private static final String REQUESTED_MARKER = "requested\n";
 
+  private static final String NODE_FILE = "STOP";
+  private static final String SWARM_FILE = "swarm-pause";
+
   private final Path nodeFile;
   private final Path swarmFile;
   private final InstantSource clock;
@@ -41,9 +46,14 @@ public final class Pauses {
   }
 
   Pauses(Path dataFolder, InstantSource clock) {
-    this.nodeFile = dataFolder.resolve("STOP");
-    this.swarmFile = dataFolder.resolve("swarm-pause");
+    this.nodeFile = dataFolder.resolve(NODE_FILE);
+    this.swarmFile = dataFolder.resolve(SWARM_FILE);
     this.clock = clock;
+  }
+
+  /** Whether a file of this name in the data folder is a pause. */
+  public static boolean isFileName(String name) {
+    return name.equals(NODE_FILE) || name.startsWith(NODE_FILE + "-") || name.equals(SWARM_FILE);
   }
 
   private Path file(Optional<String> check) {
@@ -98,7 +108,7 @@ public final class Pauses {
       return pause;
     }
     try {
-      Files.deleteIfExists(file);
+      delete(file);
     } catch (IOException e) {
       // The file may belong to another user; the pause has expired regardless.
       return Optional.empty();
@@ -129,7 +139,7 @@ public final class Pauses {
 
   /** Forgets the pause of the swarm. */
   public void clearSwarmPause() throws IOException {
-    AtomicFile.delete(swarmFile);
+    delete(swarmFile);
   }
 
   /** Begins the pause of a check, or of the node, for an operator on another machine. */
@@ -150,7 +160,8 @@ public final class Pauses {
   private static void write(Path file, String content) throws IOException {
     // Write atomically, because a truncated file would be an indefinite pause.
     Path hidden = file.resolveSibling("." + file.getFileName() + ".tmp");
-    AtomicFile.write(hidden, file, content.getBytes(StandardCharsets.UTF_8));
+    SecondCopy.update(
+        file, () -> AtomicFile.write(hidden, file, content.getBytes(StandardCharsets.UTF_8)));
   }
 
   /**
@@ -158,7 +169,13 @@ public final class Pauses {
    * one.
    */
   public boolean end(Optional<String> check) throws IOException {
-    return AtomicFile.delete(file(check));
+    boolean existed = Files.exists(file(check), LinkOption.NOFOLLOW_LINKS);
+    delete(file(check));
+    return existed;
+  }
+
+  private static void delete(Path file) throws IOException {
+    SecondCopy.update(file, () -> AtomicFile.delete(file));
   }
 
   /** Returns the current time of the clock that determines expiry. */

@@ -26,6 +26,7 @@ import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.security.SecondCopy;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -202,7 +203,8 @@ public final class SwarmMove {
       move(newFolders.joinTimeFile(), folders.joinTimeFile());
       moveKeys(newFolders, folders);
       move(nodeKey(newFolders), nodeKey(folders));
-      Files.deleteIfExists(folders.keys().resolve(NodeKeyFile.PENDING_NAME));
+      Path pendingKey = folders.keys().resolve(NodeKeyFile.PENDING_NAME);
+      SecondCopy.update(pendingKey, () -> Files.deleteIfExists(pendingKey));
       FolderSync.force(folders.keys());
       FolderSync.force(folders.root());
       FolderRemoval.remove(committed);
@@ -243,10 +245,10 @@ public final class SwarmMove {
     return folders.keys().resolve(NodeKeyFile.NAME);
   }
 
-  /** Moves a file, unless an earlier attempt has already moved it. */
+  /** Moves a file, unless an earlier attempt has already moved it. Deletes its second copy. */
   private static void move(Path from, Path to) throws IOException {
     if (Files.exists(from)) {
-      Files.move(from, to);
+      SecondCopy.update(from, () -> Files.move(from, to));
     }
   }
 }

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
  * to another swarm replaces it.
  *
  * <p>The file has mode 0600 and its folder 0700. Looser permissions, damage or an unknown format
- * are errors, and the file is never overwritten: a new key would be another author.
+ * are errors, and only its second copy may replace the file: a new key would be another author.
  */
 public final class NodeKeyFile {
   public static final String NAME = "node.key";

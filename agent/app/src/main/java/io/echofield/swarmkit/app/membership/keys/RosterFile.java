@@ -51,6 +51,13 @@ public final class RosterFile {
     return decode(file, content.get(), codec);
   }
 
+  /** Like {@link #load}, but checks only the file's format and checksum. */
+  public static List<Bytes> readUndecoded(Path keysFolder) throws KeyException {
+    Path file = keysFolder.resolve(NAME);
+    Optional<Bytes> content = PrivateFiles.read(file, FILE_BYTES_MAX);
+    return content.isEmpty() ? List.of() : split(file, content.get().toArray());
+  }
+
   /** Encodes entries as one line of text: the file format in base64. */
   public static String text(List<Entry> entries) throws KeyException {
     return Base64.getEncoder().encodeToString(encode(entries).toArray());

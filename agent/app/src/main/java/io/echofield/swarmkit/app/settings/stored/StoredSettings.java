@@ -20,6 +20,7 @@ import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -28,7 +29,9 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.machine.FolderListing;
+import io.echofield.swarmkit.security.CopiedContent;
 import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.security.SecondCopy;
 import io.echofield.swarmkit.setting.ValueReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,7 +105,11 @@ public record StoredSettings(
     Faults faults = new Faults();
     Optional<Yaml.Mapping> mapping;
     try {
-      String text = FileText.readLenient(file, FILE_BYTES_MAX, LinkOption.NOFOLLOW_LINKS);
+      Optional<Bytes> copy = SecondCopy.readIfDamaged(file, CopiedContent.SETTINGS);
+      String text =
+          copy.isPresent()
+              ? FileText.decodeLenient(copy.get().toArray())
+              : FileText.readLenient(file, FILE_BYTES_MAX, LinkOption.NOFOLLOW_LINKS);
       mapping = YamlReader.read(file.toString(), text, faults);
     } catch (IOException e) {
       throw new AgentException(
@@ -182,7 +189,8 @@ public record StoredSettings(
     write(text, LINKS, links);
     write(text, INBOXES, inboxes);
     try {
-      PrivateText.write(folders.storedSettings(), text.toString());
+      Path file = folders.storedSettings();
+      SecondCopy.update(file, () -> PrivateText.write(file, text.toString()));
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,

@@ -57,6 +57,16 @@ class SwarmMoveTest {
                 "fleet.yaml", "old"));
   }
 
+  @Test
+  void secondCopiesOfTheOldSwarmAreDeleted() throws Exception {
+    write("keys/copy-of-swarm.key", "old");
+    write("keys/copy-of-authority.key", "old");
+    write("keys/copy-of-join.key", "old");
+    write("copy-of-fleet.yaml", "old");
+    assertThat(SwarmMove.replaceFiles(folders, SwarmMoveTest::fresh)).isPresent();
+    assertThat(files(folders.root()).keySet()).noneMatch(name -> name.contains("copy-of"));
+  }
+
   /** A membership file brings the key of another node. */
   @Test
   void aSuppliedKeyReplacesTheNodesOwn() throws Exception {

@@ -37,7 +37,7 @@ class NodeKeyFileTest {
     assertThat(rights(file)).isEqualTo("rw-------");
     assertThat(rights(folder)).isEqualTo("rwx------");
     try (Stream<Path> files = Files.list(folder)) {
-      assertThat(files).containsExactly(file);
+      assertThat(files).containsExactlyInAnyOrder(file, folder.resolve("copy-of-node.key"));
     }
   }
 
