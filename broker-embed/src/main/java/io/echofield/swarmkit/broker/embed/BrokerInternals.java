@@ -60,6 +60,7 @@ final class BrokerInternals {
       Injector parts = injector(broker);
       Object queues = parts.getInstance(ClientQueueLocalPersistence.class);
       if (queues instanceof ClientQueueXodusLocalPersistence) {
+        StoreBuckets.requireReadable(parts);
         syncPeriod.whenCollecting(() -> StoreSyncPeriod.lengthen(parts));
         Field store = ClientQueueXodusLocalPersistence.class.getDeclaredField("payloadPersistence");
         store.setAccessible(true);

@@ -155,7 +155,8 @@ final class ChildSupervisor {
   private BrokerEndpoints launch(BrokerSettings settings) throws BrokerException {
     inMemory = folders.lacksBytes(BrokerFolders.FREE_BYTES_MIN) || folders.refusesFiles();
     if (!inMemory) {
-      return launchIn(settings.folder(), settings);
+      return StoreFallback.launch(
+          settings.folder(), () -> launchIn(settings.folder(), settings), this::isStopping);
     }
     LOG.warn("broker=child store=memory reason=\"the disk is full\"");
     // The child needs its folder only to start.

@@ -2,11 +2,9 @@ package io.echofield.swarmkit.broker.embed;
 
 import com.google.inject.Injector;
 import com.hivemq.persistence.clientqueue.ClientQueueLocalPersistence;
-import com.hivemq.persistence.local.xodus.XodusLocalPersistence;
 import com.hivemq.persistence.payload.PublishPayloadLocalPersistence;
 import com.hivemq.persistence.retained.RetainedMessageLocalPersistence;
 import io.echofield.swarmkit.broker.BrokerAccess;
-import java.lang.reflect.Field;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -50,21 +48,17 @@ final class StoreSyncPeriod {
   }
 
   private static void apply(Injector parts) throws ReflectiveOperationException {
-    Field buckets = XodusLocalPersistence.class.getDeclaredField("buckets");
-    buckets.setAccessible(true);
+
     for (Class<?> store :
         List.of(
             ClientQueueLocalPersistence.class,
             PublishPayloadLocalPersistence.class,
             RetainedMessageLocalPersistence.class)) {
-      for (Object bucket : (Object[]) buckets.get(parts.getInstance(store))) {
-        Object config = get(get(get(bucket, "getEnvironment"), "getLog"), "getConfig");
+      for (Object bucket : StoreBuckets.of(parts, store)) {
+        Object log = StoreBuckets.call(StoreBuckets.call(bucket, "getEnvironment"), "getLog");
+        Object config = StoreBuckets.call(log, "getConfig");
         config.getClass().getMethod("setSyncPeriod", long.class).invoke(config, MILLIS);
       }
     }
-  }
-
-  private static Object get(Object owner, String getter) throws ReflectiveOperationException {
-    return owner.getClass().getMethod(getter).invoke(owner);
   }
 }
