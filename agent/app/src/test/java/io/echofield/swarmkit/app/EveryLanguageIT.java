@@ -53,7 +53,8 @@ class EveryLanguageIT {
       }
     }
     Path journal = folder.resolve("data/store/journal");
-    assertThat(journal.toFile().list()).isEqualTo(List.of("00000000000000000001.log").toArray());
+    assertThat(journal.toFile().list((parent, name) -> !name.startsWith(".reserve")))
+        .isEqualTo(List.of("00000000000000000001.log").toArray());
   }
 
   private Settings settings() throws AgentException {

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.node.event.Outcome;
 import io.echofield.swarmkit.core.node.event.ReadOnly;
 import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.core.node.event.ReserveShare;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.store.ContinuityStore;
 import io.echofield.swarmkit.store.NodeStore;
@@ -89,6 +90,9 @@ final class CommitLoop {
   private long hookWakeMono = Long.MAX_VALUE;
   private long nextCommandId;
 
+  /** The share of the latest entries, which also pays for the head signature that follows them. */
+  private Optional<ReserveShare> share = Optional.empty();
+
   /** Creates the loop. For {@code hook}, see {@link AfterCommitHook#afterCommit}. */
   CommitLoop(
       StoreGuard store,
@@ -136,6 +140,7 @@ final class CommitLoop {
    */
   void commitSession() throws StoreException {
     try {
+      reportStore();
       apply(Event.Tick::new);
       if (batch.readFailure().isPresent()) {
         throw StoreGuard.readException(batch.readFailure().get());
@@ -177,7 +182,7 @@ final class CommitLoop {
     gauges.forEach(this::measure);
     runItems();
     if (!store.isDown()) {
-      runningJobs.takeDueResults(store.readOnly().isEmpty()).forEach(this::apply);
+      runningJobs.takeDueResults(store.isWritable()).forEach(this::apply);
     }
     // Inbox items run before timers, because an item may make a due timeout unnecessary.
     if (!isProcessingFrame()
@@ -230,7 +235,8 @@ final class CommitLoop {
         return;
       }
       item.get().run(this);
-      if (batch.isFull() || batch.needsRebuild()) {
+      // In the reserve, each item is charged to its own share before the next one runs.
+      if (batch.isFull() || batch.needsRebuild() || store.usesReserve()) {
         commit();
       }
     } while (System.nanoTime() - end < 0);
@@ -271,6 +277,9 @@ final class CommitLoop {
       } else {
         batch.add(outcome, bytes);
         wakeMono = outcome.wakeAtMonoMillis();
+        if (store.usesReserve()) {
+          share = node.shareOf(batch.writes()).or(() -> share);
+        }
       }
     } catch (UncheckedIOException e) {
       batch.abort(e);
@@ -338,8 +347,8 @@ final class CommitLoop {
   /** Commits the batch, rebuilds the core if that fails, and runs the batch's callbacks. */
   private void commit() throws StoreException {
     Optional<CoreReset> reset = tryCommit();
-    while (reset.isPresent()) {
-      recover(reset.get());
+    while (reset.isPresent() || !store.readOnly().equals(reportedReadOnly)) {
+      reset.ifPresentOrElse(this::recover, this::reportStore);
       reset = tryCommit();
     }
     batch.takeCallbacks().forEach(Runnable::run);
@@ -357,6 +366,9 @@ final class CommitLoop {
     Optional<CoreReset> reset = store.commit(batch.writes(), monoMillis());
     if (reset.isPresent()) {
       return reset;
+    }
+    if (!batch.writes().isEmpty()) {
+      share.ifPresent(store::charge);
     }
     node.onCommitted(clocks.get());
     long refusedBytes = batch.refusedBytes();
@@ -418,7 +430,7 @@ final class CommitLoop {
    * everything is committed.
    */
   private boolean tryReload(NodeFactory newFactory, Jobs newJobs) {
-    if (isRunningAction() || isProcessingFrame() || store.readOnly().isPresent()) {
+    if (isRunningAction() || isProcessingFrame() || !store.isWritable()) {
       return false;
     }
     SwarmNode next;

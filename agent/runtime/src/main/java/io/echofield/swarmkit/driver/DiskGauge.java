@@ -100,7 +100,7 @@ public final class DiskGauge implements Gauge {
       Stream.of(children).forEach(this::addSizes);
     } else if (file.getName().endsWith(TEMPORARY_SUFFIX)) {
       temporaryBytes += file.length();
-    } else {
+    } else if (!file.isHidden()) { // The unused reserve is hidden.
       storeBytes += file.length();
     }
   }

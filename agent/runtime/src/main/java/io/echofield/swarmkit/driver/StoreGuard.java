@@ -3,6 +3,7 @@ package io.echofield.swarmkit.driver;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.event.ReadOnly;
+import io.echofield.swarmkit.core.node.event.ReserveShare;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.text.Texts;
@@ -19,11 +20,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a store working on a disk that is full or fails.
  *
- * <p>While the disk rejects writes, the store is read-only. After running out of space, it becomes
- * writable when there is room for the refused writes. After any other failure, the store is
- * reopened. After consecutive failures the guard backs off; meanwhile the store is read-only if
- * only writing failed, and down if reading or opening failed. The guard gives up only on damaged
- * data. Confined to the driver thread; all times are monotonic milliseconds.
+ * <p>While the disk rejects writes, even those into the reserve, the store is read-only. After
+ * running out of space, it becomes writable when there is room for the refused writes. After any
+ * other failure, the store is reopened. After consecutive failures the guard backs off; meanwhile
+ * the store is read-only if only writing failed, and down if reading or opening failed. The guard
+ * gives up only on damaged data. Confined to the driver thread; all times are monotonic
+ * milliseconds.
  */
 final class StoreGuard {
   /** Initial delay between checks for free space; doubles after each check. */
@@ -95,7 +97,20 @@ final class StoreGuard {
 
   /** Returns why the store is read-only; empty if it is believed to be writable. */
   Optional<ReadOnly> readOnly() {
-    return readOnly;
+    return readOnly.or(store::reserveState);
+  }
+
+  /** Whether the store takes any writes, if only into its reserve. */
+  boolean isWritable() {
+    return readOnly.isEmpty();
+  }
+
+  boolean usesReserve() {
+    return store.reserveState().isPresent();
+  }
+
+  void charge(ReserveShare share) {
+    store.charge(share);
   }
 
   /** Whether the store is closed, so that a core that reads from it must not be used. */
@@ -134,13 +149,16 @@ final class StoreGuard {
     if (writes.isEmpty()) {
       return Optional.empty();
     }
+    boolean usedReserve = usesReserve();
     try {
       store.commit(writes);
       return Optional.empty();
     } catch (StoreException e) {
+      // Do not wait for room for a batch that was too large to open the reserve with.
+      List<Write> awaited = usesReserve() == usedReserve ? writes : List.of();
       return Optional.of(
           e.reason() == Reason.NO_SPACE
-              ? onDiskFull(writes, e, nowMono)
+              ? onDiskFull(awaited, e, nowMono)
               : onWriteFailure(writes, e, nowMono));
     }
   }
@@ -194,8 +212,11 @@ final class StoreGuard {
       return Optional.empty();
     }
     if (readOnly.isEmpty()) {
+      // The first check is part of the start, which must not wait for a new reserve.
+      if (checkWritable(false, nowMono) && nextDiskCheckMono != 0) {
+        store.refillReserve();
+      }
       nextDiskCheckMono = nowMono + DISK_CHECK_MILLIS;
-      boolean unused = checkWritable(false, nowMono);
       return Optional.empty();
     }
     if (down) {
@@ -228,6 +249,7 @@ final class StoreGuard {
 
   private Optional<Restored> retrySpace(long nowMono) throws StoreException {
     try {
+      store.refillReserve();
       store.reserve(refusedWrites);
       resume();
       return Optional.empty();

@@ -208,6 +208,11 @@ public final class SafetyGate implements ExecutionGate {
   }
 
   @Override
+  public boolean mayChangeMachine(ActionName action) {
+    return catalog.action(action).filter(known -> known.risk() == RiskClass.R0).isEmpty();
+  }
+
+  @Override
   public Optional<String> inputFolder(ActionName action) {
     return inputs.folder(action);
   }

@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.store;
 
 import io.echofield.swarmkit.core.ledger.LedgerReader;
+import io.echofield.swarmkit.core.node.event.ReadOnly;
+import io.echofield.swarmkit.core.node.event.ReserveShare;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import java.nio.file.Path;
@@ -63,6 +65,20 @@ public interface NodeStore extends AutoCloseable {
    * @throws StoreException as {@link #commit}
    */
   void reserve(List<Write> writes) throws StoreException;
+
+  /**
+   * Returns which shares have room left, while the disk is full and commits go into the store's
+   * reserve.
+   */
+  default Optional<ReadOnly> reserveState() {
+    return Optional.empty();
+  }
+
+  /** Counts the last commit towards a share, if it went into the reserve. */
+  default void charge(ReserveShare share) {}
+
+  /** Creates or refills the reserve if the disk has room for it. Cheap if it is complete. */
+  default void refillReserve() {}
 
   /**
    * Checks whether the disk accepts writes now; changes no stored data.

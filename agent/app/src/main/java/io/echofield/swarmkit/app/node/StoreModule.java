@@ -29,7 +29,9 @@ final class StoreModule extends AbstractModule {
   @Singleton
   NodeStore store(Settings settings, EntryCodec codec) {
     NodeFolders folder = new NodeFolders(settings.dataDir());
-    return new MapDbStore(folder.store(), codec, StoreSettings.of(settings.nodeId().text()));
+    StoreSettings plain = StoreSettings.of(settings.nodeId().text());
+    return new MapDbStore(
+        folder.store(), codec, live ? plain.withReserve(StoreSettings.RESERVE_BYTES) : plain);
   }
 
   @Provides

@@ -20,6 +20,9 @@ public final class ActionHistory {
   /** Maximum number of retained action runs. */
   static final int RUNS_MAX = 512;
 
+  /** Maximum number of action runs that are stored on a full disk. */
+  private static final int SHORT_RUNS_MAX = 96;
+
   /** Default rate limit for all rules of a node together. */
   public static final Allowance DEFAULT_NODE_LIMIT = new Allowance(6, 3_600_000);
 
@@ -40,6 +43,15 @@ public final class ActionHistory {
   ActionHistory(List<ActionRun> actionRuns, Allowance nodeLimit) {
     this.actionRuns = new ArrayList<>(actionRuns);
     this.nodeLimit = nodeLimit;
+  }
+
+  /** Returns the state without the older runs of frequent actions, for a full disk. */
+  public static HealingState shorten(HealingState state) {
+    ActionHistory history = new ActionHistory(state.actionRuns(), DEFAULT_NODE_LIMIT);
+    while (history.actionRuns.size() > SHORT_RUNS_MAX) {
+      history.actionRuns.remove(history.oldestOfMostFrequent());
+    }
+    return new HealingState(state.runMillis(), state.wallMillis(), state.episodes(), history.all());
   }
 
   List<ActionRun> all() {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.ledger;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The actions that the protocol reserves for records: finished tasks in which nodes store values
@@ -85,6 +86,12 @@ public final class InternalTasks {
   public static boolean isOrder(TaskView task) {
     return ORDER_ACTIONS.contains(task.body().action().text())
         || (isTyped(task.body()) && !isPart(task));
+  }
+
+  /** Whether a record holds shared settings or another untyped request of a user. */
+  public static boolean isRequest(ActionName action, Map<String, String> parameters) {
+    return ORDER_ACTIONS.contains(action.text())
+        || (action.equals(RECORD) && !parameters.containsKey(RECORD_VALUE));
   }
 
   /** Whether a task is a typed record, or a part of one. */

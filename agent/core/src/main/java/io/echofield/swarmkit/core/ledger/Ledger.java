@@ -56,6 +56,7 @@ public final class Ledger implements Trust {
   // Caches.
   private final RevokedLogs revokedLogs;
   private final LiveIndex liveIndex;
+  private final SkippedEntries skipped;
   private final TaskIndex index;
   private final Map<EntryId, Boolean> signatureValidById = BoundedMap.lru(SIGNATURE_CACHE_MAX);
 
@@ -85,6 +86,7 @@ public final class Ledger implements Trust {
     this.roster = roster;
     this.floor = floor;
     this.fold = new TaskFold(hash);
+    this.skipped = new SkippedEntries(hash, this);
     this.reader = new OverlayReader(base);
     logs.forEach(state -> this.logs.put(state.log(), state));
     this.live = live;
@@ -524,12 +526,16 @@ public final class Ledger implements Trust {
   /** Whether a head signature covers an entry, and the log is not forked at its sequence number. */
   public boolean isVerified(Entry entry) {
     long verified = Math.max(log(entry.log()).verifiedSeq(), floor.mark(entry.log()).seq());
-    return verified >= entry.seq() && !isForked(entry);
+    return (verified >= entry.seq() || skipped.isVerified(entry)) && !isForked(entry);
   }
 
   /** Whether the log has another entry with the same sequence number. */
   public boolean isForked(Entry entry) {
     return log(entry.log()).isForked()
         && reader().log(entry.log(), entry.seq(), entry.seq(), 2).size() != 1;
+  }
+
+  public SkippedEntries skipped() {
+    return skipped;
   }
 }

@@ -129,6 +129,13 @@ public final class Proofs {
     return stateIfChanged(state);
   }
 
+  /** Applies a head signature to the {@link SkippedEntries}, without storing it. */
+  public void acceptInMemory(HeadSig sig) {
+    if (ledger.skipped().seenLog(sig.log()).isOlderThan(sig) && isValidSignature(sig)) {
+      ledger.skipped().add(sig);
+    }
+  }
+
   private Optional<LogState> stateIfChanged(LogState before) {
     return Optional.of(ledger.log(before.log())).filter(after -> !after.equals(before));
   }
@@ -158,6 +165,7 @@ public final class Proofs {
 
   /** Verifies a log's head signature again after the floor was raised. */
   public void onFloorRaised(LogId log) {
+    ledger.skipped().clear();
     checkpoints.remove(log);
     Optional.ofNullable(deferredByLog.remove(log)).ifPresent(ledger::storeSignature);
     ledger.log(log).signature().ifPresent(this::tryVerify);

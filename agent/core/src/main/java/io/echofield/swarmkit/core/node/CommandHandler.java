@@ -18,6 +18,7 @@ import io.echofield.swarmkit.core.node.context.ResourceLimits;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.ReadOnly;
 import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.core.node.event.ReserveShare;
 import io.echofield.swarmkit.core.node.peer.PeerTracker;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.text.Texts;
@@ -72,6 +73,7 @@ final class CommandHandler implements Command.Visitor {
       }
     }
     return write(
+        Optional.of(ReserveShare.ORDERS),
         () -> {
           List<TaskKey> keys = new ArrayList<>();
           add.tasks().forEach(task -> keys.add(writer.addTask(task).key()));
@@ -91,8 +93,17 @@ final class CommandHandler implements Command.Visitor {
   }
 
   private Reply.Result validateAndWrite(Command.AddTask add, Supplier<Optional<TaskId>> entries) {
-    Optional<Reply.Refused> refusal = validate(add).or(this::checkResourceLimits);
-    return node.storeMode.writable() && refusal.isPresent() ? refusal.get() : write(entries);
+    FullDiskPolicy policy = writer.fullDisk();
+    Optional<ReserveShare> share =
+        policy.shareOf(node.self, add.action(), add.target(), add.spec().parameters());
+    Optional<Reply.Refused> refusal =
+        validate(add)
+            .or(
+                () ->
+                    share.isPresent() && policy.isSelecting()
+                        ? Optional.empty()
+                        : checkResourceLimits());
+    return policy.hasRoom(share) && refusal.isPresent() ? refusal.get() : write(share, entries);
   }
 
   /** Returns a refusal for new tasks if the heap or the disk is at its limit. */
@@ -247,7 +258,11 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result recordTask(Command.RecordTask command) {
-    return write(() -> Optional.of(writer.recordTask(command)));
+    return write(
+        writer
+            .fullDisk()
+            .shareOf(node.self, command.action(), Optional.empty(), command.parameters()),
+        () -> Optional.of(writer.recordTask(command)));
   }
 
   @Override
@@ -288,6 +303,7 @@ final class CommandHandler implements Command.Visitor {
   @Override
   public Reply.Result endTransfers(Command.EndTransfers command) {
     return write(
+        Optional.of(ReserveShare.ORDERS),
         () -> {
           for (Command.EndTransfers.End end : command.ends()) {
             if (node.ledger.task(end.task()).filter(task -> isEndedBy(task, end)).isPresent()) {
@@ -313,6 +329,7 @@ final class CommandHandler implements Command.Visitor {
 
   private Reply.Result writeTo(TaskView task, Body body) {
     return write(
+        writer.fullDisk().shareOf(task, node.self, body),
         () -> {
           writer.writeOwn(task.id().bytes(), body);
           return Optional.of(task.id());
@@ -320,7 +337,12 @@ final class CommandHandler implements Command.Visitor {
   }
 
   private Reply.Result write(Supplier<Optional<TaskId>> entries) {
-    if (!node.storeMode.writable()) {
+    return write(Optional.empty(), entries);
+  }
+
+  /** Writes entries; on a full disk only if they have a share of the reserve. */
+  private Reply.Result write(Optional<ReserveShare> share, Supplier<Optional<TaskId>> entries) {
+    if (!writer.fullDisk().hasRoom(share)) {
       return readOnlyRefusal();
     }
     try {
@@ -383,14 +405,14 @@ final class CommandHandler implements Command.Visitor {
       return readOnlyRefusal();
     }
     if (!admits(entries)) {
-      return checkResourceLimits().orElseThrow();
+      return checkResourceLimits().orElseGet(this::readOnlyRefusal);
     }
     merge.run();
     return new Reply.Accepted(Optional.empty());
   }
 
   private boolean admits(List<Entry> entries) {
-    return entries.stream().allMatch(entry -> node.limits.admits(entry, node.ledger));
+    return entries.stream().allMatch(writer.fullDisk()::admits);
   }
 
   /** Whether any of these entries or signatures is new to the ledger. */
@@ -410,7 +432,7 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result forgetPeer(Command.ForgetPeer forgetPeer) {
-    if (!node.storeMode.writable()) {
+    if (node.storeMode.readOnly().isPresent()) {
       return readOnlyRefusal();
     }
     return peers.forget(forgetPeer.peer())

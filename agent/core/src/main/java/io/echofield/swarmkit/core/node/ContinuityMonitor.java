@@ -98,7 +98,7 @@ public final class ContinuityMonitor {
     now = at;
     node.incarnations.drainBreaks().forEach(this::recordBreak);
     boolean stale = latestRecord.filter(this::isCurrent).isEmpty();
-    if (stale || at.monoMillis() >= dueMono) {
+    if (stale || at.monoMillis() >= dueMono()) {
       renew();
     }
   }
@@ -126,7 +126,7 @@ public final class ContinuityMonitor {
 
   /** Returns when {@link #pump} renews the continuity record. */
   long dueMono() {
-    return dueMono;
+    return node.storeMode.usesReserve() ? Long.MAX_VALUE : dueMono;
   }
 
   private void renew() {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.health.Resource;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -175,7 +176,8 @@ final class EventHandler implements Event.Visitor {
 
   @Override
   public void storeReadOnly(Event.StoreReadOnly readOnly) {
-    node.engine.setCanStore(false, node.now.monoMillis());
+    node.engine.setCanStore(node.storeMode.writable(), node.now.monoMillis());
+    core.writer.runner().waitingTasks().recheckAll();
     reportStoreHealth();
   }
 
@@ -185,18 +187,29 @@ final class EventHandler implements Event.Visitor {
     core.checkContinuity();
     // Force a write, because only a write can show whether the store works again.
     node.out.counter(Write.Counter.Name.SESSION, node.engine.session());
-    node.engine.setCanStore(true, node.now.monoMillis());
+    requestSkippedEntries();
     core.writer.runner().waitingTasks().recheckAll();
     reportStoreHealth();
   }
 
   @Override
   public void usageMeasured(Event.UsageMeasured measured) {
+    boolean wasSelecting = core.writer.fullDisk().isSelecting();
     if (node.limits.set(measured.usage())) {
-      node.engine.setRequestsEnabled(node.limits.full().isEmpty(), node.now.monoMillis());
+      node.engine.setRequestsEnabled(!node.limits.isFull(Resource.HEAP), node.now.monoMillis());
+      if (wasSelecting && !core.writer.fullDisk().isSelecting()) {
+        requestSkippedEntries();
+      }
       core.writer.runner().waitingTasks().recheckAll();
       reportStoreHealth();
     }
+  }
+
+  private void requestSkippedEntries() {
+    core.writer.fullDisk().forgetSkipped();
+    // The engine compares with its peers whenever it becomes able to store.
+    node.engine.setCanStore(false, node.now.monoMillis());
+    node.engine.setCanStore(node.storeMode.writable(), node.now.monoMillis());
   }
 
   private void reportStoreHealth() {

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.node.event.ReserveShare;
 import io.echofield.swarmkit.core.node.event.Send;
 import io.echofield.swarmkit.core.node.peer.PeerClocks;
 import io.echofield.swarmkit.core.sync.LinkView;
@@ -27,8 +28,9 @@ import java.util.TreeMap;
 /**
  * Starts this node's health checks, publishes the report, and applies the rules to it.
  *
- * <p>A read-only store adds a critical reading immediately. No action starts then, since none could
- * be recorded; rules whose conditions still hold run once the store is writable again.
+ * <p>A read-only store adds a critical reading immediately. Without a reserve no action starts
+ * then, since none could be recorded; rules whose conditions still hold run once the store is
+ * writable again.
  */
 final class HealthReporter {
   /** Maximum age of a health report that is used to compare clocks. */
@@ -259,7 +261,8 @@ final class HealthReporter {
     checkErrors = event.checkErrors();
     Findings own = clocks.findings(event.now());
     findings = event.findings().and(own);
-    if (node.storeMode.writable()) {
+    if (node.storeMode.hasRoomFor(ReserveShare.REPAIRS)
+        || (node.storeMode.writable() && repairs.healer().isVerifying())) {
       own = own.and(Findings.of(ownReadings()));
       repairs.observe(
           event.findings().and(own),

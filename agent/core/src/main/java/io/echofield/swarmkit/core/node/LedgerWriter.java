@@ -52,6 +52,7 @@ final class LedgerWriter {
   // Set at construction.
   private final NodeContext node;
   private final TaskRunner runner;
+  private final FullDiskPolicy fullDisk;
 
   // In-memory state.
 
@@ -63,6 +64,7 @@ final class LedgerWriter {
 
   LedgerWriter(NodeContext node, RepairRecorder repairs, Restored restored) {
     this.node = node;
+    this.fullDisk = repairs.fullDisk();
     this.entriesAhead = new EntriesAhead(node);
     this.runner = new TaskRunner(node, repairs, this::writeStep, restored.due());
     if (restored.counter(Write.Counter.Name.ROSTER_VERSION) != node.roster.version()) {
@@ -79,6 +81,10 @@ final class LedgerWriter {
     if (node.ownLog.lastSeq() > node.ledger.log(node.ownLog.id()).verifiedSeq()) {
       signDueMono = Math.min(signDueMono, mono);
     }
+  }
+
+  FullDiskPolicy fullDisk() {
+    return fullDisk;
   }
 
   TaskRunner runner() {
@@ -111,16 +117,15 @@ final class LedgerWriter {
   }
 
   /**
-   * Merges an entry and returns whether it was added; {@code from} is empty for this node's own. If
+   * Merges an entry and returns whether it is new; {@code from} is empty for this node's own. If
    * the heap or disk is at its limit, an entry of a new task is only counted as deferred; peers
    * resend it.
    */
   boolean merge(Entry entry, Optional<LinkName> from) {
     // Accept entries of this node's own log even at a resource limit, because they reveal a restore
     // or a duplicate node.
-    if (!node.limits.admits(entry, node.ledger) && !entry.log().equals(node.ownLog.id())) {
-      node.storeMode.defer();
-      return false;
+    if (!fullDisk.admits(entry) && !entry.log().equals(node.ownLog.id())) {
+      return fullDisk.skip(entry);
     }
     return merge(entry, from, from, from.isPresent());
   }
@@ -201,6 +206,7 @@ final class LedgerWriter {
       boolean foreign) {
     Entry entry = merged.stored().entry();
     write(merged);
+    node.ledger.skipped().onStored(entry);
     if (foreign) {
       observeForeignEntry(merged.stored());
     }
@@ -208,6 +214,7 @@ final class LedgerWriter {
     long provenSeq = node.ledger.log(entry.log()).verifiedSeq();
     node.proofs.retry(entry).ifPresent(log -> onSigned(log, provenSeq, from));
     if (merged.trustChanged()) {
+      node.ledger.skipped().clear();
       runner.onRosterChanged(merged.affectsKnownTasks());
       scheduleSigning(node.now.monoMillis() + SIGN_DELAY_MILLIS);
     }
@@ -312,6 +319,13 @@ final class LedgerWriter {
     if (inCurrentLog && isSignedByOwnKey(sig) && node.ownLog.conflictsWith(sig)) {
       node.incarnations.onLogConflict(sig.seq(), node.now);
       openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
+    }
+    if (fullDisk.isSelecting() && !sig.log().author().equals(node.self)) {
+      node.proofs.acceptInMemory(sig);
+      runner.clocks().onVerified(sig.log().author());
+    }
+    if (node.storeMode.usesReserve() && !sig.log().author().equals(node.self)) {
+      return;
     }
     long provenSeq = node.ledger.log(sig.log()).verifiedSeq();
     node.proofs.acceptSignature(sig).ifPresent(log -> onSigned(log, provenSeq, from));

@@ -327,7 +327,7 @@ final class MessageHandler {
     }
 
     private Void process(List<Entry> entries) {
-      if (node.storeMode.writable() && node.limits.full().isEmpty()) {
+      if (node.storeMode.readOnly().isEmpty() && node.limits.full().isEmpty()) {
         node.ledger.preverify(entries);
       }
       for (int from = SLICE_ENTRIES; from < entries.size(); from += SLICE_ENTRIES) {

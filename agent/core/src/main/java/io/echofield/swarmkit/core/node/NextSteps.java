@@ -13,7 +13,6 @@ import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.context.NextStep;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Now;
-import io.echofield.swarmkit.core.node.event.ReadOnly;
 import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.core.order.TransferKind;
@@ -98,6 +97,10 @@ final class NextSteps {
           .<NextStep>map(
               first -> new NextStep.WaitsForPrerequisite(prerequisiteWaitReason(first), first))
           .orElseGet(NextStep.Idle::new);
+    }
+    if (!isRunning(task) && !repairs.fullDisk().mayRun(task)) {
+      transfers.remove(task.id().key());
+      return new NextStep.Waits(node.storeMode.waitReason().orElseThrow());
     }
     Optional<Reason> restoreWait = restoreGate.waitReason(task);
     if (restoreWait.isPresent()
@@ -208,10 +211,9 @@ final class NextSteps {
    */
   ExecutionGate.Verdict judgeWithoutTask(
       ActionName action, SortedMap<String, String> parameters, boolean parallel) {
-    Optional<ReadOnly> readOnly = node.storeMode.readOnly();
+    Optional<Reason> readOnly = node.storeMode.waitReason();
     if (readOnly.isPresent()) {
-      return new ExecutionGate.Wait(
-          WaitCode.WAIT_READ_ONLY.reason().with("text", readOnly.get().reason()));
+      return new ExecutionGate.Wait(readOnly.get());
     } else if (!node.ledger.mayWrite(node.self)) {
       return new ExecutionGate.Wait(WaitCode.WAIT_NO_MEMBER.reason());
     }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.heal.ActionHistory;
 import io.echofield.swarmkit.core.heal.Decision;
 import io.echofield.swarmkit.core.heal.Episode;
 import io.echofield.swarmkit.core.heal.EpisodeState;
@@ -57,6 +58,7 @@ final class RepairRecorder {
   private final long bootId;
   private final DisruptionGuard guard;
   private final RepairTasks tasks;
+  private final FullDiskPolicy fullDisk;
   private final HealingState restoredState;
   // Persisted state.
   private final Healer healer;
@@ -83,6 +85,7 @@ final class RepairRecorder {
             settings.healthMillis(),
             settings.healing().totalAllowance(),
             node.parts.random());
+    this.fullDisk = new FullDiskPolicy(node, healer);
     this.tasks = new RepairTasks(node, healer);
     this.guard = new DisruptionGuard(node);
     guard.resume(healer.episodes());
@@ -90,6 +93,10 @@ final class RepairRecorder {
 
   Healer healer() {
     return healer;
+  }
+
+  FullDiskPolicy fullDisk() {
+    return fullDisk;
   }
 
   DisruptionGuard guard() {
@@ -102,7 +109,9 @@ final class RepairRecorder {
 
   private void save(Now now) {
     savedRunningMillis = runningMillis(now);
-    node.out.healing(new Write.Healing(state(now)));
+    HealingState state = state(now);
+    node.out.healing(
+        new Write.Healing(node.storeMode.usesReserve() ? ActionHistory.shorten(state) : state));
   }
 
   HealingState state(Now now) {
@@ -165,7 +174,8 @@ final class RepairRecorder {
     boolean changed = !episodeStates().equals(before);
     if (changed
         || (runningMillis - savedRunningMillis >= SAVE_INTERVAL_MILLIS
-            && healer.hasStateToStore())) {
+            && healer.hasStateToStore()
+            && !node.storeMode.usesReserve())) {
       save(now);
     }
   }

@@ -130,6 +130,7 @@ final class RepairTasks {
         .flatMap(key -> node.ledger.task(key).stream())
         .filter(task -> task.target().filter(node.self::equals).isPresent())
         .filter(task -> task.body().action().equals(episode.action()))
+        .filter(writer.fullDisk()::mayRun)
         .anyMatch(task -> !task.isSettled() && !canNeverRun(task) && !awaitsPrerequisite(task));
   }
 

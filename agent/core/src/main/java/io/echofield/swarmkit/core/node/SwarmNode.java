@@ -36,6 +36,7 @@ import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.node.event.Outcome;
 import io.echofield.swarmkit.core.node.event.ReadOnly;
+import io.echofield.swarmkit.core.node.event.ReserveShare;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.Hop;
@@ -110,6 +111,7 @@ public final class SwarmNode {
     event.accept(handler);
     core.peers.syncWithRoster();
     pump(now, event instanceof Event.Tick && !tookEntries);
+    node.out.setUsesReserve(node.storeMode.usesReserve());
     return node.out.buildAndReset(wakeMono(now), node.storeMode.writable());
   }
 
@@ -121,7 +123,7 @@ public final class SwarmNode {
       core.writer.sign();
     }
     if (writable && !core.shuttingDown) {
-      if (tick) {
+      if (tick && !node.storeMode.usesReserve()) {
         core.floors.step();
       }
       DisruptionGuard guard = core.repairs.guard();
@@ -157,7 +159,7 @@ public final class SwarmNode {
       wake =
           Math.min(
               wake,
-              core.floors.isBusy()
+              core.floors.isBusy() && !node.storeMode.usesReserve()
                   ? now.monoMillis()
                   : core.writer.runner().wakeMono(now.monoMillis()));
     }
@@ -494,6 +496,11 @@ public final class SwarmNode {
     return node.storeMode.readOnly();
   }
 
+  /** Returns the share of the store's reserve that pays for these writes, if any. */
+  public Optional<ReserveShare> shareOf(List<Write> writes) {
+    return core.writer.fullDisk().shareOf(writes);
+  }
+
   /** Returns how close heap and disk are to their limits. */
   public ResourceLimits limits() {
     return node.limits;
@@ -534,8 +541,8 @@ public final class SwarmNode {
   /** Returns why a task that this node could run is waiting; empty if it is not blocked. */
   public Optional<Reason> waitReason(TaskKey key) {
     return node.storeMode
-        .readOnly()
-        .map(mode -> WaitCode.WAIT_READ_ONLY.reason().with("text", mode.reason()))
+        .waitReason()
+        .filter(reason -> !node.storeMode.writable())
         .or(() -> core.writer.runner().waitingTasks().waitReason(key));
   }
 

@@ -111,7 +111,7 @@ final class SyncSender implements SyncHost {
   }
 
   private List<Message.Beacon.Lease> leases(int leasesMax) {
-    boolean includeUnstarted = core.node.storeMode.writable() && !core.shuttingDown;
+    boolean includeUnstarted = core.node.storeMode.readOnly().isEmpty() && !core.shuttingDown;
     return core.writer.runner().leases().renew(includeUnstarted, leasesMax, core.node.now);
   }
 

@@ -85,14 +85,14 @@ class ResourceLimitsTest {
     assertThat(troublesAt(resource, 49)).isEmpty();
     assertThat(troublesAt(resource, 50)).containsExactly(entry(percent, HealthState.DEGRADED));
     assertThat(troublesAt(resource, 99)).containsExactly(entry(percent, HealthState.CRITICAL));
-    assertThat(full.add(peer, "noop")).isPresent();
+    assertThat(full.add(peer, "notify")).isPresent();
 
     assertThat(troublesAt(resource, 100)).containsKey(resource.fullReading());
     assertThat(troublesAt(resource, 95)).containsKey(resource.fullReading());
-    assertThat(full.add(peer, "noop")).isEmpty();
+    assertThat(full.add(peer, "notify")).isEmpty();
 
     assertThat(troublesAt(resource, 70)).containsExactly(entry(percent, HealthState.CRITICAL));
-    assertThat(full.add(peer, "noop")).isPresent();
+    assertThat(full.add(peer, "notify")).isPresent();
     assertThat(troublesAt(resource, 44)).isEmpty();
   }
 
@@ -103,7 +103,7 @@ class ResourceLimitsTest {
     full.reportUsage(resource, 100);
     long before = full.core().ledger().arrivals();
     for (int i = 0; i < 20; i++) {
-      peer.add(i % 2 == 0 ? full : peer, "noop");
+      peer.add(i % 2 == 0 ? full : peer, "notify");
       swarm.run(500);
     }
     swarm.run(MINUTE);

@@ -21,7 +21,9 @@ import io.echofield.swarmkit.core.node.event.Continuity;
 import io.echofield.swarmkit.core.node.event.ContinuityFound;
 import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.ReadOnly;
 import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.core.node.event.ReserveShare;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.Channel;
@@ -312,6 +314,16 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   public void reportUsage(Resource resource, int percent) {
     Usage usage = new Usage(resource, percent, percent + " of 100 MB");
     process.apply(now -> new Event.UsageMeasured(now, usage));
+  }
+
+  /** Tells the core that the store writes into its reserve, in which these shares have room. */
+  public void enterReserve(ReserveShare... shares) {
+    ReadOnly why = new ReadOnly(ReadOnly.Cause.FULL, "no space left", Optional.of(List.of(shares)));
+    process.apply(now -> new Event.StoreReadOnly(now, why));
+  }
+
+  public void leaveReserve() {
+    process.apply(Event.StoreWritable::new);
   }
 
   /** Returns everything committed so far, for {@link #restore}. */

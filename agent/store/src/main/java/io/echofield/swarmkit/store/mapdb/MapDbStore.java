@@ -3,6 +3,8 @@ package io.echofield.swarmkit.store.mapdb;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
+import io.echofield.swarmkit.core.node.event.ReadOnly;
+import io.echofield.swarmkit.core.node.event.ReserveShare;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.text.Texts;
@@ -65,6 +67,12 @@ public final class MapDbStore implements NodeStore {
    */
   private static final int REOPENS_BEFORE_REPAIR = 6;
 
+  /** Free space below which a start creates the reserve immediately. */
+  private static final long SCARCE_BYTES = 1L << 30;
+
+  /** The batch that finds the disk full has no share, so it may take only a 32nd of the reserve. */
+  private static final int FIRST_BATCH_DIVISOR = 32;
+
   // Set at construction.
   private final Disk disk;
   private final ReadableDisk readableDisk;
@@ -85,6 +93,8 @@ public final class MapDbStore implements NodeStore {
   private volatile Optional<OpenLedger> openLedger = Optional.empty();
   private int format;
   private int reopensLeft;
+  private int lastPayloadBytes;
+  private volatile Optional<ReadOnly> reserveState = Optional.empty();
 
   private final AtomicBoolean compacting = new AtomicBoolean();
 
@@ -173,6 +183,10 @@ public final class MapDbStore implements NodeStore {
       openLedger = Optional.of(ledger);
       format = recovered.format();
       failed = false;
+      if (usesReserve(ledger) || disk.freeBytes(folder.root()) < SCARCE_BYTES) {
+        refillReserve();
+      }
+      updateReserveState(ledger);
       finishRecovery(ledger, recovered);
       Restored restored = restored();
       restored.cursors().forEach(ledger::setCursor);
@@ -232,7 +246,7 @@ public final class MapDbStore implements NodeStore {
       }
     }
     if (ledger.journal().segments() > 1 && !readableDisk.isReadOnly()) {
-      ledger.runMaintenance(!compacting.get());
+      runMaintenance(ledger);
     }
   }
 
@@ -276,7 +290,7 @@ public final class MapDbStore implements NodeStore {
           ledger.setCursor(cursor.link(), cursor.arrival());
         }
       }
-      ledger.runMaintenance(!compacting.get());
+      runMaintenance(ledger);
     } catch (UncheckedIOException e) {
       throw failure("reading the ledger", e.getCause());
     } finally {
@@ -297,6 +311,63 @@ public final class MapDbStore implements NodeStore {
       throw failure("reading the ledger", e.getCause());
     } finally {
       restoreInterrupt(interrupted);
+    }
+  }
+
+  @Override
+  public Optional<ReadOnly> reserveState() {
+    return reserveState;
+  }
+
+  @Override
+  public synchronized void charge(ReserveShare share) {
+    OpenLedger ledger = openLedger.orElseThrow();
+    if (usesReserve(ledger)) {
+      try {
+        ledger.journal().fullDiskReserve().charge(share, lastPayloadBytes);
+      } catch (IOException e) {
+        LOG.debug("reserve=not-counted reason=\"{}\"", e.getMessage());
+      }
+      updateReserveState(ledger);
+    }
+  }
+
+  @Override
+  public synchronized void refillReserve() {
+    if (failed || openLedger.isEmpty()) {
+      return;
+    }
+    OpenLedger ledger = openLedger.get();
+    try {
+      if (ledger.journal().fullDiskReserve().fill()) {
+        // If an overdue flush still failed, the next batch would take the new reserve.
+        ledger.makeRoom();
+        ledger.journal().leaveReserve();
+        LOG.info("store=writable reserve=refilled");
+      }
+    } catch (IOException | UncheckedIOException e) {
+      LOG.debug("reserve=not-filled reason=\"{}\"", e.getMessage());
+    }
+    updateReserveState(ledger);
+  }
+
+  private static boolean usesReserve(OpenLedger ledger) {
+    return ledger.journal().fullDiskReserve().isInUse();
+  }
+
+  private void updateReserveState(OpenLedger ledger) {
+    Optional<List<ReserveShare>> shares =
+        usesReserve(ledger)
+            ? Optional.of(ledger.journal().fullDiskReserve().sharesWithRoom())
+            : Optional.empty();
+    if (settings.reserveBytes() > 0 && !shares.equals(reserveState.flatMap(ReadOnly::shares))) {
+      reserveState =
+          shares.map(
+              left ->
+                  new ReadOnly(
+                      ReadOnly.Cause.FULL, StoreFailures.noSpaceText(folder.root()), shares));
+      shares.ifPresent(
+          left -> LOG.warn("store=store_full action=use-reserve shares_left=\"{}\"", left));
     }
   }
 
@@ -445,24 +516,57 @@ public final class MapDbStore implements NodeStore {
 
   /** Writes and applies one batch. */
   private void write(OpenLedger ledger, List<Write> writes) throws StoreException {
-    makeRoom(ledger);
     WriteBatch batch =
         read(tables -> WriteBatch.of(writes, tables, WriteBatch.InvalidWritePolicy.REFUSE));
     byte[] payload = batchCodec.encode(batch.writes()).toArray();
-    reserve(ledger, payload);
     try {
-      raiseFormat(batch.writes());
-      ledger.heads().onCommitted(ledger.journal().append(payload), batch.writes());
-    } catch (NoSpaceException e) {
-      throw StoreFailures.noSpace(folder.root(), e);
-    } catch (IOException e) {
-      throw failure("writing the journal", e);
+      append(ledger, batch, payload);
+    } catch (StoreException e) {
+      if (e.reason() != StoreException.Reason.NO_SPACE
+          || !enterReserve(ledger)
+          || payload.length > ledger.journal().fullDiskReserve().bytes() / FIRST_BATCH_DIVISOR) {
+        throw e;
+      }
+      append(ledger, batch, payload);
     }
     try {
       batch.apply(ledger.tables(), batchCodec);
     } catch (RuntimeException | Error e) {
       // The batch is durable: the next open applies it from the journal.
       throw failure("applying a batch to the ledger", new IOException(e));
+    }
+  }
+
+  private void append(OpenLedger ledger, WriteBatch batch, byte[] payload) throws StoreException {
+    makeRoom(ledger);
+    reserve(ledger, payload);
+    try {
+      raiseFormat(batch.writes());
+      ledger.heads().onCommitted(ledger.journal().append(payload), batch.writes());
+      lastPayloadBytes = payload.length;
+    } catch (NoSpaceException e) {
+      throw StoreFailures.noSpace(folder.root(), e);
+    } catch (IOException e) {
+      throw failure("writing the journal", e);
+    }
+  }
+
+  private boolean enterReserve(OpenLedger ledger) throws StoreException {
+    try {
+      return ledger.journal().enterReserve(ledger.tables().lastArrival());
+    } catch (IOException e) {
+      if (StoreFailures.noSpace(e) && !usesReserve(ledger)) {
+        return false;
+      }
+      throw failure("opening the reserve", e);
+    } finally {
+      updateReserveState(ledger);
+    }
+  }
+
+  private void runMaintenance(OpenLedger ledger) {
+    if (!usesReserve(ledger)) {
+      ledger.runMaintenance(!compacting.get());
     }
   }
 
@@ -490,7 +594,9 @@ public final class MapDbStore implements NodeStore {
 
   private void makeRoom(OpenLedger ledger) throws StoreException {
     try {
-      ledger.makeRoom();
+      if (!usesReserve(ledger)) {
+        ledger.makeRoom();
+      }
     } catch (IOException e) {
       throw StoreFailures.duringOperation(folder.root(), "writing a run of the ledger", e);
     }

@@ -209,7 +209,10 @@ final class ForgettingLedger implements Benchmark {
 
     private static long folderBytes(Path folder) throws IOException {
       try (Stream<Path> files = Files.walk(folder)) {
-        return files.mapToLong(file -> file.toFile().length()).sum();
+        return files
+            .filter(file -> !file.endsWith(".reserve"))
+            .mapToLong(file -> file.toFile().length())
+            .sum();
       }
     }
   }

@@ -46,6 +46,11 @@ public interface ExecutionGate {
     return false;
   }
 
+  /** Whether an action may change a machine. An unknown one may be a script of another node. */
+  default boolean mayChangeMachine(ActionName action) {
+    return precautions(action).makesChanges();
+  }
+
   /**
    * Returns jobs that resume the latest attempts run by detached processes, which survive an agent
    * restart. The attempts may have ended long ago.

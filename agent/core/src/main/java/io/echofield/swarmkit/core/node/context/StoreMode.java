@@ -1,6 +1,10 @@
 package io.echofield.swarmkit.core.node.context;
 
 import io.echofield.swarmkit.core.node.event.ReadOnly;
+import io.echofield.swarmkit.core.node.event.ReserveShare;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.WaitCode;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,13 +21,28 @@ public final class StoreMode {
     readOnly = reason;
   }
 
+  /** Whether the store takes any writes, if only into its reserve. */
   public boolean writable() {
-    return readOnly.isEmpty();
+    return readOnly.isEmpty() || usesReserve();
   }
 
-  /** Returns why the store is read-only; empty if it is writable. */
+  public boolean usesReserve() {
+    return readOnly.flatMap(ReadOnly::shares).isPresent();
+  }
+
+  /** Whether the store takes writes of this kind. */
+  public boolean hasRoomFor(ReserveShare share) {
+    return readOnly.isEmpty() || readOnly.get().shares().orElse(List.of()).contains(share);
+  }
+
+  /** Returns why the store is read-only; empty if it takes all writes. */
   public Optional<ReadOnly> readOnly() {
     return readOnly;
+  }
+
+  /** Returns why tasks wait for the store; empty if it takes all writes. */
+  public Optional<Reason> waitReason() {
+    return readOnly.map(why -> WaitCode.WAIT_READ_ONLY.reason().with("text", why.reason()));
   }
 
   /** Counts an entry or head signature that could not be stored now. */

@@ -28,6 +28,10 @@ public final class OutcomeBuilder {
   private int liveIds;
   // Other writes, which are held back while the store is read-only.
   private final SortedMap<String, Write> stateWriteByKey = new TreeMap<>();
+  // Cursors and peers, which are also held back while the store uses its reserve.
+  private final SortedMap<String, Write> routineWriteByKey = new TreeMap<>();
+  private boolean usesReserve;
+
   // Effects that follow the commit.
   private Optional<Continuity> continuity = Optional.empty();
   private final List<Send> sends = new ArrayList<>();
@@ -65,15 +69,15 @@ public final class OutcomeBuilder {
   }
 
   public void cursor(Write.Cursor write) {
-    stateWriteByKey.put("cursor " + write.link(), write);
+    routineWriteByKey.put("cursor " + write.link(), write);
   }
 
   public void peer(Write.PutPeer write) {
-    stateWriteByKey.put("peer " + write.peer().author(), write);
+    routineWriteByKey.put("peer " + write.peer().author(), write);
   }
 
   public void forget(Write.ForgetPeer write) {
-    stateWriteByKey.put("peer " + write.author(), write);
+    routineWriteByKey.put("peer " + write.author(), write);
   }
 
   public void counter(Write.Counter.Name name, long value) {
@@ -87,6 +91,10 @@ public final class OutcomeBuilder {
   /** Whether this event may cause no further ledger writes. */
   public boolean isFull() {
     return liveIds > LIVE_IDS_MAX;
+  }
+
+  public void setUsesReserve(boolean value) {
+    usesReserve = value;
   }
 
   public void saveContinuity(Continuity record) {
@@ -117,6 +125,10 @@ public final class OutcomeBuilder {
     if (writable) {
       writes.addAll(stateWriteByKey.values());
       stateWriteByKey.clear();
+      if (!usesReserve) {
+        writes.addAll(routineWriteByKey.values());
+        routineWriteByKey.clear();
+      }
     } else if (!writes.isEmpty()) {
       throw new IllegalStateException("the ledger changed in a read-only store: " + writes.get(0));
     }

@@ -167,7 +167,7 @@ final class Reconciler implements MessageSender {
   void onMismatch(Author sender, Message.Beacon beacon, long nowMono) {
     if (space == Space.LIVE && (beacon.liveOnly() || link.context.settings().liveOnly())) {
       link.context.ledger().liveIndex().allowAnySize();
-    } else if (space == Space.LIVE && isTooLargeForLive(beacon)) {
+    } else if (space == Space.LIVE && (isTooLargeForLive(beacon) || skipsEntries())) {
       link.head.onMismatch(nowMono);
       link.headsReconciler.onMismatch(sender, beacon, nowMono);
       return;
@@ -321,7 +321,13 @@ final class Reconciler implements MessageSender {
   }
 
   private boolean isIndexAllowed() {
-    return space == Space.HEADS || link.context.ledger().liveIndex().isAllowed();
+    return space == Space.HEADS
+        || (link.context.ledger().liveIndex().isAllowed() && !skipsEntries());
+  }
+
+  /** Whether a comparison of LIVE would only make the peer push the same unwanted entries again. */
+  private boolean skipsEntries() {
+    return link.context.ledger().skipped().hasEntries() && !link.context.settings().liveOnly();
   }
 
   /**

@@ -79,7 +79,7 @@ final class TailWriter {
   }
 
   private boolean isMissing(Message.Heads.Item item) {
-    LogState local = ledger.log(item.log());
+    LogState local = ledger.skipped().seenLog(item.log());
     boolean otherEntries = local.count() == item.count() && !local.sum().equals(item.sum());
     boolean gap =
         item.count() >= item.maxSeq() && local.held().countTo(item.maxSeq()) < item.maxSeq();
@@ -90,7 +90,7 @@ final class TailWriter {
   long missingEntries(Predicate<LogId> logs) {
     return missingByLog.values().stream()
         .filter(item -> logs.test(item.log()))
-        .mapToLong(item -> Math.max(1, item.count() - ledger.log(item.log()).count()))
+        .mapToLong(item -> Math.max(1, item.count() - ledger.skipped().seenLog(item.log()).count()))
         .sum();
   }
 

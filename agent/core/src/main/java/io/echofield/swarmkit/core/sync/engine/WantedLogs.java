@@ -140,7 +140,7 @@ final class WantedLogs {
   }
 
   private LogState state(LogId log) {
-    return link.context.ledger().log(log);
+    return link.context.ledger().skipped().seenLog(log);
   }
 
   private void makeRoom() {

@@ -44,6 +44,9 @@ public interface Disk {
   /** Returns the free space in a folder, in bytes; {@link Long#MAX_VALUE} if that is unknown. */
   long freeBytes(Path folder);
 
+  /** Asks a copy-on-write file system to overwrite this empty file in place, if it can. */
+  void disableCopyOnWrite(Path file);
+
   /** Creates a folder and its missing parents. */
   void makeFolder(Path folder) throws IOException;
 

@@ -66,4 +66,9 @@ public abstract class ForwardingDisk implements Disk {
   public void forceFolder(Path folder) throws IOException {
     disk.forceFolder(folder);
   }
+
+  @Override
+  public void disableCopyOnWrite(Path file) {
+    disk.disableCopyOnWrite(file);
+  }
 }

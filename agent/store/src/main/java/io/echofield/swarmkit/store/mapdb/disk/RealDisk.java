@@ -12,10 +12,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** The machine's file system. */
 final class RealDisk implements Disk {
   static final Disk INSTANCE = new RealDisk();
+
+  private static final long CHATTR_TIMEOUT_SECONDS = 5;
 
   private RealDisk() {}
 
@@ -57,6 +60,23 @@ final class RealDisk implements Disk {
   public long freeBytes(Path folder) {
     // Some network file systems report no size, and so no free space.
     return folder.toFile().getTotalSpace() > 0 ? folder.toFile().getUsableSpace() : Long.MAX_VALUE;
+  }
+
+  @Override
+  public void disableCopyOnWrite(Path file) {
+    try {
+      if (Files.getFileStore(file).type().equals("btrfs")) {
+        // Java has no access to this flag.
+        Process chattr = new ProcessBuilder("chattr", "+C", file.toString()).start();
+        if (!chattr.waitFor(CHATTR_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+          chattr.destroy();
+        }
+      }
+    } catch (IOException e) {
+      // The file still works while the disk has room.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   @Override

@@ -23,12 +23,13 @@ public final class StoreFailures {
   }
 
   public static StoreException noSpace(Path folder, IOException cause) {
-    return new StoreException(
-        StoreException.Reason.NO_SPACE,
-        "no space left for the ledger in %s: %s, nothing was lost"
-            .formatted(
-                folder, hasFreeSpace(folder) ? "its quota or inodes are used up" : "free up space"),
-        cause);
+    return new StoreException(StoreException.Reason.NO_SPACE, noSpaceText(folder), cause);
+  }
+
+  public static String noSpaceText(Path folder) {
+    return "no space left for the ledger in %s: %s, nothing was lost"
+        .formatted(
+            folder, hasFreeSpace(folder) ? "its quota or inodes are used up" : "free up space");
   }
 
   /** Returns the error for a compaction that would fill the disk. */

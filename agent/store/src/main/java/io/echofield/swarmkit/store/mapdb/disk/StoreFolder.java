@@ -43,11 +43,18 @@ public final class StoreFolder {
     return root.resolve("journal");
   }
 
+  public Path reserve() {
+    return journal().resolve(".reserve");
+  }
+
   public Path runs() {
     return root.resolve("runs");
   }
 
-  /** Returns the sum of all file lengths; files deleted meanwhile do not count. */
+  /**
+   * Returns the sum of all file lengths, without the unused reserve; files deleted meanwhile do not
+   * count.
+   */
   public long sizeBytes() {
     long[] bytes = {0};
     try {
@@ -56,7 +63,8 @@ public final class StoreFolder {
           new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-              bytes[0] += attributes.isRegularFile() ? attributes.size() : 0;
+              bytes[0] +=
+                  attributes.isRegularFile() && !file.equals(reserve()) ? attributes.size() : 0;
               return FileVisitResult.CONTINUE;
             }
 

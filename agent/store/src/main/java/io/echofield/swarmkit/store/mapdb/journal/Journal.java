@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
 import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
+import io.echofield.swarmkit.store.mapdb.disk.NoSpaceException;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFailures;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.run.Scrubber;
@@ -28,6 +29,7 @@ public final class Journal implements AutoCloseable {
   // Set at construction.
   private final StoreFolder folder;
   private final StoreSettings settings;
+  private final JournalReserve reserve;
 
   /** Completed segments, by their first batch. */
   private final NavigableMap<Long, CompletedSegment> completedSegments;
@@ -43,6 +45,7 @@ public final class Journal implements AutoCloseable {
   private Journal(
       StoreFolder folder,
       StoreSettings settings,
+      JournalReserve reserve,
       NavigableMap<Long, CompletedSegment> completedSegments,
       SegmentWriter writer,
       long activeFirstBatch,
@@ -50,6 +53,7 @@ public final class Journal implements AutoCloseable {
       long nextBatch) {
     this.folder = folder;
     this.settings = settings;
+    this.reserve = reserve;
     this.completedSegments = completedSegments;
     this.writer = writer;
     this.activeFirstBatch = activeFirstBatch;
@@ -115,6 +119,7 @@ public final class Journal implements AutoCloseable {
     for (Path segment : segments.subList(0, first)) {
       completedSegments.put(firstBatchOf(segment), header(disk, segment));
     }
+    JournalReserve reserve = new JournalReserve(folder, settings);
     long next = afterBatch + 1;
     for (int i = first; i < segments.size(); i++) {
       Path segment = segments.get(i);
@@ -159,8 +164,9 @@ public final class Journal implements AutoCloseable {
         return new Journal(
             folder,
             settings,
+            reserve,
             completedSegments,
-            SegmentWriter.reopen(disk, segment, end.offset(), settings.allocationBytes()),
+            reserve.reopen(segment, end.offset()),
             firstBatchOf(segment),
             end.arrivalsBefore(),
             end.nextBatch());
@@ -174,9 +180,16 @@ public final class Journal implements AutoCloseable {
     completedSegments.remove(next);
     long arrivals = lastArrival.getAsLong();
     Path path = segment(folder, next);
-    SegmentWriter writer =
-        SegmentWriter.create(disk, path, next, arrivals, settings.allocationBytes());
-    return new Journal(folder, settings, completedSegments, writer, next, arrivals, next);
+    SegmentWriter writer;
+    try {
+      writer = SegmentWriter.create(disk, path, next, arrivals, settings.allocationBytes());
+    } catch (NoSpaceException e) {
+      if (!reserve.isAvailable()) {
+        throw e;
+      }
+      writer = reserve.take(path, arrivals);
+    }
+    return new Journal(folder, settings, reserve, completedSegments, writer, next, arrivals, next);
   }
 
   /** The number of the last batch, 0 if there was none yet. */
@@ -195,6 +208,9 @@ public final class Journal implements AutoCloseable {
           Texts.format(
               "a batch must have at most %d bytes but had %d",
               SegmentFormat.PAYLOAD_BYTES_MAX, payloadBytes));
+    }
+    if (reserve.isInUse() && settings.reserveBytes() == 0) {
+      throw new NoSpaceException("the reserve is for the agent", null);
     }
     writer.reserve(SegmentFormat.RECORD_HEADER_BYTES + payloadBytes);
   }
@@ -216,12 +232,12 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Starts a new segment unless the current one is empty.
+   * Starts a new segment unless the current one is empty or the reserve.
    *
    * @param arrivals the last arrival number so far
    */
   public void rotate(long arrivals) throws IOException {
-    if (nextBatch > activeFirstBatch) {
+    if (nextBatch > activeFirstBatch && !reserve.isInUse()) {
       SegmentWriter next =
           SegmentWriter.create(
               folder.disk(),
@@ -229,14 +245,39 @@ public final class Journal implements AutoCloseable {
               nextBatch,
               arrivals,
               settings.allocationBytes());
+      continueIn(next, arrivals);
+    }
+  }
+
+  private void continueIn(SegmentWriter next, long arrivals) throws IOException {
+    if (nextBatch > activeFirstBatch) {
       completedSegments.put(
           activeFirstBatch, new CompletedSegment(writer.position(), activeArrivalsBefore));
-      SegmentWriter full = writer;
-      writer = next;
-      activeFirstBatch = nextBatch;
-      activeArrivalsBefore = arrivals;
-      full.close();
     }
+    SegmentWriter full = writer;
+    writer = next;
+    activeFirstBatch = nextBatch;
+    activeArrivalsBefore = arrivals;
+    full.close();
+  }
+
+  public JournalReserve fullDiskReserve() {
+    return reserve;
+  }
+
+  /** Continues in the reserve; returns false if there is none, or it is in use already. */
+  public boolean enterReserve(long arrivals) throws IOException {
+    boolean available = reserve.isAvailable();
+    if (available) {
+      continueIn(reserve.take(segment(folder, nextBatch), arrivals), arrivals);
+    }
+    return available;
+  }
+
+  /** Returns to ordinary writing. Call when a new reserve is ready. */
+  public void leaveReserve() throws IOException {
+    reserve.release();
+    writer.releaseReserve();
   }
 
   /**

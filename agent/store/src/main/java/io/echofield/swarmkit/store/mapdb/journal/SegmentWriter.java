@@ -7,6 +7,7 @@ import io.echofield.swarmkit.store.mapdb.disk.ReadOnlyException;
 import io.echofield.swarmkit.store.mapdb.disk.ReadableDisk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /**
  * Appends to one journal segment.
@@ -25,6 +26,9 @@ final class SegmentWriter implements AutoCloseable {
 
   /** Whether a torn write may have left data after the last complete record. */
   private boolean hasTornWrite;
+
+  /** Whether the segment is the {@link JournalReserve}, which neither grows nor shrinks. */
+  private boolean isReserve;
 
   private SegmentWriter(DiskFile file, int allocationBytes, long position) {
     this.file = file;
@@ -61,9 +65,11 @@ final class SegmentWriter implements AutoCloseable {
    * Reopens a segment and truncates it after its last complete record. On a full disk, truncation
    * is deferred until the next append, so that the store can still be read.
    */
-  static SegmentWriter reopen(Disk disk, Path path, long position, int allocationBytes)
+  static SegmentWriter reopen(
+      Disk disk, Path path, long position, int allocationBytes, boolean isReserve)
       throws IOException {
     SegmentWriter writer = new SegmentWriter(disk.openToWrite(path), allocationBytes, position);
+    writer.isReserve = isReserve;
     try {
       writer.truncate();
       return writer;
@@ -90,15 +96,22 @@ final class SegmentWriter implements AutoCloseable {
     if (need <= allocatedBytes) {
       return;
     }
+    if (isReserve) {
+      throw new NoSpaceException("the reserve is used up", null);
+    }
     long target = (need + allocationBytes - 1) / allocationBytes * allocationBytes;
     try {
-      for (long at = allocatedBytes; at < target; at += ZEROS.length) {
-        file.write(at, ZEROS, 0, (int) Math.min(ZEROS.length, target - at));
-      }
+      writeZeros(file, allocatedBytes, target);
       allocatedBytes = target;
     } catch (IOException e) {
       file.setLength(allocatedBytes);
       throw e;
+    }
+  }
+
+  static void writeZeros(DiskFile file, long from, long to) throws IOException {
+    for (long at = from; at < to; at += ZEROS.length) {
+      file.write(at, ZEROS, 0, (int) Math.min(ZEROS.length, to - at));
     }
   }
 
@@ -121,15 +134,38 @@ final class SegmentWriter implements AutoCloseable {
     hasTornWrite = false;
   }
 
-  /** Durably truncates the file after the last complete record. */
+  /** Durably removes everything after the last complete record. */
   void truncate() throws IOException {
-    trimToPosition();
-    allocatedBytes = position;
+    if (isReserve) {
+      eraseRest();
+    } else {
+      trimToPosition();
+      allocatedBytes = position;
+    }
     file.force();
     hasTornWrite = false;
   }
 
-  /** Frees the preallocated space and closes the file. */
+  private void eraseRest() throws IOException {
+    allocatedBytes = file.length();
+    byte[] chunk = new byte[ZEROS.length];
+    for (long at = position; at < allocatedBytes; at += chunk.length) {
+      int bytes = (int) Math.min(chunk.length, allocatedBytes - at);
+      file.read(at, chunk, 0, bytes);
+      // After a refused write, only another one shows whether the disk overwrites again.
+      if ((hasTornWrite && at == position) || !Arrays.equals(chunk, 0, bytes, ZEROS, 0, bytes)) {
+        file.write(at, ZEROS, 0, bytes);
+      }
+    }
+  }
+
+  /** Continues the reserve as an ordinary segment, and frees its unused space. */
+  void releaseReserve() throws IOException {
+    isReserve = false;
+    truncate();
+  }
+
+  /** Frees the preallocated space, unless it is the reserve, and closes the file. */
   @Override
   public void close() throws IOException {
     try {
@@ -143,7 +179,7 @@ final class SegmentWriter implements AutoCloseable {
 
   private void trimToPosition() throws IOException {
     // On btrfs, setLength needs space even if the length does not change.
-    if (file.length() != position) {
+    if (!isReserve && file.length() != position) {
       file.setLength(position);
     }
   }

@@ -12,9 +12,14 @@ import io.echofield.swarmkit.core.text.Texts;
  *     a full disk refuses a batch before it starts
  * @param backlogBytesMax how much journal is kept for pending entries; beyond it the oldest
  *     segments are deleted, and their entries are only in runs, like all others
+ * @param reserveBytes the space to keep for a full disk; with 0 the store creates no reserve, and
+ *     leaves an existing one to the agent
  */
 public record StoreSettings(
-    String holder, int segmentBytes, int allocationBytes, long backlogBytesMax) {
+    String holder, int segmentBytes, int allocationBytes, long backlogBytesMax, int reserveBytes) {
+  /** Size of an agent's reserve: enough for 100 each of starts, repairs and orders. */
+  public static final int RESERVE_BYTES = 8 << 20;
+
   /**
    * Maximum number of unflushed segments while flushes fail. Further batches are refused, which
    * bounds the memtable.
@@ -33,6 +38,15 @@ public record StoreSettings(
               "sizes of a store must be positive but were %d, %d, %d",
               segmentBytes, allocationBytes, backlogBytesMax));
     }
+  }
+
+  /** Creates settings without a reserve. */
+  public StoreSettings(String holder, int segmentBytes, int allocationBytes, long backlogBytesMax) {
+    this(holder, segmentBytes, allocationBytes, backlogBytesMax, 0);
+  }
+
+  public StoreSettings withReserve(int bytes) {
+    return new StoreSettings(holder, segmentBytes, allocationBytes, backlogBytesMax, bytes);
   }
 
   /** Returns the defaults for the heap of this process. */

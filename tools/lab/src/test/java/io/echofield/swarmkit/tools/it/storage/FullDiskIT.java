@@ -8,6 +8,7 @@ import io.echofield.swarmkit.tools.it.harness.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,8 @@ class FullDiskIT {
     /** Keeps what it has allocated. */
     TMPFS,
     /** Copies on writing, so that even what is allocated needs space again. */
-    BTRFS
+    BTRFS,
+    EXT4
   }
 
   private void mount(Kind kind) throws Exception {
@@ -60,6 +62,7 @@ class FullDiskIT {
         switch (kind) {
           case TMPFS -> MountedDisk.inMemory(data, 16);
           case BTRFS -> MountedDisk.ofBlocks(data, 48, "mkfs.btrfs", "-q", "--mixed");
+          case EXT4 -> MountedDisk.ofBlocks(data, 48, "mkfs.ext4", "-q");
         };
   }
 
@@ -101,12 +104,13 @@ class FullDiskIT {
   }
 
   @Test
-  void onAFullDiskANodeCanBeInspectedButNotStarted() throws Exception {
+  void withoutAReserveANodeOnAFullDiskCanBeInspectedButNotStarted() throws Exception {
     mount(Kind.TMPFS);
     Path data = lab.data("small");
     Lab.Node small = agent("small");
     String task = small.addNotify("before");
     small.stop();
+    Files.delete(data.resolve("store/journal/.reserve"));
     disk.fill();
     Lab.Result run = lab.run("agent", "run", "-n", "small", "--data-dir", data.toString());
     assertThat(run.exit()).as(run.toString()).isEqualTo(73);
@@ -129,6 +133,48 @@ class FullDiskIT {
             "text=x");
     assertThat(add.exit()).as(add.toString()).isEqualTo(73);
     assertThat(add.err()).contains("no space left");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @EnumSource(Kind.class)
+  void onAFullDiskANodeStartsRepairsAndObeys(Kind kind) throws Exception {
+    mount(kind);
+    Path up = Files.createFile(folder.resolve("up"));
+    Path check = script(folder.resolve("check"), "[ -e " + up + " ] || exit 2");
+    Path data = Files.createDirectory(lab.data("small").resolve("data"));
+    Files.setPosixFilePermissions(data.getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
+    script(
+        Files.createDirectory(data.resolve("actions.d")).resolve("make-room"),
+        "rm " + data.resolveSibling("filler"));
+    Path config =
+        Files.writeString(
+            folder.resolve("small.yaml"),
+            """
+    node_id: small
+    data_dir: %s
+    health: {interval: 1s, checks: {plugin: {web: %s}}}
+    remediation: {mode: auto, rules: [{when: web down, do: {command: /usr/bin/touch %s}}]}
+    """
+                .formatted(data, check, up));
+    List<String> run =
+        List.of(lab.home().resolve("bin/echofield").toString(), "agent", "run", "-c", "" + config);
+    Path log = folder.resolve("small.log");
+    lab.answering("small", data, lab.start(run, log, log), log).stop();
+    disk.fill();
+    Lab.Node small = lab.answering("small", data, lab.start(run, log, log), log);
+    assertThat(addUntilRefused(small).exit()).isEqualTo(73);
+    Files.delete(up);
+    await("the rule has repaired it", Duration.ofMinutes(2)).until(() -> Files.exists(up));
+    assertThat(small.calls().call("task.add", Map.of("action", "make-room")).exit()).isZero();
+    await("it takes tasks again", SECONDS)
+        .pollInterval(Duration.ofMillis(500))
+        .until(() -> add().exit() == 0);
+    assertThat(data.resolve("store/journal/.reserve")).isNotEmptyFile();
+  }
+
+  private static Path script(Path file, String line) throws IOException {
+    Files.writeString(file, "#!/bin/sh\n" + line + "\n");
+    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
   private void assertAnswers(String task) throws Exception {

@@ -153,7 +153,11 @@ class LedgerCareIT extends InLab {
 
   private Path segment() throws IOException {
     try (Stream<Path> files = Files.list(lab.data(NAME).resolve("store/journal"))) {
-      return files.sorted().findFirst().orElseThrow();
+      return files
+          .filter(file -> file.toString().endsWith(".log"))
+          .sorted()
+          .findFirst()
+          .orElseThrow();
     }
   }
 
