@@ -10,12 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiPredicate;
-import javax.jmdns.JmDNS;
 import javax.jmdns.ServiceEvent;
 import javax.jmdns.ServiceInfo;
 import javax.jmdns.ServiceListener;
+import javax.jmdns.impl.DNSRecord;
 import javax.jmdns.impl.JmDNSImpl;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,19 +24,11 @@ import org.slf4j.LoggerFactory;
  * network of this machine. One thread calls it; no call waits for other machines.
  */
 public final class Mdns implements AutoCloseable {
-  /**
-   * Maximum number of services that are remembered. If there are more, brokers of this swarm
-   * replace others.
-   */
-  static final int BROKERS_MAX = 64;
 
   /** Maximum number of names in the JmDNS cache. More indicate a flood, and JmDNS is restarted. */
   static final int NAMES_MAX = 4_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(Mdns.class);
-  private static final String TYPE = "_mqtt._tcp.local.";
-  private static final String TLS_TYPE = "_secure-mqtt._tcp.local.";
-  private static final int TLS_PORT = 8883;
 
   // Set at construction.
   private final NodeId node;
@@ -62,24 +53,29 @@ public final class Mdns implements AutoCloseable {
    */
   public void refresh(Optional<MdnsAdvertisement> own) {
     List<Attachment> present = Attachment.all();
-    List<Network> closing = new ArrayList<>();
+    List<Attachment> closing = new ArrayList<>();
     for (Attachment old : List.copyOf(responderByAttachment.keySet())) {
       if (!present.contains(old) || responderByAttachment.get(old).needsRestart()) {
         responderByAttachment.remove(old).close();
-        closing.add(old.network());
+        closing.add(old);
         LOG.info("mdns={} state=ended", old.network().localAddress().getHostAddress());
       }
     }
     for (Attachment attachment : present) {
-      // Wait for the next refresh, or the withdrawal of the old announcement may cancel the new
-      // one.
-      boolean withdrawing = advertisement.isPresent() && closing.contains(attachment.network());
-      if (!responderByAttachment.containsKey(attachment) && !withdrawing) {
+      // Wait for the next refresh, or the old responder's end may cancel the new announcement. On
+      // an
+      // adapter that has kept its index, it may also end the new membership of the multicast group.
+      boolean waits =
+          closing.stream()
+              .filter(old -> old.network().equals(attachment.network()))
+              .anyMatch(old -> advertisement.isPresent() || old.index() == attachment.index());
+      if (!responderByAttachment.containsKey(attachment) && !waits) {
         open(attachment);
       }
     }
     for (Responder responder : responderByAttachment.values()) {
       responder.announce(own);
+      responder.hasChanges = true; // Keys change and records are renewed without notice.
     }
     if (!own.equals(advertisement)) {
       own.ifPresent(broker -> LOG.info("mdns=announced port={}", broker.port()));
@@ -110,7 +106,7 @@ public final class Mdns implements AutoCloseable {
   /** Returns the brokers that are currently advertised by others, in a stable order. */
   public List<DiscoveredBroker> discoveredBrokers() {
     List<DiscoveredBroker> all = new ArrayList<>();
-    responderByAttachment.values().forEach(responder -> all.addAll(responder.brokerByKey.values()));
+    responderByAttachment.values().forEach(responder -> all.addAll(responder.brokers()));
     return all;
   }
 
@@ -121,25 +117,42 @@ public final class Mdns implements AutoCloseable {
     responderByAttachment.clear();
   }
 
-  private static String key(ServiceEvent event) {
-    return event.getName() + "." + event.getType();
-  }
-
-  /** Multicast DNS on one network. The library calls the listener on threads of its own. */
+  /**
+   * Multicast DNS on one network. It is a listener only so that JmDNS requests and renews records.
+   */
   private final class Responder implements ServiceListener {
-    private final Network network;
-    private final JmDNS jmdns;
-    private final Map<String, DiscoveredBroker> brokerByKey = new ConcurrentSkipListMap<>();
+    private final JmDNSImpl jmdns;
+    private final CachedBrokers cache;
+
+    // Also set by the threads of JmDNS.
+    private volatile boolean hasChanges;
+    private volatile boolean hasFailed;
+
+    private List<DiscoveredBroker> brokers = List.of();
     private Optional<MdnsAdvertisement> advertisement = Optional.empty();
 
     Responder(Network network) throws IOException {
-      this.network = network;
+
       String host = "echofield-" + node;
       // Supply a host name to prevent a reverse DNS lookup by the library.
       InetAddress own = InetAddress.getByAddress(host, network.localAddress().getAddress());
-      this.jmdns = JmDNS.create(own, host);
-      jmdns.addServiceListener(TYPE, this);
-      jmdns.addServiceListener(TLS_TYPE, this);
+      this.jmdns =
+          new JmDNSImpl(own, host) {
+            @Override
+            public void updateRecord(long now, DNSRecord record, Operation operation) {
+              hasChanges = true;
+              super.updateRecord(now, record, operation);
+            }
+
+            // Its own recovery uses the old adapter, and makes close() leave its threads running.
+            @Override
+            public void recover() {
+              hasFailed = true;
+            }
+          };
+      this.cache = new CachedBrokers(jmdns.getCache(), network, verifier);
+      jmdns.addServiceListener(CachedBrokers.TYPE, this);
+      jmdns.addServiceListener(CachedBrokers.TLS_TYPE, this);
     }
 
     void announce(Optional<MdnsAdvertisement> own) {
@@ -152,7 +165,8 @@ public final class Mdns implements AutoCloseable {
         MdnsAdvertisement broker = own.get();
         Map<String, String> text = broker.claim().map(TxtRecord::text).orElseGet(TreeMap::new);
         try {
-          jmdns.registerService(ServiceInfo.create(TYPE, node.text(), broker.port(), 0, 0, text));
+          jmdns.registerService(
+              ServiceInfo.create(CachedBrokers.TYPE, node.text(), broker.port(), 0, 0, text));
         } catch (IOException e) {
           LOG.warn("mdns=not-announced reason=\"{}\"", e.getMessage());
         }
@@ -160,83 +174,37 @@ public final class Mdns implements AutoCloseable {
     }
 
     void query() {
-      if (jmdns instanceof JmDNSImpl known) {
-        known.startServiceResolver(TYPE);
-        known.startServiceResolver(TLS_TYPE);
-      }
+      jmdns.startServiceResolver(CachedBrokers.TYPE);
+      jmdns.startServiceResolver(CachedBrokers.TLS_TYPE);
     }
 
-    /**
-     * Whether JmDNS must be restarted: its cache is flooded, or it gave up after failing to reopen
-     * its socket.
-     */
+    List<DiscoveredBroker> brokers() {
+      if (hasChanges) {
+        hasChanges = false;
+        brokers = cache.read();
+      }
+      return brokers;
+    }
+
+    /** Whether JmDNS has failed to use its socket, has closed itself, or has a flooded cache. */
     boolean needsRestart() {
-      return jmdns instanceof JmDNSImpl known
-          && (known.isCanceled()
-              || known.getSocket() == null
-              || known.getCache().size() > NAMES_MAX);
+      return hasFailed
+          || jmdns.isCanceling()
+          || jmdns.isCanceled()
+          || jmdns.getCache().size() > NAMES_MAX;
     }
 
     @Override
-    public void serviceAdded(ServiceEvent event) {
-      jmdns.requestServiceInfo(event.getType(), event.getName(), true);
-    }
+    public void serviceAdded(ServiceEvent event) {}
 
     @Override
-    public void serviceRemoved(ServiceEvent event) {
-      brokerByKey.remove(key(event));
-    }
+    public void serviceRemoved(ServiceEvent event) {}
 
     @Override
-    public void serviceResolved(ServiceEvent event) {
-      ServiceInfo info = event.getInfo();
-      List<String> addresses = new ArrayList<>();
-      for (InetAddress address : info.getInetAddresses()) {
-        if (network.hasNeighbour(address)) {
-          addresses.add(address.getHostAddress());
-        }
-      }
-      LOG.debug("mdns seen={} at={} port={}", event.getName(), addresses, info.getPort());
-      if (addresses.isEmpty() || info.getPort() < 1 || info.getPort() > 65_535) {
-        brokerByKey.remove(key(event));
-        return;
-      }
-      Optional<TxtRecord> claim = TxtRecord.read(info::getPropertyString);
-      boolean isVerified = claim.filter(one -> verifier.test(one, info.getPort())).isPresent();
-      if (brokerByKey.containsKey(key(event)) || tryMakeRoom(isVerified)) {
-        String host = NodeId.nearest(info.getServer().replaceFirst("[.].*", "")).text();
-        boolean tls = TLS_TYPE.equalsIgnoreCase(event.getType()) || info.getPort() == TLS_PORT;
-        brokerByKey.put(
-            key(event),
-            new DiscoveredBroker(key(event), host, addresses, info.getPort(), tls, claim));
-      }
-    }
-
-    /**
-     * Makes room for another service if possible. A broker of this swarm may evict an unrelated
-     * broker.
-     */
-    private boolean tryMakeRoom(boolean isVerified) {
-      if (brokerByKey.size() < BROKERS_MAX) {
-        return true;
-      }
-      return isVerified
-          && brokerByKey
-              .values()
-              .removeIf(
-                  one -> one.claim().filter(claim -> verifier.test(claim, one.port())).isEmpty());
-    }
+    public void serviceResolved(ServiceEvent event) {}
 
     void close() {
-      Daemons.start(
-          "mdns-close",
-          () -> {
-            try {
-              jmdns.close();
-            } catch (IOException e) {
-              LOG.debug("mdns reason=\"{}\"", e.getMessage());
-            }
-          });
+      Daemons.start("mdns-close", jmdns::close);
     }
   }
 }

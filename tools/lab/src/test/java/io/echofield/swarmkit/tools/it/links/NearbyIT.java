@@ -41,4 +41,9 @@ class NearbyIT extends InLab {
   void aNodeWithoutPeersAsksForABrokerWhoseAnnouncementItMissed() throws Exception {
     runApart("nearby/missed-announcement.sh", IDLE_SECONDS_MAX);
   }
+
+  @Test
+  void aBrokerOfTheSwarmIsFoundAfterAdapterResets() throws Exception {
+    runApart("nearby/adapter-reset.sh", IDLE_SECONDS_MAX);
+  }
 }
