@@ -58,7 +58,7 @@ public final class Plugins {
    */
   private static final String CHECK_NAME = "plugin jars";
 
-  private static final String PROVIDERS = "META-INF/services/" + SwarmPlugin.class.getName();
+  static final String PROVIDERS = "META-INF/services/" + SwarmPlugin.class.getName();
   private static final int REASON_CHARACTERS_MAX = 200;
 
   /** Guice's message about two checks or handlers with one name. */
@@ -80,7 +80,7 @@ public final class Plugins {
     return loader().getResource(PROVIDERS) != null;
   }
 
-  private static ClassLoader loader() {
+  static ClassLoader loader() {
     return Optional.ofNullable(Thread.currentThread().getContextClassLoader())
         .orElseGet(ClassLoader::getSystemClassLoader);
   }

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.LostKeys;
+import io.echofield.swarmkit.app.plugins.MissingLibraries;
 import io.echofield.swarmkit.app.settings.ToleratedErrors;
 import io.echofield.swarmkit.app.settings.explain.AlertSentences;
 import io.echofield.swarmkit.app.settings.explain.ClientKeyFaults;
@@ -122,10 +123,18 @@ public final class ConfigCheckCommand extends Subcommand {
   }
 
   /**
-   * Implements {@code --would-start}. Also runs the read-only startup checks on the data folder.
+   * Implements {@code --would-start}. Also runs the read-only startup checks on the data folder and
+   * the plugins.
    */
   private int checkStartup(SettingsResult.Loaded loaded) {
     loaded.file().ifPresent(OwnerProcess::requireServiceUser);
+    List<String> missing = MissingLibraries.find();
+    if (!missing.isEmpty()) {
+      throw new Failure(
+          Exit.CONFIG,
+          String.join("; ", missing),
+          "copy the library's jars beside the plugin, or rebuild the plugin for this version");
+    }
     NodeFolders folder = new NodeFolders(loaded.settings().dataDir());
     try {
       LostKeys.requireKeys(
