@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  */
 public record MachineChoice(boolean all, List<String> names, SortedMap<String, String> labels) {
   private static final String EXCLUDE_PREFIX = "!";
+  private static final String LABEL_SEPARATOR = " with ";
   private static final Pattern LIST_OR_GLOB = Pattern.compile("[,*?!]");
 
   public MachineChoice {
@@ -114,12 +116,9 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
     List<Author> machines = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
     for (Author machine : found) {
-      Optional<NodeProfile> profile = node.profile(machine);
-      Map<String, String> machineLabels = new TreeMap<>(profile.orElse(NodeProfile.BLANK).labels());
-      machineLabels.putIfAbsent("node", nameByKey.get(machine));
-      if (machineLabels.entrySet().containsAll(labels.entrySet())) {
+      if (hasLabels(node, machine)) {
         machines.add(machine);
-      } else if (profile.isEmpty()) {
+      } else if (node.profile(machine).isEmpty()) {
         skipped.add(nameByKey.get(machine));
       }
     }
@@ -131,6 +130,52 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
           "see names and labels: echofield node list");
     }
     return chosen;
+  }
+
+  private boolean hasLabels(SwarmNode node, Author machine) {
+    Map<String, String> own =
+        new TreeMap<>(node.profile(machine).orElse(NodeProfile.BLANK).labels());
+    own.putIfAbsent("node", node.nameOf(machine));
+    return own.entrySet().containsAll(labels.entrySet());
+  }
+
+  /** Whether this selection includes a machine. Must be called on the driver thread. */
+  public boolean includes(SwarmNode node, Author machine) {
+    Predicate<String> matches =
+        name -> matches(name, node.nameOf(machine)) || name.equals(machine.toString());
+    List<String> excluded =
+        names.stream()
+            .filter(name -> name.startsWith(EXCLUDE_PREFIX))
+            .map(name -> name.substring(EXCLUDE_PREFIX.length()))
+            .toList();
+    return (excluded.size() == names.size() || names.stream().anyMatch(matches))
+        && excluded.stream().noneMatch(matches)
+        && hasLabels(node, machine);
+  }
+
+  /**
+   * Returns a text such as {@code van-* with site=north}; empty if the selection only lists
+   * machines by name.
+   */
+  public String pattern() {
+    if (!names.isEmpty() && names.stream().noneMatch(name -> isSeveral(name))) {
+      return "";
+    }
+    StringBuilder text = new StringBuilder(names.isEmpty() ? "*" : String.join(",", names));
+    labels.forEach(
+        (key, value) -> text.append(LABEL_SEPARATOR).append(key).append('=').append(value));
+    return text.toString();
+  }
+
+  /** Parses a {@link #pattern}. */
+  public static MachineChoice ofPattern(String text) {
+    String[] parts = text.split(LABEL_SEPARATOR + "(?=[^ ]+=)", -1);
+    SortedMap<String, String> labels = new TreeMap<>();
+    Stream.of(parts)
+        .skip(1)
+        .map(part -> part.split("=", 2))
+        .forEach(pair -> labels.put(pair[0], pair[1]));
+    return new MachineChoice(false, List.of(parts[0].split(",", -1)), labels);
   }
 
   /** Returns the names of the members by key; in an open swarm, those of all known nodes. */

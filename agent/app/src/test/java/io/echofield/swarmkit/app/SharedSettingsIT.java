@@ -474,6 +474,69 @@ class SharedSettingsIT {
     assertThat(ok(base, "config.share", own).document()).doesNotContainKey("replaces_operator");
   }
 
+  @Test
+  void sharingNamesWhatGoesFromEachMachine() throws Exception {
+    makeSwarm(List.of("base", "van-1", "van-2"));
+    Agent base = start("base", "");
+    String checks = "health: {checks: {service: {nginx: running}}}\n";
+    String jobs =
+        "schedules: [{do: reboot, every: 7d}]\ncollect: [{folder: /srv/a}, {folder: /srv/b}]";
+    ok(
+        base,
+        "config.share",
+        Map.of("text", checks + says("x"), "file", "a/rules.yaml", "on", "van-1"));
+    ok(base, "config.share", Map.of("text", jobs, "file", "a/new.yaml", "on", "van-2"));
+    Map<String, Object> next =
+        Map.of("text", "collect: [{folder: /srv/b}]", "file", "new.yaml", "on", "van-*");
+    assertThat(ok(base, "config.share", next).document())
+        .containsEntry("replaces_files", List.of("rules.yaml"))
+        .containsEntry(
+            "removed",
+            Map.of(
+                "rules",
+                List.of("notify-x (mem_pct)"),
+                "checks",
+                List.of("nginx"),
+                "schedules",
+                List.of("reboot"),
+                "sources",
+                List.of("a")));
+    assertThat(ok(base, "config.share", next).document()).containsEntry("removed", Map.of());
+    assertThat(ok(base, "config.share", Map.of("stop", true, "on", "van-1")).document())
+        .containsEntry("removed", Map.of("sources", List.of("b")));
+  }
+
+  @Test
+  void aMemberThatAPatternMissedIsNamedUntilItHasAFile() throws Exception {
+    makeSwarm(List.of("base", "van-1", "van-2", "van-3"));
+    Agent base = start("base", "");
+    // As if van-2 had joined afterwards.
+    String unused =
+        write(
+            base,
+            SettingsTasks.HEAD,
+            Map.of(
+                "number",
+                "1",
+                "label",
+                "node=van-1",
+                "file",
+                "vans.yaml",
+                "pattern",
+                "van-*,!van-3",
+                "text",
+                part(base, says("x"))));
+    String command = "echofield config share vans.yaml --on van-2";
+    assertThat(ok(base, "config.shared", Map.of()).rows("later_members"))
+        .extracting(row -> row.get("command"))
+        .containsExactly(command);
+    await(TIMEOUT).until(() -> ok(base, "overview", Map.of()).toString().contains(command));
+
+    String id = ok(base, "config.share", Map.of("text", says("x"), "on", "v*2")).text("id");
+    assertThat(ok(base, "task.show", Map.of("id", id)).toString()).contains("v*2");
+    await(TIMEOUT).until(() -> !ok(base, "overview", Map.of()).toString().contains(command));
+  }
+
   private static String says(String word) {
     return "remediation: {rules: [{when: mem > 0% for 1 cycle, do: {notify: " + word + "}}]}\n";
   }

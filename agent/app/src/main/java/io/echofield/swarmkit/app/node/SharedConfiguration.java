@@ -83,6 +83,13 @@ final class SharedConfiguration implements NodeConfiguration {
     return result(read, List.of());
   }
 
+  @Override
+  public Map<String, List<String>> namesByKind(String yaml) {
+    return SharedReader.read(
+            "", ScriptList.withActionNames(yaml), List.of(), ActionName::isLegal, new Faults())
+        .namesByKind();
+  }
+
   private static CheckResult result(SharedReader.Result read, List<Fault> faults) {
     return new CheckResult(
         faults.stream().map(ConfigDocument::of).toList(),

@@ -64,6 +64,12 @@ public interface NodeConfiguration {
    */
   CheckResult count(String yaml);
 
+  /**
+   * Returns the names of a file's {@code rules}, {@code checks}, {@code schedules}, {@code sources}
+   * and {@code scripts}.
+   */
+  Map<String, List<String>> namesByKind(String yaml);
+
   /** Returns the first error in the settings that does not depend on the machine. */
   Optional<String> firstError(SharedText text);
 

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * signed entry that created its task, so later changes to the task do not affect it.
  *
  * @param label {@code NAME=VALUE} of the target machines; empty for all
+ * @param pattern the pattern that selected the machine of {@code label}; may be empty
  * @param parts the tasks that hold the settings text; empty if this rollout stops sharing
  * @param newerLines the first part of {@link SplitText#newerLines}
  * @param scripts the first part of {@link SharedContent#packedScripts}
@@ -39,6 +40,7 @@ record Rollout(
     long number,
     String label,
     String file,
+    String pattern,
     List<TaskKey> parts,
     Optional<TaskKey> newerLines,
     Optional<TaskKey> scripts)
@@ -65,6 +67,7 @@ record Rollout(
   static final String LINES = "lines";
 
   static final String SCRIPTS = "scripts";
+  static final String PATTERN = "pattern";
 
   static final Pattern LABEL = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,31}=\\P{Cntrl}{1,64}");
 
@@ -111,6 +114,7 @@ record Rollout(
             number,
             label,
             given.getOrDefault("file", ""),
+            given.getOrDefault(PATTERN, ""),
             Stream.of(parts.split(" ")).flatMap(hex -> PartChain.parseKey(hex).stream()).toList(),
             PartChain.parseKey(given.getOrDefault(LINES, "")),
             PartChain.parseKey(given.getOrDefault(SCRIPTS, ""))));

@@ -35,6 +35,10 @@ import java.util.stream.Collectors;
  */
 final class ShareCalls {
   private static final int FILE_BYTES_MAX = 64;
+
+  /** A longer pattern is not recorded, because the head must fit into one entry. */
+  private static final int PATTERN_BYTES_MAX = 256;
+
   private static final String TOO_LONG =
       "too long: at most 32 kB, and 10 kB when compressed; remove comments";
   private static final String NODE_LABEL_PREFIX = NodeSettings.NODE_LABEL + "=";
@@ -70,11 +74,12 @@ final class ShareCalls {
     requireOperator();
     SharedVersions versions = SharedVersions.read(client);
     MachineChoice choice = MachineChoice.of(arguments);
+    ReplacedSettings replacedSettings = new ReplacedSettings(configuration);
     boolean byLabel = choice.labels().size() <= 1 && List.of("*").containsAll(choice.names());
     if (!choice.isEmpty() && arguments.optionalText("label").isPresent()) {
       throw new IllegalArgumentException("`label` cannot be combined with `all`, `on` or `labels`");
     } else if (byLabel) {
-      return share(arguments, label(arguments), versions, new HashMap<>());
+      return share(arguments, label(arguments), "", versions, new HashMap<>(), replacedSettings);
     }
     // Released nodes support only one label per rollout, so each machine gets its own head record.
     List<String> names =
@@ -90,7 +95,14 @@ final class ShareCalls {
     Map<String, Object> document = Map.of();
     for (String name : changed.isEmpty() ? names : changed) {
       Object replaced = document.get(REPLACES_FIELD);
-      document = share(arguments, NODE_LABEL_PREFIX + name, versions, headByContent);
+      document =
+          share(
+              arguments,
+              NODE_LABEL_PREFIX + name,
+              choice.pattern(),
+              versions,
+              headByContent,
+              replacedSettings);
       document.computeIfAbsent(REPLACES_FIELD, any -> replaced);
       if (!document.containsKey("nodes")) {
         return document;
@@ -110,8 +122,10 @@ final class ShareCalls {
   private Map<String, Object> share(
       Arguments arguments,
       String label,
+      String pattern,
       SharedVersions versions,
-      Map<Optional<SharedContent>, SortedMap<String, String>> headByContent) {
+      Map<Optional<SharedContent>, SortedMap<String, String>> headByContent,
+      ReplacedSettings replaced) {
     List<Rollout> earlier = versions.byLabel().getOrDefault(label, List.of());
     Draft draft = draft(arguments, earlier);
     Row document = Documents.of("config.share").with("label", label).with("file", draft.file());
@@ -127,12 +141,21 @@ final class ShareCalls {
     last.map(share -> client.query(node -> node.nameOf(share.author())))
         .filter(name -> !name.equals(context.name().text()))
         .ifPresent(name -> document.put(REPLACES_FIELD, name));
+    String file = Utf8.clip(draft.file().replaceFirst(".*/", ""), FILE_BYTES_MAX);
+    last.ifPresent(
+        old ->
+            replaced.add(
+                old.file(),
+                client.query(old::intactContent).orElse(SharedContent.NONE).yaml(),
+                file,
+                draft.content().orElse(SharedContent.NONE).yaml()));
+    replaced.addTo(document);
     document.put("stop", draft.content().isEmpty());
     document.put("number", versions.nextNumber());
     if (headByContent.containsKey(draft.content())) {
       SortedMap<String, String> head = new TreeMap<>(headByContent.get(draft.content()));
       head.put("label", label);
-      document.put("id", write(Rollout.TYPE, head).toString());
+      document.put("id", writeHead(head, draft, pattern).toString());
     } else if (!arguments.flag("check")) {
       Optional<SplitText> split =
           draft.content().map(content -> configuration.split(content.yaml()));
@@ -141,8 +164,8 @@ final class ShareCalls {
           split.map(text -> TextParts.split(text.baseLines())).orElse(List.of())) {
         keys.add(write(Rollout.PART, part));
       }
-      String name = Utf8.clip(draft.file().replaceFirst(".*/", ""), FILE_BYTES_MAX);
-      SortedMap<String, String> head = Rollout.parameters(versions.nextNumber(), label, name, keys);
+
+      SortedMap<String, String> head = Rollout.parameters(versions.nextNumber(), label, file, keys);
       split
           .flatMap(text -> writeChained(text.newerLines()))
           .ifPresent(first -> head.put(Rollout.LINES, first.bytes().hex()));
@@ -151,13 +174,22 @@ final class ShareCalls {
           .flatMap(content -> writeScripts(content, earlier))
           .ifPresent(first -> head.put(Rollout.SCRIPTS, first.bytes().hex()));
       headByContent.put(draft.content(), head);
-      document.put("id", write(Rollout.TYPE, head).toString());
+      document.put("id", writeHead(head, draft, pattern).toString());
     }
     List<String> nodes = client.query(swarm -> SharedReport.names(swarm, label));
     boolean isTop = draft.content().isEmpty() || label.startsWith(NODE_LABEL_PREFIX);
     return document
         .with("nodes", nodes)
         .with("stronger", isTop ? List.of() : overridingLabels(label, Set.copyOf(nodes), versions));
+  }
+
+  private TaskKey writeHead(Map<String, String> head, Draft draft, String typedPattern) {
+    Map<String, String> all = new TreeMap<>(head);
+    String pattern = draft.restoredFrom().map(Rollout::pattern).orElse(typedPattern);
+    if (draft.content().isPresent() && !pattern.isEmpty() && bytes(pattern) <= PATTERN_BYTES_MAX) {
+      all.put(Rollout.PATTERN, pattern);
+    }
+    return write(Rollout.TYPE, all);
   }
 
   /** Returns the labels whose settings override the new ones on some of the target machines. */

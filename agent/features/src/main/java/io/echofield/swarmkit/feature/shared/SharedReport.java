@@ -33,6 +33,7 @@ final class SharedReport {
 
   private final SwarmNode node;
   private final boolean live;
+  private final List<LaterMembers> laterMembers;
   private final long nowMillis = System.currentTimeMillis();
   private final List<Map<String, Object>> settings;
   private final List<Map<String, Object>> ignored = new ArrayList<>();
@@ -56,6 +57,7 @@ final class SharedReport {
   SharedReport(SwarmNode node, boolean live, SharedVersions versions) {
     this.node = node;
     this.live = live;
+    this.laterMembers = LaterMembers.find(node, versions);
     versions.ignored().forEach(share -> ignored.add(ignoredRow(share, "no-operator")));
     List<Rollout> newest = new ArrayList<>();
     for (List<Rollout> shares : versions.byLabel().values()) {
@@ -88,7 +90,10 @@ final class SharedReport {
             configuration
                 .maskedKeys(yaml)
                 .forEach((release, keys) -> addLacking(rows, release, keys)));
-    return Documents.of("config.shared").with("settings", settings).with("ignored", ignored);
+    return Documents.of("config.shared")
+        .with("settings", settings)
+        .with("ignored", ignored)
+        .with("later_members", laterMembers.stream().map(LaterMembers::row).toList());
   }
 
   private static void addLacking(List<AnsweredRow> rows, String release, String keys) {

@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,7 +79,7 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
     driver.addHook(watch);
   }
 
-  /** Returns a problem for each settings file that this machine refuses. */
+  /** Returns a problem for each settings file that this machine refuses or a later member lacks. */
   public List<Reason> problems() {
     return problems;
   }
@@ -102,7 +103,17 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
         choose(shares, wanted, answers);
       }
     }
-    problems = answers.entrySet().stream().map(SharedSettingsService::problem).toList();
+    List<LaterMembers> later =
+        client.query(
+            node ->
+                node.ledger().isOperator(node.self())
+                    ? LaterMembers.find(node, versions)
+                    : List.of());
+    problems =
+        Stream.concat(
+                answers.entrySet().stream().map(SharedSettingsService::problem),
+                later.stream().map(LaterMembers::problem))
+            .toList();
     List<SharedText> texts =
         wanted.values().stream().filter(text -> !text.yaml().isEmpty()).toList();
     boolean same = texts.equals(stored.texts()) && texts.equals(activeTexts);

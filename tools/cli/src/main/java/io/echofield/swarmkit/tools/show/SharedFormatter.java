@@ -59,15 +59,36 @@ public final class SharedFormatter {
       lines.addParagraph(what + (counts.isEmpty() ? "" : ": " + counts) + end);
       String how = done ? "Shared as settings " : "Would be shared as settings ";
       lines.addParagraph(how + answer.number("number") + ", for " + targets);
-      if (answer.has("replaces_operator") && !answer.has("again")) {
-        String replaces = answer.fill("This replaces what {replaces_operator} shared.");
-        lines.addParagraph(done ? replaces + " " + UNDO_HINT : replaces);
-      }
     }
+    List<String> replaced = replaced(answer);
+    boolean isFile = !answer.flag("stop") && !answer.has("again");
     lines
+        .addAll(replaced)
+        .addIf(done && isFile && !replaced.isEmpty(), UNDO_HINT)
         .addIf(nodes.isEmpty(), NO_MATCHING_MEMBER)
         .addAll(precedenceLines(answer.texts("stronger")));
     lines.add(done ? "See who has applied this: echofield config shared" : "Nothing was changed.");
+    return lines.toList();
+  }
+
+  /** Describes the files that a {@code config share} replaces, and all that goes with them. */
+  public static List<String> replaced(AnswerFields answer) {
+    Lines lines = new Lines();
+    if (!answer.flag("stop") && !answer.has("again")) {
+      String files = String.join(", ", answer.texts("replaces_files"));
+      if (answer.has("replaces_operator")) {
+        lines.addParagraph(
+            answer.fill("This replaces what {replaces_operator} shared")
+                + (files.isEmpty() ? "." : ": " + files + "."));
+      } else if (!files.isEmpty()) {
+        lines.addParagraph("This replaces " + files + ".");
+      }
+    }
+    AnswerFields removed = answer.doc("removed");
+    lines.addIf(!removed.fields().isEmpty(), "This removes:");
+    Stream.of("rules", "checks", "schedules", "sources", "scripts")
+        .filter(removed::has)
+        .forEach(kind -> lines.addIndented(kind + ": " + String.join(", ", removed.texts(kind))));
     return lines.toList();
   }
 
@@ -131,6 +152,12 @@ public final class SharedFormatter {
     lacking.forEach(
         (words, nodes) ->
             lines.addAll(consentAdvice(MessageCatalog.joinNames(List.copyOf(nodes)), words)));
+    for (AnswerFields later : answer.docs("later_members")) {
+      lines
+          .add("")
+          .addParagraph(later.text("text") + " To cover later members:")
+          .add(Paragraph.INDENT + later.text("command"));
+    }
     for (AnswerFields ignored : answer.docs("ignored")) {
       String why =
           ignored.text("why").equals("no-operator")

@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -76,6 +77,35 @@ public final class SharedReader {
 
     public List<SourcedValue<SourceSetting>> sources() {
       return layer.orElse(SettingKey.COLLECT, List.of());
+    }
+
+    /**
+     * Names what the text contains. A rule comes with its reading, because its name tells only its
+     * action.
+     */
+    public Map<String, List<String>> namesByKind() {
+      Stream<String> limits =
+          Stream.of(
+                  SettingKey.CHECK_DISK,
+                  SettingKey.CHECK_MEMORY,
+                  SettingKey.CHECK_LOAD,
+                  SettingKey.CHECK_TEMPERATURE,
+                  SettingKey.CHECK_BATTERY)
+              .filter(key -> layer.get(key).isPresent())
+              .map(key -> key.name().replaceFirst(".*[.]", "") + " limits");
+      return Map.of(
+          "rules",
+              rules().stream()
+                  .map(one -> one.value().name() + " (" + one.value().reading() + ")")
+                  .toList(),
+          "checks",
+              Stream.concat(checks().stream().map(one -> one.value().name()), limits).toList(),
+          "schedules",
+              layer.orElse(SettingKey.SCHEDULES, List.of()).stream()
+                  .map(one -> one.value().name())
+                  .toList(),
+          "sources", sources().stream().map(one -> one.value().name()).toList(),
+          "scripts", scripts.stream().map(one -> one.name().text()).toList());
     }
 
     public int scheduleCount() {

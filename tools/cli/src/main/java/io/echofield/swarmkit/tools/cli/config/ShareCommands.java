@@ -13,6 +13,7 @@ import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerFormatter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.MachineOptions;
+import io.echofield.swarmkit.tools.cli.Prompt;
 import io.echofield.swarmkit.tools.cli.PathArgument;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -100,6 +101,13 @@ public final class ShareCommands {
         machines.addTo(request).require(AgentRequirement.MANY_MACHINES);
       } else {
         machines.labels().forEach((name, value) -> request.with("label", name + "=" + value));
+      }
+      if (file != null && Prompt.isPossible(globals) && !globals.isYes() && !globals.isDryRun()) {
+        AnswerFields plan = request.with("check", true).sendChecked();
+        if (!plan.texts("replaces_files").isEmpty()) {
+          Prompt.confirm(
+              globals, SharedFormatter.replaced(plan), "Share " + file.getFileName() + " instead?");
+        }
       }
       return request
           .with("previous", previous)
