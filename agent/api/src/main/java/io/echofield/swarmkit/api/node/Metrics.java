@@ -27,6 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Writes a node's metrics for Prometheus. There are few time series: none per task, and for each
@@ -129,8 +130,8 @@ final class Metrics {
         "Problems that need attention.",
         problems.stream().filter(Problem::needsAttention).count());
     out.beginFamily("echofield_problem", "1 for each current problem and affected machine.");
-    problems.stream()
-        .flatMap(problem -> problem.parts().stream())
+    List<Problem> parts = problems.stream().flatMap(problem -> problem.parts().stream()).toList();
+    Stream.concat(parts.stream(), parts.stream().flatMap(part -> part.included().stream()))
         .flatMap(part -> part.names().stream().map(name -> labels(part, name)))
         .distinct()
         .limit(PROBLEMS_MAX)

@@ -155,10 +155,9 @@ final class HealthProblems {
     if (report.state() == HealthState.OK || report.state() == HealthState.OFFLINE) {
       return Optional.empty();
     }
-    List<Reading> unhealthy =
-        report.readings().stream().filter(reading -> reading.state() != HealthState.OK).toList();
     List<Reading> bad =
-        unhealthy.stream()
+        report.readings().stream()
+            .filter(reading -> reading.state() != HealthState.OK)
             .filter(reading -> !reading.name().equals(Turn.READING))
             .sorted(
                 Comparator.comparing(
@@ -185,13 +184,38 @@ final class HealthProblems {
                         && each.machine().equals(machine.id()))) {
       return Optional.empty(); // The blocking job's problem already lists the schedules.
     }
+    List<StalledTask> before = List.copyOf(stalledTasks);
+    List<Problem> further =
+        bad.stream()
+            .skip(1)
+            .map(
+                each ->
+                    readingsProblem(machine, report, reportedMillis, List.of(each), each.state()))
+            .toList();
+    // Only the listed problem may stand for a stalled task.
+    stalledTasks.clear();
+    stalledTasks.addAll(before);
+    return Optional.of(
+        readingsProblem(machine, report, reportedMillis, bad, report.state()).include(further));
+  }
+
+  /** Returns one problem for bad readings, of which the first is the worst. */
+  private Problem readingsProblem(
+      Problem.Machine machine,
+      HealthReport report,
+      long reportedMillis,
+      List<Reading> bad,
+      HealthState state) {
     // Consider only a repair of the worst reading; other repairs do not resolve it.
     Optional<RepairInProgress> repair =
         repairs.getOrDefault(machine.id(), List.of()).stream()
             .filter(each -> bad.isEmpty() || each.reading().equals(bad.get(0).name()))
             .findFirst();
     ProblemCode generalCode =
-        unhealthy.isEmpty() && repair.isEmpty() ? ProblemCode.UNWELL : ProblemCode.REPAIRING;
+        repair.isEmpty()
+                && report.readings().stream().allMatch(each -> each.state() == HealthState.OK)
+            ? ProblemCode.UNWELL
+            : ProblemCode.REPAIRING;
     Reason reason =
         bad.isEmpty()
             ? generalCode.reason().with("node", machine.name())
@@ -204,9 +228,7 @@ final class HealthProblems {
         reason
             .with("run_on", nameIfAccepts(machine, RemoteCommands.ACTION.text()))
             .with("restart_on", nameIfAccepts(machine, Orders.RESTART));
-    problem
-        .advise(Responsible.ON_SITE, step.with("look", diagnoseCommand))
-        .state(report.state().word());
+    problem.advise(Responsible.ON_SITE, step.with("look", diagnoseCommand)).state(state.word());
     for (Reading reading : bad) {
       problem.subject(reading.name(), reading.state());
       if (!reading.equals(bad.get(0))) {
@@ -270,7 +292,7 @@ final class HealthProblems {
         .flatMap(worst -> snapshot.history().of(machine.id(), worst))
         .or(() -> snapshot.history().of(machine.id()))
         .ifPresent(period -> setStart(problem, period));
-    return Optional.of(problem);
+    return problem;
   }
 
   private Reason reasonOf(Problem.Machine machine, Reading reading) {
@@ -446,6 +468,7 @@ final class HealthProblems {
     return stalled.kind() == StalledTask.Kind.FAILED
         && node.ledger()
             .task(stalled.task())
+            .filter(task -> stalled.sinceMillis() == task.updated().wallMillis())
             .filter(task -> TaskDates.statusSinceMillis(node, task, snapshot.nowMillis()).isEmpty())
             .isPresent();
   }

@@ -53,6 +53,7 @@ public final class Problem {
 
   private final List<Reason> details = new ArrayList<>();
   private List<Problem> parts = List.of();
+  private List<Problem> included = List.of();
   private Reason advice;
   private Responsible responsible;
   private String state;
@@ -161,6 +162,16 @@ public final class Problem {
   /** Returns the problems that were merged into this one, or just this problem. */
   public List<Problem> parts() {
     return parts.isEmpty() ? List.of(this) : parts;
+  }
+
+  Problem include(List<Problem> further) {
+    included = further;
+    return this;
+  }
+
+  /** Returns the problems of the machine's further readings, which lists show only as details. */
+  public List<Problem> included() {
+    return included;
   }
 
   private int rank() {

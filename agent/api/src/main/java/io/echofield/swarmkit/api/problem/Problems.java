@@ -67,6 +67,7 @@ public final class Problems {
   }
 
   private static void complete(Problem problem, NodeSnapshot snapshot) {
+    problem.included().forEach(further -> complete(further, snapshot));
     if (problem.severityBySubject.isEmpty()) {
       String check = problem.reason.text("check");
       problem.subject(

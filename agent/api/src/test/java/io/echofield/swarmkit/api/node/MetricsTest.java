@@ -122,4 +122,19 @@ class MetricsTest {
             x_total{a="C:\\\\ \\"b\\"\\nc",d="ü"} 3
             """);
   }
+
+  @Test
+  void eachBadReadingOfAMachineIsAProblemWithItsOwnState() {
+    Findings findings =
+        Findings.of(
+            List.of(
+                new Reading("web_up", 0, HealthState.CRITICAL),
+                new Reading("temp_c", 96_000, HealthState.DEGRADED)));
+    swarm.nodes().forEach(each -> each.machine = () -> findings);
+    swarm.run(5 * MINUTE);
+    assertThat(text(List.of()).lines().filter(line -> line.startsWith("echofield_problem{")))
+        .hasSize(6)
+        .contains(
+            "echofield_problem{code=\"too-hot\",about=\"temp_c\",machine=\"base\",state=\"degraded\",who=\"you\"} 1");
+  }
 }
