@@ -332,7 +332,7 @@ public final class AgentApi implements DeclaredCalls {
 
   /** Restores the fleet history that an earlier process saved. */
   public void restoreHistory(FleetHistory.SavedState saved) {
-    client.run(node -> history.restore(saved));
+    client.run(node -> history.restore(node, saved));
     restoredLinks = saved.lastLinks();
   }
 

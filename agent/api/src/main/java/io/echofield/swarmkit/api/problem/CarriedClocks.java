@@ -46,16 +46,14 @@ final class CarriedClocks {
         && snapshot.peers().stream()
             .flatMap(view -> view.peer().stream())
             .anyMatch(
-                peer -> peer.report().isPresent() && Math.abs(lagMillis(peer)) < THRESHOLD_MILLIS);
-  }
-
-  static long lagMillis(Peer peer) {
-    return peer.lastSeenWallMillis() - peer.report().orElseThrow().time().wallMillis();
+                peer ->
+                    peer.report().isPresent()
+                        && Math.abs(peer.reportLagMillis()) < THRESHOLD_MILLIS);
   }
 
   private boolean isBehind(PeerView view) {
     Optional<Peer> station = view.peer().filter(Peer::hasCarriedReport);
-    if (station.isEmpty() || lagMillis(station.get()) < THRESHOLD_MILLIS) {
+    if (station.isEmpty() || station.get().reportLagMillis() < THRESHOLD_MILLIS) {
       return false;
     }
     HealthReport report = view.report().orElseThrow();
@@ -68,7 +66,9 @@ final class CarriedClocks {
         || taskLagMillis(author)
             // A smaller lag than the task's means that the clock has been set since.
             .filter(
-                lag -> lag >= THRESHOLD_MILLIS && lag < lagMillis(station.get()) + THRESHOLD_MILLIS)
+                lag ->
+                    lag >= THRESHOLD_MILLIS
+                        && lag < station.get().reportLagMillis() + THRESHOLD_MILLIS)
             .isPresent();
   }
 
@@ -93,7 +93,8 @@ final class CarriedClocks {
     Peer station = view.peer().orElseThrow();
     Problem.Machine machine = snapshot.machine(view);
     Reading reading =
-        new Reading(PeerClocks.READING, -lagMillis(station) / 60_000 * 1_000, HealthState.DEGRADED);
+        new Reading(
+            PeerClocks.READING, -station.reportLagMillis() / 60_000 * 1_000, HealthState.DEGRADED);
     long ageMillis = snapshot.nowMillis() - station.lastSeenWallMillis();
     return new Problem(ReadingReasons.of(machine.name(), reading), List.of(machine))
         .subject(reading.name(), reading.state())

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.node.FailureDates;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.time.WallTime;
@@ -55,7 +56,9 @@ public final class FleetHistory {
    *     {@code link NAME}
    */
   public record SavedState(
-      SortedMap<String, StatePeriod> periods, SortedMap<Author, LinkName> lastLinks) {}
+      SortedMap<String, StatePeriod> periods,
+      SortedMap<Author, LinkName> lastLinks,
+      Optional<FailureDates.Saved> failures) {}
 
   private final LastLinks links = new LastLinks();
   private final AlertIndex alertIndex = new AlertIndex();
@@ -74,7 +77,8 @@ public final class FleetHistory {
   private long clockOffsetMillis;
 
   /** Restores the history saved before the last restart. */
-  public void restore(SavedState saved) {
+  public void restore(SwarmNode node, SavedState saved) {
+    saved.failures().ifPresent(node.failureDates()::restore);
     restoredPeriods.putAll(saved.periods());
     restoredPeriods.values().removeIf(period -> !WallTime.isPlausible(period.sinceMillis()));
     links.restore(saved.lastLinks());
@@ -92,7 +96,7 @@ public final class FleetHistory {
     all.putAll(restoredPeriods);
     SortedMap<Author, LinkName> last = links.all();
     last.keySet().removeIf(machine -> !all.containsKey(machine.toString()));
-    return Optional.of(new SavedState(all, last));
+    return Optional.of(new SavedState(all, last, node.failureDates().saved()));
   }
 
   /**
@@ -164,6 +168,8 @@ public final class FleetHistory {
       changed |= restoredPeriods.keySet().retainAll(periods.keySet());
     }
     reachableKeys.retainAll(periods.keySet());
+    node.failureDates().update(node);
+    seen.add(node.failureDates().saved());
     changed |= !seen.equals(previousStates);
     previousStates = seen;
     return views;

@@ -37,6 +37,6 @@ public final class TaskDates {
 
   private static boolean hasWrongClock(Peer peer) {
     return peer.report().flatMap(report -> report.reading(PeerClocks.READING)).isPresent()
-        || (peer.hasCarriedReport() && CarriedClocks.lagMillis(peer) >= THRESHOLD_MILLIS);
+        || (peer.hasCarriedReport() && peer.reportLagMillis() >= THRESHOLD_MILLIS);
   }
 }

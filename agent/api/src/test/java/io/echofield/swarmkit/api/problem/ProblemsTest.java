@@ -127,7 +127,7 @@ class ProblemsTest {
     base.start();
     ridgeSince = base.wallMillis();
     memory = new FleetHistory();
-    memory.restore(kept);
+    memory.restore(base.core(), kept);
     run(2);
   }
 
@@ -703,7 +703,7 @@ class ProblemsTest {
     ridgeSince = base.wallMillis();
     working = LinkStatus.State.CONNECTING;
     memory = new FleetHistory();
-    memory.restore(kept);
+    memory.restore(base.core(), kept);
 
     assertThat(rows()).extracting(row -> row.get("code")).containsExactly("not-heard-yet");
   }

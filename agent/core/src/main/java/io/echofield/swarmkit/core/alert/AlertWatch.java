@@ -174,9 +174,28 @@ public final class AlertWatch {
             ? new BlockingJobs(node, now.wallMillis()).stalled(silentAfterMillis)
             : List.of();
     return Stream.concat(
-            all.stream().filter(task -> task.group().filter(stoppedRolls::contains).isEmpty()),
+            all.stream()
+                .filter(task -> task.group().filter(stoppedRolls::contains).isEmpty())
+                .filter(task -> !wasReportedBeforeArrival(node, task)),
             blocking.stream())
         .toList();
+  }
+
+  /** Whether a failure had its alert, now resolved, before {@link FailureDates} dated it here. */
+  private boolean wasReportedBeforeArrival(SwarmNode node, StalledTask task) {
+    return task.kind() == StalledTask.Kind.FAILED
+        && alertIndex.incidents().stream()
+            .filter(each -> each.isResolved() && each.machines().containsKey(task.machine()))
+            .filter(
+                each ->
+                    each.reportedMillis() < task.sinceMillis()
+                        && each.subject().equals(task.subject()))
+            .anyMatch(
+                each ->
+                    node.ledger()
+                        .task(task.task())
+                        .filter(view -> view.updated().wallMillis() <= each.reportedMillis())
+                        .isPresent());
   }
 
   /**

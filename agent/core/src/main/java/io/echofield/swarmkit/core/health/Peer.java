@@ -129,6 +129,11 @@ public record Peer(
     return !version.isEmpty() && !runsFirstRelease() && !version.startsWith("0.2.");
   }
 
+  /** Returns how far the peer's clock seems to be behind. Call only if it has a report. */
+  public long reportLagMillis() {
+    return lastSeenWallMillis - report.orElseThrow().time().wallMillis();
+  }
+
   /** Whether the peer's newest report came from a carrier. */
   public boolean hasCarriedReport() {
     return report.filter(HealthReport::isCarried).isPresent();

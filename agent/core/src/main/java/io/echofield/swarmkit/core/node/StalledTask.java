@@ -10,10 +10,12 @@ import io.echofield.swarmkit.core.order.GroupTasks;
 import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.core.order.TransferKind;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A task that needs manual intervention, according to the ledger.
@@ -94,26 +96,48 @@ public record StalledTask(
     unsettledTasks(node).forEach(task -> ofUnsettled(node, task).ifPresent(stalled::add));
     TaskFilter failed =
         new TaskFilter(Optional.of(TaskStatus.FAILED), Optional.empty(), Optional.empty());
+    node.failureDates().update(node);
+    Set<StalledTask> failures = new LinkedHashSet<>();
+    failures.addAll(
+        failuresAmong(
+            node,
+            node.ledger().index().page(failed, Optional.empty(), GROUPED_TASKS_MAX).stream()
+                .map(TaskSortKey::task),
+            failedAfterMillis));
+    // The index sorts by the creator's clock, so these may be at its very end.
+    failures.addAll(
+        failuresAmong(
+            node,
+            node.failureDates()
+                .tasks()
+                .filter(key -> node.ledger().task(key).filter(failed::matches).isPresent()),
+            failedAfterMillis));
+    stalled.addAll(failures);
+    SupersededUpgrades.removeFrom(stalled, node);
+    return stalled;
+  }
+
+  private static List<StalledTask> failuresAmong(
+      SwarmNode node, Stream<TaskKey> newestFirst, long failedAfterMillis) {
+    List<StalledTask> stalled = new ArrayList<>();
     Set<TaskKey> orders = new TreeSet<>();
-    for (TaskSortKey sortKey :
-        node.ledger().index().page(failed, Optional.empty(), GROUPED_TASKS_MAX)) {
+    for (TaskKey key : newestFirst.toList()) {
       Optional<StalledTask> found =
           node.ledger()
-              .task(sortKey.task())
+              .task(key)
               .filter(task -> task.accepted() && task.isSettled() && !isFetch(task))
               .filter(
                   task ->
-                      task.updated().wallMillis() >= failedAfterMillis
+                      node.failureDates().failedMillis(task) >= failedAfterMillis
                           || ScheduleNote.isFailing(node, task))
               .filter(task -> !isInteractiveCommand(node, task))
               .flatMap(task -> of(node, Kind.FAILED, task));
-      orders.add(found.flatMap(StalledTask::group).orElse(sortKey.task()));
+      orders.add(found.flatMap(StalledTask::group).orElse(key));
       if (orders.size() > TASKS_MAX) {
         break;
       }
       found.ifPresent(stalled::add);
     }
-    SupersededUpgrades.removeFrom(stalled, node);
     return stalled;
   }
 
@@ -183,7 +207,7 @@ public record StalledTask(
         action,
         RepairNote.of(task),
         task.reason(),
-        task.updated().wallMillis(),
+        kind == Kind.FAILED ? node.failureDates().failedMillis(task) : task.updated().wallMillis(),
         node.ledger().mayManage(node.self(), task),
         kind == Kind.FAILED ? GroupTasks.headOf(task) : Optional.empty());
   }

@@ -71,6 +71,7 @@ public final class SwarmNode {
   private final NodeCore core;
   private final NodeContext node;
   private final EventHandler handler;
+  private final FailureDates failureDates;
 
   // In-memory state.
   private boolean hasStarted;
@@ -87,6 +88,7 @@ public final class SwarmNode {
       NodeSettings settings, NodeParts parts, Restored restored, ContinuityFound storedContinuity) {
     this.core = new NodeCore(settings, parts, restored, storedContinuity);
     this.node = core.node;
+    this.failureDates = new FailureDates(restored.arrivals());
     this.handler = new EventHandler(core, node);
   }
 
@@ -205,6 +207,7 @@ public final class SwarmNode {
     node.board.resume(earlier.node.board);
     core.peers.dropRemoved();
     earlier.node.board.peers().forEach(peer -> core.writer.learnPublicKey(peer.publicKey()));
+    predecessor.failureDates.saved().ifPresent(failureDates::restore);
     core.gateway.resume(earlier.gateway);
     core.reporter.resume(earlier.reporter);
     node.storeMode.resume(earlier.node.storeMode);
@@ -383,6 +386,10 @@ public final class SwarmNode {
 
   public RosterState roster() {
     return node.roster;
+  }
+
+  public FailureDates failureDates() {
+    return failureDates;
   }
 
   public HealthBoard board() {

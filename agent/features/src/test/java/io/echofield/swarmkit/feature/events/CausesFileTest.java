@@ -7,11 +7,14 @@ import io.echofield.swarmkit.api.problem.FleetHistory.StatePeriod;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.node.FailureDates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -21,8 +24,10 @@ class CausesFileTest {
   private static final SavedState KEPT =
       new SavedState(
           new TreeMap<>(Map.of("link ridge", new StatePeriod("down", 1_800_000_000_000L, true))),
-          new TreeMap<>(Map.of(new Author(Bytes.ofHex("0011223344ff")), new LinkName("ridge"))));
-  private static final SavedState NOTHING = new SavedState(new TreeMap<>(), new TreeMap<>());
+          new TreeMap<>(Map.of(new Author(Bytes.ofHex("0011223344ff")), new LinkName("ridge"))),
+          Optional.of(new FailureDates.Saved(1, 2, 3, new TreeMap<>(Map.of(TaskKey.of(4), 5L)))));
+  private static final SavedState NOTHING =
+      new SavedState(new TreeMap<>(), new TreeMap<>(), Optional.empty());
 
   @TempDir Path folder;
 
