@@ -810,13 +810,17 @@ class ProblemsTest {
   }
 
   @Test
-  void aFailureOnAMachineWhoseClockIsBehindHasNoTime() {
+  void aFailureOnAMachineWhoseClockIsBehindKeepsTheTimeOfItsArrival() {
     van.clock.skewMillis = -600 * MINUTE;
     van.restart();
+    Instant ordered = Instant.ofEpochMilli(base.wallMillis());
     base.add(van, "broken", 1);
     run(2);
     assertThat(only()).containsEntry("code", "task-failed");
-    assertThat(only().get("since")).isNull();
+    String since = (String) only().get("since");
+    assertThat(Instant.parse(since)).isBetween(ordered, ordered.plusSeconds(120));
+    restartBase(() -> {});
+    assertThat(only()).containsEntry("since", since);
   }
 
   @Test
