@@ -155,7 +155,8 @@ public final class SharedFormatter {
     for (AnswerFields later : answer.docs("later_members")) {
       lines
           .add("")
-          .addParagraph(later.text("text") + " To cover later members:")
+          .addParagraph(later.text("text"))
+          .add("A pattern does not cover later members. To cover them:")
           .add(Paragraph.INDENT + later.text("command"));
     }
     for (AnswerFields ignored : answer.docs("ignored")) {
