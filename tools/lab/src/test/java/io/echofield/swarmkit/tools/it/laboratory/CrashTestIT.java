@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class CrashTestIT extends InLab {
   private static final int KILLS = Sizes.of("crash.kills", 10, 40);
   private static final int SYSCALLS = Sizes.of("crash.syscalls", 14, 14);
-  private static final int POWER_LOSSES = Sizes.of("crash.power", 12, 60);
+  private static final int POWER_LOSSES = Sizes.of("crash.power", 30, 60);
   private static final int FLIPS = Sizes.of("crash.flips", 24, 100);
   private static final int DAMAGES = Sizes.of("crash.damages", 24, 50);
 
