@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -105,6 +106,7 @@ record TrackedFile(
       long piece, long size, long fingerprint, Bytes hash, int bodyCheck, boolean renamed) {
     private static final Bytes NO_HASH = Bytes.copyOf(new byte[PieceFormat.HASH_BYTES]);
 
+    private static final Bytes EMPTY_HASH = Bytes.copyOf(SwarmHash.sha256().digest());
     static final Delivered NOTHING = noBytes(0, NO_HASH);
 
     /**
@@ -209,7 +211,11 @@ record TrackedFile(
    */
   Optional<Bytes> packedHash() {
     return Optional.of(delivered.hash())
-        .filter(hash -> seen.size() > 0 && !hash.equals(Delivered.NO_HASH))
+        .filter(
+            hash ->
+                seen.size() > 0
+                    && !hash.equals(Delivered.NO_HASH)
+                    && !hash.equals(Delivered.EMPTY_HASH))
         .filter(hash -> homePiece > 0 || delivered.size() == 0);
   }
 

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.FileLoss;
@@ -388,5 +389,18 @@ class MissingFilesTest extends SourceStory {
     reconnect();
 
     assertThat(losses()).isEmpty();
+  }
+
+  @Test
+  void theArrivalOfAnEmptyFileHidesNoLossOfItsLaterContent() {
+    write("a", Bytes.EMPTY);
+    sim.beforeDownload = () -> append("a", 100);
+    sim.run(35);
+
+    sim.remove("a");
+    reconnect();
+
+    assertThat(losses()).hasSize(1);
+    assertThat(sim.receivedSources().get(0).getFoundFiles()).isZero();
   }
 }
