@@ -68,9 +68,21 @@ final class CarriedPieces {
     // A source that is behind has unconfirmed pieces, unless it has forgotten them.
     boolean hasForgotten = confirmedNumber < position && report.getSummary().getWaitingFiles() == 0;
     if (confirmedNumber > position
-        || (!outdated && (hasForgotten || store.contradicts(key, report.getConfirmed())))) {
+        || (!outdated
+            && (hasForgotten
+                || reliesOnFailedPiece(report)
+                || store.contradicts(key, report.getConfirmed())))) {
       registry.recordOutOfStep(key);
     }
+  }
+
+  /** A receipt from before a restore may have confirmed a piece that has failed since. */
+  private boolean reliesOnFailedPiece(SourceReport report) throws IOException {
+    long unknown = report.getFailuresKnownBefore();
+    return unknown > 0
+        && store.failures(key).stream()
+            .anyMatch(
+                failure -> unknown <= failure.getLast() && failure.getLast() <= confirmedNumber);
   }
 
   /** Whether the source's hold concerns only pieces that the receiver has moved past. */

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.delivery.NoteCodec;
 import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.base.FoundFiles;
+import io.echofield.swarmkit.data.delivery.base.ReportedSummaries;
 import io.echofield.swarmkit.data.delivery.base.Sink;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.io.FileTree;
@@ -185,7 +186,8 @@ public final class FileSink implements Sink {
     try {
       carried(key).onReport(report, parcel, outdated);
       takeNoteOf(key, report);
-      return !store.inbox(key).position().equals(report.getConfirmed());
+      return !store.inbox(key).position().equals(report.getConfirmed())
+          || ReportedSummaries.isOutOfStep(registry.get(key));
     } catch (IOException e) {
       store.recordError(key, e);
       return false;

@@ -240,6 +240,7 @@ public final class FileSource implements Source, AutoCloseable {
             report()
                 .addAllLostHashes(stream.lostHashes())
                 .addAllRemaining(stream.backlog().remainingAges())
+                .setFailuresKnownBefore(stream.lastFailure() + 1)
                 .setAwaitsReceipt(awaitsReceipt))
         .build();
   }

@@ -218,6 +218,11 @@ final class FolderStream implements Closeable {
     return checkpoint.get().getSerial();
   }
 
+  /** Returns the last piece whose failure the stream has dealt with. */
+  long lastFailure() {
+    return checkpoint.get().getLastFailure();
+  }
+
   boolean isFixed(StreamPosition position) {
     return fixed.contains(position);
   }

@@ -275,4 +275,34 @@ class OnlyCopyTest {
 
     assertThat(atHome()).containsExactly("a", "b", "c");
   }
+
+  @Test
+  void aReceiptFromBeforeARestoreHidesNoPieceThatWasSkippedSince() throws IOException {
+    write("a");
+    sim.drive(drive, station, sim.base);
+    station.remove("a");
+    sim.base.collected.erase();
+    sim.drive(other, station, sim.base);
+
+    sim.drive(drive, station, station, sim.base);
+    assertThat(row().getHold()).isEqualTo(CollectHold.OUT_OF_STEP);
+
+    sim.drive(drive, station, station, sim.base);
+    assertThat(row().getHold()).isEqualTo(CollectHold.NOT_HELD);
+    assertThat(row().getSummary().getLosses(0).getFiles()).isOne();
+  }
+
+  @Test
+  void aLateReportDoesNotMakeALostFileWaitAgain() throws IOException {
+    write("a");
+    sim.pass(60);
+    station.remove("a");
+    other.visit(station.self);
+    sim.drive(drive, station, sim.base);
+
+    sim.drive(other, sim.base);
+
+    assertThat(row().getSummary().getWaitingFiles()).isZero();
+    assertThat(row().getSummary().getLosses(0).getFiles()).isOne();
+  }
 }
