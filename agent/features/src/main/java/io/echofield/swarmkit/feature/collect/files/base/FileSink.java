@@ -105,7 +105,9 @@ public final class FileSink implements Sink {
 
   private void takeNoteOf(SourceKey key, SourceReport report) throws IOException {
     SourceInbox inbox = store.inbox(key);
-    inbox.failures().joinThrough(report.getConfirmed().getNumber());
+    long known =
+        report.getFailuresKnownBefore() > 0 ? report.getFailuresKnownBefore() - 1 : Long.MAX_VALUE;
+    inbox.failures().joinThrough(Math.min(known, report.getConfirmed().getNumber()));
     if (report.getLostHashesCount() > 0) {
       registry.recordFound(key, inbox.arrived(FoundFiles.missing(registry.get(key))));
     }

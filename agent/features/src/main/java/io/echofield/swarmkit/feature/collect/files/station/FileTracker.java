@@ -143,10 +143,14 @@ final class FileTracker implements FileDeleter.Changes {
             return file;
           }
           boolean hasWaited = !isConfirmed(file.delivered()) || file.stage().hasUndeliveredData();
-          return (hasWaited ? file : file.withTimes(file.changedMillis(), now))
-              .undeliveredSince(
-                  hasWaited ? fixedSinceMillis : now, isAtReceiver.test(file.homePiece()))
-              .withFailures(0);
+          TrackedFile again =
+              (hasWaited ? file : file.withTimes(file.changedMillis(), now))
+                  .undeliveredSince(
+                      hasWaited ? fixedSinceMillis : now, isAtReceiver.test(file.homePiece()))
+                  .withFailures(0);
+          return again.is(Mark.MISSING) && again.homePiece() > 0
+              ? again.withStage(Stage.IDLE)
+              : again;
         });
   }
 
@@ -353,7 +357,7 @@ final class FileTracker implements FileDeleter.Changes {
    * record is durable once the index is synced.
    */
   void markDelivered(String path, Delivered version, long modifiedNanos) {
-    files.missing().onDelivered(path, version);
+    files.missing().onDelivered(path, version, modifiedNanos);
     TrackedFile known = index.get(path);
     if (known.seen().modifiedNanos() != modifiedNanos && isConfirmed(version)) {
       pieceByMovedHash.values().removeIf(piece -> piece < version.piece() - MOVED_PIECES_MAX);

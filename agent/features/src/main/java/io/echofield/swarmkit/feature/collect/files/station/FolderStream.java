@@ -291,6 +291,9 @@ final class FolderStream implements Closeable {
     while (outstanding.isEmpty() && hasDataToPlan()) {
       setOutstanding(planner.plan(changed().build(), bytesMax));
       if (outstanding.isPresent()) {
+        // After a power cut, the receipt must not meet older records than the piece was planned
+        // from.
+        index.sync();
         checkpoint.save(changed());
       } else if (checkpoint.get().hasUnfinished()) {
         checkpoint.save(changed().clearUnfinished());

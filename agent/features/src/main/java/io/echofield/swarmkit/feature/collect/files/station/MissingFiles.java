@@ -43,6 +43,10 @@ final class MissingFiles {
   private final Map<FileIndex.Key, TrackedFile> concluded = new LinkedHashMap<>();
 
   private final Map<FileIndex.Key, FileSegment> offered = new HashMap<>();
+
+  /** By their hashes, where the files of the latest offer are that were renamed meanwhile. */
+  private final Map<Bytes, FileIndex.Key> renamedOffers = new HashMap<>();
+
   private long lastScanMillis;
   private long scanBeforeLastMillis;
   private long searchMillis = Long.MAX_VALUE;
@@ -87,7 +91,7 @@ final class MissingFiles {
   private boolean isMissingAlready(FileIndex.Key key, TrackedFile file) {
     return file.isQueued()
         && file.homePiece() == 0
-        && !offered.containsKey(key)
+        && !isOffered(key)
         && renames
             .findDouble(file, scanBeforeLastMillis)
             .filter(other -> index.get(other.key()).is(Mark.MISSING))
@@ -116,7 +120,7 @@ final class MissingFiles {
     return file.is(Mark.GONE)
         || (file.is(Mark.MISSING)
             ? clock.getAsLong() >= file.changedMillis() + graceMillis()
-            : file.stage() == Stage.AGING && !file.is(Mark.HANDLED));
+            : source.deletion().isPresent() && file.isDelivered() && !file.is(Mark.HANDLED));
   }
 
   private long graceMillis() {
@@ -154,15 +158,19 @@ final class MissingFiles {
     return FileIndex.Key.of(path + "\0" + hash.hex());
   }
 
-  /** Records the delivery of a version if another file has taken its path meanwhile. */
-  void onDelivered(String path, TrackedFile.Delivered version) {
-    if (index.tally().missingFiles() > 0) {
-      FileIndex.Key key = keyOfOffered(path, version.hash());
-      TrackedFile file = index.get(key);
-      if (file.is(Mark.MISSING) && file.homePiece() == 0) {
-        index.put(
-            key, file.withStage(Stage.IDLE).withDelivered(version.asRenamed(), version.piece()));
-      }
+  /** Records the delivery of a version whose file was renamed or replaced meanwhile. */
+  void onDelivered(String path, TrackedFile.Delivered version, long modifiedNanos) {
+    if (index.tally().missingFiles() == 0 && renamedOffers.isEmpty()) {
+      return;
+    }
+    FileIndex.Key key =
+        renamedOffers.getOrDefault(version.hash(), keyOfOffered(path, version.hash()));
+    TrackedFile file = index.get(key);
+    if (file.seen().hasDisk()
+        && file.homePiece() == 0
+        && file.seen().size() == version.size()
+        && file.seen().modifiedNanos() == modifiedNanos) {
+      index.put(key, file.withDelivered(version.asRenamed(), version.piece()));
     }
   }
 
@@ -205,6 +213,13 @@ final class MissingFiles {
     index.put(FileIndex.Key.of(path), renamed);
     renames.remove(sought.key());
     index.remove(sought.key());
+    renamedOffers.replaceAll(
+        (hash, key) -> key.equals(sought.key()) ? FileIndex.Key.of(path) : key);
+    Optional.ofNullable(offered.get(sought.key()))
+        .filter(earlier.seen()::fits)
+        .ifPresent(
+            segment ->
+                renamedOffers.put(ProtoBytes.bytes(segment.getHash()), FileIndex.Key.of(path)));
     return renamed;
   }
 
@@ -239,7 +254,13 @@ final class MissingFiles {
     }
     if (segments.isEmpty()) {
       onPieceConcluded();
+    } else {
+      renamedOffers.clear();
     }
+  }
+
+  private boolean isOffered(FileIndex.Key key) {
+    return offered.containsKey(key) || (!offered.isEmpty() && renamedOffers.containsValue(key));
   }
 
   /** Asks for a scan if the fate of a file has depended on a receipt. */
@@ -337,7 +358,7 @@ final class MissingFiles {
       add(key, file);
     } else if (!file.is(Mark.HANDLED)) {
       seek(key, file);
-    } else if (!isAtHome && (file.homePiece() > 0 || offered.containsKey(key))) {
+    } else if (!isAtHome && (file.homePiece() > 0 || isOffered(key))) {
       awaitsReceipt = true;
     } else if (!isAtHome
         && !isMounted

@@ -49,11 +49,15 @@ final class Rewinder {
     LossRecord losses = files.losses();
 
     Optional<Integer> branch = history.branchOf(position, losses.branch());
+    // A piece that a full disk has kept out of the history may be of any earlier branch.
+    long guess =
+        losses.branch() > 0 && position.getNumber() <= own
+            ? 0
+            : Math.min(own, position.getNumber());
     StreamFork fork =
         StreamFork.newBuilder()
             .setParent(branch.orElse(losses.branch()))
-            .setPiece(
-                branch.isPresent() ? position.getNumber() : Math.min(own, position.getNumber()))
+            .setPiece(branch.isPresent() ? position.getNumber() : guess)
             .build();
     if (branch.isEmpty() && position.getNumber() > own) {
       files.missing().onStationRestored();

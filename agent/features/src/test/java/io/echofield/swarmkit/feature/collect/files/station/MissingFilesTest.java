@@ -403,4 +403,39 @@ class MissingFilesTest extends SourceStory {
     assertThat(losses()).hasSize(1);
     assertThat(sim.receivedSources().get(0).getFoundFiles()).isZero();
   }
+
+  @Test
+  void aReceiptReachesAFileThatWasRenamedMeanwhile() {
+    take("a");
+    sim.run(60);
+    take("a");
+    sim.beforeDownload = () -> sim.linkUp = false;
+    sim.run(60);
+    sim.beforeDownload = () -> {};
+
+    sim.folder.move("a", "b");
+    sim.run(120);
+    sim.remove("b");
+    reconnect();
+
+    assertThat(losses()).isEmpty();
+  }
+
+  @Test
+  void aBackupThatTheHistoryLacksHidesNoLoss() {
+    delete(Deletion.after(1_000));
+    sim.state.full = true;
+    take("a");
+    sim.run(60);
+    sim.state.full = false;
+    Runnable backup = sim.collected.backUp();
+    sim.replaceBase();
+    take("b");
+    sim.run(60);
+
+    sim.restoreBase(backup);
+    reconnect();
+
+    assertThat(sim.summary().getLossesList()).anyMatch(loss -> loss.getLatest() == 2);
+  }
 }
