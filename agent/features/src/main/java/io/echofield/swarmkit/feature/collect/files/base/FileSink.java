@@ -107,7 +107,9 @@ public final class FileSink implements Sink {
     SourceInbox inbox = store.inbox(key);
     long known =
         report.getFailuresKnownBefore() > 0 ? report.getFailuresKnownBefore() - 1 : Long.MAX_VALUE;
-    inbox.failures().joinThrough(Math.min(known, report.getConfirmed().getNumber()));
+    if (store.hasPassed(key, report.getConfirmed())) {
+      inbox.failures().joinThrough(Math.min(known, report.getConfirmed().getNumber()));
+    }
     if (report.getLostHashesCount() > 0) {
       registry.recordFound(key, inbox.arrived(FoundFiles.missing(registry.get(key))));
     }

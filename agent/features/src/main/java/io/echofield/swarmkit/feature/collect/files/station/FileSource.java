@@ -185,7 +185,10 @@ public final class FileSource implements Source, AutoCloseable {
   }
 
   private SourceReport.Builder report() {
-    return SourceReport.newBuilder().setSummary(summary()).setConfirmed(stream.confirmed());
+    return SourceReport.newBuilder()
+        .setSummary(summary())
+        .setConfirmed(stream.confirmed())
+        .setFailuresKnownBefore(stream.lastFailure() + 1);
   }
 
   private long receiptNeededMillis(SourceSummary summary) {
@@ -240,7 +243,6 @@ public final class FileSource implements Source, AutoCloseable {
             report()
                 .addAllLostHashes(stream.lostHashes())
                 .addAllRemaining(stream.backlog().remainingAges())
-                .setFailuresKnownBefore(stream.lastFailure() + 1)
                 .setAwaitsReceipt(awaitsReceipt))
         .build();
   }

@@ -24,7 +24,7 @@ final class FileTally {
   void add(TrackedFile file) {
     countByStage.merge(file.queue(), 1L, Long::sum);
     missingFiles += file.is(TrackedFile.Mark.MISSING) ? 1 : 0;
-    if (file.stage().hasUndeliveredData()) {
+    if (isWaiting(file)) {
       waitingFiles++;
       waitingBytes += file.undeliveredBytes();
       countByWaitingSince.merge(file.waitingSinceMillis(), 1L, Long::sum);
@@ -37,7 +37,7 @@ final class FileTally {
   void remove(TrackedFile file) {
     countByStage.merge(file.queue(), -1L, Long::sum);
     missingFiles -= file.is(TrackedFile.Mark.MISSING) ? 1 : 0;
-    if (file.stage().hasUndeliveredData()) {
+    if (isWaiting(file)) {
       waitingFiles--;
       waitingBytes -= file.undeliveredBytes();
       long time =
@@ -46,6 +46,12 @@ final class FileTally {
               countByWaitingSince::firstKey);
       countByWaitingSince.computeIfPresent(time, (key, count) -> count == 1 ? null : count - 1);
     }
+  }
+
+  /** A missing file that the receiver has cannot be sent again, and need not be. */
+  private static boolean isWaiting(TrackedFile file) {
+    return file.stage().hasUndeliveredData()
+        && !(file.is(TrackedFile.Mark.MISSING) && file.homePiece() > 0);
   }
 
   /** Merges waiting times that are close together relative to the total range. */

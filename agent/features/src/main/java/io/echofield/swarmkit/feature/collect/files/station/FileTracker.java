@@ -143,14 +143,10 @@ final class FileTracker implements FileDeleter.Changes {
             return file;
           }
           boolean hasWaited = !isConfirmed(file.delivered()) || file.stage().hasUndeliveredData();
-          TrackedFile again =
-              (hasWaited ? file : file.withTimes(file.changedMillis(), now))
-                  .undeliveredSince(
-                      hasWaited ? fixedSinceMillis : now, isAtReceiver.test(file.homePiece()))
-                  .withFailures(0);
-          return again.is(Mark.MISSING) && again.homePiece() > 0
-              ? again.withStage(Stage.IDLE)
-              : again;
+          return (hasWaited ? file : file.withTimes(file.changedMillis(), now))
+              .undeliveredSince(
+                  hasWaited ? fixedSinceMillis : now, isAtReceiver.test(file.homePiece()))
+              .withFailures(0);
         });
   }
 
