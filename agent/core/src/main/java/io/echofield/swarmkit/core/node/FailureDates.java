@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.node.peer.PeerClocks;
 import io.echofield.swarmkit.core.time.WallTime;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -51,7 +52,7 @@ public final class FailureDates {
       long epoch, long epochSinceMillis, long arrival, SortedMap<TaskKey, Long> millisByTask) {}
 
   private final long startArrival;
-  private final SortedMap<TaskKey, Long> millisByTask = new TreeMap<>();
+  private final Map<TaskKey, Long> millisByTask = new TreeMap<>();
   private long epoch;
   private long epochSinceMillis;
   private long arrival;
