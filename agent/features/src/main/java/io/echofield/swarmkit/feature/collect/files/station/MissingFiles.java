@@ -207,8 +207,12 @@ final class MissingFiles {
     RenameDetector.Sought sought = found.get();
     TrackedFile stored = index.get(sought.key());
     TrackedFile earlier = stored.is(Mark.MISSING) ? stored : sought.file();
+    boolean isAtHomeUnderOldName =
+        file.homePiece() == 0 && earlier.homePiece() > 0 && file.seen().endsLike(earlier.seen());
     TrackedFile renamed =
-        file.is(Mark.LASTING) ? file : inherit(path, file, earlier, sought.file().changedMillis());
+        file.is(Mark.LASTING) && !isAtHomeUnderOldName
+            ? file
+            : inherit(path, file, earlier, sought.file().changedMillis());
     // After a crash, two records are merged again, but without one the file's past would be lost.
     index.put(FileIndex.Key.of(path), renamed);
     renames.remove(sought.key());

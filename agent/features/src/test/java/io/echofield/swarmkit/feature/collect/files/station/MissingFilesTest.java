@@ -438,4 +438,19 @@ class MissingFilesTest extends SourceStory {
 
     assertThat(sim.summary().getLossesList()).anyMatch(loss -> loss.getLatest() == 2);
   }
+
+  @Test
+  void aDeliveredFileIsNoLossEvenIfItsNewNameSettlesBeforeAScan() {
+    take("a");
+    sim.run(91);
+    sim.linkUp = false;
+
+    sim.folder.move("a", "b");
+    sim.announce("b");
+    sim.run(120);
+    sim.remove("b");
+    reconnect();
+
+    assertThat(losses()).isEmpty();
+  }
 }
