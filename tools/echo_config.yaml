@@ -118,6 +118,9 @@ collected:
   folder: /srv/echofield/collected
   quota: half
   broker: embedded
+  # Removed stations whose data on vans and drives is stored, or deleted.
+  #rescue: station-1
+  #discard: station-2
 
 # Settings of this file that shared settings do not override.
 #keep: [health.checks.memory, remediation.limits]

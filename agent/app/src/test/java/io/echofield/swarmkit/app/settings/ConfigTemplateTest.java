@@ -110,6 +110,8 @@ class ConfigTemplateTest {
             "proxy",
             "no_proxy",
             "keep",
+            "collected.rescue",
+            "collected.discard",
             "http.url",
             "sync.lease",
             "broker.in_process",
