@@ -43,7 +43,9 @@ class SourceRegistryTest {
         new Parcel(author, author, "collect/camera", 0, 0, 0, Bytes.EMPTY, loadedMillis);
     assertThat(
             registry.recordCarriedReport(
-                KEY, parcel, CollectNote.newBuilder().setReport(report).build()))
+                KEY,
+                parcel,
+                CollectNote.newBuilder().setSerial(loadedMillis).setReport(report).build()))
         .isTrue();
     return registry.get(KEY);
   }

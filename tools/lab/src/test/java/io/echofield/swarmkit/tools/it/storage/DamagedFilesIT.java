@@ -204,7 +204,7 @@ class DamagedFilesIT {
         fleet.start(BASE);
       }
       Optional<BrokerHost> broker = fleet.agent(BASE).node().broker();
-      await(ChildBroker.START_MAX.multipliedBy(3))
+      await(Lab.START_MAX.multipliedBy(3))
           .until(() -> broker.filter(BrokerHost::isStarting).isEmpty());
       if (broker.flatMap(BrokerHost::failure).isPresent()) {
         return broker.flatMap(BrokerHost::failure).map(Exception::toString);
