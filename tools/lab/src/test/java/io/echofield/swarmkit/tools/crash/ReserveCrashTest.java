@@ -94,6 +94,7 @@ class ReserveCrashTest {
   }
 
   @Test
+  @SuppressWarnings("try") // The two stores take turns.
   void sharesSurviveStartsAndCommandsAndAreRefilled() throws Exception {
     SeededBatches load = new SeededBatches(1);
     try (MapDbStore agent = store(folder, AGENT, Disk.real());

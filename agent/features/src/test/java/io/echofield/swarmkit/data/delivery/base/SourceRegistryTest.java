@@ -36,15 +36,17 @@ class SourceRegistryTest {
                 .addLosses(FileLoss.newBuilder().setCause(FileLoss.Cause.DELETED).setFiles(files)));
   }
 
+  private static Parcel loadedAt(long millis) {
+    Author author = new Author(Bytes.copyOf(new byte[Author.BYTES]));
+    return new Parcel(author, author, "collect/camera", 0, 0, 0, Bytes.EMPTY, millis);
+  }
+
   @CanIgnoreReturnValue
   private KnownSource carry(SourceReport.Builder report, long loadedMillis) {
-    Author author = new Author(Bytes.copyOf(new byte[Author.BYTES]));
-    Parcel parcel =
-        new Parcel(author, author, "collect/camera", 0, 0, 0, Bytes.EMPTY, loadedMillis);
     assertThat(
             registry.recordCarriedReport(
                 KEY,
-                parcel,
+                loadedAt(loadedMillis),
                 CollectNote.newBuilder().setSerial(loadedMillis).setReport(report).build()))
         .isTrue();
     return registry.get(KEY);
@@ -115,5 +117,16 @@ class SourceRegistryTest {
         assertThat(RegistryFile.load(path).getSources(0).getLostHashesCount()).isEqualTo(files);
       }
     }
+  }
+
+  @Test
+  void aLateReportDoesNotMakeALostFileWaitAgain() {
+    KnownSource latest = carry(lost(1), 20);
+    SourceReport.Builder late = lost(0);
+    late.getSummaryBuilder().setWaitingFiles(1);
+    CollectNote note = CollectNote.newBuilder().setSerial(20).setReport(late).build();
+
+    assertThat(registry.recordCarriedReport(KEY, loadedAt(10), note)).isFalse();
+    assertThat(registry.get(KEY)).isEqualTo(latest);
   }
 }

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Sizes;
+import io.echofield.swarmkit.tools.it.harness.Lab;
 import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -291,18 +291,4 @@ class OnlyCopyTest {
     assertThat(row().getHold()).isEqualTo(CollectHold.NOT_HELD);
     assertThat(row().getSummary().getLosses(0).getFiles()).isOne();
   }
-
-  @Test
-  void aLateReportDoesNotMakeALostFileWaitAgain() throws IOException {
-    write("a");
-    sim.pass(60);
-    station.remove("a");
-    other.visit(station.self);
-    sim.drive(drive, station, sim.base);
-
-    sim.drive(other, sim.base);
-
-    assertThat(row().getSummary().getWaitingFiles()).isZero();
-    assertThat(row().getSummary().getLosses(0).getFiles()).isOne();
-  }
 }
