@@ -140,9 +140,7 @@ final class FileExaminer {
                 && !known.is(Mark.MISSING));
     boolean hasGrown = (isSameInode || before.size() > 0) && seen.continues(before, folder, path);
     boolean mayBeUnchanged =
-        seen.endsLike(before)
-            && file.homePiece() > 0
-            && (file.isInDoubt() || hasPackedContent(folder, path, file));
+        seen.endsLike(before) && (file.isInDoubt() || hasPackedContent(folder, path, file));
     TrackedFile changed = mayBeUnchanged ? file : withNewContent(file);
     boolean isNextShot = isNextShot(path, known, seen, isSameInode);
     if ((!isSameInode || isNextShot) && !hasGrown) {
@@ -230,7 +228,8 @@ final class FileExaminer {
   /** Compares a file at once, for the rare records that cannot stay in doubt. */
   static boolean hasPackedContent(FileTree folder, String path, TrackedFile file) {
     try (FileTree.Handle content = folder.openToRead(path)) {
-      return file.packedHash().equals(Optional.of(ByteRanges.hash(content, file.seen().size())));
+      return file.packedHash().isPresent()
+          && file.packedHash().equals(Optional.of(ByteRanges.hash(content, file.seen().size())));
     } catch (IOException e) {
       return false;
     }

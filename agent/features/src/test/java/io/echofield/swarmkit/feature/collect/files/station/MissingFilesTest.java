@@ -453,4 +453,21 @@ class MissingFilesTest extends SourceStory {
 
     assertThat(losses()).isEmpty();
   }
+
+  @Test
+  void aTouchedFileIsStillFoundOnTheBaseByItsHash() {
+    sim.beforeDownload = () -> sim.linkUp = false;
+    take("a");
+    sim.run(60);
+    sim.beforeDownload = () -> {};
+
+    sim.folder.move("a", "b");
+    sim.run(120);
+    write("b", content("b"));
+    sim.run(60);
+    sim.remove("b");
+    reconnect();
+
+    assertThat(sim.receivedSources().get(0).getFoundFiles()).isEqualTo(losses().size());
+  }
 }
