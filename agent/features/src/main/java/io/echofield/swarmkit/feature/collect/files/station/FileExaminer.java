@@ -163,7 +163,7 @@ final class FileExaminer {
   private TrackedFile afterReplacement(
       String path, TrackedFile known, TrackedFile changed, boolean isNextShot) {
     boolean isOnOtherDisk = changed.seen().disk() != known.seen().disk();
-    boolean isLog = NameConventions.isLog(path);
+    boolean isLog = NameConventions.isLog(path) && known.seen().size() > 0;
     boolean isOverwritten =
         !(isLog
             || NameConventions.isNumbered(path)

@@ -34,6 +34,9 @@ final class MissingFiles {
   /** How many delivered files of absent disks are remembered, so that they are not sent again. */
   private static final int ABSENT_FILES_MAX = 500_000;
 
+  /** How many renames between two scans outlive a power cut. Further files may be sent again. */
+  private static final int SYNCED_RENAMES_MAX = 64;
+
   private final FolderSetting source;
   private final FileTree folder;
   private final FileIndex index;
@@ -53,6 +56,7 @@ final class MissingFiles {
   private boolean awaitsReceipt;
   private long absentDelivered;
   private long absentWaiting;
+  private long renamesSinceScan;
 
   MissingFiles(
       FolderSetting source,
@@ -186,7 +190,10 @@ final class MissingFiles {
     renames
         .find(path, file)
         .filter(
-            sought -> sought.file().homePiece() == 0 && !index.get(sought.key()).is(Mark.MISSING))
+            sought ->
+                sought.file().homePiece() == 0
+                    && sought.file().seen().size() > 0
+                    && !index.get(sought.key()).is(Mark.MISSING))
         .ifPresent(sought -> add(sought.key(), sought.file()));
   }
 
@@ -215,6 +222,9 @@ final class MissingFiles {
             : inherit(path, file, earlier, sought.file().changedMillis());
     // After a crash, two records are merged again, but without one the file's past would be lost.
     index.put(FileIndex.Key.of(path), renamed);
+    if (renamesSinceScan++ < SYNCED_RENAMES_MAX) {
+      index.sync();
+    }
     renames.remove(sought.key());
     index.remove(sought.key());
     renamedOffers.replaceAll(
@@ -335,6 +345,7 @@ final class MissingFiles {
     awaitsReceipt = false;
     absentDelivered = 0;
     absentWaiting = 0;
+    renamesSinceScan = 0;
     boolean isNewFolder = !losses.isOf(source.folder());
     index.forEachUnseen(
         (key, file) -> {

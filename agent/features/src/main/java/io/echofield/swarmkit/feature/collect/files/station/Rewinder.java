@@ -21,7 +21,7 @@ final class Rewinder {
   private final PieceHistory history;
   private final FixedPieces fixed;
 
-  /** Whether the receiver has been ahead of the stream since that was opened. */
+  /** Whether the receiver has been ahead, at an unknown piece, since the stream was opened. */
   private boolean wasOvertaken;
 
   Rewinder(
@@ -64,7 +64,7 @@ final class Rewinder {
     }
     long shared = Math.min(own, losses.lastSharedPiece(fork));
     tracker.resendAfter(
-        lastPieceAtReceiver(position, own, isSameReceiver),
+        lastPieceAtReceiver(position, own, isSameReceiver && branch.isEmpty()),
         piece -> piece <= shared,
         fixedSinceMillis);
     history.endBranch(losses.branch());
@@ -73,7 +73,7 @@ final class Rewinder {
     boolean isGuess = fixed.wasUsed() || (branch.isEmpty() && position.getNumber() > 0);
     losses.fork(fork, isSameDisk ? FileLoss.Cause.RESTORED : FileLoss.Cause.FORMER_DISK, isGuess);
     countSkipped(receipt);
-    wasOvertaken |= position.getNumber() > own;
+    wasOvertaken |= branch.isEmpty() && position.getNumber() > own;
   }
 
   /**
@@ -92,7 +92,7 @@ final class Rewinder {
   }
 
   /** Returns the number of the last delivered piece that a receiver at this position still has. */
-  private long lastPieceAtReceiver(StreamPosition position, long own, boolean isSameReceiver) {
+  private long lastPieceAtReceiver(StreamPosition position, long own, boolean mayBeClone) {
 
     if (position.getNumber() <= own) {
       return history.contains(position) ? position.getNumber() : 0;
@@ -100,7 +100,7 @@ final class Rewinder {
     // A receiver that is ahead may have been restored too, so all is sent again. If that recurs
     // without a restart, a clone is sending, and the two would repeat their files for ever. This
     // guess is good enough to skip a transfer, but not to delete files.
-    boolean hasClone = wasOvertaken && isSameReceiver;
+    boolean hasClone = wasOvertaken && mayBeClone;
     return hasClone && source.deletion().isEmpty() ? own : 0;
   }
 }

@@ -470,4 +470,36 @@ class MissingFilesTest extends SourceStory {
 
     assertThat(sim.receivedSources().get(0).getFoundFiles()).isEqualTo(losses().size());
   }
+
+  @Test
+  void anEmptyLogThatRotationTakesAwayIsNoLoss() {
+    configure("/camera", Optional.empty(), "*.1");
+    write("app.log", Bytes.EMPTY);
+    letWait();
+
+    sim.folder.move("app.log", "app.log.1");
+    write("app.log", Bytes.EMPTY);
+    sim.run(120);
+
+    assertThat(losses()).isEmpty();
+  }
+
+  @Test
+  void aBackupThatIsPutBackTwiceIsNotTakenForAClone() {
+    for (String path : List.of("a", "b", "c", "d")) {
+      take(path);
+      sim.run(60);
+    }
+    Runnable backup = sim.collected.backUp();
+
+    for (String path : List.of("e", "f")) {
+      sim.restoreBase(sim.collected::erase);
+      take(path);
+      reconnect();
+      sim.restoreBase(backup);
+      reconnect();
+    }
+
+    assertThat(losses()).isEmpty();
+  }
 }
