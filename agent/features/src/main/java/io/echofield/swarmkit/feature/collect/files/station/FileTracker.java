@@ -362,10 +362,13 @@ final class FileTracker implements FileDeleter.Changes {
     if (known.equals(TrackedFile.UNKNOWN)) {
       return;
     }
-    // A file that has only been touched since is in doubt, and is compared.
+    // A file with a new time may only have been touched since.
     boolean isCurrent =
         known.seen().size() == version.size()
-            && (known.seen().modifiedNanos() == modifiedNanos || known.isQueued());
+            && (known.seen().modifiedNanos() == modifiedNanos
+                || (known.isQueued()
+                    && FileExaminer.hasPackedContent(
+                        files.folder(), path, known.withDelivered(version, version.piece()))));
     long home = known.homePiece() == 0 && isCurrent ? version.piece() : known.homePiece();
     // A card may have been exchanged for one with the same attributes since the piece was planned.
     boolean isProven =
