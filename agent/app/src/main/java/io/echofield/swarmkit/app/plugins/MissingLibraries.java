@@ -30,10 +30,10 @@ public final class MissingLibraries {
    */
   private static final Map<String, String> LIBRARY_BY_PACKAGE =
       Map.of(
-          "org/eclipse/collections/", "Eclipse Collections 10.4.0",
-          "ch/qos/logback/classic/", "Logback 1.5",
-          "ch/qos/logback/core/", "Logback 1.5",
-          "io/echofield/swarmkit/", "an earlier EchoField");
+          "org.eclipse.collections.", "Eclipse Collections 10.4.0",
+          "ch.qos.logback.classic.", "Logback 1.5",
+          "ch.qos.logback.core.", "Logback 1.5",
+          "io.echofield.swarmkit.", "an earlier EchoField");
 
   private static final Pattern TYPE_IN_DESCRIPTOR = Pattern.compile("L([\\w/$]+)[;<]");
   private static final String CLASS = ".class";
@@ -91,7 +91,7 @@ public final class MissingLibraries {
       } else {
         LIBRARY_BY_PACKAGE.forEach(
             (prefix, library) -> {
-              if (file.startsWith(prefix) && loader.getResource(file) == null) {
+              if (file.replace('/', '.').startsWith(prefix) && loader.getResource(file) == null) {
                 missing.putIfAbsent(library, file);
               }
             });
