@@ -44,7 +44,7 @@ final class FileDeleter {
   private final FileTree folder;
   private final SourceDisks disks;
   private final FileIndex index;
-  private final MissingFiles missing;
+  private final LossDetector lossDetector;
   private final KeepRules keepRules;
   private final Changes changes;
   private final LongSupplier clock;
@@ -82,7 +82,7 @@ final class FileDeleter {
     this.folder = files.folder();
     this.disks = files.disks();
     this.index = files.index();
-    this.missing = files.missing();
+    this.lossDetector = files.lossDetector();
     this.keepRules = files.keepRules();
     this.clock = files.clock();
     this.changes = changes;
@@ -299,9 +299,9 @@ final class FileDeleter {
         // Another program may have removed the empty folder.
       }
     }
-    deleted.forEach((path, file) -> missing.conclude(FileIndex.Key.of(path), file));
+    deleted.forEach((path, file) -> lossDetector.conclude(FileIndex.Key.of(path), file));
     deleted.clear();
-    missing.flush();
+    lossDetector.flush();
   }
 
   private boolean keepIfInUse(String path, TrackedFile file, SourceDisks.Uses uses)

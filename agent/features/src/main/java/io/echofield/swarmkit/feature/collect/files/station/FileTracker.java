@@ -353,7 +353,7 @@ final class FileTracker implements FileDeleter.Changes {
    * record is durable once the index is synced.
    */
   void markDelivered(String path, Delivered version, long modifiedNanos) {
-    files.missing().onDelivered(path, version, modifiedNanos);
+    files.offered().onDelivered(path, version, modifiedNanos);
     TrackedFile known = index.get(path);
     if (known.seen().modifiedNanos() != modifiedNanos && isConfirmed(version)) {
       pieceByMovedHash.values().removeIf(piece -> piece < version.piece() - MOVED_PIECES_MAX);

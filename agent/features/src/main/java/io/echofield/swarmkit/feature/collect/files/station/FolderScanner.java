@@ -129,7 +129,7 @@ final class FolderScanner {
     files.index().beginScan();
     scan("");
     disks.retainAll(mountedDisks());
-    files.missing().afterScan(start, complete, disks);
+    files.lossDetector().afterScan(start, complete, disks);
     entries = visits;
     endedMillis = clock.getAsLong();
     durationMillis = endedMillis - start;

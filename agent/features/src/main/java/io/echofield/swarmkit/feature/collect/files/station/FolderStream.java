@@ -181,8 +181,11 @@ final class FolderStream implements Closeable {
   private void setOutstanding(Optional<PlannedPiece> piece) {
     outstanding = piece;
     files
-        .missing()
-        .setOffered(piece.orElse(PlannedPiece.getDefaultInstance()).getHeader().getSegmentsList());
+        .offered()
+        .set(piece.orElse(PlannedPiece.getDefaultInstance()).getHeader().getSegmentsList());
+    if (piece.isEmpty()) {
+      files.lossDetector().onPieceConcluded();
+    }
   }
 
   /** Whether a carrier may have the only copy of a file. */
@@ -444,7 +447,7 @@ final class FolderStream implements Closeable {
     if (!failed.isEmpty()) {
       tracker.markMissedUnderOtherPaths(failed);
     }
-    files.missing().onPieceConcluded();
+    files.lossDetector().onPieceConcluded();
     index.sync();
     checkpoint.save(next.getConfirmed().equals(next.getPosition()) ? next.clearConfirmed() : next);
     index.setConfirmedPiece(last);
@@ -663,7 +666,7 @@ final class FolderStream implements Closeable {
         backlog.summary().addAllLosses(files.losses().losses()).addAllFaults(tracker.faults());
     if (tracker.ready().waitsForRoom() || isOfferingTooLarge()) {
       summary.setHold(tooLargeHold).setTooLarge(SourceFaults.printable(tooLarge));
-    } else if (files.missing().waitingOnAbsentDisks() > 0) {
+    } else if (files.lossDetector().waitingOnAbsentDisks() > 0) {
       summary.setHold(CollectHold.DISK_ABSENT);
     }
     scanner.fault().ifPresent(summary::addFaults);

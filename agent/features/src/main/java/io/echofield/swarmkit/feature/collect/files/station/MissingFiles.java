@@ -1,38 +1,20 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.io.FileTree;
-import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.feature.collect.files.NameConventions;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Mark;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Stage;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
-import io.echofield.swarmkit.wire.collect.FileSegment;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Finds out what has become of the files that have left their paths. Not thread-safe.
- *
- * <p>A missing file keeps its record, and still counts as waiting if it did, until a whole scan has
- * searched for it under another name and no receipt can change its fate. Then it moves to the
- * {@link LossRecord}, as delivered or as lost.
+ * Marks the files that have left their paths, and searches for them under other names. A renamed
+ * file keeps its past; the {@link LossDetector} deals with the others. Not thread-safe.
  */
 final class MissingFiles {
   /** Longest time that a program gets to put a new file in the place of one that it has deleted. */
   private static final long GRACE_MILLIS_MAX = 30_000;
-
-  /** After this time, the waiting files of a disk that has not returned are lost. */
-  private static final long ABSENT_MILLIS_MAX = TimeUnit.DAYS.toMillis(30);
-
-  /** How many delivered files of absent disks are remembered, so that they are not sent again. */
-  private static final int ABSENT_FILES_MAX = 500_000;
 
   /** How many renames between two scans outlive a power cut. Further files may be sent again. */
   private static final int SYNCED_RENAMES_MAX = 64;
@@ -40,34 +22,25 @@ final class MissingFiles {
   private final FolderSetting source;
   private final FileTree folder;
   private final FileIndex index;
-  private final LossRecord losses;
+  private final OfferedFiles offered;
   private final LongSupplier clock;
   private final RenameDetector renames;
-  private final Map<FileIndex.Key, TrackedFile> concluded = new LinkedHashMap<>();
-
-  private final Map<FileIndex.Key, FileSegment> offered = new HashMap<>();
-
-  /** By their hashes, where the files of the latest offer are that were renamed meanwhile. */
-  private final Map<Bytes, FileIndex.Key> renamedOffers = new HashMap<>();
 
   private long lastScanMillis;
   private long scanBeforeLastMillis;
   private long searchMillis = Long.MAX_VALUE;
-  private boolean awaitsReceipt;
-  private long absentDelivered;
-  private long absentWaiting;
   private long renamesSinceScan;
 
   MissingFiles(
       FolderSetting source,
       FileTree folder,
       FileIndex index,
-      LossRecord losses,
+      OfferedFiles offered,
       LongSupplier clock) {
     this.source = source;
     this.folder = folder;
     this.index = index;
-    this.losses = losses;
+    this.offered = offered;
     this.clock = clock;
     this.renames = new RenameDetector(folder);
   }
@@ -95,7 +68,7 @@ final class MissingFiles {
   private boolean isMissingAlready(FileIndex.Key key, TrackedFile file) {
     return file.isQueued()
         && file.homePiece() == 0
-        && !isOffered(key)
+        && !offered.contains(key)
         && renames
             .findDouble(file, scanBeforeLastMillis)
             .filter(other -> index.get(other.key()).is(Mark.MISSING))
@@ -113,7 +86,8 @@ final class MissingFiles {
         && (file.is(Mark.LASTING) || file.homePiece() > 0 || hasSettled);
   }
 
-  private void seek(FileIndex.Key key, TrackedFile file) {
+  /** Begins the search for a file that is marked as missing. */
+  void seek(FileIndex.Key key, TrackedFile file) {
     renames.add(new RenameDetector.Sought(key, file, clock.getAsLong()));
     searchMillis = Math.min(searchMillis, clock.getAsLong() + graceMillis());
   }
@@ -137,12 +111,7 @@ final class MissingFiles {
    * @param overwritten whether it is no loss if the earlier file is gone
    */
   void addReplaced(String path, TrackedFile earlier, boolean overwritten) {
-    FileIndex.Key key =
-        Optional.ofNullable(offered.get(FileIndex.Key.of(path)))
-            .filter(earlier.seen()::fits)
-            .map(segment -> keyOfOffered(path, ProtoBytes.bytes(segment.getHash())))
-            .filter(free -> !index.get(free).is(Mark.MISSING))
-            .orElseGet(() -> FileIndex.Key.of(path + "\0" + earlier.seen()));
+    FileIndex.Key key = offered.keyOfReplaced(path, earlier);
     TrackedFile file =
         earlier
             .with(Mark.MISSING, false)
@@ -151,30 +120,6 @@ final class MissingFiles {
       add(key, file);
     } else if (matters(file)) {
       renames.add(new RenameDetector.Sought(key, file, clock.getAsLong()));
-    }
-  }
-
-  /**
-   * Returns the key of a file that was replaced while it was on offer, by which its receipt finds
-   * it.
-   */
-  private static FileIndex.Key keyOfOffered(String path, Bytes hash) {
-    return FileIndex.Key.of(path + "\0" + hash.hex());
-  }
-
-  /** Records the delivery of a version whose file was renamed or replaced meanwhile. */
-  void onDelivered(String path, TrackedFile.Delivered version, long modifiedNanos) {
-    if (index.tally().missingFiles() == 0 && renamedOffers.isEmpty()) {
-      return;
-    }
-    FileIndex.Key key =
-        renamedOffers.getOrDefault(version.hash(), keyOfOffered(path, version.hash()));
-    TrackedFile file = index.get(key);
-    if (file.seen().hasDisk()
-        && file.homePiece() == 0
-        && file.seen().size() == version.size()
-        && file.seen().modifiedNanos() == modifiedNanos) {
-      index.put(key, file.withDelivered(version.asRenamed(), version.piece()));
     }
   }
 
@@ -227,13 +172,7 @@ final class MissingFiles {
     }
     renames.remove(sought.key());
     index.remove(sought.key());
-    renamedOffers.replaceAll(
-        (hash, key) -> key.equals(sought.key()) ? FileIndex.Key.of(path) : key);
-    Optional.ofNullable(offered.get(sought.key()))
-        .filter(earlier.seen()::fits)
-        .ifPresent(
-            segment ->
-                renamedOffers.put(ProtoBytes.bytes(segment.getHash()), FileIndex.Key.of(path)));
+    offered.onRenamed(sought.key(), FileIndex.Key.of(path), earlier);
     return renamed;
   }
 
@@ -257,48 +196,6 @@ final class MissingFiles {
     return hasSameContent ? renamed : renamed.withNewContent(file.changedMillis());
   }
 
-  /**
-   * Sets the files of the piece that is on offer over a link. The receiver may have them already.
-   */
-  void setOffered(List<FileSegment> segments) {
-    offered.clear();
-    for (FileSegment segment : segments) {
-      offered.put(FileIndex.Key.of(segment.getPath()), segment);
-      offered.put(keyOfOffered(segment.getPath(), ProtoBytes.bytes(segment.getHash())), segment);
-    }
-    if (segments.isEmpty()) {
-      onPieceConcluded();
-    } else {
-      renamedOffers.clear();
-    }
-  }
-
-  private boolean isOffered(FileIndex.Key key) {
-    return offered.containsKey(key) || (!offered.isEmpty() && renamedOffers.containsValue(key));
-  }
-
-  /** Asks for a scan if the fate of a file has depended on a receipt. */
-  void onPieceConcluded() {
-    if (awaitsReceipt) {
-      searchMillis = Math.min(searchMillis, clock.getAsLong());
-    }
-  }
-
-  /**
-   * Forgets the waiting files that are missing: the station has probably delivered and deleted them
-   * after its backup.
-   */
-  void onStationRestored() {
-    losses.onReceipt(/* stationWasRestored= */ true);
-    index.forEach(
-        (key, file) -> {
-          if (file.is(Mark.MISSING)
-              && (file.homePiece() == 0 || !index.isConfirmed(file.homePiece()))) {
-            index.remove(key);
-          }
-        });
-  }
-
   /** Begins all searches again, because the records have changed. */
   void reset() {
     renames.all().forEach(sought -> renames.remove(sought.key()));
@@ -317,18 +214,12 @@ final class MissingFiles {
     return renames.isFull();
   }
 
-  /** Returns how many waiting files are on disks that were not mounted at the last scan. */
-  long waitingOnAbsentDisks() {
-    return absentWaiting;
+  void requestSearch() {
+    searchMillis = Math.min(searchMillis, clock.getAsLong());
   }
 
-  /**
-   * Draws the conclusions from a scan.
-   *
-   * @param complete whether it could list all folders
-   * @param disks the IDs of the disks that were mounted throughout
-   */
-  void afterScan(long startMillis, boolean complete, Set<Integer> disks) {
+  /** Gives up the files for which the scan that began at this time has searched in vain. */
+  void endSearches(long startMillis) {
     long grace = isOverloaded() ? 0 : graceMillis();
     searchMillis = Long.MAX_VALUE;
     for (RenameDetector.Sought sought : renames.all()) {
@@ -342,63 +233,12 @@ final class MissingFiles {
         searchMillis = Math.min(searchMillis, sought.sinceMillis() + grace);
       }
     }
-    awaitsReceipt = false;
-    absentDelivered = 0;
-    absentWaiting = 0;
+  }
+
+  /** Takes note of a scan, after the files that it missed were added. */
+  void onScanned(long startMillis) {
     renamesSinceScan = 0;
-    boolean isNewFolder = !losses.isOf(source.folder());
-    index.forEachUnseen(
-        (key, file) -> {
-          if (isNewFolder) {
-            index.remove(key);
-          } else if (complete || file.is(Mark.MISSING)) {
-            review(key, file, disks.contains(file.seen().disk()));
-          }
-        });
-    flush();
-    if (index.tally().missingFiles() > 0) {
-      index.sync();
-    }
-    losses.setFolder(source.folder());
     scanBeforeLastMillis = lastScanMillis;
     lastScanMillis = startMillis;
-  }
-
-  private void review(FileIndex.Key key, TrackedFile file, boolean isMounted) {
-    boolean isAtHome = file.homePiece() > 0 && index.isConfirmed(file.homePiece());
-    if (!isMounted && isAtHome && !file.is(Mark.MISSING) && absentDelivered++ < ABSENT_FILES_MAX) {
-      index.put(key, file.withStage(Stage.IDLE).with(Mark.HANDLED, false));
-
-    } else if (!file.is(Mark.MISSING)) {
-      add(key, file);
-    } else if (!file.is(Mark.HANDLED)) {
-      seek(key, file);
-    } else if (!isAtHome && (file.homePiece() > 0 || isOffered(key))) {
-      awaitsReceipt = true;
-    } else if (!isAtHome
-        && !isMounted
-        && clock.getAsLong() < file.changedMillis() + ABSENT_MILLIS_MAX) {
-      absentWaiting++;
-    } else {
-      conclude(key, file);
-    }
-  }
-
-  /** Counts a file that is gone for good, at the latest with the next {@link #flush}. */
-  void conclude(FileIndex.Key key, TrackedFile file) {
-    concluded.put(key, file);
-    if (concluded.size() == LossRecord.FILES_AT_ONCE_MAX) {
-      flush();
-    }
-  }
-
-  void flush() {
-    if (!concluded.isEmpty()) {
-      index.sync();
-      losses.count(concluded);
-      concluded.keySet().forEach(index::remove);
-      concluded.clear();
-      index.sync();
-    }
   }
 }

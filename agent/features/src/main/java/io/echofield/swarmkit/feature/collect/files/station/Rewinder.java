@@ -60,7 +60,7 @@ final class Rewinder {
             .setPiece(branch.isPresent() ? position.getNumber() : guess)
             .build();
     if (branch.isEmpty() && position.getNumber() > own) {
-      files.missing().onStationRestored();
+      files.lossDetector().onStationRestored();
     }
     long shared = Math.min(own, losses.lastSharedPiece(fork));
     tracker.resendAfter(

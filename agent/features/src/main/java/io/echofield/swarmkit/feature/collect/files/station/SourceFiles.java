@@ -19,7 +19,9 @@ record SourceFiles(
     FileTree state,
     FileIndex index,
     LossRecord losses,
+    OfferedFiles offered,
     MissingFiles missing,
+    LossDetector lossDetector,
     KeepRules keepRules,
     LongSupplier clock) {
 
@@ -34,13 +36,17 @@ record SourceFiles(
       throws IOException {
     LossRecord losses = new LossRecord(state);
     FileIndex index = new FileIndex(state);
+    OfferedFiles offered = new OfferedFiles(index);
+    MissingFiles missing = new MissingFiles(source, folder, index, offered, clock);
     return new SourceFiles(
         folder,
         disks,
         state,
         index,
         losses,
-        new MissingFiles(source, folder, index, losses, clock),
+        offered,
+        missing,
+        new LossDetector(source, index, losses, missing, offered, clock),
         new KeepRules(folder, index, series, clock),
         clock);
   }
