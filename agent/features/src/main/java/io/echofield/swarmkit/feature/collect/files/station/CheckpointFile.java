@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
+import io.echofield.swarmkit.data.delivery.station.SourceClock;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
@@ -31,5 +32,24 @@ final class CheckpointFile {
 
     file.save(next);
     current = next;
+  }
+
+  SourceClock.Times times() {
+    boolean hasWallClock = current.getWallRevision() == current.getRevision();
+    return new SourceClock.Times(
+        current.getClock(),
+        current.getProduced(),
+        hasWallClock ? current.getWallClock() : 0,
+        hasWallClock ? current.getStopped() : 0);
+  }
+
+  /** Returns a copy with other times, which is to be saved next. */
+  SourceCheckpoint.Builder withTimes(SourceClock.Times times) {
+    return current.toBuilder()
+        .setClock(times.runMillis())
+        .setProduced(times.producedMillis())
+        .setWallClock(times.wallMillis())
+        .setStopped(times.stoppedMillis())
+        .setWallRevision(current.getRevision() + 1);
   }
 }

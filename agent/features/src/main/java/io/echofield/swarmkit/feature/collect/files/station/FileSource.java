@@ -48,6 +48,9 @@ public final class FileSource implements Source, AutoCloseable {
   public static final int STATUS_BYTES_MAX = 160 * FixedPieces.COUNT_MAX;
 
   private final FolderStream stream;
+  private final PieceChain chain;
+  private final OfferRules offers;
+  private final ReceiptHandler receipts;
   private final SourceExchange<PlannedPiece> exchange;
   private final Supplier<FileTree> folderForServing;
 
@@ -72,6 +75,9 @@ public final class FileSource implements Source, AutoCloseable {
       Supplier<FileTree> folderForServing,
       RandomGenerator random) {
     this.stream = stream;
+    this.chain = stream.chain();
+    this.offers = stream.offers();
+    this.receipts = stream.receipts();
     this.folderForServing = folderForServing;
     this.exchange = new SourceExchange<>(source, transport, notes, stream::now, random);
   }
@@ -119,16 +125,16 @@ public final class FileSource implements Source, AutoCloseable {
       return;
     }
     baseHasLostHashes = true;
-    Optional<PieceOffer> offered = answered.map(stream::offer);
-    StreamPosition reported = stream.confirmed();
+    Optional<PieceOffer> offered = answered.map(offers::offer);
+    StreamPosition reported = chain.confirmed();
     if (folderFault.isEmpty()) {
-      stream.accept(from, receipt);
+      receipts.accept(from, receipt);
     }
-    if (answered.isEmpty() && !reported.equals(stream.confirmed())) {
+    if (answered.isEmpty() && !reported.equals(chain.confirmed())) {
       exchange.restart();
     } else if (answered.isEmpty()) {
       exchange.end();
-    } else if (!stream.next().map(stream::offer).equals(offered)) {
+    } else if (!chain.next().map(offers::offer).equals(offered)) {
       adaptPieceSize(answered.get(), receipt.getDiscard());
       exchange.restart();
     }
@@ -160,7 +166,7 @@ public final class FileSource implements Source, AutoCloseable {
     }
     SourceReport.Builder report =
         report().addAllLostHashes(baseHasLostHashes ? List.of() : lostHashes);
-    exchange.offered().map(stream::offer).ifPresent(report::setOffer);
+    exchange.offered().map(offers::offer).ifPresent(report::setOffer);
     long wakeMillis = exchange.step(report.build(), receiptNeededMillis(report.getSummary()));
     if (folderFault.isEmpty()) {
       wakeMillis = Math.min(wakeMillis, stream.nextAdvanceMillis());
@@ -169,16 +175,16 @@ public final class FileSource implements Source, AutoCloseable {
   }
 
   private void offerNextPiece() throws IOException {
-    if (stream.isBlocked() && !wasBlocked) {
+    if (chain.isBlocked() && !wasBlocked) {
       // Only a new receipt shows that the receiver has not begun to fetch the piece.
       exchange.restart();
     }
-    wasBlocked = stream.isBlocked();
+    wasBlocked = chain.isBlocked();
     if (exchange.mayOffer() && exchange.offered().isEmpty()) {
-      if (stream.next().isEmpty()) {
-        stream.plan(exchange.base().orElseThrow().route().slow() ? PIECE_BYTES_MIN : pieceBytes);
+      if (chain.next().isEmpty()) {
+        chain.plan(exchange.base().orElseThrow().route().slow() ? PIECE_BYTES_MIN : pieceBytes);
       }
-      stream
+      chain
           .next()
           .ifPresent(piece -> exchange.offer(piece, PieceFormat.manifest(piece), contentOf(piece)));
     }
@@ -187,8 +193,8 @@ public final class FileSource implements Source, AutoCloseable {
   private SourceReport.Builder report() {
     return SourceReport.newBuilder()
         .setSummary(summary())
-        .setConfirmed(stream.confirmed())
-        .setFailuresKnownBefore(stream.lastFailure() + 1);
+        .setConfirmed(chain.confirmed())
+        .setFailuresKnownBefore(chain.lastFailure() + 1);
   }
 
   private long receiptNeededMillis(SourceSummary summary) {
@@ -215,7 +221,7 @@ public final class FileSource implements Source, AutoCloseable {
   @Override
   public SourceSummary summary() {
     SourceSummary.Builder summary = stream.summary();
-    if (stream.hasDataToSend() && exchange.hold() != CollectHold.NOT_HELD) {
+    if (chain.hasDataToSend() && exchange.hold() != CollectHold.NOT_HELD) {
       summary.setHold(exchange.hold());
     }
     // Report only the folder error, because all other errors would follow from it.
@@ -225,20 +231,20 @@ public final class FileSource implements Source, AutoCloseable {
 
   @Override
   public boolean pollArrival() {
-    return stream.pollArrival();
+    return receipts.pollArrival();
   }
 
   @Override
   public long revision() {
-    return Objects.hash(stream.serial(), stream.readyCount());
+    return Objects.hash(chain.serial(), stream.readyCount());
   }
 
   @Override
   public CollectNote carriedReport(Author base) throws IOException {
     prepare(base);
-    boolean awaitsReceipt = stream.hasDataToSend() || stream.nextDeleteMillis() != Long.MAX_VALUE;
+    boolean awaitsReceipt = chain.hasDataToSend() || stream.nextDeleteMillis() != Long.MAX_VALUE;
     return CollectNote.newBuilder()
-        .setSerial(stream.serial())
+        .setSerial(chain.serial())
         .setReport(
             report()
                 .addAllLostHashes(stream.lostHashes())
@@ -250,11 +256,11 @@ public final class FileSource implements Source, AutoCloseable {
   @Override
   public Range unconfirmed(Author base) throws IOException {
     prepare(base);
-    return new Range(stream.confirmed().getNumber(), Long.MAX_VALUE);
+    return new Range(chain.confirmed().getNumber(), Long.MAX_VALUE);
   }
 
   private void prepare(Author base) throws IOException {
-    if (stream.restartIfReplaced(base)) {
+    if (chain.restartIfReplaced(base)) {
       exchange.restart();
     }
     if (folderFault.isEmpty()) {
@@ -264,13 +270,13 @@ public final class FileSource implements Source, AutoCloseable {
 
   @Override
   public Optional<Shipment.Packed> pack(Author base, long start, int bytesMax) throws IOException {
-    if (folderFault.isPresent() || stream.isHeldBack(start + 1)) {
+    if (folderFault.isPresent() || offers.isHeldBack(start + 1)) {
       return Optional.empty();
     }
-    if (stream.outstanding().isPresent()) {
+    if (chain.outstanding().isPresent()) {
       exchange.restart();
     }
-    return stream
+    return chain
         .fixedPiece(
             base,
             start + 1,
@@ -312,12 +318,12 @@ public final class FileSource implements Source, AutoCloseable {
   public boolean isObsolete(Parcel parcel) throws IOException {
     Optional<PieceOffer> offer = PieceFormat.offerOf(parcel);
     // While the folder is unusable, nothing shows which files it still has.
-    return offer.isEmpty() || (folderFault.isEmpty() && !stream.isWorthCarrying(offer.get()));
+    return offer.isEmpty() || (folderFault.isEmpty() && !offers.isWorthCarrying(offer.get()));
   }
 
   @Override
   public boolean isSuperseded(Parcel parcel) {
-    return PieceFormat.offerOf(parcel).filter(stream::isSuperseded).isPresent();
+    return PieceFormat.offerOf(parcel).filter(offers::isSuperseded).isPresent();
   }
 
   @Override
@@ -326,7 +332,7 @@ public final class FileSource implements Source, AutoCloseable {
       return false;
     }
     stream.advance();
-    if (note.getReceipt().hasPosition() && stream.acceptCarried(base, note)) {
+    if (note.getReceipt().hasPosition() && receipts.acceptCarried(base, note)) {
       exchange.restart();
     }
     return true;

@@ -48,14 +48,14 @@ class CarriedLossesTest {
   @Test
   void aLossIsAnEstimateAndStaysIfTheBaseCatchesUpBySkipping() throws IOException {
     sim.drive(van, station);
-    StreamPosition delivered = station.stream.confirmed();
+    StreamPosition delivered = station.stream.chain().confirmed();
     for (PieceReceipt.Builder receipt :
         List.of(
             PieceReceipt.newBuilder(),
             PieceReceipt.newBuilder()
                 .setPosition(delivered)
                 .addFailures(PieceFailures.ofPiece(1)))) {
-      station.stream.accept(sim.base.self.author(), receipt.build());
+      station.stream.receipts().accept(sim.base.self.author(), receipt.build());
 
       assertThat(station.sender.summary().getLossesList())
           .singleElement()

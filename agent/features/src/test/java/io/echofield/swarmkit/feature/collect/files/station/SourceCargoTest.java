@@ -78,7 +78,7 @@ class SourceCargoTest {
     sim.pass(86_400);
     sim.drive(van, station);
     sim.replaceBase();
-    assertThat(station.stream.restartIfReplaced(sim.base.self.author())).isTrue();
+    assertThat(station.stream.chain().restartIfReplaced(sim.base.self.author())).isTrue();
     sim.pass(60);
     assertThat(station.stream.summary().getOldestAgeSeconds()).isEqualTo(86_520);
     station.stream.saveClock();
@@ -92,13 +92,16 @@ class SourceCargoTest {
     station.write("a", sim.randomBytes(100));
     sim.pass(86_400);
     sim.drive(van, station);
-    station.stream.accept(
-        sim.base.self.author(),
-        PieceReceipt.newBuilder()
-            .setPosition(positionOf(pack(0)))
-            .addFailures(PieceFailure.newBuilder().setFirst(1).setLast(1))
-            .build());
-    assertThat(station.stream.confirmed().getNumber()).isEqualTo(1);
+    station
+        .stream
+        .receipts()
+        .accept(
+            sim.base.self.author(),
+            PieceReceipt.newBuilder()
+                .setPosition(positionOf(pack(0)))
+                .addFailures(PieceFailure.newBuilder().setFirst(1).setLast(1))
+                .build());
+    assertThat(station.stream.chain().confirmed().getNumber()).isEqualTo(1);
     assertThat(station.stream.summary().getOldestAgeSeconds()).isEqualTo(86_460);
   }
 
@@ -108,7 +111,7 @@ class SourceCargoTest {
     sim.drive(van, station);
     CollectNote receipt =
         CollectNote.newBuilder()
-            .setSerial(station.stream.serial())
+            .setSerial(station.stream.chain().serial())
             .setReceipt(PieceReceipt.newBuilder().setPosition(positionOf(pack(0))))
             .build();
     CarryStation forger = sim.stations.get(1);
@@ -145,7 +148,7 @@ class SourceCargoTest {
     sim.drive(van, station, sim.base, station);
     station.write("a2", sim.randomBytes(100));
     sim.drive(van, station, sim.base, station);
-    StreamPosition restored = station.stream.confirmed();
+    StreamPosition restored = station.stream.chain().confirmed();
     sim.replaceBase();
     SourceInbox inbox = new SourceInbox(sim.base.collected, "station-1", "camera");
     Path unused =
@@ -172,7 +175,7 @@ class SourceCargoTest {
     station.write("a", sim.randomBytes(100));
     replay.run();
     sim.drive(van, station);
-    assertThat(station.stream.confirmed().getNumber()).isEqualTo(2);
+    assertThat(station.stream.chain().confirmed().getNumber()).isEqualTo(2);
     assertThat(station.folder.files()).containsOnlyKeys("a");
   }
 
@@ -305,7 +308,7 @@ class SourceCargoTest {
     station.step();
     sim.link.deliverNext();
     sim.link.deliverNext();
-    assertThat(station.stream.confirmed().getNumber()).isBetween(1L, pieces - 1L);
+    assertThat(station.stream.chain().confirmed().getNumber()).isBetween(1L, pieces - 1L);
     for (int step = 0; step < 200; step++) {
       sim.link.deliverNext();
       sim.pass(1);
