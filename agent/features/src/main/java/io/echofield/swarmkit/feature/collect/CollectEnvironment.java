@@ -153,10 +153,7 @@ final class CollectEnvironment implements NoteSender {
 
   RememberedDisk collectedDisk(Path folder) {
     return new RememberedDisk(
-        FolderDisk.strict(folder),
-        folder.toString(),
-        RealFileTree.creating(node.dataDir()),
-        "collected-disk");
+        FolderDisk.strict(folder), RealFileTree.creating(node.dataDir()), "collected-disk");
   }
 
   Optional<Long> quotaBytes() {

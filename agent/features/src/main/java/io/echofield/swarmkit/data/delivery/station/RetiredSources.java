@@ -27,6 +27,9 @@ public final class RetiredSources {
   /** Name of the marker file which records that the base knows of a source's removal. */
   public static final String MARKER = "retired";
 
+  /** Name of the file with the disk that a source expects. Removing a source gives its disk up. */
+  public static final String DISK_FILE = "disk";
+
   private final Function<String, FileTree> stateOf;
   private final NoteSender notes;
   private final Set<String> pending = ConcurrentHashMap.newKeySet();
@@ -47,6 +50,10 @@ public final class RetiredSources {
       try (FileTree state = stateOf.apply(name)) {
         if (state.stat(MARKER).isEmpty()) {
           pending.add(name);
+        }
+        if (state.stat(DISK_FILE).isPresent()) {
+          state.delete(DISK_FILE);
+          state.syncFolder("");
         }
       } catch (IOException e) {
         // Without a usable folder, its receipt could not be recorded either.

@@ -2,11 +2,13 @@ package io.echofield.swarmkit.feature.collect.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.data.delivery.station.RetiredSources;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 class RememberedDiskTest {
   @TempDir Path root;
   private Path card;
-  private String setting = "settle 1s";
 
   @BeforeEach
   void mountCard() throws IOException {
@@ -31,9 +32,8 @@ class RememberedDiskTest {
   private RememberedDisk start(Path folder) {
     return new RememberedDisk(
         new FolderDisk(folder, root, root.resolve("fstab"), false),
-        setting,
         RealFileTree.creating(root),
-        "disk");
+        RetiredSources.DISK_FILE);
   }
 
   @Test
@@ -67,15 +67,15 @@ class RememberedDiskTest {
   }
 
   @Test
-  void onlyAChangeOfTheSettingAfterTheDiskWasMissedGivesItUp() throws IOException {
+  void removingTheSourceGivesItsDiskUpWithoutAReceipt() throws IOException {
+    RetiredSources retired =
+        new RetiredSources(name -> RealFileTree.creating(root), (to, note) -> {});
     assertThat(start(card).check()).isEmpty();
     mount("");
-    setting = "settle 2s";
+    retired.setInactive(List.of());
     assertThat(start(card).check()).isPresent();
     assertThat(start(card).check()).isPresent();
-    setting = "settle 3s";
-    assertThat(start(card).check()).isEmpty();
-    setting = "settle 2s";
+    retired.setInactive(List.of("camera"));
     assertThat(start(card).check()).isEmpty();
   }
 }

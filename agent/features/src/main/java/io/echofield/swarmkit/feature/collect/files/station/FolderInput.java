@@ -36,8 +36,6 @@ public final class FolderInput implements SourceInput {
   /** How long changes are gathered before they are examined. */
   private static final long GATHER_MILLIS = 500;
 
-  private static final String DISK_FILE = "disk";
-
   private final FolderSetting source;
   private final Supplier<RealFileTree> folders;
   private final RealFileTree folder;
@@ -75,7 +73,7 @@ public final class FolderInput implements SourceInput {
     this.worker = worker;
     this.disk =
         new RememberedDisk(
-            FolderDisk.strict(Path.of(source.folder())), source.text(), state, DISK_FILE);
+            FolderDisk.strict(Path.of(source.folder())), state, RetiredSources.DISK_FILE);
     this.disks =
         new RealSourceDisks(
             Path.of(source.folder()), Path.of("/"), source.name(), turns, () -> worker.schedule(0));
@@ -109,11 +107,7 @@ public final class FolderInput implements SourceInput {
   }
 
   private Session open() throws IOException {
-    if (state.stat(RetiredSources.MARKER).isPresent()) {
-      // A source that is added again expects no disk.
-      state.delete(DISK_FILE);
-      state.delete(RetiredSources.MARKER);
-    }
+    state.delete(RetiredSources.MARKER);
     RandomGenerator random = new SecureRandom();
     Predicate<String> watch =
         path -> watcher.isPresent() && watcher.get().watch(path) && disks.reportsChanges(path);
