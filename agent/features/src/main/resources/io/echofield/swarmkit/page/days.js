@@ -76,7 +76,8 @@ export function withMessage(problem, days, today) {
     return problem;
   }
   const message = sentence(`Reported${period.from ? ` at ${moment(period.from, today)}` : ''}: ${period.why}`);
-  return { ...problem, why: [message, problem.why].filter(Boolean).join(' ') };
+  const prefixed = (text) => [message, text].filter(Boolean).join(' ');
+  return { ...problem, why: prefixed(problem.why), why_parts: problem.why_parts?.map((part, i) => (i === 0 ? prefixed(part) : part)) };
 }
 
 /**

@@ -83,15 +83,17 @@ export function troubles(problems, page, isOpen = false) {
 /** An acknowledged problem keeps its sign and loses its colour. */
 function line({ what, parts, count }, page, isOpen) {
   const [first] = parts;
-  const { id, state, why, known_until: known, by_itself: isQuiet } = first;
+  const { id, state, known_until: known, by_itself: isQuiet } = first;
+  const [why, ...further] = first.why_parts || [first.why];
   const look = known ? `${sign(state)} known` : isQuiet ? 'running known' : sign(state);
   const tag = known ? 'acknowledged' : isQuiet ? 'no action needed' : count > 1 && counted(count, 'problem');
   return html`<details class="problem ${look}" data-key="${id || what}" ${isOpen && html`open`}>
     <summary>
-      <b>${what}</b><span>${why || first.next}</span>${tag && html`<em>${tag}</em>`}
+      <b>${what}</b><span>${first.why || first.next}</span>${tag && html`<em>${tag}</em>`}
       <small>${age(first.age_s, page.answered, 'long')}</small>
     </summary>
     ${why && html`<p>${unbroken(why)}</p>`} ${parts.map((problem) => details(problem, page))}
+    ${further.map((text) => html`<p class="further"><b>Also:</b> ${unbroken(text)}</p>`)}
   </details>`;
 }
 

@@ -38,7 +38,8 @@ class PageMachineIT extends InLab {
     Files.setPosixFilePermissions(plugin, PosixFilePermissions.fromString("rwx------"));
     Path config =
         Files.writeString(
-            folder.resolve("van.yaml"), "health: {checks: {plugin: {box: " + plugin + "}}}\n");
+            folder.resolve("van.yaml"),
+            "health: {checks: {plugin: {box: " + plugin + ", lid: " + plugin + "}}}\n");
     Lab.Node van = lab.agent("van", "--config", config.toString());
     assertThat(van.ask("node.list", Map.of()).docs("nodes"))
         .singleElement()
@@ -49,6 +50,7 @@ class PageMachineIT extends InLab {
       browser.open(van.ask("page.link", Map.of()).text("link"));
       browser.show("node/van");
       browser.awaitText(".problems", "WARNING damp");
+      browser.awaitText(".problem .further", "lid");
       browser.awaitText("[data-key=box_up]", "warning");
       assertThat(browser.texts(".facts dt")).contains("Up for", "System");
       assertThat(
