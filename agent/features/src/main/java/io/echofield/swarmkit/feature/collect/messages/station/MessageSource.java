@@ -218,10 +218,16 @@ final class MessageSource implements Source, AutoCloseable {
             first, batch.offer().getEnd(), ProtoBytes.encode(batch.offer()), batch.content()));
   }
 
-  /** A parcel with dropped messages stays, because it is their only copy. */
+  /**
+   * A parcel with dropped messages stays, because it is their only copy. So does one of an earlier
+   * stream: after a restore, the confirmed numbers may be those of other messages.
+   */
   @Override
   public boolean isObsolete(Parcel parcel) {
-    return parcel.end() <= spool.state().getConfirmed();
+    return parcel.end() <= spool.state().getConfirmed()
+        && MessageBatch.offerOf(parcel)
+            .filter(offer -> offer.getStream() != spool.stream())
+            .isEmpty();
   }
 
   @Override

@@ -155,6 +155,11 @@ final class MessageSpool implements Closeable {
     return end;
   }
 
+  /** Returns the stream of the messages that this instance writes. */
+  long stream() {
+    return stream;
+  }
+
   SpoolCheckpoint state() {
     return state.build();
   }

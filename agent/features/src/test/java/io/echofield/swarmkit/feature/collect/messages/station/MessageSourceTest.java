@@ -11,6 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MessageSourceTest {
   private final MessageSimulation world = new MessageSimulation(1, 1_000_000);
@@ -105,5 +107,50 @@ class MessageSourceTest {
     world.expectsRetained = false;
     drives.forEach(drive -> drive.visitBase(100));
     assertThat(world.published).containsExactly(0, 1, 2, 3, 4);
+  }
+
+  @Test
+  void aLateCarriersMessagesAreSkippedOnlyIfTheyArrivedOrAreCountedAsDropped() {
+    MessageSimulation.Courier van = world.new Courier();
+    world.produce(5, 20);
+    van.visitStation(100);
+    world.produce(30, 50_000);
+    world.run(20_000);
+    van.visitBase(100);
+
+    assertThat(world.published).isSorted().doesNotHaveDuplicates().contains(34).doesNotContain(0);
+    assertThat(world.registry.all().get(0).getSummary().getMessages().getDropped())
+        .isEqualTo(35 - world.published.size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLateCarrierDeliversWhatARestoredStationHasForgotten(boolean visitsStationFirst) {
+    MessageSimulation.Courier van = world.new Courier();
+    Runnable restore = world.station.disk.backUp();
+    world.produce(2, 20);
+    van.visitStation(100);
+    world.station.stop(false);
+    restore.run();
+    world.run(1_000);
+    world.produce(3, 20);
+    world.run(30_000);
+    if (visitsStationFirst) {
+      van.visitStation(100);
+    }
+    van.visitBase(100);
+
+    assertThat(world.published).containsExactly(2, 3, 4, 0, 1);
+  }
+
+  @Test
+  void aCarrierDropsWhatTheLinkHasDelivered() {
+    MessageSimulation.Courier van = world.new Courier();
+    world.produce(2, 20);
+    van.visitStation(100);
+    world.run(30_000);
+    van.visitStation(100);
+
+    assertThat(van.parcels).isEmpty();
   }
 }
