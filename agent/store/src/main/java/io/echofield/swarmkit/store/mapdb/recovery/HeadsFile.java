@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.store.Crc;
@@ -30,8 +31,9 @@ import org.slf4j.LoggerFactory;
  * last batch with entries, and the highest sequence number of this node's logs and of each log with
  * orders.
  *
- * <p>The file is overwritten after a commit, without a sync. So it may be behind the journal, but
- * is never ahead of an intact one. The store also works without it. Not thread-safe.
+ * <p>The file is overwritten after a commit, and synced only the first time and before this node
+ * starts an action. So it may be behind the journal, but is never ahead of an intact one. The store
+ * also works without it. Not thread-safe.
  *
  * <p>Format, big-endian: CRC-32C (4 bytes) of the rest, its length (4), the batch (8), the current
  * heads and, after a loss, the heads at that time. Heads are a count (4), then log (10) and
@@ -56,6 +58,7 @@ public final class HeadsFile {
   private Optional<SortedMap<LogId, Long>> headsAtLoss = Optional.empty();
   private long lastBatch;
   private boolean isIntact;
+  private boolean isDamaged;
   private Optional<DiskFile> file = Optional.empty();
 
   HeadsFile(StoreFolder folder) {
@@ -65,13 +68,13 @@ public final class HeadsFile {
 
   void load() {
     try {
-      ByteBuffer stored = ByteBuffer.wrap(Arrays.copyOf(disk.read(path), BYTES_MAX));
+      byte[] content = disk.read(path);
+      ByteBuffer stored = ByteBuffer.wrap(Arrays.copyOf(content, BYTES_MAX));
       int crc = stored.getInt();
       int end = HEADER_BYTES + stored.getInt();
-      isIntact =
-          end > HEADER_BYTES
-              && end <= BYTES_MAX
-              && crc == Crc.of(stored.array(), Integer.BYTES, end);
+      boolean hasHeader = end > HEADER_BYTES && end <= BYTES_MAX;
+      isDamaged = content.length > 0 && !hasHeader;
+      isIntact = hasHeader && crc == Crc.of(stored.array(), Integer.BYTES, end);
       if (isIntact) {
         lastBatch = stored.getLong();
         heads.putAll(readHeads(stored));
@@ -82,6 +85,11 @@ public final class HeadsFile {
     } catch (IOException e) {
       LOG.debug("file={} state=not-read reason=\"{}\"", path, e.toString());
     }
+  }
+
+  /** Whether the file began with zeros or junk. An interrupted update leaves neither. */
+  boolean isDamaged() {
+    return isDamaged;
   }
 
   /** Returns a batch that was durable; 0 if none is known. */
@@ -102,16 +110,21 @@ public final class HeadsFile {
         ownSeq = counter.value();
       }
     }
-    boolean changed = batch < lastBatch;
+    boolean changed = batch < lastBatch || isDamaged;
+    isDamaged = false;
+    boolean startsAction = false;
     for (Write write : writes) {
       if (write instanceof Write.Append append) {
         changed = true;
-        add(append.stored().entry(), ownSeq);
+        Entry entry = append.stored().entry();
+        add(entry, ownSeq);
+        startsAction |=
+            ownSeq > 0 && entry.body() instanceof Body.Life life && life.phase() == Phase.RUNNING;
       }
     }
     if (changed) {
       lastBatch = batch;
-      save(false);
+      save(startsAction || file.isEmpty());
     }
   }
 
@@ -156,6 +169,7 @@ public final class HeadsFile {
           disk.delete(path); // A part of an unreadable block cannot be overwritten.
         }
         file = Optional.of(disk.openToWrite(path));
+        disk.forceFolder(path.getParent());
       }
       file.get().write(0, buffer.array(), 0, end);
       if (sync) {

@@ -124,7 +124,7 @@ public final class Recovery {
     LocalisedFileNames.correct(folder, entryCodec);
     try {
       chain.build();
-      if (isFormatDamaged || chain.foundDamage()) {
+      if (isFormatDamaged || heads.isDamaged() || chain.foundDamage()) {
         quarantine.markDamaged();
       }
       findHoleBeforeJournal(initialised);

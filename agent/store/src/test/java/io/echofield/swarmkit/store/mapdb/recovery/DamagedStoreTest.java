@@ -137,6 +137,20 @@ final class DamagedStoreTest {
   }
 
   @Test
+  void damagedHeadsAreReportedOnceBecauseTheyCanHideALoss() throws Exception {
+    Path folder = fill(7);
+    try (MapDbStore store = store(folder, damage(folder.resolve("heads"), Harm.ZEROS, 0))) {
+      store.open();
+      store.commit(List.of(new Write.Counter(Write.Counter.Name.SESSION, 1)));
+      Files.delete(store.damageMarker().orElseThrow());
+    }
+    try (MapDbStore store = store(folder, Disk.real())) {
+      store.open();
+      assertThat(store.damageMarker()).isEmpty();
+    }
+  }
+
+  @Test
   void junkInUnusedSpaceIsNoLoss() throws Exception {
     Path folder = fill(4);
     Path segment = segment(folder);
