@@ -28,6 +28,7 @@ import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.security.SecondCopy;
 import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.store.mapdb.journal.JournalReserve;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -177,6 +178,7 @@ public final class SwarmMove {
       if (Files.isDirectory(archiveDraft)) {
         NodeFolders archived = new NodeFolders(archiveDraft);
         move(folders.store(), archived.store());
+        JournalReserve.delete(archived.store());
         // The continuity file describes the old store and would not match the new one.
         move(folders.continuity(), archived.continuity());
         move(folders.taskStateCache(), archived.taskStateCache());

@@ -67,6 +67,13 @@ class SwarmMoveTest {
     assertThat(files(folders.root()).keySet()).noneMatch(name -> name.contains("copy-of"));
   }
 
+  @Test
+  void theOldLedgerKeepsNoReserve() throws Exception {
+    write("store/journal/.reserve", "zeros");
+    Path past = SwarmMove.replaceFiles(folders, SwarmMoveTest::fresh).orElseThrow();
+    assertThat(past.resolve("store/journal")).isEmptyDirectory();
+  }
+
   /** A membership file brings the key of another node. */
   @Test
   void aSuppliedKeyReplacesTheNodesOwn() throws Exception {

@@ -47,6 +47,11 @@ public final class JournalReserve {
     this.settings = settings;
   }
 
+  /** Deletes the unused reserve of a closed store that no agent will use again. */
+  public static void delete(Path storeFolder) throws IOException {
+    Disk.real().delete(new StoreFolder(storeFolder, Disk.real()).reserve());
+  }
+
   public boolean isInUse() {
     return segmentBytes > 0;
   }
