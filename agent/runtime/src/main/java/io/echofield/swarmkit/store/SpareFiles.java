@@ -239,11 +239,14 @@ public final class SpareFiles {
         .orElseThrow(SpareFiles::usedUp);
   }
 
-  /** Turns the files that this or a killed process has left into spares. */
+  /**
+   * Turns the files that this or a killed process has left into spares, unless a reader still has
+   * them open.
+   */
   private void wipeUsed() throws IOException {
     for (Path used : List.of(draft, replaced)) {
       try {
-        if (Files.exists(used) && hasOneName(used)) {
+        if (Files.exists(used) && hasOneName(used) && !isOpen(used)) {
           FolderSync.force(folder); // A power cut must not bring its former name back.
           long block = Math.min(BLOCK_BYTES, Files.getFileStore(folder).getBlockSize());
           overwrite(used, filler((Files.size(used) + block - 1) / block * block), /* sync= */ true);
@@ -274,11 +277,13 @@ public final class SpareFiles {
   }
 
   private List<Path> list(String prefix) {
-    return Stream.ofNullable(folder.toFile().list())
-        .flatMap(Stream::of)
-        .filter(name -> name.startsWith(prefix))
-        .map(folder::resolve)
+    return children(folder)
+        .filter(path -> path.getFileName().toString().startsWith(prefix))
         .toList();
+  }
+
+  private static Stream<Path> children(Path parent) {
+    return Stream.ofNullable(parent.toFile().list()).flatMap(Stream::of).map(parent::resolve);
   }
 
   private Path unusedName(int firstNumber) {
@@ -297,6 +302,23 @@ public final class SpareFiles {
   /** A file with a second name is still in use, or belongs to a backup. */
   private static boolean hasOneName(Path file) throws IOException {
     return Files.getAttribute(file, "unix:nlink", NOFOLLOW_LINKS).equals(1);
+  }
+
+  /** Whether a process has the file open. Touches no file elsewhere, whose disk may hang. */
+  private boolean isOpen(Path file) throws IOException {
+    Path top = folder.getParent().toRealPath();
+    for (Path descriptor :
+        children(Path.of("/proc")).flatMap(process -> children(process.resolve("fd"))).toList()) {
+      try {
+        if (Files.readSymbolicLink(descriptor).startsWith(top)
+            && Files.isSameFile(descriptor, file)) {
+          return true;
+        }
+      } catch (IOException e) {
+        // The descriptor was closed meanwhile.
+      }
+    }
+    return false;
   }
 
   private static boolean isPrivate(Path path) throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.machine.FolderListing;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,6 +55,14 @@ class SpareFilesTest {
     Path backup = Files.createLink(top.resolve("backup"), file);
     replace(file, "new");
     assertThat(backup).hasContent("old secret");
+  }
+
+  @Test
+  void aReaderKeepsTheOldContent() throws IOException {
+    try (InputStream reader = Files.newInputStream(file)) {
+      replace(file, "new");
+      assertThat(reader).hasContent("old secret");
+    }
   }
 
   @Test
