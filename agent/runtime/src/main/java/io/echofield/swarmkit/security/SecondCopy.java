@@ -154,7 +154,7 @@ public final class SecondCopy {
   }
 
   private static void delete(Path file) throws IOException {
-    for (Path each : List.of(pathOf(file), Path.of(pathOf(file) + ".new"))) {
+    for (Path each : List.of(pathOf(file), AtomicFile.draftOf(pathOf(file)))) {
       if (Files.exists(each, NOFOLLOW_LINKS)) {
         AtomicFile.delete(each);
       }

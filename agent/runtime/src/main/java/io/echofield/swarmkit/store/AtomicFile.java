@@ -48,7 +48,11 @@ public final class AtomicFile implements Closeable {
 
   /** Creates the temporary file {@code FILE.new}. */
   public static AtomicFile beside(Path file, FileAttribute<?>... attributes) throws IOException {
-    return new AtomicFile(file.resolveSibling(file.getFileName() + ".new"), attributes);
+    return new AtomicFile(draftOf(file), attributes);
+  }
+
+  public static Path draftOf(Path file) {
+    return file.resolveSibling(file.getFileName() + ".new");
   }
 
   /** Like {@link #beside}, with mode 0600 if the file system supports permissions. */

@@ -6,8 +6,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.store.AtomicFile;
-import io.echofield.swarmkit.store.FolderSync;
-import io.echofield.swarmkit.store.SpareFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -221,21 +219,17 @@ public final class SavedFile {
       if (traits.contains(Trait.CREATES_FOLDER)) {
         AtomicFile.createFolders(path.getParent());
       }
-      try (AtomicFile draft =
-          traits.contains(Trait.NOT_PRIVATE)
-              ? AtomicFile.beside(path)
-              : AtomicFile.privateBeside(path)) {
-        draft.out().write(content.toArray());
-        draft.commitWithoutFolderSync(path);
-      } catch (IOException e) {
-        if (traits.contains(Trait.CACHE)) {
-          throw e;
+      boolean isPrivate = !traits.contains(Trait.NOT_PRIVATE);
+      if (traits.contains(Trait.CACHE)) {
+        try (AtomicFile draft =
+            isPrivate ? AtomicFile.privateBeside(path) : AtomicFile.beside(path)) {
+          draft.out().write(content.toArray());
+          draft.commitWithoutFolderSync(path);
         }
-        SpareFiles.replace(
-            path, draft -> content.toArray(), !traits.contains(Trait.NOT_PRIVATE), e);
-      }
-      if (!traits.contains(Trait.CACHE)) {
-        FolderSync.force(path.toAbsolutePath().getParent());
+      } else if (isPrivate) {
+        AtomicFile.writePrivate(path, draft -> content.toArray());
+      } else {
+        AtomicFile.write(AtomicFile.draftOf(path), path, content.toArray());
       }
     }
 
