@@ -6,7 +6,8 @@ import java.util.stream.IntStream;
 
 /**
  * What a file with a {@link SecondCopy} contains. This decides which changes are damage, and which
- * are edits. Zeros, junk and a cut within a line are always damage.
+ * are edits. Zeros, junk and a cut within a line are always damage. So is a cut that removes the
+ * {@link #LAST_LINE}.
  */
 public enum CopiedContent {
   /** Nobody edits it, so each cut is damage. */
@@ -17,6 +18,10 @@ public enum CopiedContent {
   LOGINS,
   /** Consent or a pause. It is revocable, and its owner may empty it. */
   DECISION;
+
+  /** Ends a text, so that a cut at the end of a line differs from an edit. */
+  public static final String LAST_LINE =
+      "# Keep this last line. It shows that the file is complete.\n";
 
   private static final int SECTOR_BYTES = 512;
 
@@ -35,8 +40,9 @@ public enum CopiedContent {
       return this != DECISION;
     } else if (Arrays.mismatch(found, copy) == end) {
       String kept = FileText.decodeLenient(found);
-      return this == KEY
-          || !(kept.endsWith("\n") || FileText.decodeLenient(copy).startsWith(kept + "\n"));
+      String whole = FileText.decodeLenient(copy);
+      boolean lostLastLine = whole.endsWith(LAST_LINE) && end < copy.length - LAST_LINE.length();
+      return this == KEY || lostLastLine || !(kept.endsWith("\n") || whole.startsWith(kept + "\n"));
     }
     return !isBinary(copy) && (isBinary(found) || hasOverwrittenSector(found, copy));
   }

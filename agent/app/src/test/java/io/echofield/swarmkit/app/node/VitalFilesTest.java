@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.RosterFile;
+import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.feature.pause.Pause;
 import io.echofield.swarmkit.feature.pause.Pauses;
 import io.echofield.swarmkit.machine.FolderListing;
@@ -75,5 +76,27 @@ class VitalFilesTest {
     Files.delete(root.resolve("STOP"));
     new VitalFiles(folders).repair();
     assertThat(root).isDirectoryNotContaining("glob:**STOP");
+  }
+
+  @Test
+  void storedSettingsThatAreCutAtAnyLineKeepTheirLinks() throws Exception {
+    StoredSettings stored = StoredSettings.NONE.withOnlyLinks(List.of("mqtt://old", "mqtt://new"));
+    stored.write(folders);
+    List<String> lines = Files.readAllLines(folders.storedSettings());
+    for (int kept = 0; kept < lines.size(); kept++) {
+      Files.write(folders.storedSettings(), lines.subList(0, kept));
+      new VitalFiles(folders).repair();
+      assertThat(StoredSettings.read(folders)).isEqualTo(stored);
+    }
+  }
+
+  @Test
+  void aLinkThatWasDeletedByHandStaysDeleted() throws Exception {
+    StoredSettings.NONE.withOnlyLinks(List.of("mqtt://new", "mqtt://old")).write(folders);
+    Path file = folders.storedSettings();
+    Files.writeString(file, Files.readString(file).replaceAll(".*mqtt://old.*\n", ""));
+    new VitalFiles(folders).repair();
+    assertThat(StoredSettings.read(folders).links()).containsExactly("mqtt://new");
+    assertThat(folders.store()).isEmptyDirectory();
   }
 }

@@ -188,6 +188,7 @@ public record StoredSettings(
     write(text, BROKER, broker.map(HostPort::text));
     write(text, LINKS, links);
     write(text, INBOXES, inboxes);
+    text.append(CopiedContent.LAST_LINE);
     try {
       Path file = folders.storedSettings();
       SecondCopy.update(file, () -> PrivateText.write(file, text.toString()));

@@ -139,7 +139,7 @@ class DamagedFilesIT {
       if (intact == null || intact.length == 0 || Files.notExists(file.getParent())) {
         continue;
       }
-      Files.write(file, damage(intact, trial.harm()));
+      Files.write(file, damage(intact, trial));
       Optional<String> failure = startAndOrder();
       String line = machine + " " + root.relativize(file) + " " + trial.harm();
       System.out.println("damaged " + line + failure.map(" STRANDED "::concat).orElse(" ok"));
@@ -172,17 +172,19 @@ class DamagedFilesIT {
             contents -> !contents.isEmpty());
   }
 
-  private byte[] damage(byte[] intact, Harm harm) {
+  private byte[] damage(byte[] intact, FileHarm trial) {
     int used = intact.length;
     while (used > 1 && intact[used - 1] == 0) {
       used--;
     }
     int at = random.nextInt(used);
-    return switch (harm) {
+    return switch (trial.harm()) {
       case ZEROS -> new byte[intact.length];
-      // A text without its last lines is what an owner's edit leaves too, so cut within a line.
       case CUT_SHORT -> {
-        while (at > 1 && (intact[at] == '\n' || intact[at - 1] == '\n')) {
+        // Deleting the last lines of this file is how its owner withdraws consent.
+        while (trial.file().endsWith("accept.yaml")
+            && at > 1
+            && (intact[at] == '\n' || intact[at - 1] == '\n')) {
           at--;
         }
         yield Arrays.copyOf(intact, Math.max(1, at));
