@@ -3,7 +3,6 @@ package io.echofield.swarmkit.core.node.context;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.BlankSigner;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -21,12 +20,14 @@ import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.time.HybridClock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Numbers, stamps and signs the entries of this node, and opens a new epoch when the current epoch
@@ -142,22 +143,24 @@ public final class OwnLog {
    *     then
    */
   public Entry compose(Bytes task, Body body, long wallMillis) {
-    // Of two failures of one attempt, all releases show the one with the higher ID. A low ID lets
-    // the
-    // true failure win if a peer still has it.
-    int drafts =
+    Entry entry =
         body instanceof Body.Life life && life.equals(TaskSteps.resultLost(life))
-            ? LOW_ID_DRAFTS
-            : 1;
-    Entry entry = draft(task, body, wallMillis);
-    for (int i = 1; i < drafts; i++) {
-      Entry other = draft(task, body, wallMillis);
-      entry = other.id().compareTo(entry.id()) < 0 ? other : entry;
-    }
+            ? draftWithLowId(task, body, wallMillis)
+            : draft(task, body, wallMillis);
     lastSeq++;
-    EntryId id = entry.id();
-    chain = chain.map(before -> hash.chain(before, id));
+    chain = chain.map(before -> hash.chain(before, entry.id()));
     return entry;
+  }
+
+  /**
+   * Of two failures of one attempt, all releases show the one with the higher ID. A low ID lets the
+   * true failure win if a peer still has it.
+   */
+  private Entry draftWithLowId(Bytes task, Body body, long wallMillis) {
+    return Stream.generate(() -> draft(task, body, wallMillis))
+        .limit(LOW_ID_DRAFTS)
+        .min(Comparator.comparing(Entry::id))
+        .orElseThrow();
   }
 
   private Entry draft(Bytes task, Body body, long wallMillis) {
