@@ -44,10 +44,10 @@ final class LibraryPacker {
    * megabyte that this saves in the package costs 2.5 MB of disk; other jars cost more.
    */
   private static final String UNCOMPRESSED =
-      "{elsa,guava,guice,jackson-core,jmdns,logback,lz4-java,snakeyaml}-*";
+      "{elsa,guava,guice,jackson-core,jmdns,kotlin-stdlib,logback,lz4-java,snakeyaml}-*";
 
   /** Other large jars, which only lose the names of their local variables. */
-  private static final String COMPRESSED = "{kotlin-stdlib,protobuf-java}-*";
+  private static final String COMPRESSED = "protobuf-java-*";
 
   /** Jars compiled for Java 5. Java puts such classes into no second class archive. */
   private static final String OUTDATED = "{picocli,javax.inject}-*";
