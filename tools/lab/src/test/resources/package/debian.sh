@@ -45,10 +45,11 @@ step 'let the service delete in the ordinary folders of a camera that runs as ro
 camera=/srv/echofield/camera
 (umask 022 && mkdir -p $camera/{day,bound,disk} /srv/outside /srv/echofield/other)
 mkdir -m 0700 $camera/private
+mkdir -m 0775 $camera/group
 ln -s /srv/outside $camera/link
 mount --bind /srv/outside $camera/bound
 mount -t tmpfs -o mode=755 disk $camera/disk
-touch $camera/{day,disk}/1.jpg
+touch $camera/{day,disk,group}/1.jpg
 request_rights() { printf 'allow-subfolders\nfolder=%s\n' "$1" | echofield act-as-root; }
 [[ $(request_rights $camera) == untried* ]] || fail 'rights were given without consent'
 cp /etc/echofield/service.yaml /tmp/service.yaml
@@ -58,7 +59,7 @@ for folder in /srv/outside $camera/link; do
 done
 request_rights $camera
 cp /tmp/service.yaml /etc/echofield/service.yaml
-as echofield rm -f $camera/{day,disk}/1.jpg || fail 'a folder needs setfacl'
+as echofield rm -f $camera/{day,disk,group}/1.jpg || fail 'a folder needs setfacl'
 said=$(ls -ld /srv/outside /srv/echofield/{collected,other} $camera/private)
 [[ $said != *+* ]] || fail "too many folders have an ACL: $said"
 (umask 077 && touch $camera/day/secret)

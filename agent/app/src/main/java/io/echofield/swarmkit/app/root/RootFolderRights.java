@@ -31,7 +31,9 @@ public final class RootFolderRights implements FolderRights {
   private static final Path PACKAGED_SCRIPT = Path.of("/usr/share/echofield/allow-subfolders");
 
   /** The only folders that the script changes. */
-  private static final Map<String, Object> ORDINARY = Map.of("uid", 0, "gid", 0, "mode", 040755);
+  private static final List<Map<String, Object>> ORDINARY =
+      List.of(
+          Map.of("uid", 0, "gid", 0, "mode", 040755), Map.of("uid", 0, "gid", 0, "mode", 040775));
 
   private static final long CALL_NANOS_MAX = TimeUnit.SECONDS.toNanos(90);
 
@@ -44,7 +46,7 @@ public final class RootFolderRights implements FolderRights {
   public void request(String sourceFolder, Path denied) throws IOException {
     if (!Path.of(sourceFolder).startsWith(TOP)
         || !ThisUser.name().equals(RootSetup.CALLER)
-        || !Files.readAttributes(denied, "unix:uid,gid,mode").equals(ORDINARY)) {
+        || !ORDINARY.contains(Files.readAttributes(denied, "unix:uid,gid,mode"))) {
       return;
     }
     long now = System.nanoTime();
