@@ -53,6 +53,10 @@ class FullDiskIT {
     TMPFS,
     /** Copies on writing, so that even what is allocated needs space again. */
     BTRFS,
+
+    /** Keeps metadata in the same blocks as data, so a full one refuses even to rename a file. */
+    BTRFS_MIXED,
+
     EXT4
   }
 
@@ -61,7 +65,8 @@ class FullDiskIT {
     disk =
         switch (kind) {
           case TMPFS -> MountedDisk.inMemory(data, 16);
-          case BTRFS -> MountedDisk.ofBlocks(data, 48, "mkfs.btrfs", "-q", "--mixed");
+          case BTRFS -> MountedDisk.ofBlocks(data, 256, "mkfs.btrfs", "-q");
+          case BTRFS_MIXED -> MountedDisk.ofBlocks(data, 48, "mkfs.btrfs", "-q", "--mixed");
           case EXT4 -> MountedDisk.ofBlocks(data, 48, "mkfs.ext4", "-q");
         };
   }
@@ -91,6 +96,10 @@ class FullDiskIT {
     assertThat(small.taskIds()).isEqualTo(acknowledged);
 
     Files.delete(filler);
+    if (kind == Kind.BTRFS) {
+      // It frees the space with its next commit, which may be 30 s away.
+      assertThat(lab.runProgram(List.of("sync", "-f", "" + filler.getParent())).exit()).isZero();
+    }
     await("it takes tasks again", SECONDS)
         .pollInterval(Duration.ofMillis(200))
         .until(() -> add().exit() == 0);
@@ -136,7 +145,7 @@ class FullDiskIT {
   }
 
   @ParameterizedTest(name = "{0}")
-  @EnumSource(names = {"TMPFS", "EXT4"}) // A full btrfs with mixed blocks refuses to rename.
+  @EnumSource(names = {"TMPFS", "EXT4", "BTRFS"})
   void onAFullDiskANodeStartsRepairsAndObeys(Kind kind) throws Exception {
     mount(kind);
     Path up = Files.createFile(folder.resolve("up"));
