@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.broker.embed;
 
-import io.echofield.swarmkit.broker.BrokerDamageMarker;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerException;
+import io.echofield.swarmkit.broker.QuarantinedStore;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.store.AtomicFile;
@@ -22,6 +22,9 @@ final class StoreFallback {
   private static final Logger LOG = LoggerFactory.getLogger(ChildBroker.class);
   private static final int ATTEMPTS = 2;
 
+  /** The name of the store while the broker is tried without it. */
+  private static final String SUSPECT = "data.suspect";
+
   private StoreFallback() {}
 
   /** Starts the broker. After a failure, no process is left. */
@@ -32,6 +35,7 @@ final class StoreFallback {
   static BrokerEndpoints launch(Path folder, BrokerLaunch launch, BooleanSupplier isStopping)
       throws BrokerException {
     Path store = BrokerFolders.of(folder).data();
+    quarantineSuspect(folder); // The agent may have been killed during the trial.
     boolean isUsed = Files.exists(store.resolve("persistence"));
     for (int attempt = 1; ; attempt++) {
       try {
@@ -44,7 +48,8 @@ final class StoreFallback {
           throw e;
         } else if (attempt == ATTEMPTS) {
           BrokerEndpoints endpoints = launchWithout(store, launch, e);
-          report(folder, e);
+          LOG.warn("broker=child store=quarantined reason=\"{}\"", e.getMessage());
+          quarantineSuspect(folder);
           return endpoints;
         }
       }
@@ -53,15 +58,14 @@ final class StoreFallback {
 
   private static BrokerEndpoints launchWithout(
       Path store, BrokerLaunch launch, BrokerException failure) throws BrokerException {
-    Path quarantined = store.resolveSibling("data.corrupt");
+    Path suspect = store.resolveSibling(SUSPECT);
     try {
-      FolderRemoval.remove(quarantined);
-      AtomicFile.rename(store, quarantined);
+      AtomicFile.rename(store, suspect);
       try {
         return launch.run();
       } catch (BrokerException e) {
         FolderRemoval.remove(store);
-        AtomicFile.rename(quarantined, store);
+        AtomicFile.rename(suspect, store);
         throw e;
       }
     } catch (IOException e) {
@@ -70,12 +74,14 @@ final class StoreFallback {
     }
   }
 
-  private static void report(Path folder, BrokerException failure) {
-    LOG.warn("broker=child store=quarantined reason=\"{}\"", failure.getMessage());
+  private static void quarantineSuspect(Path folder) {
     try {
-      Files.write(BrokerDamageMarker.pathIn(folder), new byte[0]);
+      if (Files.exists(folder.resolve(SUSPECT))) {
+        FolderRemoval.remove(QuarantinedStore.pathIn(folder));
+        AtomicFile.rename(folder.resolve(SUSPECT), QuarantinedStore.pathIn(folder));
+      }
     } catch (IOException e) {
-      LOG.warn("broker=child marker=not-saved reason=\"{}\"", FileErrors.of(e));
+      LOG.warn("broker=child store=not-quarantined reason=\"{}\"", FileErrors.of(e));
     }
   }
 }

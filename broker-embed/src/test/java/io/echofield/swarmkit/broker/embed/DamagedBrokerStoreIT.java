@@ -3,7 +3,7 @@ package io.echofield.swarmkit.broker.embed;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.broker.BrokerDamageMarker;
+import io.echofield.swarmkit.broker.QuarantinedStore;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ class DamagedBrokerStoreIT {
       Files.write(oldest, new byte[(int) Files.size(oldest)]);
 
       try (Client client = Client.node(broker.start(state -> {}).port(), "n1")) {
-        assertThat(BrokerDamageMarker.pathIn(folder)).exists();
+        assertThat(QuarantinedStore.pathIn(folder)).exists();
         assertThat(client.publish("swarm/beacon/n1", "back", true)).isZero();
         assertThat(client.subscribe("swarm/#", 0)).isZero();
         await().until(() -> client.received().contains("swarm/beacon/n1=back"));

@@ -3,9 +3,9 @@ package io.echofield.swarmkit.broker.embed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.echofield.swarmkit.broker.BrokerDamageMarker;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerException;
+import io.echofield.swarmkit.broker.QuarantinedStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ class StoreFallbackTest {
       useStore();
       launch(() -> Files.exists(messages));
       assertThat(folder.resolve("data.corrupt/persistence")).exists();
-      assertThat(Files.deleteIfExists(BrokerDamageMarker.pathIn(folder))).isTrue();
+      assertThat(folder.resolve("data.suspect")).doesNotExist();
     }
   }
 
@@ -55,6 +55,13 @@ class StoreFallbackTest {
     launch(() -> starts == 1);
     assertThatThrownBy(() -> launch(() -> true)).hasMessage("ended");
     assertThat(messages).exists();
-    assertThat(BrokerDamageMarker.pathIn(folder)).doesNotExist();
+    assertThat(QuarantinedStore.pathIn(folder)).doesNotExist();
+  }
+
+  @Test
+  void aKillDuringTheTrialDoesNotHideTheLoss() throws Exception {
+    Files.move(messages.getParent(), folder.resolve("data.suspect"));
+    launch(() -> false);
+    assertThat(QuarantinedStore.pathIn(folder).resolve("persistence")).exists();
   }
 }

@@ -82,6 +82,7 @@ public final class ReadingReasons {
           case "key_files_lost" -> ProblemCode.KEY_FILES_LOST;
           case "ledger_files_lost" -> ProblemCode.LEDGER_FILES_LOST;
           case "data_damaged" -> ProblemCode.DATA_DAMAGED;
+          case "broker_damaged" -> ProblemCode.BROKER_DAMAGED;
           case "duplicate_node" -> ProblemCode.DUPLICATE_NODE;
           case "heap_pct" -> ProblemCode.HEAP_HIGH;
           case "heap_full" -> ProblemCode.HEAP_FULL;

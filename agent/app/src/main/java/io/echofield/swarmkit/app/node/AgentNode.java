@@ -61,7 +61,6 @@ import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.KnownActions;
 import io.echofield.swarmkit.store.SpareFiles;
 import io.echofield.swarmkit.store.StoreException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +76,6 @@ public final class AgentNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AgentNode.class);
   private static final Key<Optional<BrokerFactory>> BROKERS = new Key<>() {};
   private static final long STOP_GRACE_MILLIS = 3_000;
-  private static final Duration REFILL_INTERVAL = Duration.ofMinutes(1);
 
   // Set at construction.
   private final boolean live;
@@ -241,7 +239,7 @@ public final class AgentNode implements AutoCloseable {
       }
       openStore();
       if (live) {
-        keepSpareFiles();
+        new SpareFiles(settings.dataDir()).refill(SpareFiles.BYTES_MAX);
         answerJoins(injector.getInstance(EnrolmentDispatcher.class));
       }
       features.start();
@@ -256,13 +254,6 @@ public final class AgentNode implements AutoCloseable {
       close();
       throw e;
     }
-  }
-
-  private void keepSpareFiles() {
-    SpareFiles spares = new SpareFiles(settings.dataDir());
-    spares.refill(SpareFiles.BYTES_MAX);
-    timers.schedulePeriodic(
-        "spare-files", REFILL_INTERVAL, REFILL_INTERVAL, () -> spares.refill(SpareFiles.BYTES_MAX));
   }
 
   /** Starts the task event publisher, broker, mDNS discovery and hub, as configured. */

@@ -71,7 +71,7 @@ final class NodeComposition {
         binder ->
             MapBinder.newMapBinder(binder, String.class, HealthCheck.class)
                 .addBinding("data folder")
-                .to(LostFilesCheck.class)
+                .to(DataFolderCheck.class)
                 .asEagerSingleton());
     modules.add(new RemedyModule(settings, machineState));
     modules.add(

@@ -74,6 +74,7 @@ public final class ReadingText {
           new Template("key_files_lost", "the data folder", "has lost keys or fleet.yaml"),
           new Template("ledger_files_lost", "the ledger", "has lost files"),
           new Template("data_damaged", "the data folder", "was damaged"),
+          new Template("broker_damaged", "the broker", "has lost messages"),
           new Template("duplicate_node", "the node's key", "is used by two machines"),
           new Template("heap_pct", "the heap", "is # % full"),
           new Template("heap_full", "the heap", "has no room for new tasks"),

@@ -57,6 +57,7 @@ final class HealthyReadings {
           Map.entry("key_files_lost", NONE),
           Map.entry("ledger_files_lost", NONE),
           Map.entry("data_damaged", NONE),
+          Map.entry("broker_damaged", NONE),
           Map.entry("store_failed", NONE),
           Map.entry("store_full", NONE),
           Map.entry("swap_pct", new Range(0, 10)),

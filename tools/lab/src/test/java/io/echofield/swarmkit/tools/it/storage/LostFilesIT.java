@@ -25,6 +25,11 @@ class LostFilesIT {
     try (OrderedFleet fleet = new OrderedFleet(folder, 1, "")) {
       fleet.join(VAN, "");
       fleet.awaitAll();
+      Path quarantined = Files.createDirectories(fleet.file(VAN, "data/broker/data.corrupt"));
+      awaitProblem(fleet, "broker-damaged", true);
+      Files.delete(quarantined);
+      awaitProblem(fleet, "broker-damaged", false);
+
       FolderRemoval.remove(fleet.file(VAN, "data/store/journal"));
       awaitProblem(fleet, "ledger-files-lost", true);
       Path key = fleet.file(VAN, "data/keys/node.key");

@@ -5,19 +5,20 @@ import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
-import io.echofield.swarmkit.broker.BrokerDamageMarker;
+import io.echofield.swarmkit.broker.QuarantinedStore;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.store.NodeStore;
-import io.echofield.swarmkit.store.mapdb.recovery.Quarantine;
+import io.echofield.swarmkit.store.SpareFiles;
 import jakarta.inject.Inject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,15 +27,19 @@ import java.util.stream.Stream;
 
 /**
  * Reports deleted files that the next start needs. The node keeps working from memory and open
- * files, so nothing else would show the loss in time. Also repairs the {@link VitalFiles}, and
- * reports a data folder that was damaged. Produces no reading if all is intact.
+ * files, so nothing else would show the loss in time. Also repairs the {@link VitalFiles}, refills
+ * the {@link SpareFiles}, and reports a data folder that was damaged. Produces no reading if all is
+ * intact.
  */
-final class LostFilesCheck implements HealthCheck {
+final class DataFolderCheck implements HealthCheck {
   /** An agent may run for years, and its broker reads its key again after each crash. */
   private static final long REPAIR_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
 
+  private static final long REFILL_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
+
   private final NodeFolders folder;
-  private final boolean hasBroker;
+  private final SpareFiles spares;
+
   private final NodeStore store;
   private final List<Path> keyFiles;
 
@@ -45,11 +50,12 @@ final class LostFilesCheck implements HealthCheck {
   private final Set<Path> seenKeyFiles = ConcurrentHashMap.newKeySet();
 
   private volatile long repairedNanos = System.nanoTime();
+  private volatile long refilledNanos = System.nanoTime();
 
   @Inject
-  LostFilesCheck(Settings settings, NodeStore store) {
+  DataFolderCheck(Settings settings, NodeStore store) {
     this.folder = new NodeFolders(settings.dataDir());
-    this.hasBroker = settings.broker().enabled();
+    this.spares = new SpareFiles(folder.root());
     Stream<String> names =
         Stream.of(
             NodeKeyFile.NAME,
@@ -88,7 +94,12 @@ final class LostFilesCheck implements HealthCheck {
         lost.isEmpty()
             ? toFindings("ledger_files_lost", store.lostFiles())
             : toFindings("key_files_lost", lost);
-    return store.damageMarker().map(LostFilesCheck::damageFindings).map(found::and).orElse(found);
+    Optional<Path> brokerStore =
+        Optional.of(QuarantinedStore.pathIn(folder.broker()))
+            .filter(path -> path.toFile().exists());
+    return found
+        .and(damageFindings("data_damaged", store.damageMarker()))
+        .and(damageFindings("broker_damaged", brokerStore));
   }
 
   private void repairIfDue(boolean keyIsDeleted) {
@@ -96,15 +107,20 @@ final class LostFilesCheck implements HealthCheck {
       repairedNanos = System.nanoTime();
       new VitalFiles(folder).repair();
     }
-    if (hasBroker && BrokerDamageMarker.pathIn(folder.broker()).toFile().delete()) {
-      Quarantine.markDamaged(folder.store());
+    if (System.nanoTime() - refilledNanos > REFILL_INTERVAL_NANOS) {
+      refilledNanos = System.nanoTime();
+      spares.refill(SpareFiles.BYTES_MAX);
     }
   }
 
-  private static Findings damageFindings(Path marker) {
-    Reading reading = new Reading("data_damaged", 1_000, HealthState.DEGRADED);
+  private static Findings damageFindings(String name, Optional<Path> marker) {
+    if (marker.isEmpty()) {
+      return Findings.of(List.of());
+    }
+    Reading reading = new Reading(name, 1_000, HealthState.DEGRADED);
+    String state = Files.exists(marker.get()) ? " exists" : " appears when the disk has room";
     return new Findings(
-        List.of(reading), List.of(), new TreeMap<>(Map.of(reading.name(), marker + " exists")));
+        List.of(reading), List.of(), new TreeMap<>(Map.of(name, marker.get() + state)));
   }
 
   private static Findings toFindings(String name, List<Path> lost) {
