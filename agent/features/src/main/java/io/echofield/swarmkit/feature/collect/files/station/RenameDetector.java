@@ -23,6 +23,9 @@ final class RenameDetector {
   /** A file that left so soon after a change may have changed once more, unseen. */
   private static final long WRITING_MILLIS = 1_000;
 
+  /** A change may be noticed late, so the dates must also show that the writing continued. */
+  private static final long WRITING_PAUSE_SECONDS_MAX = 60;
+
   private final FileTree folder;
 
   private final Map<FileIndex.Key, Sought> soughtByKey = new LinkedHashMap<>();
@@ -168,7 +171,10 @@ final class RenameDetector {
     TrackedFile earlier = sought.file();
     Sighting seen = file.seen();
     boolean wasBeingWritten =
-        sought.sinceMillis() - earlier.changedMillis() < WRITING_MILLIS && earlier.isQueued();
+        sought.sinceMillis() - earlier.changedMillis() < WRITING_MILLIS
+            && seen.modifiedSeconds() - earlier.seen().modifiedSeconds()
+                <= WRITING_PAUSE_SECONDS_MAX
+            && earlier.isQueued();
     boolean mayBeFinished =
         (earlier.is(Mark.EDITED) && wasBeingWritten && seen.size() >= earlier.seen().size())
             || (seen.size() > 0 && seen.endsLike(earlier.seen()));

@@ -59,7 +59,9 @@ final class Rewinder {
             .setParent(branch.orElse(losses.branch()))
             .setPiece(branch.isPresent() ? position.getNumber() : guess)
             .build();
-    if (branch.isEmpty() && position.getNumber() > own) {
+    // After a new beginning, late carriers can take the receiver ahead too.
+    boolean hasBegunAgain = own == 0 && losses.branch() > 0;
+    if (branch.isEmpty() && position.getNumber() > own && !hasBegunAgain) {
       files.lossDetector().onStationRestored();
     }
     long shared = Math.min(own, losses.lastSharedPiece(fork));

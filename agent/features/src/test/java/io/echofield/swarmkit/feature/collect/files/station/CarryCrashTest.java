@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -119,6 +120,16 @@ class CarryCrashTest {
       throw new AssertionError(
           "-Dechofield.carry.seeds=1 -Dechofield.seed=" + seed + ": " + e + "\n" + sim.story(), e);
     }
+  }
+
+  @Test
+  void lateParcelsFromAFullStationDoNotPassForItsRestore() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(1_170_043);
+  }
+
+  @Test
+  void aNewFileWithTheInodeOfOneThatWasEditedLongAgoIsNoRename() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(1_170_270);
   }
 
   /** A large file needs several pieces on a small carrier. */
