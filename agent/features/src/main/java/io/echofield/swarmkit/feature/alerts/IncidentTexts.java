@@ -177,11 +177,10 @@ final class IncidentTexts {
             ? first.name() + " is unwell" + formatChecks(alert)
             : MessageCatalog.of(ReadingReasons.of(first.name(), faults.get(0)))
                 .replaceFirst("\\.$", "");
+    List<String> others =
+        faults.stream().map(Reading::name).map(ReadingText::subject).distinct().skip(1).toList();
     return what
-        + (faults.size() <= 1
-            ? ""
-            : "; also critical: "
-                + formatChecks(faults.stream().skip(1).map(Reading::name).toList()))
+        + (others.isEmpty() ? "" : "; also critical: " + Texts.joinWithAnd(others))
         + (machines.size() == 1
             ? ""
             : "; the same on " + names(machines.subList(1, machines.size())));

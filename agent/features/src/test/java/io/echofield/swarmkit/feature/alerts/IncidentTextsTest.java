@@ -128,6 +128,19 @@ class IncidentTextsTest {
   }
 
   @Test
+  void namesAFullDiskOnce() {
+    AlertedMachine full =
+        machine(
+            "mast-4",
+            HealthState.CRITICAL,
+            new Reading("disk_free_pct", 0, HealthState.CRITICAL),
+            new Reading("store_full", 1_000, HealthState.CRITICAL));
+
+    assertThat(text(Stage.BEGUN, Kind.CRITICAL, "", List.of(full), List.of(), 0, 1))
+        .doesNotContain("also critical");
+  }
+
+  @Test
   void describesSeveralMachinesWithOneCause() {
     assertThat(text(Stage.BEGUN, Kind.SILENT, "radio", masts(1, 2, 3), List.of(), 0, 1))
         .isEqualTo(
