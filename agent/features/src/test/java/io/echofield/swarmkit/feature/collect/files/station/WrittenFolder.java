@@ -27,6 +27,7 @@ final class WrittenFolder {
 
   private final SimulatedTree disk;
   private final List<WrittenFile> files = new ArrayList<>();
+  private final List<WrittenFile> undeleted = new ArrayList<>();
   private long session = -1;
 
   /** Whether the agent was restored, and may not know that yet. */
@@ -51,6 +52,11 @@ final class WrittenFolder {
     return files.stream().filter(file -> file.gone).toList();
   }
 
+  /** Returns the files whose deletion a power cut has undone, also if they are gone again. */
+  List<WrittenFile> undeleted() {
+    return undeleted;
+  }
+
   Optional<WrittenFile> find(String path) {
     return present().stream().filter(file -> file.path().equals(path)).findAny();
   }
@@ -64,6 +70,8 @@ final class WrittenFolder {
     WrittenFile file = create(path);
     file.createdMillis = 0;
     file.returned = true;
+    undeleted.add(file);
+
     file.content = content;
     file.modified.accept(modifiedSeconds(path));
     markChanged(file);
