@@ -8,6 +8,7 @@ import io.echofield.swarmkit.data.delivery.base.FoundFiles;
 import io.echofield.swarmkit.data.delivery.base.ReportedSummaries;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.feature.collect.files.KnownFailures;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.FileSegment;
@@ -78,11 +79,9 @@ final class CarriedPieces {
 
   /** A receipt from before a restore may have confirmed a piece that has failed since. */
   private boolean reliesOnFailedPiece(SourceReport report) throws IOException {
-    long unknown = report.getFailuresKnownBefore();
-    return unknown > 0
-        && store.failures(key).stream()
-            .anyMatch(
-                failure -> unknown <= failure.getLast() && failure.getLast() <= confirmedNumber);
+    KnownFailures known = KnownFailures.of(report);
+    return store.failures(key).stream()
+        .anyMatch(failure -> !known.contains(failure) && failure.getLast() <= confirmedNumber);
   }
 
   /** Whether the source's hold concerns only pieces that the receiver has moved past. */

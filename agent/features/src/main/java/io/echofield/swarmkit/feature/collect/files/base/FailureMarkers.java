@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.io.TreePaths;
+import io.echofield.swarmkit.feature.collect.files.KnownFailures;
 import io.echofield.swarmkit.wire.collect.PieceFailure;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -67,9 +68,12 @@ final class FailureMarkers {
    * Joins the failures that the source has seen into one. They cannot be forgotten, because the
    * station may be restored from a backup.
    */
-  void joinThrough(long number) throws IOException {
+  void joinThrough(long number, KnownFailures known) throws IOException {
     List<PieceFailure> seen =
-        all().stream().filter(failure -> failure.getLast() <= number).toList();
+        all().stream()
+            .filter(failure -> failure.getLast() <= number)
+            .takeWhile(known::contains)
+            .toList();
     if (seen.size() > 1) {
       PieceFailure joined =
           PieceFailure.newBuilder()

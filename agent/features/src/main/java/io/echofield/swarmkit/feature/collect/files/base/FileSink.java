@@ -11,6 +11,7 @@ import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.feature.collect.files.KnownFailures;
 import io.echofield.swarmkit.feature.collect.files.PieceFailures;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.wire.collect.CollectHold;
@@ -105,10 +106,9 @@ public final class FileSink implements Sink {
 
   private void takeNoteOf(SourceKey key, SourceReport report) throws IOException {
     SourceInbox inbox = store.inbox(key);
-    long known =
-        report.getFailuresKnownBefore() > 0 ? report.getFailuresKnownBefore() - 1 : Long.MAX_VALUE;
+
     if (store.hasPassed(key, report.getConfirmed())) {
-      inbox.failures().joinThrough(Math.min(known, report.getConfirmed().getNumber()));
+      inbox.failures().joinThrough(report.getConfirmed().getNumber(), KnownFailures.of(report));
     }
     if (report.getLostHashesCount() > 0) {
       registry.recordFound(key, inbox.arrived(FoundFiles.missing(registry.get(key))));

@@ -194,7 +194,8 @@ public final class FileSource implements Source, AutoCloseable {
     return SourceReport.newBuilder()
         .setSummary(summary())
         .setConfirmed(chain.confirmed())
-        .setFailuresKnownBefore(chain.lastFailure() + 1);
+        .setFailuresKnownBefore(chain.saved().getLastFailure() + 1)
+        .addAllFailedPieces(chain.saved().getFailedPiecesList());
   }
 
   private long receiptNeededMillis(SourceSummary summary) {

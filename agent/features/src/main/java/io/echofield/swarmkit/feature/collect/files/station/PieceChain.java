@@ -100,11 +100,6 @@ final class PieceChain {
     return checkpoint.get().getSerial();
   }
 
-  /** Returns the last piece whose failure the stream has dealt with. */
-  long lastFailure() {
-    return checkpoint.get().getLastFailure();
-  }
-
   boolean isLastReceiver(Author receiver) {
     return checkpoint.get().getReceiver().equals(ProtoBytes.proto(receiver.bytes()));
   }
@@ -321,6 +316,7 @@ final class PieceChain {
             .clearUnfinished()
             .clearConfirmed()
             .setLastFailure(position.getNumber())
+            .clearFailedPieces()
             .setSerial(random.nextLong()));
     fixed.releaseThrough(Long.MAX_VALUE);
     index.setConfirmedPiece(position.getNumber());

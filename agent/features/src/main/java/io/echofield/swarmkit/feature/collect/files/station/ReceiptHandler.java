@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.feature.collect.files.KnownFailures;
 import io.echofield.swarmkit.feature.collect.files.PieceFailures;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.wire.collect.CollectHold;
@@ -131,7 +132,8 @@ final class ReceiptHandler {
     Set<Long> failed = new HashSet<>();
     for (long number = first; number <= last; number++) {
       for (PieceFailure failure : PieceFailures.of(receipt, number)) {
-        requeueMissed(number, failure, next.setLastFailure(number));
+        requeueMissed(number, failure, next);
+        KnownFailures.add(next, number, failure);
         failed.add(number);
       }
     }
@@ -157,15 +159,20 @@ final class ReceiptHandler {
    */
   private void resendAfterLateFailures(PieceReceipt receipt) throws IOException {
     for (PieceFailure failure : receipt.getFailuresList()) {
-      if (chain.saved().getLastFailure() < failure.getLast()
+      if (!KnownFailures.of(chain.saved()).contains(failure)
           && failure.getLast() <= chain.confirmed().getNumber()) {
-        long first = Math.max(failure.getFirst(), chain.saved().getLastFailure() + 1);
+        long first =
+            Math.min(
+                failure.getLast(),
+                Math.max(failure.getFirst(), chain.saved().getLastFailure() + 1));
         tracker.resendAfter(
             failure.getFirst() - 1,
             piece -> piece < first || piece > failure.getLast(),
             fixed.oldestMillis(files.clock().getAsLong()));
         files.losses().loseBetween(first, failure.getLast());
-        chain.save(chain.changed().setLastFailure(failure.getLast()));
+        SourceCheckpoint.Builder next = chain.changed();
+        KnownFailures.add(next, failure.getLast(), failure);
+        chain.save(next);
         scanner.requestScan();
       }
     }
