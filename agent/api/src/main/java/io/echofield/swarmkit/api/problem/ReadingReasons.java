@@ -47,6 +47,8 @@ public final class ReadingReasons {
       case SPOOL_FULL -> ProblemCode.COLLECT_SPOOL_FULL;
       case DROPPED -> ProblemCode.COLLECT_DROPPED;
       case NOT_PUBLISHED -> ProblemCode.COLLECT_NOT_PUBLISHED;
+      case NOT_STORED -> ProblemCode.COLLECT_NOT_STORED;
+      case LITTLE_ROOM -> ProblemCode.COLLECT_LITTLE_ROOM;
       case REFUSED -> ProblemCode.COLLECT_REFUSED;
     };
   }

@@ -117,6 +117,8 @@ accept:
 collected:
   folder: /srv/echofield/collected
   quota: half
+  # The room for each station's messages, as CSV files: a size, a tenth of the disk, or off.
+  messages: tenth
   broker: embedded
   # Removed stations whose data on vans and drives is stored, or deleted.
   #rescue: station-1

@@ -18,6 +18,8 @@ public enum CollectReading {
   RECEIVER_FULL("_dir_full", "has no disk space"),
   RECEIVER_FAILED("_dir_failed", "cannot be written"),
   NOT_PUBLISHED("_unpublished", "messages cannot be published"),
+  NOT_STORED("_not_stored", "messages cannot be stored"),
+  LITTLE_ROOM("_little_room", "messages have little room left"),
   REFUSED("_set_aside", "messages were refused"),
   DROPPED("_msgs_lost", "has dropped messages"),
   SPOOL_FULL("_spool_full", "has a nearly full spool"),
@@ -62,6 +64,8 @@ public enum CollectReading {
     return this == RECEIVER_FULL
         || this == RECEIVER_FAILED
         || this == NOT_PUBLISHED
+        || this == NOT_STORED
+        || this == LITTLE_ROOM
         || this == REFUSED;
   }
 

@@ -10,8 +10,16 @@ public record SourceKey(String station, String source) {
   /** Maximum length of a source's name, which leaves room for the suffixes of readings. */
   public static final int NAME_CHARACTERS_MAX = 20;
 
+  /** The hidden part of the collected folder, which records what has arrived of each source. */
+  public static final String INBOXES = ".echofield";
+
   public static SourceKey of(KnownSource source) {
     return new SourceKey(source.getStation(), source.getSource());
+  }
+
+  /** Returns the relative path under which the receiver stores anything of this source. */
+  public String folder() {
+    return station + "/" + source;
   }
 
   public static boolean isLegalName(String name) {

@@ -40,6 +40,7 @@ public record SourceRow(
    * Files that are neither on the station nor in the base's folder.
    *
    * @param cause {@code deleted}, {@code restored} or {@code former_disk}
+   * @param files for a source with topics, the number of messages
    * @param earliest the earliest of their modification times
    * @param provisional whether the station's next receipt may show that the base has them
    */

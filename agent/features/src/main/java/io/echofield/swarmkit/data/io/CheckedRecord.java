@@ -30,6 +30,17 @@ public final class CheckedRecord {
     return parse(file, offset, Math.min(bytesMax, file.size() - offset), parser);
   }
 
+  /** Returns the message with which a file begins; empty if it is missing or damaged. */
+  public static <T> Optional<T> read(FileTree tree, String path, int bytesMax, Parser<T> parser)
+      throws IOException {
+    if (tree.stat(path).isEmpty()) {
+      return Optional.empty();
+    }
+    try (FileTree.Handle file = tree.openToRead(path)) {
+      return read(file, 0, bytesMax, parser);
+    }
+  }
+
   /** Like {@link #read}, for content that has {@code available} bytes from the offset on. */
   public static <T> Optional<T> parse(
       Manifest.Content file, long offset, long available, Parser<T> parser) throws IOException {

@@ -126,6 +126,19 @@ public interface FileTree extends Closeable {
     OpenFolder.requireSpace(locate(""), space(), size, missing);
   }
 
+  /** Like {@link #requireWritable}, for a folder that may have to be created first. */
+  default void requireCreatable(String folder) throws IOException {
+    String nearest = "";
+    for (String path = folder; !path.isEmpty(); path = TreePaths.parent(path)) {
+      Optional<Stat> stat = stat(path);
+      if (stat.isPresent() && !stat.get().isFolder()) {
+        throw new IOException(locate(path) + " must be a folder, not a file or a link");
+      }
+      nearest = nearest.isEmpty() && stat.isPresent() ? path : nearest;
+    }
+    requireWritable(nearest);
+  }
+
   /** Returns the paths in a folder that has few; none if it is missing. */
   default List<String> entries(String folder) throws IOException {
     List<String> paths = new ArrayList<>();
@@ -158,8 +171,13 @@ public interface FileTree extends Closeable {
    * number.
    */
   default void replaceIfRoom(String draft, String path, Bytes content) throws IOException {
+    replaceIfRoom(draft, path, content, PRIVATE);
+  }
+
+  default void replaceIfRoom(String draft, String path, Bytes content, int mode)
+      throws IOException {
     delete(draft);
-    try (Handle file = openToWrite(draft, PRIVATE)) {
+    try (Handle file = openToWrite(draft, mode)) {
       file.write(0, content);
       file.sync();
     } catch (IOException e) {

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.data.delivery.Confined;
 import io.echofield.swarmkit.data.delivery.SourceKind;
 import io.echofield.swarmkit.data.delivery.base.RegistryFile;
 import io.echofield.swarmkit.data.delivery.base.Sink;
@@ -17,11 +18,13 @@ import io.echofield.swarmkit.feature.collect.files.base.FileSink;
 import io.echofield.swarmkit.feature.collect.messages.base.BrokerOutlet;
 import io.echofield.swarmkit.feature.collect.messages.base.MessageOutlet;
 import io.echofield.swarmkit.feature.collect.messages.base.MessageSink;
+import io.echofield.swarmkit.feature.collect.messages.base.RowStore;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -30,6 +33,11 @@ import java.util.function.Predicate;
 
 /** Starts and stops the sinks of a base, which share a registry. Not thread-safe. */
 final class BaseSinks {
+  /** Longest time for which a hung disk holds up the publishing of messages. */
+  private static final long ROWS_MILLIS_MAX = 15_000;
+
+  private static final String DISK_HANGS = "the disk for collected files does not answer";
+
   private final CollectEnvironment environment;
   private final RegistryFile registryFile;
   private final Map<SourceKind, Started> startedByKind = new EnumMap<>(SourceKind.class);
@@ -58,7 +66,11 @@ final class BaseSinks {
   private Object destinationOf(SourceKind kind) {
     return switch (kind) {
       case FILES -> environment.collectedFolder();
-      case MESSAGES -> environment.collectedBroker();
+      case MESSAGES ->
+          List.of(
+              environment.collectedBroker(),
+              environment.collectedFolder(),
+              environment.rowLimit().enabled());
     };
   }
 
@@ -69,16 +81,16 @@ final class BaseSinks {
     };
   }
 
-  private SinkRunner startFiles() {
+  private FileTree collectedTree() {
     Path folder = environment.collectedFolder();
     RememberedDisk disk = environment.collectedDisk(folder);
-    FileTree tree = new RealFileTree(folder, () -> openIfMounted(folder, disk));
+    return new RealFileTree(folder, () -> openIfMounted(folder, disk));
+  }
+
+  private SinkRunner startFiles() {
+    FileTree tree = collectedTree();
     Sink sink = new FileSink(tree, environment::quotaBytes, registry(), LinkThread::monoMillis);
-    return new SinkRunner(
-        "collect-receiver",
-        tree,
-        "the disk for collected files does not answer",
-        exchangeWith(sink));
+    return new SinkRunner("collect-receiver", tree, DISK_HANGS, exchangeWith(sink));
   }
 
   private static RealFileTree.Root openIfMounted(Path folder, RememberedDisk disk)
@@ -95,12 +107,35 @@ final class BaseSinks {
     MessageOutlet outlet =
         new BrokerOutlet(
             environment.brokers(), environment.clientId(), environment.collectedBroker());
-    Sink sink = new MessageSink(tree, outlet, registry(), LinkThread::monoMillis);
+    Worker writer = new Worker("collect-rows", () -> {});
+    Sink sink =
+        new MessageSink(
+            tree,
+            outlet,
+            environment.rowLimit().enabled() ? Optional.of(rowStoreOn(writer)) : Optional.empty(),
+            writer::stop,
+            registry(),
+            LinkThread::monoMillis);
     return new SinkRunner(
         "collect-publisher",
         tree,
         "the broker for collected messages does not answer",
         exchangeWith(sink));
+  }
+
+  private Confined<RowStore> rowStoreOn(Worker writer) {
+    RowStore store =
+        new RowStore(
+            collectedTree(),
+            RealFileTree.creating(environment.positionsFolder()),
+            environment::rowLimit,
+            LinkThread::monoMillis);
+    return new Confined<>() {
+      @Override
+      public <R> R call(Work<RowStore, R> work) throws IOException {
+        return writer.call(() -> work.apply(store), ROWS_MILLIS_MAX, DISK_HANGS);
+      }
+    };
   }
 
   private Function<Executor, SinkExchange> exchangeWith(Sink sink) {

@@ -24,6 +24,7 @@ import io.echofield.swarmkit.feature.collect.files.station.FolderInput;
 import io.echofield.swarmkit.feature.collect.files.station.RoomTurns;
 import io.echofield.swarmkit.feature.collect.messages.station.TopicInput;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
+import io.echofield.swarmkit.feature.collect.setting.RowLimit;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.machine.FolderListing;
@@ -158,6 +159,10 @@ final class CollectEnvironment implements NoteSender {
 
   Optional<Long> quotaBytes() {
     return settings.current().get(CollectModule.QUOTA);
+  }
+
+  RowLimit rowLimit() {
+    return settings.current().get(CollectModule.MESSAGES);
   }
 
   PieceTransport transport() {

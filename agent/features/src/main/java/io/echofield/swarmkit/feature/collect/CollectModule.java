@@ -19,6 +19,7 @@ import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.feature.collect.files.station.FileSource;
+import io.echofield.swarmkit.feature.collect.setting.RowLimit;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSettingReader;
 import io.echofield.swarmkit.setting.Setting;
@@ -61,6 +62,10 @@ public final class CollectModule extends FeatureModule {
           SourceSettingReader::broker,
           link -> link.map(LinkName::text).orElse(SourceSettingReader.EMBEDDED));
 
+  /** The room for each station's collected messages on the base. */
+  static final Setting<RowLimit> MESSAGES =
+      new Setting.Single<>("collected.messages", RowLimit.DEFAULT, RowLimit::read, RowLimit::text);
+
   // The removed stations whose carried data the base stores, and those whose data it deletes.
   static final Setting<List<NodeId>> RESCUE = stations("collected.rescue");
   static final Setting<List<NodeId>> DISCARD = stations("collected.discard");
@@ -71,7 +76,7 @@ public final class CollectModule extends FeatureModule {
 
   @Override
   public List<Setting<?>> settings() {
-    return List.of(SOURCES, FOLDER, QUOTA, BROKER, RESCUE, DISCARD);
+    return List.of(SOURCES, FOLDER, QUOTA, MESSAGES, BROKER, RESCUE, DISCARD);
   }
 
   private static Setting<List<NodeId>> stations(String key) {

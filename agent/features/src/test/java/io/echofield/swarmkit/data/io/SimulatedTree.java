@@ -42,6 +42,7 @@ public final class SimulatedTree implements FileTree {
 
   public boolean full;
   public long spareBytes = 1L << 40;
+  public long reserveBytes;
   public final Set<String> denied = new HashSet<>();
   public long operations;
 
@@ -341,7 +342,7 @@ public final class SimulatedTree implements FileTree {
 
   @Override
   public Space space() {
-    return new Space(1L << 41, spareBytes, spareBytes);
+    return new Space(1L << 41, spareBytes + reserveBytes, spareBytes);
   }
 
   @Override

@@ -73,6 +73,11 @@ public interface Sink extends AutoCloseable {
    */
   Optional<CollectNote.Builder> carriedReceipt(KnownSource source);
 
+  /** Does the work that is due, and returns the milliseconds until there is more. */
+  default long step() {
+    return Long.MAX_VALUE;
+  }
+
   /** Frees the incomplete data of a source that no longer exists. */
   default void forget(SourceKey key) {}
 

@@ -162,6 +162,11 @@ public final class SinkExchange implements AutoCloseable {
         .map(note -> ProtoBytes.encode(note.setSerial(source.getCarried().getSerial()).build()));
   }
 
+  /** See {@link Sink#step}. */
+  public long step() {
+    return sink.step();
+  }
+
   /** Stops the downloads of sources that have fallen silent, and returns whether others remain. */
   boolean stopAbandoned() {
     stopIf(request -> clock.getAsLong() - request.millis > ABANDONED_MILLIS);

@@ -86,6 +86,7 @@ public final class SinkRunner implements Confined<SinkExchange> {
         VerifiedNote report = reports.remove();
         exchange.onReport(report.author().author(), report.author().name(), report.note());
       }
+      worker.schedule(exchange.step());
     }
     if (exchange.stopAbandoned()) {
       worker.schedule(TIDY_MILLIS);

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
+import io.echofield.swarmkit.wire.collect.RowStatus;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.util.Comparator;
@@ -234,6 +235,13 @@ public final class SourceRegistry {
       ReportedSummaries.clearDelay(summary);
     }
     put(known.build());
+  }
+
+  /** Records the state of a source's CSV files, unless the source has been removed. */
+  public synchronized void recordRows(SourceKey key, RowStatus rows) {
+    if (sourceByKey.containsKey(key) && !get(key).getRows().equals(rows)) {
+      put(edit(key).setRows(rows).build());
+    }
   }
 
   public synchronized void recordRefused(SourceKey key, int messages) {

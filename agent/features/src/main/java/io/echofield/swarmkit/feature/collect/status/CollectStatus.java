@@ -10,6 +10,7 @@ import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.RowStatus;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -98,6 +99,7 @@ public record CollectStatus(
               current.toBuilder()
                   .setLastArrival(stored.getLastArrival())
                   .setFoundFiles(stored.getFoundFiles())
+                  .setRows(stored.getRows())
                   .build());
     }
     return List.copyOf(all.values());
@@ -121,6 +123,12 @@ public record CollectStatus(
       if (RECEIVER_READINGS.containsKey(source.getHold())
           && Math.abs(nowMillis - source.getReported()) < REFUSAL_VALID_MILLIS) {
         found.put(RECEIVER_READINGS.get(source.getHold()), SourceProblems.holdDetail(source));
+      }
+      RowStatus rows = SourceProblems.rows(source);
+      if (!rows.getFailure().isEmpty()) {
+        found.put(CollectReading.NOT_STORED, rows.getFailure());
+      } else if (!rows.getWarning().isEmpty()) {
+        found.put(CollectReading.LITTLE_ROOM, rows.getWarning());
       }
       if (source.getRefusedMessages() > 0
           && Math.abs(nowMillis - source.getLastRefusal()) < REFUSAL_VALID_MILLIS) {

@@ -30,9 +30,10 @@ public final class SourceLog {
       if (!loss.provisional() && !losses.contains(loss)) {
         SourceRow.Loss row = loss.row();
         LOG.warn(
-            "collect={}/{} lost_files={} cause={} earliest={} latest={}",
+            "collect={}/{} lost_{}={} cause={} earliest={} latest={}",
             loss.key().station(),
             loss.key().source(),
+            loss.ofMessages() ? "messages" : "files",
             row.files(),
             row.cause(),
             row.earliest(),
@@ -50,7 +51,13 @@ public final class SourceLog {
       if (state.equals(stateBySource.get(name))) {
         continue;
       }
-      String detail = problems.values().stream().findFirst().orElse(source.getHoldDetail());
+      String detail =
+          problems.values().stream()
+              .findFirst()
+              .orElse(
+                  source.getHoldDetail().isEmpty()
+                      ? SourceProblems.rows(source).getFailure()
+                      : source.getHoldDetail());
       if (problems.isEmpty() && detail.isEmpty()) {
         LOG.info("collect={} state={}", name, state);
       } else {

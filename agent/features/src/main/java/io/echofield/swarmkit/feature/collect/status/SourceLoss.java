@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The files of a source that the base lacks for one cause.
+ * The files or messages of a source that the base lacks for one cause.
  *
  * @param provisional whether the station must get a receipt before its count can be trusted
  */
@@ -27,7 +27,8 @@ public record SourceLoss(
     FileLoss.Cause cause,
     LossExtent extent,
     boolean estimated,
-    boolean provisional) {
+    boolean provisional,
+    boolean ofMessages) {
   /**
    * The start of the year 9999. It limits a station's times and counts, so that they can be shown.
    */
@@ -36,7 +37,9 @@ public record SourceLoss(
   /** Returns the losses of a source, at most one for each cause. */
   static List<SourceLoss> of(KnownSource source) {
     Map<FileLoss.Cause, SourceLoss> found = new EnumMap<>(FileLoss.Cause.class);
-    for (FileLoss loss : source.getSummary().getLossesList()) {
+    boolean ofMessages = source.getSummary().hasMessages();
+    for (FileLoss loss :
+        ofMessages ? source.getRows().getLossesList() : source.getSummary().getLossesList()) {
       boolean deleted = loss.getCause() == FileLoss.Cause.DELETED;
       long counted = clamp(loss.getFiles());
       long files = counted - (deleted ? source.getFoundFiles() : 0);
@@ -48,7 +51,8 @@ public record SourceLoss(
                 loss.getCause(),
                 new LossExtent(counted, files, clamp(loss.getEarliest()), clamp(loss.getLatest())),
                 loss.getEstimated(),
-                !deleted && isOutOfStep(source)));
+                !deleted && isOutOfStep(source),
+                ofMessages));
       }
     }
     return List.copyOf(found.values());
@@ -95,6 +99,7 @@ public record SourceLoss(
         .with("node", key.station())
         .with("source", key.source())
         .with("count", extent.files())
+        .with("items", items())
         .with("roughly", estimated ? "about" : "")
         .with("period", period())
         .withTime("earliest", 1_000 * extent.earliestSeconds())
@@ -125,14 +130,21 @@ public record SourceLoss(
         "%s%d %s %s (%s)",
         estimated ? "about " : "",
         extent.files(),
-        extent.files() == 1 ? "file" : "files",
+        items(),
         provisional ? "may be missing" : fate,
         period());
+  }
+
+  private String items() {
+    return (ofMessages ? "message" : "file") + (extent.files() == 1 ? "" : "s");
   }
 
   private String period() {
     LocalDateTime first = minuteOf(extent.earliestSeconds());
     LocalDateTime last = minuteOf(extent.latestSeconds());
+    if (ofMessages && extent.earliestSeconds() == 0) {
+      return "up to " + last.toLocalDate() + " " + last.toLocalTime();
+    }
     String lastDay = first.toLocalDate().equals(last.toLocalDate()) ? "" : last.toLocalDate() + " ";
     return first.toLocalDate()
         + " "

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.RowStatus;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import java.util.EnumMap;
 import java.util.Map;
@@ -54,9 +55,17 @@ public final class SourceProblems {
 
   /** Returns why data does not move. The receiver's answer is newer than the source's report. */
   public static CollectHold hold(KnownSource source) {
+    if (source.getHold() == CollectHold.NOT_HELD && !rows(source).getFailure().isEmpty()) {
+      return CollectHold.RECEIVER_FAILED;
+    }
     return source.getHold() == CollectHold.NOT_HELD
         ? source.getSummary().getHold()
         : source.getHold();
+  }
+
+  /** Returns the state of a source's CSV files. A folder may have taken over its name. */
+  static RowStatus rows(KnownSource source) {
+    return source.getSummary().hasMessages() ? source.getRows() : RowStatus.getDefaultInstance();
   }
 
   private static Optional<CollectReading> kind(SourceFault fault) {

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.feature.transfer.answers.FileList;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
 import io.echofield.swarmkit.link.mqtt.DurableSubscriber;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
@@ -145,6 +146,20 @@ class CollectMessagesIT {
                     .anyMatch(condition));
   }
 
+  private void awaitStored(String... payloads) {
+    await(TIMEOUT)
+        .untilAsserted(
+            () -> {
+              List<String> stored = new ArrayList<>();
+              for (Path file : FolderListing.orEmpty(folder.resolve("collected/station/sensors"))) {
+                Files.readAllLines(file).stream()
+                    .skip(1)
+                    .forEach(row -> stored.add(row.replaceAll(".*,\"|\".*", "")));
+              }
+              assertThat(stored).containsExactlyInAnyOrder(payloads);
+            });
+  }
+
   private void awaitWaiting(long messages) {
     awaitRow(STATION, row -> row.waitingMessages().equals(Optional.of(messages)));
   }
@@ -174,6 +189,7 @@ class CollectMessagesIT {
     fleet.start(BASE);
 
     awaitMessages("tank " + large, "door shut retained");
+    awaitStored("open", large, "x".repeat(60_000), "shut");
     awaitRow(BASE, row -> row.droppedMessages().equals(Optional.of(2L)));
     await(TIMEOUT)
         .untilAsserted(
@@ -214,6 +230,7 @@ class CollectMessagesIT {
     awaitMessages("door open retained");
     insert(BASE);
     awaitMessages("tank 42");
+    awaitStored("open", "42");
     awaitRow(BASE, SourceRow::isIdle);
 
     insert(STATION);

@@ -20,6 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -199,7 +200,7 @@ class DataUnderWayIT extends WithEarlierRelease {
   }
 
   /** The deletion of one more picture shows that the base has a report of this run. */
-  private void assertNoLossIsReported() throws IOException {
+  private void assertNoLossIsReported() throws Exception {
     record("last.jpg", SMALL_BYTES);
     awaitDeleted("last.jpg");
     for (Lab.Node node : List.of(station, base)) {
@@ -211,6 +212,23 @@ class DataUnderWayIT extends WithEarlierRelease {
                       .extracting(row -> row.text("text"))
                       .containsExactly("up to date"));
     }
+    publish();
+    await(Lab.START_MAX)
+        .untilAsserted(
+            () -> assertThat(storedMessages()).contains(messages.get(messages.size() - 1)));
+    assertThat(storedMessages()).contains("level-0", "level-1").doesNotHaveDuplicates();
+    assertThat(base.ask("file.list", Map.of()).docs("sources")).noneMatch(row -> row.has("losses"));
+  }
+
+  private List<String> storedMessages() throws IOException {
+    List<String> payloads = new ArrayList<>();
+    for (Path file : FolderListing.orEmpty(folder.resolve("collected/station/sensors"))) {
+      Pattern.compile("level-[0-9]+")
+          .matcher(Files.readString(file))
+          .results()
+          .forEach(found -> payloads.add(found.group()));
+    }
+    return payloads;
   }
 
   private void createSwarm() throws Exception {

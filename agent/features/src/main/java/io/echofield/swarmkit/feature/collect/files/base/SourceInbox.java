@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect.files.base;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.io.TreePaths;
@@ -14,7 +15,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * that move all files away.
  */
 public final class SourceInbox {
-  private static final String ROOT = ".echofield";
+  private static final String ROOT = SourceKey.INBOXES;
   private static final String LATE = "late-";
   private static final Pattern MARKER = Pattern.compile("stored-([0-9]{1,18})-([0-9a-f]{64})");
 
@@ -168,15 +168,7 @@ public final class SourceInbox {
 
   /** Throws if no file at all can be stored for this source. */
   void requireWritable() throws IOException {
-    String nearest = "";
-    for (String path : List.of(station, destinationFolder())) {
-      Optional<FileTree.Stat> stat = tree.stat(path);
-      if (stat.isPresent() && !stat.get().isFolder()) {
-        throw new IOException(tree.locate(path) + " must be a folder, not a file or a link");
-      }
-      nearest = stat.isPresent() ? path : nearest;
-    }
-    tree.requireWritable(nearest);
+    tree.requireCreatable(destinationFolder());
   }
 
   private List<StreamPosition> markers() throws IOException {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect.messages.base;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.io.FileTree;
@@ -54,11 +55,15 @@ final class BatchPublisher {
     this.outlet = outlet;
     this.registry = registry;
     this.clock = clock;
-    this.positions = new PublishedPositions(tree, folder());
+    this.positions = new PublishedPositions(tree, key.folder());
   }
 
-  String folder() {
-    return key.station() + "/" + key.source();
+  long publishedEnd() {
+    return positions.end();
+  }
+
+  boolean isBehindGap(BatchOffer offer) {
+    return !positions.covers(offer) && !positions.needs(offer);
   }
 
   boolean hasPublished(BatchOffer offer) {
@@ -71,9 +76,7 @@ final class BatchPublisher {
    */
   boolean consider(BatchOffer offer) throws IOException {
     offeredStream = offer.getStream();
-    if (positions.covers(offer)) {
-      registry.recordPublished(key, offer.getEnd(), false);
-    }
+
     if (!positions.needs(offer)) {
       return false;
     }
@@ -81,13 +84,14 @@ final class BatchPublisher {
     return true;
   }
 
-  /** Publishes the new messages of a batch, if it is their turn. */
-  void publish(MessageBatch batch) throws IOException {
-    BatchOffer offer = batch.offer();
-    if (consider(offer)) {
-      send(batch, positions, offer.getStream(), /* inTurn= */ true);
-      registry.recordPublished(key, offer.getEnd(), true);
+  /** Publishes the new messages of a batch if it is their turn, and returns whether it was. */
+  @CanIgnoreReturnValue
+  boolean publish(MessageBatch batch) throws IOException {
+    boolean needed = consider(batch.offer());
+    if (needed) {
+      send(batch, positions, batch.offer().getStream(), /* inTurn= */ true);
     }
+    return needed;
   }
 
   /** Like {@link #consider}, for a batch that its source may never send again. */
@@ -111,14 +115,13 @@ final class BatchPublisher {
       positions.sync();
     } else {
       send(batch, orphans, slotOf(offer), /* inTurn= */ false);
-      registry.recordPublished(key, 0, true);
     }
     orphans.advance(slotOf(offer), offer.getEnd());
     orphans.sync();
   }
 
   private PublishedPositions orphanPositions() throws IOException {
-    return new PublishedPositions(tree, TreePaths.child(folder(), "orphans"));
+    return new PublishedPositions(tree, TreePaths.child(key.folder(), "orphans"));
   }
 
   /** Orphans come in any order, so each has a position of its own. */
@@ -132,7 +135,7 @@ final class BatchPublisher {
     List<CollectedMessage> messages =
         batch
             .messages()
-            .orElseThrow(() -> new IOException("a batch of " + folder() + " is malformed"));
+            .orElseThrow(() -> new IOException("a batch of " + key.folder() + " is malformed"));
     long next = Math.max(offer.getFirst(), sent.endOf(slot));
     long end = offer.getFirst() + messages.size();
     // Fail before publishing if the disk cannot record it. Otherwise each retry would repeat
@@ -182,10 +185,14 @@ final class BatchPublisher {
     }
     registry.recordRefused(key, refused.size());
     try {
-      RefusedMessages.append(tree, folder(), refused);
+      RefusedMessages.append(tree, key.folder(), refused);
     } catch (IOException e) {
-      LOG.warn("collect={} refused=not-saved reason=\"{}\"", folder(), FileErrors.of(e));
+      LOG.warn("collect={} refused=not-saved reason=\"{}\"", key.folder(), FileErrors.of(e));
     }
+  }
+
+  void sync() throws IOException {
+    positions.sync();
   }
 
   /**

@@ -35,6 +35,11 @@ public final class BrokerOutlet implements MessageOutlet {
   }
 
   @Override
+  public boolean isConfigured() {
+    return link.isPresent() || brokers.hasEmbedded();
+  }
+
+  @Override
   public boolean isStarting() {
     return link.isEmpty()
         && brokers.hasEmbedded()

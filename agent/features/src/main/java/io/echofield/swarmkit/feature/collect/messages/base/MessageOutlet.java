@@ -7,6 +7,9 @@ import java.util.List;
 
 /** The broker on which the base publishes collected messages. */
 public interface MessageOutlet {
+  /** Whether the base has such a broker, reachable or not. */
+  boolean isConfigured();
+
   /** Whether the broker is expected soon, so that its absence is no problem yet. */
   boolean isStarting();
 

@@ -20,27 +20,48 @@ import io.echofield.swarmkit.wire.collect.BatchReceipt;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.RowStatus;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Publishes the batches of all sources of messages, each by its own {@link BatchPublisher}. */
+/** Takes the batches of all sources of messages, each by its own {@link BatchReceiver}. */
 public final class MessageSink implements Sink {
 
-  /** Maximum number of open publishers. Others are read from the disk again. */
+  /** Maximum number of open sources. Others are read from the disk again. */
   private static final int OPEN_MAX = 1_024;
 
   private final FileTree tree;
   private final MessageOutlet outlet;
   private final SourceRegistry registry;
   private final LongSupplier clock;
-  private final Map<SourceKey, BatchPublisher> open = BoundedMap.lru(OPEN_MAX);
+  private final Optional<Confined<RowStore>> store;
+  private final Runnable onClose;
+  private final Map<SourceKey, BatchReceiver> open = BoundedMap.lru(OPEN_MAX);
 
+  /** Unlike a receiver, a queue outlives a failure of the broker. */
+  private final Map<SourceKey, RowQueue> queues = BoundedMap.lru(OPEN_MAX);
+
+  private boolean started;
+
+  /**
+   * Creates a sink.
+   *
+   * @param store empty if the files are switched off
+   * @param onClose ends the store's thread
+   */
   public MessageSink(
-      FileTree tree, MessageOutlet outlet, SourceRegistry registry, LongSupplier clock) {
+      FileTree tree,
+      MessageOutlet outlet,
+      Optional<Confined<RowStore>> store,
+      Runnable onClose,
+      SourceRegistry registry,
+      LongSupplier clock) {
     this.tree = tree;
+    this.store = store;
+    this.onClose = onClose;
     this.outlet = outlet;
     this.registry = registry;
     this.clock = clock;
@@ -59,72 +80,71 @@ public final class MessageSink implements Sink {
   @Override
   public Optional<CollectNote.Builder> onReport(
       SourceKey key, SourceReport report, Fetcher fetcher) {
-    return attempt(key, publisher -> take(report, fetcher, publisher))
+    return attempt(key, receiver -> take(key, report, fetcher, receiver))
         .orElse(Optional.of(notPublished()))
         .map(MessageSink::note);
   }
 
   /** Returns the receipt for a report; empty while its batch is being downloaded. */
   private Optional<BatchReceipt.Builder> take(
-      SourceReport report, Fetcher fetcher, BatchPublisher publisher) throws IOException {
+      SourceKey key, SourceReport report, Fetcher fetcher, BatchReceiver receiver)
+      throws IOException {
     BatchOffer offer = report.getBatch();
     if (!report.hasBatch()) {
-      return Optional.of(publisher.receipt(true));
+      return Optional.of(receiver.receipt());
     } else if (!offer.hasDownload()) {
-      publisher.publish(new MessageBatch(offer, ProtoBytes.bytes(offer.getContent())));
-    } else if (publisher.consider(offer)) {
+      return Optional.of(receiver.take(offer, Optional.of(ProtoBytes.bytes(offer.getContent()))));
+    } else if (receiver.wants(offer)) {
       if (!fetcher.resume()) {
-        fetcher.start(offer.getDownload(), tree.locate(publisher.folder()));
+        fetcher.start(offer.getDownload(), tree.locate(key.folder()));
       }
       return Optional.empty();
     }
-    return Optional.of(
-        publisher.receipt(offer.hasDownload()).setPublished(publisher.hasPublished(offer)));
+    return Optional.of(receiver.take(offer, Optional.empty()));
   }
 
   @Override
   public CollectNote.Builder onFetched(
       SourceKey key, SourceReport report, PieceTransport.FetchResult result) {
     return note(
-        attempt(key, publisher -> conclude(report.getBatch(), result, publisher))
+        attempt(key, receiver -> conclude(key, report.getBatch(), result, receiver))
             .orElse(notPublished()));
   }
 
   private BatchReceipt.Builder conclude(
-      BatchOffer offer, PieceTransport.FetchResult result, BatchPublisher publisher)
+      SourceKey key, BatchOffer offer, PieceTransport.FetchResult result, BatchReceiver receiver)
       throws IOException {
     return switch (result.kind()) {
-      case COMPLETE -> publishDownload(offer, publisher);
-      case CHANGED -> publisher.receipt(true);
-      case METERED -> publisher.receipt(true).setHold(CollectHold.METERED);
-      case BUDGET -> publisher.receipt(true).setHold(CollectHold.BUDGET);
+      case COMPLETE -> receiver.take(offer, Optional.of(takeDownload(key, offer)));
+      case CHANGED -> receiver.receipt();
+      case METERED -> receiver.receipt().setHold(CollectHold.METERED);
+      case BUDGET -> receiver.receipt().setHold(CollectHold.BUDGET);
       case FAILED -> throw new IOException(result.detail());
     };
   }
 
-  private BatchReceipt.Builder publishDownload(BatchOffer offer, BatchPublisher publisher)
-      throws IOException {
-    String path = TreePaths.child(publisher.folder(), PieceTransport.PIECE_FILE);
+  private Bytes takeDownload(SourceKey key, BatchOffer offer) throws IOException {
+    String path = TreePaths.child(key.folder(), PieceTransport.PIECE_FILE);
     Bytes content;
     try (FileTree.Handle file = tree.openToRead(path)) {
       content = file.read(0, offer.getDownload().getSize());
     }
     tree.delete(path);
-    publisher.publish(new MessageBatch(offer, content));
-    return publisher.receipt(true).setPublished(publisher.hasPublished(offer));
+    return content;
   }
 
-  /** A batch behind a gap is not kept, because the next carrier gets all that is unconfirmed. */
+  /** Even a report without messages can show that rows are lost. */
+  @Override
+  public boolean onCarriedReport(
+      SourceKey key, SourceReport report, Parcel parcel, boolean outdated) {
+    checkRows(key);
+    return false;
+  }
+
   @Override
   public Cargo.Need need(SourceKey key, Parcel parcel) {
     BatchOffer offer = MessageBatch.offerOf(parcel).orElseThrow();
-    return attempt(
-            key,
-            publisher ->
-                (parcel.orphaned() ? publisher.considerOrphan(offer) : publisher.consider(offer))
-                    ? Cargo.Need.NOW
-                    : Cargo.Need.NEVER)
-        .orElse(Cargo.Need.LATER);
+    return attempt(key, receiver -> receiver.need(parcel, offer)).orElse(Cargo.Need.LATER);
   }
 
   @Override
@@ -136,22 +156,40 @@ public final class MessageSink implements Sink {
     MessageBatch batch =
         new MessageBatch(
             MessageBatch.offerOf(parcel).orElseThrow(), content.get().read(0, parcel.size()));
-    return attempt(
-            key,
-            publisher -> {
-              if (parcel.orphaned()) {
-                publisher.publishOrphan(batch);
-              } else {
-                publisher.publish(batch);
-              }
-              return publisher.receipt(true);
-            })
-        .isPresent();
+    return attempt(key, receiver -> receiver.unload(parcel, batch)).orElse(false);
   }
 
   @Override
   public Optional<CollectNote.Builder> carriedReceipt(KnownSource source) {
-    return attempt(SourceKey.of(source), publisher -> note(publisher.receipt(true)));
+    return attempt(SourceKey.of(source), receiver -> note(receiver.receipt()));
+  }
+
+  /** The first call opens all known sources, so that no torn row waits for its station's return. */
+  @Override
+  public long step() {
+    if (!started) {
+      started = true;
+      registry.all().stream()
+          .filter(source -> source.getSummary().hasMessages())
+          .map(SourceKey::of)
+          .forEach(this::checkRows);
+    }
+    long dueMillis = Long.MAX_VALUE;
+    for (RowQueue queue : queues.values()) {
+      if (clock.getAsLong() >= queue.dueMillis()) {
+        queue.flush();
+      }
+      dueMillis = Math.min(dueMillis, queue.dueMillis());
+    }
+    return dueMillis == Long.MAX_VALUE ? dueMillis : dueMillis - clock.getAsLong();
+  }
+
+  private void checkRows(SourceKey key) {
+    if (store.isPresent()) {
+      Optional<BatchReceipt.Builder> unused = attempt(key, BatchReceiver::receipt);
+    } else {
+      registry.recordRows(key, RowStatus.getDefaultInstance());
+    }
   }
 
   private static BatchReceipt.Builder notPublished() {
@@ -163,14 +201,14 @@ public final class MessageSink implements Sink {
   }
 
   /**
-   * Returns the result of work with a source's publisher; empty if the broker or the disk has
+   * Returns the result of work with a source's receiver; empty if the broker or the disk has
    * failed.
    */
-  private <R> Optional<R> attempt(SourceKey key, Confined.Work<BatchPublisher, R> work) {
+  private <R> Optional<R> attempt(SourceKey key, Confined.Work<BatchReceiver, R> work) {
     boolean starting = outlet.isStarting();
     try {
       if (!open.containsKey(key)) {
-        open.put(key, new BatchPublisher(key, tree, outlet, registry, clock));
+        open.put(key, newReceiver(key));
       }
       return Optional.of(work.apply(open.get(key)));
     } catch (IOException e) {
@@ -182,8 +220,21 @@ public final class MessageSink implements Sink {
     }
   }
 
+  private BatchReceiver newReceiver(SourceKey key) throws IOException {
+    BatchPublisher publisher = new BatchPublisher(key, tree, outlet, registry, clock);
+    Optional<RowQueue> rows =
+        store.map(
+            present ->
+                queues.computeIfAbsent(
+                    key,
+                    absent ->
+                        new RowQueue(key, present, registry, clock, publisher.publishedEnd())));
+    return new BatchReceiver(key, publisher, outlet.isConfigured(), rows, registry, clock);
+  }
+
   @Override
   public void close() {
+    onClose.run();
     outlet.close();
   }
 }

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -70,10 +71,20 @@ final class PublishedPositions {
 
   /** Whether a batch has new messages, and all that the source had before them are published. */
   boolean needs(BatchOffer batch) {
-    return !covers(batch)
+    return isNext(batch, this::endOf);
+  }
+
+  /** Whether a batch continues the positions that {@code endOf} returns for streams. */
+  static boolean isNext(BatchOffer batch, LongUnaryOperator endOf) {
+    long end = endOf.applyAsLong(batch.getStream());
+    return end < batch.getEnd()
         && (batch.getPreviousStream() == 0
-            || Math.max(endOf(batch.getStream()), endOf(batch.getPreviousStream()))
-                >= batch.getFirst());
+            || Math.max(end, endOf.applyAsLong(batch.getPreviousStream())) >= batch.getFirst());
+  }
+
+  /** Returns the highest position of all streams. */
+  long end() {
+    return slots.stream().mapToLong(MessagePosition::getEnd).max().orElse(0);
   }
 
   /** Writes a position, without syncing it. */

@@ -41,6 +41,10 @@ final class MessageSource implements Source, AutoCloseable {
   private static final long GATHER_MILLIS = 1_000;
 
   private static final long COSTLY_GATHER_MILLIS = 60_000;
+
+  /** Pause between two requests for a receipt over a costly route, while the base cannot store. */
+  private static final long COSTLY_RETRY_MILLIS = 600_000;
+
   private static final int SLOW_BATCH_BYTES = 32 * 1_024;
 
   private final TopicSetting source;
@@ -52,6 +56,7 @@ final class MessageSource implements Source, AutoCloseable {
   private long nextBatchMillis;
   private long publishedEnd;
   private boolean arrived;
+  private boolean baseCannotStore;
 
   /** A batch that awaits its receipt; {@code hasMore} if it could not hold all waiting messages. */
   private record OfferedBatch(BatchOffer offer, boolean hasMore) {}
@@ -112,10 +117,11 @@ final class MessageSource implements Source, AutoCloseable {
   private void conclude(BatchReceipt receipt) {
     Optional<OfferedBatch> answered = exchange.offered();
     exchange.end();
+    baseCannotStore = receipt.getCannotStore();
     if (receipt.getPublished() && answered.isPresent()) {
       publishedEnd = answered.get().offer().getEnd();
       nextBatchMillis = answered.get().hasMore() ? 0 : nextBatchMillis;
-    } else {
+    } else if (answered.isPresent() || !baseCannotStore) {
       // The base has forgotten whatever it has not confirmed by now.
       publishedEnd = 0;
     }
@@ -143,11 +149,13 @@ final class MessageSource implements Source, AutoCloseable {
     }
     SourceReport.Builder report = SourceReport.newBuilder().setSummary(summary());
     exchange.offered().map(OfferedBatch::offer).ifPresent(report::setBatch);
+    long pauseMillis =
+        baseCannotStore && exchange.base().filter(BaseContact::near).isEmpty()
+            ? COSTLY_RETRY_MILLIS
+            : MessageBatch.SYNC_MILLIS;
     // Published messages stay in the spool until the base has synced its position.
     long receiptNeededMillis =
-        next() > spool.oldest()
-            ? exchange.reportedMillis() + MessageBatch.SYNC_MILLIS
-            : Long.MAX_VALUE;
+        next() > spool.oldest() ? exchange.reportedMillis() + pauseMillis : Long.MAX_VALUE;
     return Math.max(0, exchange.step(report.build(), receiptNeededMillis) - spool.now());
   }
 
@@ -176,10 +184,13 @@ final class MessageSource implements Source, AutoCloseable {
 
   @Override
   public SourceSummary summary() throws IOException {
+    long first = baseCannotStore ? spool.oldest() : next();
+    CollectHold hold =
+        baseCannotStore && exchange.hold() == CollectHold.NOT_HELD
+            ? CollectHold.RECEIVER_FAILED
+            : exchange.hold();
     SourceSummary.Builder summary =
-        summaries
-            .from(next())
-            .setHold(next() < spool.end() ? exchange.hold() : CollectHold.NOT_HELD);
+        summaries.from(first).setHold(first < spool.end() ? hold : CollectHold.NOT_HELD);
     intakeFault.ifPresent(summary::addFaults);
     return summary.build();
   }

@@ -41,7 +41,10 @@ final class SpoolSummaries {
             .setWaitingBytes(spool.bytesFrom(first))
             .setOldestAgeSeconds(waitedMillis / 1_000)
             .setMessages(
-                MessageCounts.newBuilder().setEnd(spool.end()).setDropped(state.getDropped()));
+                MessageCounts.newBuilder()
+                    .setEnd(spool.end())
+                    .setDropped(state.getDropped())
+                    .setOldest(spool.oldest()));
     if (state.getDropped() > 0 && now - state.getLastDrop() < DROP_SHOWN_MILLIS) {
       summary.addFaults(
           SourceFaults.of(

@@ -31,17 +31,19 @@ class MessageCrashTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  @Shows("Y-17")
+  @Shows({"Y-17", "Y-28"})
   void syncedMessagesArriveInOrderAndRepeatOnlyIfTheBaseFails(long seed) {
     MessageSimulation world = new MessageSimulation(seed, 100_000_000);
     boolean baseFails = seed % 2 == 0;
     boolean hasLink = seed % 3 != 0;
     world.linkUp = hasLink;
+    world.oldStation = seed % 5 < 2;
     List<MessageSimulation.Courier> couriers =
         List.of(world.new Courier(), world.new Courier(), world.new Courier());
     disturb(world, couriers, baseFails);
 
     world.lossy = false;
+    world.collected.full = false;
     world.brokerUp = true;
     world.linkUp = hasLink;
     for (MessageSimulation.Host host : List.of(world.station, world.base)) {
@@ -60,6 +62,8 @@ class MessageCrashTest {
     if (!baseFails) {
       assertThat(new HashSet<>(world.published)).hasSameSizeAs(world.published);
     }
+    assertThat(world.rows()).doesNotHaveDuplicates().containsAll(world.owed.keySet());
+    assertThat(world.known().getRows().getLossesList()).isEmpty();
     assertThat(world.spool.oldest()).isEqualTo(world.spool.end());
     assertThat(world.spool.state().getDropped()).isZero();
     assertThat(world.station.disk.files().size()).isLessThanOrEqualTo(2);
@@ -73,9 +77,11 @@ class MessageCrashTest {
     for (int step = 0; step < 150; step++) {
       MessageSimulation.Host host = baseFails && random.nextBoolean() ? world.base : world.station;
       MessageSimulation.Courier courier = couriers.get(random.nextInt(couriers.size()));
-      switch (random.nextInt(20)) {
+      switch (random.nextInt(21)) {
         case 0 -> host.stop(random.nextBoolean());
-        case 1, 2 -> host.crashAfter(random.nextInt(12), random.nextBoolean());
+        case 1, 2 ->
+            host.crashAfter(
+                random.nextInt(host.equals(world.base) ? 40 : 12), random.nextBoolean());
         case 3 -> host.disk.full = random.nextInt(3) == 0;
         case 4 -> world.linkUp = hasLink && random.nextBoolean();
         case 5 -> world.lossy = random.nextBoolean();
@@ -86,6 +92,7 @@ class MessageCrashTest {
         case 12 -> backups.put(host, backUp(world, host));
         case 13 -> Optional.ofNullable(backups.remove(host)).ifPresent(Runnable::run);
         case 14 -> world.produce(random.nextInt(8), 1 << random.nextInt(10, 16));
+        case 15 -> world.collected.full = random.nextInt(3) == 0;
         default -> world.produce(random.nextInt(10), 20);
       }
       world.run(random.nextInt(1 << random.nextInt(17)));

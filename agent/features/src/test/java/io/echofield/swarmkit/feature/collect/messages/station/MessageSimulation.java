@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.delivery.Confined;
 import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.base.SinkExchange;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
@@ -21,6 +22,8 @@ import io.echofield.swarmkit.data.transport.SimulatedPieces;
 import io.echofield.swarmkit.feature.collect.messages.MessageBatch;
 import io.echofield.swarmkit.feature.collect.messages.base.MessageOutlet;
 import io.echofield.swarmkit.feature.collect.messages.base.MessageSink;
+import io.echofield.swarmkit.feature.collect.messages.base.RowStore;
+import io.echofield.swarmkit.feature.collect.setting.RowLimit;
 import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
 import io.echofield.swarmkit.link.mqtt.OrderedPublisher;
@@ -30,8 +33,10 @@ import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +60,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
   final SplittableRandom random;
   final Host station;
   final Host base;
+  final SimulatedTree collected;
 
   /** The messages that the base's broker has taken. */
   final List<Integer> published = new ArrayList<>();
@@ -64,6 +70,13 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
 
   boolean linkUp = true;
   boolean brokerUp = true;
+  boolean hasBroker = true;
+  boolean diskHangs;
+
+  /** Whether the station lacks the fields that 0.3.0 does not know. */
+  boolean oldStation;
+
+  RowLimit limit = RowLimit.DEFAULT;
   boolean metered;
   boolean slow;
   boolean lossy;
@@ -71,7 +84,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
   long longestDelayMillis;
   MessageSpool spool;
   MessageSource sender;
-  SourceRegistry registry;
+  SourceRegistry registry = new SourceRegistry(KnownSources.getDefaultInstance(), () -> 0);
 
   private final TopicSetting source;
   private final Queue<Scheduled> events =
@@ -110,6 +123,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
     final Map<Parcel, Bytes> parcels =
         new TreeMap<>(Comparator.comparingLong(Parcel::start).thenComparingLong(Parcel::end));
     private Optional<Bytes> receipt = Optional.empty();
+    Optional<CollectNote> report = Optional.empty();
 
     void visitStation(int parcelsMax) {
       station.run(
@@ -118,6 +132,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
               sender.onCarriedReceipt(BASE, CollectNote.parseFrom(receipt.get().toArray()));
             }
             parcels.keySet().removeIf(sender::isObsolete);
+            report = Optional.of(asKnown(sender.carriedReport(BASE)));
             long position = sender.unconfirmed(BASE).start();
             for (int i = 0; i < parcelsMax; i++) {
               for (Parcel present : parcels.keySet()) {
@@ -156,15 +171,23 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
     void visitBase(int parcelsMax) {
       base.run(
           () -> {
+            Parcel status = new Parcel(STATION, BASE, "messages/sensors", 0, 0, 0, Bytes.EMPTY, 0);
+            report.ifPresent(note -> receiver.onCarriedReport(KEY, status, note));
+            report = Optional.empty();
             for (Parcel parcel : parcels.keySet().stream().limit(parcelsMax).toList()) {
               Cargo.Need need = receiver.need(KEY, parcel);
-              if (need == Cargo.Need.LATER
-                  || (need == Cargo.Need.NOW
-                      && !receiver.unload(
-                          KEY, parcel, Optional.of(Manifest.readable(parcels.get(parcel)))))) {
+              if (need == Cargo.Need.NOW) {
+                need =
+                    receiver.unload(
+                            KEY, parcel, Optional.of(Manifest.readable(parcels.get(parcel))))
+                        ? Cargo.Need.NEVER
+                        : receiver.need(KEY, parcel);
+              }
+              if (need == Cargo.Need.NEVER) {
+                parcels.remove(parcel);
+              } else if (need != Cargo.Need.KEEP) {
                 break;
               }
-              parcels.remove(parcel);
             }
             receipt =
                 receiver.carriedReceipt(
@@ -180,6 +203,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
     random = new SplittableRandom(seed);
     station = new Host();
     base = new Host();
+    collected = base.addDisk(random);
     source =
         new TopicSetting(
             "sensors",
@@ -226,6 +250,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
       startHosts();
       dueMillis = now + 1_000;
       station.run(this::stepStation);
+      base.run(() -> dueMillis = now + Math.min(dueMillis - now, receiver.step()));
       long next =
           Math.min(Math.min(end, dueMillis), events.isEmpty() ? end : events.element().millis());
       stepsAtOnce = next > now ? 0 : stepsAtOnce;
@@ -268,23 +293,91 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
                     this,
                     (to, note) ->
                         transmit(
-                            base, () -> receiver.onReport(STATION, new NodeId("station"), note)),
+                            base,
+                            () -> receiver.onReport(STATION, new NodeId("station"), asKnown(note))),
                     random);
           });
     }
     if (!base.running) {
       base.running = true;
 
-      registry = new SourceRegistry(KnownSources.getDefaultInstance(), () -> now);
+      registry =
+          new SourceRegistry(
+              KnownSources.newBuilder().addAllSources(registry.all()).build(), () -> now);
       receiver =
           new SinkExchange(
-              new MessageSink(base.disk, this, registry, () -> now),
+              new MessageSink(
+                  base.disk,
+                  this,
+                  limit.enabled() ? Optional.of(rowStore()) : Optional.empty(),
+                  () -> {},
+                  registry,
+                  () -> now),
               registry,
               this,
-              (to, note) -> transmit(station, () -> sender.onReceipt(BASE, note)),
+              (to, note) -> transmit(station, () -> sender.onReceipt(BASE, asKnown(note))),
               Runnable::run,
               () -> now);
     }
+  }
+
+  private CollectNote asKnown(CollectNote note) {
+    CollectNote.Builder known = note.toBuilder();
+    if (oldStation && note.hasReport()) {
+      known.getReportBuilder().getSummaryBuilder().getMessagesBuilder().clearOldest();
+    } else if (oldStation) {
+      known.getBatchReceiptBuilder().clearCannotStore();
+    }
+    return known.build();
+  }
+
+  private Confined<RowStore> rowStore() {
+    RowStore store = new RowStore(collected, base.disk, () -> limit, () -> now);
+    return new Confined<>() {
+      @Override
+      public <R> R call(Work<RowStore, R> work) throws IOException {
+        if (diskHangs) {
+          throw new IOException("the disk does not answer");
+        }
+        return work.apply(store);
+      }
+    };
+  }
+
+  /** Applies changed settings of the base. */
+  void restartBase() {
+    base.stop(false);
+    startHosts();
+  }
+
+  KnownSource known() {
+    return registry.get(KEY);
+  }
+
+  /** Returns the messages in the base's synced files, sorted, and checks each row. */
+  List<Integer> rows() {
+    List<Integer> ids = new ArrayList<>();
+    collected
+        .syncedFiles()
+        .forEach(
+            (path, content) -> {
+              String text = new String(content.toArray(), StandardCharsets.UTF_8);
+              if (!text.isEmpty()) {
+                assertThat(text).startsWith("time,").endsWith("\n");
+              }
+              text.lines().skip(1).forEach(line -> ids.add(idOfRow(path, line.split(",", -1))));
+            });
+    return ids.stream().sorted().toList();
+  }
+
+  private static int idOfRow(String path, String[] cells) {
+    assertThat(cells).hasSize(7);
+    Bytes payload = Bytes.copyOf(Base64.getMimeDecoder().decode(cells[3]));
+    int id = payload.intAt(0);
+    assertThat(payload).isEqualTo(payload(id, payload.size()));
+    assertThat(Instant.parse(cells[0] + "Z").toEpochMilli()).isEqualTo(wallMillis(id));
+    assertThat(path).contains("/" + cells[0].substring(0, 10));
+    return id;
   }
 
   private void transmit(Host addressee, FileStep delivery) {
@@ -300,13 +393,18 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
   public void close() {}
 
   @Override
+  public boolean isConfigured() {
+    return hasBroker;
+  }
+
+  @Override
   public boolean isStarting() {
     return false;
   }
 
   @Override
   public void requireConnection() throws IOException {
-    if (!brokerUp) {
+    if (!brokerUp || !hasBroker) {
       throw new IOException("connection refused");
     }
   }

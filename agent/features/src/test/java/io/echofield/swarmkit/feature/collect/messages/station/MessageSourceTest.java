@@ -9,6 +9,7 @@ import io.echofield.swarmkit.wire.collect.SourceFault;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,12 +22,13 @@ class MessageSourceTest {
   void aMessageASecondArrivesWithinTwoSecondsAndIsFlushedEveryTen() {
     world.produce(1, 20);
     world.run(1_000);
-    List<Set<Object>> syncedStates = List.of(new HashSet<>(), new HashSet<>());
+    List<Set<Object>> syncedStates = List.of(new HashSet<>(), new HashSet<>(), new HashSet<>());
     for (int i = 0; i < 60; i++) {
       world.produce(1, 20);
       world.run(1_000);
       syncedStates.get(0).add(world.station.disk.syncedFiles());
       syncedStates.get(1).add(world.base.disk.syncedFiles());
+      syncedStates.get(2).add(world.collected.syncedFiles());
     }
     world.run(2_000);
 
@@ -114,6 +116,7 @@ class MessageSourceTest {
     MessageSimulation.Courier van = world.new Courier();
     world.produce(5, 20);
     van.visitStation(100);
+    van.report = Optional.empty();
     world.produce(30, 50_000);
     world.run(20_000);
     van.visitBase(100);
