@@ -1,10 +1,15 @@
 package io.echofield.swarmkit.tools.bench;
 
+import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.tools.field.FieldBroker;
+import io.echofield.swarmkit.tools.field.PlainMqtt;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Forwards messages with a mosquitto bridge that has persistence and an unlimited queue. Not
@@ -21,13 +26,16 @@ final class BridgeRelay implements MessageRelay {
       address 127.0.0.1:%s
       cleansession false
       restart_timeout 1
-      topic sensors/# out 1 "" collected/van/
+      topic sensors/# out 1
       """;
 
   private final Path home;
   private final int autosaveSeconds;
+  private final List<PlainMqtt.Message> arrivals = new ArrayList<>();
   private TcpProxy proxy;
   private FieldBroker broker;
+  private FieldBroker baseBroker;
+  private PlainMqtt reader;
   private long earlierBytes;
 
   BridgeRelay(Path home, int autosaveSeconds) {
@@ -36,14 +44,30 @@ final class BridgeRelay implements MessageRelay {
   }
 
   @Override
-  public Path home() {
-    return home;
+  public void start() throws IOException, InterruptedException {
+    baseBroker = FieldBroker.mosquitto(home);
+    reader = PlainMqtt.connect(baseBroker.port(), "reader");
+    reader.subscribe("sensors/#");
+    proxy = TcpProxy.to(baseBroker.port());
+    startBroker(FreePort.find());
+    SensorRun.probeUntil(this, reader::hasNext);
   }
 
   @Override
-  public void start(int stationPort, int basePort) throws IOException, InterruptedException {
-    proxy = TcpProxy.to(basePort);
-    startBroker(stationPort);
+  public PlainMqtt connectSensor() throws IOException {
+    return PlainMqtt.connect(broker.port(), "sensor");
+  }
+
+  @Override
+  public void awaitArrival(Predicate<PlainMqtt.Message> condition) throws IOException {
+    do {
+      arrivals.add(reader.next());
+    } while (!condition.test(arrivals.get(arrivals.size() - 1)));
+  }
+
+  @Override
+  public List<PlainMqtt.Message> arrivals() {
+    return arrivals;
   }
 
   private void startBroker(int port) throws IOException, InterruptedException {
@@ -72,8 +96,12 @@ final class BridgeRelay implements MessageRelay {
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     Optional.ofNullable(broker).ifPresent(FieldBroker::close);
     Optional.ofNullable(proxy).ifPresent(TcpProxy::close);
+    Optional.ofNullable(baseBroker).ifPresent(FieldBroker::close);
+    if (reader != null) {
+      reader.close();
+    }
   }
 }

@@ -1,30 +1,33 @@
 package io.echofield.swarmkit.tools.bench;
 
 import io.echofield.swarmkit.machine.network.TcpProxy;
+import io.echofield.swarmkit.tools.field.PlainMqtt;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
 
-/**
- * A program that forwards {@code sensors/#} from a station's mosquitto to {@code collected/} on the
- * base's mosquitto, through a proxy.
- */
+/** A program that forwards {@code sensors/#} from a station's broker to a base, through a proxy. */
 interface MessageRelay extends AutoCloseable {
-  Path home();
+  /** Starts both ends, and waits until the station takes messages. */
+  void start() throws IOException, InterruptedException;
 
-  /** Starts the station with its broker, and whatever the base needs beside its own. */
-  void start(int stationPort, int basePort) throws IOException, InterruptedException;
+  PlainMqtt connectSensor() throws IOException;
+
+  /** Waits until the newest message on the base meets a condition. */
+  void awaitArrival(Predicate<PlainMqtt.Message> condition)
+      throws IOException, InterruptedException;
+
+  /** Returns the messages on the base, with the topics that they had on the station. */
+  List<PlainMqtt.Message> arrivals() throws IOException;
 
   TcpProxy proxy();
 
-  /** Kills all that {@link #start} has started with SIGKILL, and starts it again. */
+  /** Kills the relay with SIGKILL, starts it again, and waits until a sensor can connect. */
   void killAndRestart() throws IOException, InterruptedException;
-
-  /** Waits until a restarted station that is cut off takes messages again. */
-  default void awaitIntake() throws IOException, InterruptedException {}
 
   /** Returns how many bytes the station has written to its disk, summed over restarts. */
   long writtenBytes() throws IOException;
 
   @Override
-  void close();
+  void close() throws IOException;
 }

@@ -68,6 +68,6 @@ final class SensorOutage implements Benchmark {
               new Series(workload, Trial.OURS, SensorRun.BYTES),
               new Series(workload, BRIDGE, SensorRun.BYTES)));
     }
-    return new Plan(0, trials, targets, Map.of("broker", "mosquitto"), Map.of(), List.of());
+    return new Plan(0, trials, targets, Map.of(), Map.of(), List.of());
   }
 }

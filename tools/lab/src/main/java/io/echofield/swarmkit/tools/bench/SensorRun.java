@@ -3,8 +3,6 @@ package io.echofield.swarmkit.tools.bench;
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.echofield.swarmkit.machine.network.FreePort;
-import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.PlainMqtt;
 import io.echofield.swarmkit.tools.field.Wait;
 import io.echofield.swarmkit.tools.measure.Measurement;
@@ -17,10 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Publishes sensor messages during an outage, and counts what a subscriber on the base gets
- * afterwards.
- */
+/** Publishes sensor messages during an outage, and counts what the base has afterwards. */
 final class SensorRun {
   static final Metric LOST = new Metric("lost", "messages", LOWER);
   static final Metric BYTES = new Metric("bytes on the line", "MB", LOWER);
@@ -33,23 +28,24 @@ final class SensorRun {
   private static final String PROBE_TOPIC = "sensors/probe";
   private static final int SENSORS = 10;
   private static final int GROUP_MESSAGES = 250;
-  private static final long GROUP_PAUSE_MILLIS = 50;
+
+  /** Keeps within the 1,000 messages a second that a source may have. */
+  private static final long GROUP_PAUSE_MILLIS = 250;
 
   /** The time between the last message and the kill. */
   private static final long KILL_DELAY_MILLIS = 2_000;
 
   private final MessageRelay relay;
   private final int count;
-  private final int stationPort = FreePort.find();
+
   private final BitSet arrived = new BitSet();
-  private FieldBroker baseBroker;
+
   private int repeated;
   private int reordered;
 
-  private SensorRun(MessageRelay relay, int count) throws IOException, InterruptedException {
+  private SensorRun(MessageRelay relay, int count) {
     this.relay = relay;
     this.count = count;
-    this.baseBroker = FieldBroker.mosquitto(relay.home());
   }
 
   /**
@@ -57,44 +53,40 @@ final class SensorRun {
    */
   static List<Measurement> measure(MessageRelay relay, int count, boolean killsLate)
       throws IOException, InterruptedException {
-    SensorRun run = new SensorRun(relay, count);
     try (relay) {
-      return run.run(killsLate);
-    } finally {
-      run.baseBroker.close();
+      return new SensorRun(relay, count).run(killsLate);
     }
   }
 
-  static void probeUntil(int port, Wait.Condition condition)
+  static void probeUntil(MessageRelay relay, Wait.Condition condition)
       throws IOException, InterruptedException {
-    try (PlainMqtt sensor = PlainMqtt.connect(port, "probe")) {
-      Wait.until(
-          "the station takes messages",
-          AgentPair.WAIT_MILLIS_MAX,
-          () -> {
+    Wait.until(
+        "the station takes messages",
+        AgentPair.WAIT_MILLIS_MAX,
+        () -> {
+          try (PlainMqtt sensor = relay.connectSensor()) {
             sensor.publishAcknowledged(PROBE_TOPIC, 1, 1);
-            return condition.isMet();
-          });
-    }
+          } catch (IOException e) {
+            return false; // The broker is starting.
+          }
+          return condition.isMet();
+        });
   }
 
   private List<Measurement> run(boolean killsLate) throws IOException, InterruptedException {
-    relay.start(stationPort, baseBroker.port());
-    try (PlainMqtt reader = subscribe()) {
-      probeUntil(stationPort, reader::hasNext);
-    }
+    relay.start();
     relay.proxy().cut();
     long writtenBefore = relay.writtenBytes();
     publish(0, count / 2);
     if (!killsLate) {
-      baseBroker.kill();
-      baseBroker = FieldBroker.mosquitto(relay.home(), baseBroker.port(), "");
       relay.killAndRestart();
-      relay.awaitIntake();
     }
     publish(count / 2, count);
     long bytesBefore = lineBytes();
     double seconds = catchUp(killsLate);
+    for (PlainMqtt.Message message : relay.arrivals()) {
+      record(message);
+    }
     return List.of(
         new Measurement(LOST, count - arrived.cardinality()),
         new Measurement(REPEATED, repeated),
@@ -105,37 +97,29 @@ final class SensorRun {
   }
 
   private double catchUp(boolean kills) throws IOException, InterruptedException {
-    try (PlainMqtt reader = subscribe()) {
-      long startNanos = System.nanoTime();
-      relay.proxy().heal();
-      if (kills) {
-        while (arrived.length() < count / 2) {
-          record(reader.next());
-        }
-        relay.killAndRestart();
-      }
-      // The last messages may be lost, so a later one marks the end.
-      try (PlainMqtt sensor = PlainMqtt.connect(stationPort, "end")) {
-        sensor.publishAcknowledged("sensors/end", 1, 1);
-      }
-      boolean ended = false;
-      while (!ended) {
-        PlainMqtt.Message message = reader.next();
-        record(message);
-        ended = arrived.get(count - 1) || message.topic().contains("sensors/end");
-      }
-      return (System.nanoTime() - startNanos) / 1e9;
+    long startNanos = System.nanoTime();
+    relay.proxy().heal();
+    if (kills) {
+      relay.awaitArrival(message -> numberOf(message) >= count / 2);
+      relay.killAndRestart();
     }
+    // The last messages may be lost, so a later one marks the end.
+    try (PlainMqtt sensor = relay.connectSensor()) {
+      sensor.publishAcknowledged("sensors/end", 1, 1);
+    }
+    relay.awaitArrival(
+        message -> numberOf(message) == count - 1 || message.topic().startsWith("sensors/end"));
+    return (System.nanoTime() - startNanos) / 1e9;
   }
 
-  private PlainMqtt subscribe() throws IOException {
-    PlainMqtt reader = PlainMqtt.connect(baseBroker.port(), "reader");
-    reader.subscribe("collected/#");
-    return reader;
+  /** Returns -1 for a probe. */
+  private static int numberOf(PlainMqtt.Message message) {
+    Matcher found = NUMBER.matcher(new String(message.payload().toArray(), UTF_8));
+    return found.find() ? Integer.parseInt(found.group(1)) : -1;
   }
 
   private void publish(int from, int to) throws IOException, InterruptedException {
-    try (PlainMqtt sensor = PlainMqtt.connect(stationPort, "sensor")) {
+    try (PlainMqtt sensor = relay.connectSensor()) {
       for (int next = from; next < to; next += GROUP_MESSAGES) {
         int first = next;
         sensor.publishAcknowledged(
@@ -165,13 +149,11 @@ final class SensorRun {
 
   private void record(PlainMqtt.Message message) throws IOException {
     String payload = new String(message.payload().toArray(), UTF_8);
-    Matcher found = NUMBER.matcher(payload);
-    if (!found.find()) {
+    int number = numberOf(message);
+    if (number < 0) {
       return;
     }
-    int number = Integer.parseInt(found.group(1));
-    if (!payload.equals(payload(number))
-        || !message.topic().equals("collected/van/" + topic(number))) {
+    if (!payload.equals(payload(number)) || !message.topic().equals(topic(number))) {
       throw new IOException("a message has changed: " + message.topic() + " " + payload);
     } else if (arrived.get(number)) {
       repeated++;

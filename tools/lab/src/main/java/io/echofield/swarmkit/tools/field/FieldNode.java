@@ -256,6 +256,10 @@ public final class FieldNode implements MeasuredProgram {
     return process.writtenBytes();
   }
 
+  public long brokerWrittenBytes() throws IOException {
+    return process.writtenBytesOfChildren();
+  }
+
   /** Kills the agent with SIGKILL, so that it writes nothing more. */
   public void kill() {
     calls.close();

@@ -164,8 +164,21 @@ final class FieldProcess implements AutoCloseable {
 
   /** Returns how many bytes the program has caused to be written to disks. */
   long writtenBytes() throws IOException {
+    return writtenBytesOf(pid);
+  }
+
+  long writtenBytesOfChildren() throws IOException {
+    long bytes = 0;
+    for (ProcessHandle child :
+        ProcessHandle.of(pid).stream().flatMap(ProcessHandle::children).toList()) {
+      bytes += writtenBytesOf(child.pid());
+    }
+    return bytes;
+  }
+
+  private static long writtenBytesOf(long process) throws IOException {
     String key = "write_bytes: ";
-    return Files.readAllLines(Path.of("/proc", Long.toString(pid), "io")).stream()
+    return Files.readAllLines(Path.of("/proc", Long.toString(process), "io")).stream()
         .filter(line -> line.startsWith(key))
         .mapToLong(line -> Long.parseLong(line.substring(key.length())))
         .sum();

@@ -226,7 +226,7 @@ public final class FieldSwarm {
    * Runs a CLI command against a member's agent, and throws if it fails. Relies on the command's
    * own timeouts.
    */
-  void runCommand(String name, List<String> arguments) throws IOException, InterruptedException {
+  String runCommand(String name, List<String> arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(build.launcher().toString()));
     command.addAll(arguments);
     command.addAll(List.of("--data-dir", dataDir(name).toString()));
@@ -237,6 +237,7 @@ public final class FieldSwarm {
       throw new IOException(
           String.join(" ", arguments) + " failed on " + name + ": " + output.strip());
     }
+    return output;
   }
 
   /** Returns a command of this build, for the only running member. */

@@ -11,6 +11,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
@@ -31,6 +32,7 @@ public final class PlainMqtt implements AutoCloseable {
   private static final int PACKET_TYPE_MASK = 0xf0;
   private static final int PROTOCOL_LEVEL = 4;
   private static final int CLEAN_SESSION = 2;
+  private static final int USER_AND_PASSWORD = 0xc0;
   private static final int BUFFER_BYTES = 65_536;
   private static final int READ_MILLIS_MAX = 300_000;
   private static final int UNCONFIRMED_MAX = 100;
@@ -55,6 +57,12 @@ public final class PlainMqtt implements AutoCloseable {
 
   /** Connects to a port of this machine, without a user name. */
   public static PlainMqtt connect(int port, String clientId) throws IOException {
+    return connect(port, clientId, Optional.empty());
+  }
+
+  /** With a password, the client ID is also the user name. */
+  public static PlainMqtt connect(int port, String clientId, Optional<String> password)
+      throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setTcpNoDelay(true);
     socket.setSoTimeout(READ_MILLIS_MAX);
@@ -63,9 +71,13 @@ public final class PlainMqtt implements AutoCloseable {
     DataOutputStream fields = new DataOutputStream(body);
     fields.writeUTF("MQTT");
     fields.writeByte(PROTOCOL_LEVEL);
-    fields.writeByte(CLEAN_SESSION);
+    fields.writeByte(CLEAN_SESSION | (password.isPresent() ? USER_AND_PASSWORD : 0));
     fields.writeShort(0);
     fields.writeUTF(clientId);
+    if (password.isPresent()) {
+      fields.writeUTF(clientId);
+      fields.writeUTF(password.get());
+    }
     client.writePacket(CONNECT, body.toByteArray());
     client.out.flush();
     byte[] answer = client.await(CONNACK);

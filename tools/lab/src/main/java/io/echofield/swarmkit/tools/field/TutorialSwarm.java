@@ -134,12 +134,12 @@ public final class TutorialSwarm {
   }
 
   /**
-   * Runs a command of the build for a node.
+   * Runs a command of the build for a node, and returns its output.
    *
    * @throws IOException if it fails; with its output
    */
-  public void runCommand(FieldNode node, String... arguments)
+  public String runCommand(FieldNode node, String... arguments)
       throws IOException, InterruptedException {
-    swarm.runCommand(node.name(), List.of(arguments));
+    return swarm.runCommand(node.name(), List.of(arguments));
   }
 }
