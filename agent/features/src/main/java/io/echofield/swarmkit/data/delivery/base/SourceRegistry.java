@@ -120,9 +120,10 @@ public final class SourceRegistry {
     SourceReport.Builder report = note.getReport().toBuilder();
     KnownSource before = get(key);
     boolean outdated = isOutdated(key, parcel);
-    if (outdated && isSuperseded(note, before)) {
+    boolean precedes = precedes(note, before);
+    if (outdated && precedes && !report.getAwaitsReceipt()) {
       return false;
-    } else if (outdated) {
+    } else if (outdated || (precedes && !hasPlausibleTime(parcel))) {
       report.getSummaryBuilder().addAllLosses(before.getSummary().getLossesList());
       if (report.getLostHashesCount() < before.getLostHashesCount()) {
         report.clearLostHashes();
@@ -150,10 +151,9 @@ public final class SourceRegistry {
     return true;
   }
 
-  /** Whether more than the clock shows that a report without data precedes the recorded one. */
-  private static boolean isSuperseded(CollectNote note, KnownSource known) {
-    return !note.getReport().getAwaitsReceipt()
-        && note.getSerial() == known.getCarried().getSerial()
+  /** Whether a report is older than the recorded one: between two receipts, losses only grow. */
+  private static boolean precedes(CollectNote note, KnownSource known) {
+    return note.getSerial() == known.getCarried().getSerial()
         && FoundFiles.deleted(note.getReport().getSummary())
             < FoundFiles.deleted(known.getSummary());
   }

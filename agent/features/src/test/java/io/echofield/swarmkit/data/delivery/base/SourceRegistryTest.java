@@ -120,6 +120,14 @@ class SourceRegistryTest {
   }
 
   @Test
+  void aLateCarrierWithAWrongClockTakesBackNoLoss() {
+    long future = 5_000;
+    carry(lost(2), future);
+
+    assertThat(carry(lost(1), future).getSummary().getLosses(0).getFiles()).isEqualTo(2);
+  }
+
+  @Test
   void aLateReportDoesNotMakeALostFileWaitAgain() {
     KnownSource latest = carry(lost(1), 20);
     SourceReport.Builder late = lost(0);
