@@ -176,10 +176,14 @@ final class RenameDetector {
                 <= WRITING_PAUSE_SECONDS_MAX
             && earlier.isQueued();
     boolean mayBeFinished =
-        (earlier.is(Mark.EDITED) && wasBeingWritten && seen.size() >= earlier.seen().size())
-            || (seen.size() > 0 && seen.endsLike(earlier.seen()));
+        earlier.is(Mark.EDITED) && wasBeingWritten && seen.size() >= earlier.seen().size();
+    boolean mayBeTouched = seen.size() > 0 && seen.endsLike(earlier.seen());
+    boolean hasChanged = file.is(Mark.EDITED) || file.changedMillis() >= earlier.changedMillis();
+    boolean isNew = !file.is(Mark.LASTING);
+
     return seen.looksLike(earlier.seen())
         || seen.continues(earlier.seen(), folder, path)
-        || (mayBeFinished && !file.is(Mark.LASTING));
+        || (mayBeFinished && isNew)
+        || (mayBeTouched && (isNew || hasChanged));
   }
 }

@@ -137,6 +137,11 @@ class CarryCrashTest {
     allDataArrivesOnceAndAllCarriersEndEmpty(1_172_677);
   }
 
+  @Test
+  void aFileThatIsTouchedAfterAnUnrecordedRenameIsNoLoss() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(1_173_438);
+  }
+
   /** A large file needs several pieces on a small carrier. */
   private int fileSize() {
     return random.nextInt(3_000) + (random.nextInt(50) == 0 ? 270_000 : 0);
