@@ -154,7 +154,7 @@ class CollectMessagesIT {
               for (Path file : FolderListing.orEmpty(folder.resolve("collected/station/sensors"))) {
                 Files.readAllLines(file).stream()
                     .skip(1)
-                    .forEach(row -> stored.add(row.replaceAll(".*,\"|\".*", "")));
+                    .forEach(row -> stored.add(row.split("\"", -1)[3]));
               }
               assertThat(stored).containsExactlyInAnyOrder(payloads);
             });
