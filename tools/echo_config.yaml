@@ -24,7 +24,7 @@ cell: all
 
 # The embedded MQTT broker. "bind: 0.0.0.0" opens it to the members of a closed swarm, over TLS on port 8883.
 # On loopback, port 0 is any free port. Clients without a user name may read the health topics (anonymous: health)
-# or nothing (none). "insecure: true" allows any address without TLS: others can read passwords there.
+# or nothing (none). "insecure: true" allows any address without TLS, on port 1883: others can read passwords there.
 broker:
   enabled: false
   bind: 127.0.0.1

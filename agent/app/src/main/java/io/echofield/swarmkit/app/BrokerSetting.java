@@ -9,7 +9,8 @@ import java.util.Optional;
  * @param enabled whether this node runs a broker
  * @param bind the address to listen on; a non-loopback address uses TLS and serves members of a
  *     closed swarm
- * @param port 1 to 65,535; 0 selects a free port, or with TLS the default port
+ * @param port 1 to 65,535; 0 selects a free port on loopback, and otherwise 8883, or 1883 without
+ *     TLS
  * @param anonymous what a client without a user name may do
  * @param insecure listen without TLS at any {@code bind} address: passwords and messages can be
  *     read
@@ -69,7 +70,12 @@ public record BrokerSetting(
    * set.
    */
   public HostPort plain() {
-    return insecure || HostPort.isLoopback(bind) ? new HostPort(bind, port) : LOOPBACK_ANY_PORT;
+    if (HostPort.isLoopback(bind)) {
+      return new HostPort(bind, port);
+    }
+    return insecure
+        ? new HostPort(bind, port == 0 ? MqttLinkSetting.PORT_DEFAULT : port)
+        : LOOPBACK_ANY_PORT;
   }
 
   /** Returns the address of the TLS listener, if there is one. */

@@ -11,11 +11,13 @@ import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsFixture;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.core.id.NodeId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -176,6 +178,15 @@ class StoredSettingsTest {
         StoredSettings.NONE.withBroker(BrokerSetting.everywhere(8883)).applyTo(plain).broker();
     assertThat(both.plain().text()).isEqualTo("0.0.0.0:1883");
     assertThat(both.tls()).contains(BrokerSetting.everywhere(8883));
+  }
+
+  @Test
+  void aPlainListenerForOtherMachinesDefaultsToPort1883() {
+    Function<String, BrokerSetting> insecure =
+        bind ->
+            new BrokerSetting(true, bind, 0, BrokerSettings.Anonymous.NONE, true, Optional.empty());
+    assertThat(insecure.apply("0.0.0.0").plain().port()).isEqualTo(1883);
+    assertThat(insecure.apply("127.0.0.1").plain().port()).isZero();
   }
 
   private Settings configured() {

@@ -121,7 +121,7 @@ public final class BrokerCommands {
                 .orElseGet(() -> SwarmCredentials.open(settings.topicRoot()));
         return new BrokerSettings(
             settings.broker().bind(),
-            settings.broker().port(),
+            settings.broker().plain().port(),
             folders.broker(),
             settings.topicRoot(),
             settings.broker().anonymous(),
