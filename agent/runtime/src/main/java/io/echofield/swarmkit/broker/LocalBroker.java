@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.broker;
 
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -29,6 +30,14 @@ public interface LocalBroker {
    */
   default void admit(BrokerAccess access) {
     throw new UnsupportedOperationException("this broker cannot change its accounts");
+  }
+
+  /**
+   * Returns the latest topics on which the running broker has dropped messages of a tool's account,
+   * newest first. Does not block.
+   */
+  default List<String> droppedTopics(String account) {
+    return List.of();
   }
 
   /**

@@ -113,6 +113,14 @@ final class AccessPolicy {
                 .isPresent());
   }
 
+  Optional<Account> authenticateTool(String userName, Bytes password) {
+    return table.authenticateTool(userName, password);
+  }
+
+  boolean isSwarmTopic(String topic) {
+    return topics.contains(topic);
+  }
+
   boolean isTransferPacket(String topic) {
     return topics.isTransferPacket(topic);
   }

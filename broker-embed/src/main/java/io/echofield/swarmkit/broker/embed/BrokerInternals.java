@@ -54,17 +54,19 @@ final class BrokerInternals {
    * Looks up HiveMQ's internal components, and installs {@link QueuedPayloads} in the client queues
    * if the JVM permits.
    */
-  static BrokerInternals of(EmbeddedHiveMQ broker, StoreSyncPeriod syncPeriod)
+  static BrokerInternals of(
+      EmbeddedHiveMQ broker, StoreSyncPeriod syncPeriod, DeliveryWindow window)
       throws BrokerException {
     try {
       Injector parts = injector(broker);
       Object queues = parts.getInstance(ClientQueueLocalPersistence.class);
       if (queues instanceof ClientQueueXodusLocalPersistence) {
-        StoreBuckets.requireReadable(parts);
+        window.inherit(StoreBuckets.requireReadable(parts));
         syncPeriod.whenCollecting(() -> StoreSyncPeriod.lengthen(parts));
         Field store = ClientQueueXodusLocalPersistence.class.getDeclaredField("payloadPersistence");
         store.setAccessible(true);
-        QueuedPayloads payloads = new QueuedPayloads((PublishPayloadPersistence) store.get(queues));
+        QueuedPayloads payloads =
+            new QueuedPayloads((PublishPayloadPersistence) store.get(queues), window);
         FinalFields.trySet(store, queues, payloads, "messages at QoS 0 are written to disk");
       }
       return new BrokerInternals(

@@ -3,14 +3,26 @@ package io.echofield.swarmkit.broker.embed;
 /** The limits of the embedded broker, each with its effect. */
 final class BrokerLimits {
   /**
-   * Maximum packet size. A larger packet closes the connection (MQTT 5: reason 149). The largest
-   * frame of a node has 48 KiB.
+   * Maximum packet size: a payload of 1 MiB with its topic and properties. A larger packet closes
+   * the connection (MQTT 5: reason 149).
    */
-  static final int PACKET_BYTES_MAX = 65_536;
+  static final int PACKET_BYTES_MAX = (1 << 20) + 1_024;
 
   /**
-   * Maximum topic length. A PUBLISH or SUBSCRIBE with a longer topic closes the connection. Topics
-   * of a swarm have at most 59 bytes.
+   * Maximum size of a login, and of a node's payload, whose largest frame has 48 KiB. More closes
+   * the connection. Messages above this size are called large.
+   */
+  static final int SMALL_BYTES_MAX = 65_536;
+
+  /** Maximum number of large packets that are read at the same time. Further ones wait. */
+  static final int LARGE_PACKETS_MAX = 4;
+
+  /** Size of the queues on disk above which large messages are dropped. */
+  static final long QUEUED_BYTES_MAX = 512L << 20;
+
+  /**
+   * Maximum topic length. A longer topic closes the connection, but a tool's PUBLISH is only
+   * dropped. Topics of a swarm have at most 59 bytes.
    */
   static final int TOPIC_CHARACTERS_MAX = 128;
 

@@ -51,7 +51,8 @@ final class BrokerMain {
             settings,
             List.of(args).contains(ChildCommand.IN_MEMORY),
             configuration -> {},
-            step -> report(agent, ChildProtocol.encodeAwaits(step)));
+            step -> report(agent, ChildProtocol.encodeAwaits(step)),
+            dropped -> report(agent, ChildProtocol.encodeDropped(dropped)));
     Daemons.start("agent-watch", () -> processCommands(commands, broker));
     try {
       agent.write(ChildProtocol.encodeReady(broker.start(state -> {})));

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.LocalBroker;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -118,6 +119,11 @@ public final class ChildBroker implements LocalBroker {
     if (current != null) {
       current.updateAccounts(next);
     }
+  }
+
+  @Override
+  public synchronized List<String> droppedTopics(String account) {
+    return supervisor == null ? List.of() : supervisor.droppedTopics(account);
   }
 
   @Override

@@ -92,7 +92,7 @@ final class ChildCommand {
             "-XX:ErrorFile=" + folders.temporary().resolve("hs_err.log"),
             // The store's cache defaults to 60 % of the heap, too much to restart with 25 MB of
             // messages.
-            "-Dexodus.memoryUsagePercentage=20",
+            "-Dexodus.memoryUsagePercentage=12",
             "-Dio.netty.allocator.numDirectArenas=1",
             "-Dio.netty.allocator.numHeapArenas=1",
             // Netty's two arenas allocate chunks of 512 KiB instead of 4 MiB.

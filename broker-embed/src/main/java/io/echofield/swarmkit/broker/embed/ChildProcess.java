@@ -16,11 +16,14 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +39,7 @@ final class ChildProcess {
 
   private final Process process;
   private final LastLines lastLines = new LastLines();
+  private final Map<String, List<String>> droppedTopicsByAccount = new ConcurrentHashMap<>();
   private final CompletableFuture<BrokerEndpoints> ready = new CompletableFuture<>();
 
   /** A description of the startup step that the child is waiting for. */
@@ -119,6 +123,9 @@ final class ChildProcess {
 
   /** Sends a new account table. If the child is dying, its replacement starts with that table. */
   void updateAccounts(BrokerAccess access) {
+    droppedTopicsByAccount
+        .keySet()
+        .retainAll(access.tools().stream().map(BrokerAccess.ToolAccount::name).toList());
     try {
       send(ChildProtocol.encodeAdmit(access));
     } catch (IOException e) {
@@ -133,6 +140,10 @@ final class ChildProcess {
 
   boolean endsWithin(long millis) throws InterruptedException {
     return process.waitFor(millis, TimeUnit.MILLISECONDS);
+  }
+
+  List<String> droppedTopics(String account) {
+    return droppedTopicsByAccount.getOrDefault(account, List.of());
   }
 
   String lastLines() {
@@ -219,6 +230,22 @@ final class ChildProcess {
     }
   }
 
+  private void onDropped(DroppedTopic dropped) {
+    LOG.info(
+        "broker message=dropped account=\"{}\" topic=\"{}\" reason=\"{}\"",
+        dropped.account(),
+        dropped.topic(),
+        dropped.cause().text());
+    droppedTopicsByAccount.merge(
+        dropped.account(),
+        List.of(dropped.topic()),
+        (earlier, latest) ->
+            Stream.concat(latest.stream(), earlier.stream())
+                .distinct()
+                .limit(DropLog.TOPICS_MAX)
+                .toList());
+  }
+
   private void handleLine(String line) {
     Optional<BrokerEndpoints> listening = ChildProtocol.parseReady(line);
     Optional<BrokerException> failed = ChildProtocol.parseFailed(line);
@@ -228,7 +255,13 @@ final class ChildProcess {
     step.ifPresent(next -> startupStep = next);
     Optional<String> closed = ChildProtocol.parseClosed(line);
     closed.ifPresent(details -> LOG.info("broker connection=closed {}", details));
-    if (listening.isEmpty() && failed.isEmpty() && step.isEmpty() && closed.isEmpty()) {
+    Optional<DroppedTopic> dropped = ChildProtocol.parseDropped(line);
+    dropped.ifPresent(this::onDropped);
+    if (listening.isEmpty()
+        && failed.isEmpty()
+        && step.isEmpty()
+        && closed.isEmpty()
+        && dropped.isEmpty()) {
       lastLines.add(line);
     }
   }

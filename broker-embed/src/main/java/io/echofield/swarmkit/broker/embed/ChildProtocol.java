@@ -23,8 +23,9 @@ import java.util.Optional;
  * <p>The agent sends the settings once, then commands: {@link #ADMIT} with a new table of accounts,
  * or {@link #STOP} for a clean stop. The end of the stream means that the agent is gone. The child
  * sends lines {@code awaits STEP} during its start, then one {@code ready HOST PORT PID TLS_PORT}
- * or {@code failed REASON MESSAGE}, and {@code closed DETAILS} when it closes a connection. All
- * other lines are log output. Both sides always have the same version.
+ * or {@code failed REASON MESSAGE}, {@code closed DETAILS} when it closes a connection, and {@code
+ * dropped ACCOUNT CAUSE TOPIC}. All other lines are log output. Both sides always have the same
+ * version.
  */
 final class ChildProtocol {
   static final int STOP = 'S';
@@ -32,6 +33,7 @@ final class ChildProtocol {
 
   private static final String AWAITS_PREFIX = "swarmkit-broker awaits ";
   private static final String CLOSED_PREFIX = "swarmkit-broker closed ";
+  private static final String DROPPED_PREFIX = "swarmkit-broker dropped ";
   private static final String READY_PREFIX = "swarmkit-broker ready ";
   private static final String NO_PORT = "-";
   private static final String FAILED_PREFIX = "swarmkit-broker failed ";
@@ -106,6 +108,12 @@ final class ChildProtocol {
     return line(CLOSED_PREFIX + details);
   }
 
+  static byte[] encodeDropped(DroppedTopic dropped) {
+    return line(
+        DROPPED_PREFIX
+            + String.join(" ", dropped.account(), dropped.cause().name(), dropped.topic()));
+  }
+
   static byte[] encodeReady(BrokerEndpoints endpoints) {
     String tlsPort = endpoints.tlsPort().map(String::valueOf).orElse(NO_PORT);
     return line(
@@ -127,6 +135,15 @@ final class ChildProtocol {
     return line.startsWith(CLOSED_PREFIX)
         ? Optional.of(line.substring(CLOSED_PREFIX.length()))
         : Optional.empty();
+  }
+
+  /** Returns the content of a {@code dropped} line; empty for any other line. */
+  static Optional<DroppedTopic> parseDropped(String line) {
+    if (!line.startsWith(DROPPED_PREFIX)) {
+      return Optional.empty();
+    }
+    String[] words = line.substring(DROPPED_PREFIX.length()).split(" ", 3);
+    return Optional.of(new DroppedTopic(words[0], DroppedTopic.Cause.valueOf(words[1]), words[2]));
   }
 
   /** Returns the startup step of an {@code awaits} line; empty for any other line. */

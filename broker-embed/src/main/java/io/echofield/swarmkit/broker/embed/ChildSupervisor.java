@@ -116,6 +116,10 @@ final class ChildSupervisor {
     return endpoints;
   }
 
+  synchronized List<String> droppedTopics(String account) {
+    return child == null ? List.of() : child.droppedTopics(account);
+  }
+
   /** Sends a new table of accounts to the current child and all later ones. */
   void updateAccounts(BrokerAccess next) {
     synchronized (accountsLock) {

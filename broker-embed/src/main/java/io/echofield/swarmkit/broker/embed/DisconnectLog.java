@@ -6,6 +6,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import com.hivemq.logging.EventLog;
 import io.echofield.swarmkit.core.text.Texts;
+import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +30,9 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
    * dropped.
    */
   static final int LINES_MAX = 20;
+
+  /** The ID that HiveMQ logs for a client that has not sent one. */
+  static final String NO_CLIENT_ID = "UNKNOWN";
 
   private static final int TEXT_CHARACTERS_MAX = 300;
 
@@ -60,6 +65,15 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
     events.addAppender(log);
   }
 
+  /** Closes a connection, and reports it as HiveMQ would. */
+  static void close(Channel connection, String clientId, String reason) {
+    if (connection.isActive() && connection.remoteAddress() instanceof InetSocketAddress client) {
+      LoggerFactory.getLogger(EventLog.EVENT_CLIENT_DISCONNECTED)
+          .debug(CLOSED_BY_BROKER, clientId, client.getHostString(), reason);
+    }
+    var unused = connection.close();
+  }
+
   @Override
   protected void append(ILoggingEvent event) {
     if (CLOSED_BY_BROKER.equals(event.getMessage())) {
@@ -75,7 +89,7 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
   void onClosed(String clientId, String address, String reason) {
     // HiveMQ also reports a failed handshake when a client hangs up. A client with an ID has
     // completed its handshake.
-    boolean hungUp = !clientId.equals("UNKNOWN") && reason.startsWith("SSL handshake failed");
+    boolean hungUp = !clientId.equals(NO_CLIENT_ID) && reason.startsWith("SSL handshake failed");
     if (hungUp || clientId.startsWith(ListenerProbe.ID_PREFIX)) {
       return;
     }
@@ -93,11 +107,13 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
     }
   }
 
-  /**
-   * Truncates, sanitises and quotes text for the log, since client IDs and topics are untrusted.
-   */
   private static String quote(String text) {
+    return '"' + sanitise(text) + '"';
+  }
+
+  /** Truncates and cleans text for the log, since client IDs and topics are untrusted. */
+  static String sanitise(String text) {
     String cut = text.substring(0, Math.min(text.length(), TEXT_CHARACTERS_MAX));
-    return '"' + Texts.withoutControls(cut).replace('"', '\'') + '"';
+    return Texts.withoutControls(cut).replace('"', '\'');
   }
 }

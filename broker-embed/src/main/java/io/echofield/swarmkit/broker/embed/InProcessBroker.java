@@ -12,12 +12,15 @@ import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.LocalBroker;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.link.LinkThread;
 import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -42,6 +45,7 @@ public final class InProcessBroker implements LocalBroker {
   private final boolean inMemory;
   private final Consumer<NavigableMap<String, String>> configurationEditor;
   private final Consumer<String> stepListener;
+  private final Consumer<DroppedTopic> dropListener;
 
   /**
    * Lock for the account table. It is held only briefly, even while the broker starts or removes
@@ -78,7 +82,7 @@ public final class InProcessBroker implements LocalBroker {
    */
   InProcessBroker(
       BrokerSettings settings, Consumer<NavigableMap<String, String>> configurationEditor) {
-    this(settings, /* inMemory= */ false, configurationEditor, step -> {});
+    this(settings, /* inMemory= */ false, configurationEditor, step -> {}, dropped -> {});
   }
 
   /**
@@ -88,11 +92,13 @@ public final class InProcessBroker implements LocalBroker {
       BrokerSettings settings,
       boolean inMemory,
       Consumer<NavigableMap<String, String>> configurationEditor,
-      Consumer<String> stepListener) {
+      Consumer<String> stepListener,
+      Consumer<DroppedTopic> dropListener) {
     this.inMemory = inMemory;
     this.settings = settings;
     this.configurationEditor = configurationEditor;
     this.stepListener = stepListener;
+    this.dropListener = dropListener;
     this.access = settings.access();
   }
 
@@ -106,7 +112,9 @@ public final class InProcessBroker implements LocalBroker {
     BrokerFolders folders = BrokerFolders.of(settings.folder());
     AccessExtension extension =
         new AccessExtension(
-            createAccessControl(pins), new UnstoredAcknowledgements(folders, inMemory));
+            createAccessControl(pins),
+            new UnstoredAcknowledgements(folders, inMemory),
+            new DropLog(dropListener, LinkThread::monoMillis));
     folders.prepare();
     requested.requireFree();
     NavigableMap<String, String> configuration = requested.configuration();
@@ -121,7 +129,8 @@ public final class InProcessBroker implements LocalBroker {
     try {
       stepListener.accept("its code and stored messages to load");
       startWithTimeout(broker, requested);
-      BrokerInternals internals = BrokerInternals.of(broker, extension.syncPeriod());
+      BrokerInternals internals =
+          BrokerInternals.of(broker, extension.syncPeriod(), extension.window());
       extension.attach(internals);
       stepListener.accept("an answer on its own port");
       BrokerEndpoints endpoints = requested.requireLive(listeners(extension), extension.probe());
@@ -130,8 +139,14 @@ public final class InProcessBroker implements LocalBroker {
       }
       stepListener.accept("the removal of former accounts");
       extension.evict();
-      runningBroker =
-          new RunningBroker(broker, extension, StalledLogins.watch(internals.channels()));
+      ScheduledExecutorService timer = StalledLogins.watch(internals.channels());
+      // By then, the queues of the previous process have been delivered or have expired.
+      var unused =
+          timer.schedule(
+              () -> extension.window().inherit(new IntSummaryStatistics()),
+              BrokerLimits.SESSION_EXPIRY_SECONDS_MAX,
+              TimeUnit.SECONDS);
+      runningBroker = new RunningBroker(broker, extension, timer);
       listener = onChange;
       return endpoints;
     } catch (BrokerException e) {

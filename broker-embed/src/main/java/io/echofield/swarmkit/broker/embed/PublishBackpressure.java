@@ -5,6 +5,7 @@ import com.hivemq.mqtt.message.QoS;
 import com.hivemq.mqtt.message.puback.PUBACK;
 import com.hivemq.mqtt.message.publish.PUBLISH;
 import com.hivemq.mqtt.message.pubrec.PUBREC;
+import com.hivemq.mqtt.message.pubrel.PUBREL;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -20,6 +21,7 @@ import io.netty.channel.ChannelPromise;
 final class PublishBackpressure extends ChannelDuplexHandler {
   private int unacknowledgedCount;
   private boolean paused;
+  private boolean releasing;
 
   /** Replaces HiveMQ's flow control handler, which only MQTT 5 connections have. Thread-safe. */
   static void install(Channel channel) {
@@ -49,6 +51,17 @@ final class PublishBackpressure extends ChannelDuplexHandler {
   @Override
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise)
       throws Exception {
+    if (releasing) {
+      promise.trySuccess(); // The answer to the PUBREL below.
+      return;
+    }
+    if (message instanceof PUBREC refusal && refusal.getReasonCode().isError()) {
+      // No PUBREL follows a refusal (MQTT 5 section 4.3.3). HiveMQ would keep the message in RAM,
+      // and discard the next one with this packet ID as a duplicate.
+      releasing = true;
+      context.fireChannelRead(new PUBREL(refusal.getPacketIdentifier()));
+      releasing = false;
+    }
     // Count PUBREC rather than PUBCOMP, which answers a PUBREL that a paused connection would never
     // read.
     if (message instanceof PUBACK || message instanceof PUBREC) {

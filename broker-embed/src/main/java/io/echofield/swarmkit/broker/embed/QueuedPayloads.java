@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.broker.embed;
 
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.MapMaker;
 import com.google.common.collect.Multiset;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.hivemq.persistence.payload.PublishPayloadPersistence;
@@ -19,6 +20,10 @@ final class QueuedPayloads implements PublishPayloadPersistence {
   static final int BYTES_MAX = 2 << 20;
 
   private final PublishPayloadPersistence store;
+  private final DeliveryWindow window;
+
+  /** Stored payloads that are still in RAM, so that their subscribers share one copy. */
+  private final Map<Long, byte[]> loadedById = new MapMaker().weakValues().makeMap();
 
   // Guarded by this object's monitor.
   @GuardedBy("this")
@@ -29,7 +34,8 @@ final class QueuedPayloads implements PublishPayloadPersistence {
   @GuardedBy("this")
   private int totalBytes;
 
-  QueuedPayloads(PublishPayloadPersistence store) {
+  QueuedPayloads(PublishPayloadPersistence store, DeliveryWindow window) {
+    this.window = window;
     this.store = store;
   }
 
@@ -40,6 +46,7 @@ final class QueuedPayloads implements PublishPayloadPersistence {
     String caller =
         StackWalker.getInstance().walk(calls -> calls.skip(1).findFirst()).get().getMethodName();
     if (!caller.equals("addQos0Publish") || !tryKeepInMemory(payload, id)) {
+      window.onQueued(id, payload.length);
       store.add(payload, id);
     }
   }
@@ -50,12 +57,20 @@ final class QueuedPayloads implements PublishPayloadPersistence {
     synchronized (this) {
       payload = payloadById.get(id);
     }
-    return payload == null ? store.get(id) : payload;
+    return payload == null ? load(id) : payload;
+  }
+
+  private byte[] load(long id) {
+    byte[] payload = store.get(id);
+    return payload == null || payload.length <= DeliveryWindow.UNCOUNTED_BYTES_MAX
+        ? payload
+        : loadedById.merge(id, payload, (first, second) -> first);
   }
 
   @Override
   public void decrementReferenceCounter(long id) {
     if (!release(id)) {
+      window.onDequeued(id);
       store.decrementReferenceCounter(id);
     }
   }

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.broker.BrokerException;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 
@@ -31,8 +32,12 @@ final class StoreBuckets {
   /**
    * Reads all keys and sessions. HiveMQ ignores errors while it loads a store, and would then fail
    * each client that needs the damaged part.
+   *
+   * @return the sizes of the stored values that {@link DeliveryWindow} counts
    */
-  static void requireReadable(Injector parts) throws ReflectiveOperationException, BrokerException {
+  static IntSummaryStatistics requireReadable(Injector parts)
+      throws ReflectiveOperationException, BrokerException {
+    IntSummaryStatistics sizes = new IntSummaryStatistics();
     try {
       for (Class<?> store :
           List.of(
@@ -41,7 +46,7 @@ final class StoreBuckets {
               PublishPayloadLocalPersistence.class,
               RetainedMessageLocalPersistence.class)) {
         for (Object bucket : of(parts, store)) {
-          readKeys(bucket);
+          readKeys(bucket, sizes);
         }
       }
       var sessions = parts.getInstance(ClientSessionLocalPersistence.class);
@@ -50,6 +55,7 @@ final class StoreBuckets {
           Object unused = sessions.getSession(client, /* expiry */ false, /* will */ false);
         }
       }
+      return sizes;
     } catch (InvocationTargetException | RuntimeException e) {
       throw new BrokerException(
           BrokerException.Reason.FAILED,
@@ -58,15 +64,22 @@ final class StoreBuckets {
     }
   }
 
-  private static void readKeys(Object bucket) throws ReflectiveOperationException {
+  private static void readKeys(Object bucket, IntSummaryStatistics sizes)
+      throws ReflectiveOperationException {
     Object transaction = call(call(bucket, "getEnvironment"), "beginReadonlyTransaction");
     try {
       // A store uses the transaction of the current thread.
       Object cursor = call(call(bucket, "getStore"), "openCursor");
       Method next = method("Cursor", "getNext");
       Method key = method("Cursor", "getKey");
+      Method value = method("Cursor", "getValue");
+      Method length = value.getReturnType().getMethod("getLength");
       while ((Boolean) next.invoke(cursor)) {
         key.invoke(cursor);
+        int bytes = (Integer) length.invoke(value.invoke(cursor));
+        if (bytes > DeliveryWindow.UNCOUNTED_BYTES_MAX) {
+          sizes.accept(bytes);
+        }
       }
     } finally {
       method("Transaction", "abort").invoke(transaction);

@@ -186,6 +186,11 @@ class AccessTableIT {
       return action.equals("will") ? Optional.of(topic) : Optional.empty();
     }
 
+    /** MQTT 3.1.1 cannot refuse a tool's message, so only the witness shows that it is dropped. */
+    boolean isDroppedSilently() {
+      return version.equals(OLD) && credential.equals("tool") && action.equals("publish");
+    }
+
     String text() {
       return "row " + row + " over " + version;
     }
@@ -258,7 +263,7 @@ class AccessTableIT {
                         one.toString(),
                         () ->
                             assertThat(results.get(cases.indexOf(one)).get())
-                                .isEqualTo(one.allowed()))),
+                                .isEqualTo(one.allowed() || one.isDroppedSilently()))),
         Stream.of(dynamicTest("only what is allowed arrives", () -> onlyAllowedArrives(cases))));
   }
 
@@ -310,7 +315,9 @@ class AccessTableIT {
       return switch (one.action()) {
         case "publish" -> {
           boolean allowed = client.publish(one.topic(), one.text(), false) == Client.SUCCESS;
-          if (!allowed) {
+          if (!allowed && one.credential().equals("tool")) {
+            assertThat(client.publish(one.topic(), one.text(), true)).isEqualTo(135);
+          } else if (!allowed) {
             await().until(client::isLost);
           }
           yield allowed;

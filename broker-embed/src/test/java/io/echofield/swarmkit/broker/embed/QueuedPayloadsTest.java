@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class QueuedPayloadsTest {
   private final Store store = new Store();
-  private final QueuedPayloads payloads = new QueuedPayloads(store);
+  private final QueuedPayloads payloads =
+      new QueuedPayloads(store, new DeliveryWindow(messages -> {}));
 
   private record Waiting(long id, boolean isDurable) {}
 

@@ -72,7 +72,14 @@ final class BrokerCalls {
           new Row()
               .with("name", account.name())
               .with("read", account.read())
-              .with("write", account.write()));
+              .with("write", account.write())
+              .with(
+                  "dropped_topics",
+                  agent
+                      .node()
+                      .broker()
+                      .map(host -> host.droppedTopics(account.name()))
+                      .orElse(List.of())));
     }
     return Documents.of("broker.account.list").with("accounts", rows);
   }

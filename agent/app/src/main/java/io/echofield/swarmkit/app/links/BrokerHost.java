@@ -241,6 +241,11 @@ public final class BrokerHost implements AutoCloseable {
         : Optional.of(new NearbyBrokers.OwnBroker(plain.port(), Bytes.EMPTY));
   }
 
+  /** Returns the latest topics on which messages of a tool's account were dropped. */
+  public List<String> droppedTopics(String account) {
+    return runner.droppedTopics(account);
+  }
+
   /** Returns a human-readable status of the broker. */
   public String statusText() {
     if (tlsPort.isPresent() && !runner.hasFailed()) {

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.LocalBroker;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.machine.Daemons;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -115,6 +116,10 @@ final class BrokerRunner implements AutoCloseable {
   /** Returns whether the broker has exited and has not been restarted yet. */
   boolean isRestarting() {
     return restarting;
+  }
+
+  List<String> droppedTopics(String account) {
+    return broker.droppedTopics(account);
   }
 
   /** Returns a human-readable status, such as {@code 127.0.0.1:1883 running}. */

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.show;
 
 import io.echofield.swarmkit.core.text.ShellWord;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Formats answers about the accounts of other tools, and how these tools reach the broker. */
@@ -58,8 +59,16 @@ public final class AccountFormatter {
     for (AnswerFields one : answer.docs("accounts")) {
       table.row(one.text("name"), filters(one.texts("read")), filters(one.texts("write")));
     }
-    return table.linesOr(
-        "no accounts; create one: echofield broker account add NAME --read 'swarm/#'");
+    List<String> lines =
+        new ArrayList<>(
+            table.linesOr(
+                "no accounts; create one: echofield broker account add NAME --read 'swarm/#'"));
+    for (AnswerFields one : answer.docs("accounts")) {
+      for (String topic : one.texts("dropped_topics")) {
+        lines.add(one.text("name") + ": dropped messages on " + Table.printable(topic));
+      }
+    }
+    return lines;
   }
 
   /** Reports that the certificate was written to a file. */

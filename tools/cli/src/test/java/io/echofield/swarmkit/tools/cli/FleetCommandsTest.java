@@ -338,6 +338,18 @@ class FleetCommandsTest {
   }
 
   @Test
+  void theListOfAccountsNamesDroppedTopics() throws IOException {
+    agent.answers(
+        "broker.account.list",
+        """
+        {"schema":"x","accounts":[{"name":"old","read":[],"write":["a"]},
+         {"name":"shed","read":[],"write":["tele/#"],"dropped_topics":["cmnd/shed/POWER"]}]}
+        """);
+    assertThat(agent.run("broker", "account", "list")).isZero();
+    assertThat(agent.out()).contains("shed: dropped messages on cmnd/shed/POWER");
+  }
+
+  @Test
   void addNamesThePortOfABrokerWithoutTls() throws IOException {
     String answer =
         """
