@@ -362,18 +362,18 @@ final class FileTracker implements FileDeleter.Changes {
     if (known.equals(TrackedFile.UNKNOWN)) {
       return;
     }
+    boolean hasSameHash = known.packedHash().equals(Optional.of(version.hash()));
     // A file with a new time may only have been touched since.
     boolean isCurrent =
         known.seen().size() == version.size()
             && (known.seen().modifiedNanos() == modifiedNanos
+                || hasSameHash
                 || (known.isQueued()
                     && FileExaminer.hasPackedContent(
                         files.folder(), path, known.withDelivered(version, version.piece()))));
     long home = known.homePiece() == 0 && isCurrent ? version.piece() : known.homePiece();
     // A card may have been exchanged for one with the same attributes since the piece was planned.
-    boolean isProven =
-        known.packedHash().equals(Optional.of(version.hash()))
-            || !files.disks().diskOf(path).hasWeakTimes();
+    boolean isProven = hasSameHash || !files.disks().diskOf(path).hasWeakTimes();
     long now = clock.getAsLong();
     enqueueIfSeen(
         path,

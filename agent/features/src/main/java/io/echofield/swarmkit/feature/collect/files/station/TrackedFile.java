@@ -190,9 +190,13 @@ record TrackedFile(
   /** Returns a copy that must be sent in full, and has waited at least since the given time. */
   TrackedFile undeliveredSince(long millis, boolean staysHome) {
     long home = staysHome ? homePiece : 0;
+    // The hash may be that of an earlier content, whose arrival would then hide a loss.
+    Optional<Bytes> hash =
+        isInDoubt() && !is(Mark.MISSING) && !staysHome ? Optional.empty() : packedHash();
+
     return withStage(Stage.SETTLING)
         .withTimes(changedMillis, Math.min(waitingSinceMillis, millis))
-        .withDelivered(Delivered.noBytes(home, packedHash().orElse(Delivered.NO_HASH)), home);
+        .withDelivered(Delivered.noBytes(home, hash.orElse(Delivered.NO_HASH)), home);
   }
 
   /**

@@ -142,6 +142,16 @@ class CarryCrashTest {
     allDataArrivesOnceAndAllCarriersEndEmpty(1_173_438);
   }
 
+  @Test
+  void aFileThatIsTouchedAndRemovedBeforeItsReceiptIsNoLoss() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(1_174_125);
+  }
+
+  @Test
+  void theArrivalOfAnEarlierHeaderHidesNoLoss() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(1_174_613);
+  }
+
   /** A large file needs several pieces on a small carrier. */
   private int fileSize() {
     return random.nextInt(3_000) + (random.nextInt(50) == 0 ? 270_000 : 0);
