@@ -173,7 +173,9 @@ final class FileExaminer {
     missing.addReplaced(path, known.with(Mark.GROWN, isLog || known.is(Mark.GROWN)), isOverwritten);
     onNewFile.accept(path);
     // With the age of a deleted file, a new one would be overdue before it has settled.
-    long since = known.is(Mark.MISSING) ? clock.getAsLong() : changed.waitingSinceMillis();
+    boolean hasOwnAge =
+        known.is(Mark.MISSING) || (!isOverwritten && known.queue() == TrackedFile.Stage.READY);
+    long since = hasOwnAge ? clock.getAsLong() : changed.waitingSinceMillis();
     return changed
         .withTimes(changed.changedMillis(), since)
         .with(Mark.LASTING, false)

@@ -78,9 +78,9 @@ final class MissingFiles {
   private boolean matters(TrackedFile file) {
     // A file that replaced a waiting one has its place in the queue, and is not examined when it
     // settles.
+    long sinceMillis = file.is(Mark.GROWN) ? file.waitingSinceMillis() : file.changedMillis();
     boolean hasSettled =
-        file.stage() != Stage.SETTLING
-            && clock.getAsLong() >= file.changedMillis() + source.settleMillis();
+        file.stage() != Stage.SETTLING && clock.getAsLong() >= sinceMillis + source.settleMillis();
     return file.seen().hasDisk()
         && !file.is(Mark.COMPANION)
         && (file.is(Mark.LASTING) || file.homePiece() > 0 || hasSettled);

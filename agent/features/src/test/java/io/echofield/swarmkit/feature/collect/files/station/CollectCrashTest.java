@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -85,6 +86,11 @@ class CollectCrashTest {
           "-Dechofield.collect.seeds=1 -Dechofield.seed=" + seed + ": " + e + "\n" + sim.story(),
           e);
     }
+  }
+
+  @Test
+  void aGrowingLogInThePlaceOfAWaitingOneCountsAsLost() {
+    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_174_239);
   }
 
   private void afterStep() {
