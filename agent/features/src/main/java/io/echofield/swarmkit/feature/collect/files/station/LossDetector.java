@@ -4,6 +4,7 @@ import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Mark;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Stage;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -106,12 +107,28 @@ final class LossDetector {
 
   void flush() {
     if (!concluded.isEmpty()) {
+      for (FileIndex.Key key : List.copyOf(concluded.keySet())) {
+        if (isSecondRecord(concluded.get(key))) {
+          concluded.remove(key);
+          index.remove(key);
+        }
+      }
       index.sync();
       losses.count(concluded);
       concluded.keySet().forEach(index::remove);
       concluded.clear();
       index.sync();
     }
+  }
+
+  /** A crash within a rename leaves a waiting file under both names, the new one in no queue. */
+  private boolean isSecondRecord(TrackedFile file) {
+    return file.stage() == Stage.IDLE
+        && file.homePiece() == 0
+        && concluded.values().stream()
+            .filter(other -> other.stage() != Stage.IDLE)
+            .map(TrackedFile::seen)
+            .anyMatch(seen -> seen.inode() == file.seen().inode() && seen.looksLike(file.seen()));
   }
 
   /** Asks for a scan if the fate of a file has depended on a receipt. */

@@ -152,6 +152,11 @@ class CarryCrashTest {
     allDataArrivesOnceAndAllCarriersEndEmpty(1_174_613);
   }
 
+  @Test
+  void aFileThatIsLostAfterACrashWithinItsRenameCountsOnce() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(1_174_786);
+  }
+
   /** A large file needs several pieces on a small carrier. */
   private int fileSize() {
     return random.nextInt(3_000) + (random.nextInt(50) == 0 ? 270_000 : 0);
