@@ -9,8 +9,8 @@ import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.AcceptedConnection;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -19,15 +19,17 @@ import java.util.concurrent.TimeUnit;
  * caller has acknowledged it. Thread-safe.
  */
 public final class DurableSubscriber implements AutoCloseable {
-  /** Maximum number of messages that wait for {@link #poll}. Further ones wait at the broker. */
-  private static final int QUEUE_MESSAGES_MAX = 64;
+
+  /** Maximum size of the packets that wait for {@link #poll}. Further ones wait at the broker. */
+  private static final int QUEUE_BYTES_MAX = 256 * 1_024;
 
   private static final long POLL_MILLIS = 1_000;
 
   private final List<String> filters;
   private final Runnable onChange;
   private final ConnectionLoop<Inbox> loop;
-  private final BlockingQueue<Received> queue = new ArrayBlockingQueue<>(QUEUE_MESSAGES_MAX);
+  private final Queue<Received> queue = new ConcurrentLinkedQueue<>();
+  private final Semaphore freeBytes = new Semaphore(QUEUE_BYTES_MAX);
   private final Semaphore wakeUps = new Semaphore(0);
 
   private volatile List<String> subscribed;
@@ -77,7 +79,9 @@ public final class DurableSubscriber implements AutoCloseable {
 
   /** Returns the next message, if one has arrived. */
   public Optional<Received> poll() {
-    return Optional.ofNullable(queue.poll());
+    Optional<Received> next = Optional.ofNullable(queue.poll());
+    next.ifPresent(received -> freeBytes.release(received.message().packetBytes()));
+    return next;
   }
 
   /** Returns why the subscription is not active; empty if it is. */
@@ -109,7 +113,10 @@ public final class DurableSubscriber implements AutoCloseable {
 
   /** Brings the session's filters up to date, and returns the broker's refusal, if any. */
   private Optional<String> subscribe(BrokerConnection connection) throws ConnectException {
-    List<Integer> codes = connection.subscribe(filters.stream().map(this::filter).toList());
+    List<Integer> codes =
+        filters.isEmpty()
+            ? List.of()
+            : connection.subscribe(filters.stream().map(this::filter).toList());
     for (int i = 0; i < Math.min(codes.size(), filters.size()); i++) {
       if (codes.get(i) >= BrokerConnection.REASON_REFUSED_MIN) {
         return Optional.of(
@@ -140,6 +147,7 @@ public final class DurableSubscriber implements AutoCloseable {
     loop.close(
         () -> {
           queue.clear();
+          freeBytes.release(QUEUE_BYTES_MAX);
           wakeUps.release();
         });
   }
@@ -171,9 +179,14 @@ public final class DurableSubscriber implements AutoCloseable {
           new Received(
               new BrokerMessage(topic, Bytes.copyOf(payload), retained, List.of()), acknowledge);
       try {
-        boolean queued = false;
-        while (!queued && !loop.isClosed()) {
-          queued = queue.offer(received, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        boolean hasRoom = false;
+        while (!hasRoom && !loop.isClosed()) {
+          hasRoom =
+              freeBytes.tryAcquire(
+                  received.message().packetBytes(), POLL_MILLIS, TimeUnit.MILLISECONDS);
+        }
+        if (hasRoom) {
+          queue.add(received);
           onChange.run();
         }
       } catch (InterruptedException e) {

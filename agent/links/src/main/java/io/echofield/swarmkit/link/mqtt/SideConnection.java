@@ -1,18 +1,17 @@
 package io.echofield.swarmkit.link.mqtt;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
 import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.AcceptedConnection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -23,15 +22,11 @@ import org.slf4j.LoggerFactory;
  * here does not affect the link.
  *
  * <p>A dedicated thread connects, listens, publishes and reconnects until {@link #close}. Refused
- * messages appear in the log.
+ * messages appear in the log. Received messages are not queued: while the handler is busy, they
+ * wait at the broker.
  */
 public final class SideConnection implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SideConnection.class);
-
-  /**
-   * Maximum number of received messages that may be queued. An overflow restarts the connection.
-   */
-  private static final int INBOX_MESSAGES_MAX = 16_384;
 
   private static final long POLL_MILLIS = 1_000;
   private static final long WINDOW_POLL_MILLIS = 1;
@@ -51,9 +46,7 @@ public final class SideConnection implements AutoCloseable {
   // Confined to the connection's thread.
   private long lastItem;
 
-  /**
-   * The application logic of a side connection. All methods are called on the connection's thread.
-   */
+  /** The application logic of a side connection. Its methods are called one at a time. */
   public interface Handler {
     /** Returns the topic filters to subscribe to. */
     List<String> filters();
@@ -119,6 +112,15 @@ public final class SideConnection implements AutoCloseable {
   private String serve(AcceptedConnection<Inbox> accepted)
       throws ConnectException, InterruptedException {
     inbox = accepted.listener();
+    try {
+      return subscribeAndPublish(accepted);
+    } finally {
+      boolean unused = accepted.listener().gate.close();
+    }
+  }
+
+  private String subscribeAndPublish(AcceptedConnection<Inbox> accepted)
+      throws ConnectException, InterruptedException {
     ConnectionLimits limits =
         ConnectionLimits.of(accepted.connack(), negotiator.disabledFeatures(), 0);
     List<String> topics = handler.filters();
@@ -133,20 +135,12 @@ public final class SideConnection implements AutoCloseable {
       }
     }
     negotiator.recordSuccess();
-    handler.onConnected();
-    long nextPollMillis = LinkThread.monoMillis() + POLL_MILLIS;
+    accepted.listener().gate.open(handler::onConnected);
     while (!loop.isClosed()) {
       if (accepted.listener().endReason != null) {
         return accepted.listener().endReason;
       }
-      long left = nextPollMillis - LinkThread.monoMillis();
-      ReceivedMessage next =
-          accepted.listener().messages.poll(Math.max(0, left), TimeUnit.MILLISECONDS);
-      if (next != null && next.retained()) {
-        handler.onRetainedMessage(next.topic(), next.payload());
-      } else if (next != null && !next.equals(WAKE)) {
-        handler.onMessage(next.topic(), next.payload());
-      } else if (next == null) {
+      if (!accepted.listener().closing.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
         for (int i = 0; i < RETRIES_MAX && !accepted.listener().rateLimitedIds.isEmpty(); i++) {
           Retained refused =
               accepted.listener().publishById.get(accepted.listener().rateLimitedIds.remove());
@@ -154,11 +148,12 @@ public final class SideConnection implements AutoCloseable {
             publish(accepted, refused, limits);
           }
         }
-        for (Retained message : handler.pollOutgoing()) {
+        List<Retained> outgoing = new ArrayList<>();
+        accepted.listener().deliver(() -> outgoing.addAll(handler.pollOutgoing()), 0);
+        for (Retained message : outgoing) {
           publish(accepted, message, limits);
         }
         loop.logIfStable();
-        nextPollMillis = LinkThread.monoMillis() + POLL_MILLIS;
       }
     }
     return "closed";
@@ -193,14 +188,10 @@ public final class SideConnection implements AutoCloseable {
     accepted.connection().publish(item, limits.retainAvailable(), limits.qosMax());
   }
 
-  private record ReceivedMessage(String topic, Bytes payload, boolean retained) {}
-
-  /** Sentinel message that wakes the thread. No real topic is empty. */
-  private static final ReceivedMessage WAKE = new ReceivedMessage("", Bytes.EMPTY, false);
-
   /** Receives events from Paho's threads. */
   private final class Inbox implements BrokerConnection.Listener {
-    final BlockingQueue<ReceivedMessage> messages = new LinkedBlockingQueue<>(INBOX_MESSAGES_MAX);
+    final DeliveryGate gate = new DeliveryGate();
+    final CountDownLatch closing = new CountDownLatch(1);
 
     /** The latest unacknowledged publish of each topic, by item ID. */
     final Map<Long, Retained> publishById = new ConcurrentHashMap<>();
@@ -214,14 +205,23 @@ public final class SideConnection implements AutoCloseable {
     volatile String endReason;
 
     void wake() {
-      boolean unused = messages.offer(WAKE); // a full queue keeps the thread awake anyway
+      closing.countDown();
+    }
+
+    void deliver(Runnable call, int bytes) {
+      if (!gate.deliver(call, bytes)) {
+        endReason = "too many messages arrived before the subscription was confirmed";
+      }
     }
 
     @Override
     public void onMessage(String topic, byte[] payload, boolean retained) {
-      if (!messages.offer(new ReceivedMessage(topic, Bytes.copyOf(payload), retained))) {
-        endReason = "more than " + INBOX_MESSAGES_MAX + " messages are waiting";
-      }
+      Bytes content = Bytes.copyOf(payload);
+      deliver(
+          retained
+              ? () -> handler.onRetainedMessage(topic, content)
+              : () -> handler.onMessage(topic, content),
+          topic.length() + payload.length);
     }
 
     @Override

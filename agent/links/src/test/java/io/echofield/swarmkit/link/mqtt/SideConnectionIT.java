@@ -14,9 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +34,7 @@ class SideConnectionIT {
   private SideConnection side;
 
   /** Publishes the given messages and records the received ones. */
-  private static final class Talk implements SideConnection.Handler {
+  private static class Talk implements SideConnection.Handler {
     final Queue<String> heard = new ConcurrentLinkedQueue<>();
     final Queue<Retained> next = new ConcurrentLinkedQueue<>();
 
@@ -121,6 +123,51 @@ class SideConnectionIT {
       talk.say("one");
       await(SOON).until(() -> talk.heard.contains(TOPIC + " one"));
       assertThat(talk.heard).containsExactly("connected", TOPIC + " one");
+    }
+  }
+
+  @Test
+  void aBurstWaitsAtTheBrokerWhileTheHandlerIsBusy() {
+    CompletableFuture<Void> resume = new CompletableFuture<>();
+    Talk busy =
+        new Talk() {
+          @Override
+          public void onMessage(String topic, Bytes payload) {
+            resume.join();
+            heard.add(topic);
+          }
+        };
+    Talk sensor =
+        new Talk() {
+          @Override
+          public List<String> filters() {
+            return List.of("other");
+          }
+
+          @Override
+          public List<Retained> pollOutgoing() {
+            return resume.isDone()
+                ? List.of()
+                : Collections.nCopies(10, new Retained(TOPIC, Bytes.copyOf(new byte[30_000])));
+          }
+        };
+    try (Mosquitto broker =
+        Mosquitto.start(folder, "allow_anonymous true", "max_queued_messages 5")) {
+      start(broker.port(), busy);
+      SideConnection sender =
+          SideConnection.start(
+              MqttLinkSettings.of(new LinkName("sensor"), "127.0.0.1", broker.port(), "swarm"),
+              "sensor",
+              sensor,
+              new Random(7));
+      try {
+        await(SOON).until(() -> broker.log().contains("being dropped for client van-home"));
+      } finally {
+        resume.complete(null);
+        sender.close();
+      }
+      await(SOON).until(() -> busy.heard.size() > 20);
+      assertThat(busy.heard).containsOnlyOnce("connected");
     }
   }
 }
