@@ -11,6 +11,8 @@ class BrokerAddressTest {
       strings = {
         "mqtt://127.0.0.1",
         "mqtt://[::1]:1884",
+        "mqtts://hub:1883?ca_file=/ca.pem",
+        "mqtts://me@hub?password_file=/pw&ca_file=/ca.pem",
         "mqtt://me@localhost?password_file=/etc/pw"
       })
   void anAddressIsPrintedAsItWasWritten(String text) {
@@ -24,6 +26,7 @@ class BrokerAddressTest {
         "127.0.0.1",
         "mqtt://me:hunter2@localhost",
         "mqtt://localhost:0",
+        "mqtt://localhost?ca_file=/ca.pem",
         "mqtt://localhost:65536",
         "mqtt://localhost?password_file=/etc/pw",
         "mqtt://me@localhost?password=hunter2",

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
+import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.setting.BrokerAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -88,8 +89,14 @@ public final class NodeBrokers implements MachineBrokers {
   }
 
   private MqttLinkSettings external(BrokerAddress broker, LinkName name) {
-    MqttLinkSettings anonymous =
+    MqttLinkSettings plain =
         MqttLinkSettings.of(name, broker.host(), broker.port(), settings.topicRoot());
+    Optional<Tls> tls =
+        broker.tls()
+            ? Optional.of(broker.caFile().map(Tls::authorities).orElseGet(Tls::system))
+            : Optional.empty();
+    MqttLinkSettings anonymous =
+        plain.with(new MqttLinkSettings.Broker(plain.broker().addresses(), Optional.empty(), tls));
     return broker
         .userName()
         .map(user -> anonymous.withUser(user, () -> LinkModule.password(broker.passwordFile())))

@@ -26,6 +26,9 @@ public final class MaskedKeys {
           NewSetting.key("0.3", "collect"),
           NewSetting.key("0.3", "health.checks.mqtt"),
           NewSetting.key("0.3", "health.readings"),
+          NewSetting.key("0.4", "health.checks.mqtt.*.unit"),
+          NewSetting.value("0.4", "health.checks.mqtt.*.broker", "mqtts:.*").hidingItem(),
+          NewSetting.value("0.4", "collect.broker", "mqtts:.*").hidingItem(),
           NewSetting.key("0.4", "collect.except"),
           NewSetting.value("0.4", "collect.delete", "when-full"));
 
