@@ -105,7 +105,7 @@ function chart(reading, points, time) {
   const areas = lines.map((run) => `M${run[0][0]} 100L${run.join('L')}V100Z`);
   const limits = [reading.degraded, reading.critical].filter((limit) => limit > low && limit < high);
   return html`<div class="plot">
-    <span class="scale" aria-hidden="true"><span>${valued(reading.name, high)}</span><span>${valued(reading.name, low)}</span></span>
+    <span class="scale" aria-hidden="true"><span>${valued(reading.name, high, reading.unit)}</span><span>${valued(reading.name, low, reading.unit)}</span></span>
     <svg class="day" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
       <path class="area" d="${areas.join('')}" />
       <path class="lim" d="${limits.map((limit) => `M0 ${y(limit)}H100`).join('')}" />
@@ -125,9 +125,9 @@ function gauge(reading) {
   );
 }
 
-function valueOf({ name, value, state }, isOld) {
+function valueOf({ name, value, state, unit }, isOld) {
   const warns = isUpOrDown(name) && value > 0 && state !== 'ok';
-  const text = warns ? 'warning' : valued(name, name.endsWith('_pct') ? Math.round(value) : value);
+  const text = warns ? 'warning' : valued(name, name.endsWith('_pct') ? Math.round(value) : value, unit);
   return isOld ? `was ${text}` : text;
 }
 
@@ -136,7 +136,7 @@ function card(reading, { past, time, node, isOld, chosen }) {
   const isOpen = Boolean(points) && chosen === reading.name;
   const address = `${addressOf(node)}${isOpen ? '' : '?reading=' + encodeURIComponent(reading.name)}`;
   const state = isOld ? 'silent' : reading.state;
-  const name = signed(state, reading.title || label(reading.name));
+  const name = signed(state, reading.title || label(reading.name, reading.unit));
   return html`<li class="card ${state} ${isOpen && 'large'}" data-key="${reading.name}">
     <p>
       ${points ? html`<a href="${address}" aria-expanded="${String(isOpen)}">${name}</a>` : name}

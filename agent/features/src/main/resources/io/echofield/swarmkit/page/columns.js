@@ -170,13 +170,15 @@ const BUILT_IN = [
   },
 ];
 
+const statedUnit = (node, name) => (Object.hasOwn(node.units ?? {}, name) ? node.units[name] : undefined);
+
 /** @returns {Column} */
-const named = (name) => ({
+const named = (name, rows) => ({
   id: `named-${name}`,
-  title: label(name).replace(/^./, (first) => first.toUpperCase()),
+  title: label(name, rows.map(({ node }) => statedUnit(node, name)).find((unit) => unit !== undefined)).replace(/^./, (first) => first.toUpperCase()),
   order: rising,
   value: ({ node }) => (Object.hasOwn(node.named ?? {}, name) ? node.named[name] : undefined),
-  cell: ({ node }) => figure((value) => valued(name, value))(node.named[name], stateOf(node, new RegExp(`^${name}$`))),
+  cell: ({ node }) => figure((value) => valued(name, value, statedUnit(node, name)))(node.named[name], stateOf(node, new RegExp(`^${name}$`))),
 });
 
 /**
@@ -186,7 +188,7 @@ const named = (name) => ({
  */
 export function columnsOf(rows) {
   const names = [...new Set(rows.flatMap(({ node }) => Object.keys(node.named ?? {})))].sort(naturally);
-  return BUILT_IN.flatMap((column) => (column.id === 'measured' ? [column, ...names.map(named)] : [column])).filter(
+  return BUILT_IN.flatMap((column) => (column.id === 'measured' ? [column, ...names.map((name) => named(name, rows))] : [column])).filter(
     ({ value }) => rows.some((row) => value(row) !== undefined),
   );
 }

@@ -242,6 +242,7 @@ const links = (overview) =>
 export function shown(element, { data }) {
   const place = element.querySelector('.chart');
   if (place) {
-    drawChart(place, data.chosen, shownPoints(data.chosen, data.past.whole || data.past.get(data.chosen)));
+    const unit = data.readings.find(({ name }) => name === data.chosen)?.unit;
+    drawChart(place, data.chosen, shownPoints(data.chosen, data.past.whole || data.past.get(data.chosen)), unit);
   }
 }

@@ -114,8 +114,9 @@ function withGaps(points) {
  * @param {HTMLElement & {drawn?: string, plot?: any}} element
  * @param {string} reading
  * @param {any[]} points
+ * @param {string} [unit]
  */
-export async function drawChart(element, reading, points) {
+export async function drawChart(element, reading, points, unit) {
   const color = (name) => getComputedStyle(document.body).getPropertyValue(name).trim();
   const signature = [
     reading,
@@ -145,7 +146,7 @@ export async function drawChart(element, reading, points) {
     series: [{}, { stroke: color('--act'), width: 2, points: { show: false } }],
     axes: [
       { ...axis, values: isLong ? '{D} {MMM}' : '{HH}:{mm}', ...(isLong && { incrs: DAY_STEPS }) },
-      { ...axis, size: 80, values: (_, values) => values.map((value) => valued(reading, value)) },
+      { ...axis, size: 80, values: (_, values) => values.map((value) => valued(reading, value, unit)) },
     ],
   };
   element.replaceChildren();

@@ -37,9 +37,10 @@ export const isUpOrDown = (reading) => unitOf(reading) === 'up' && reading !== '
  * A name for people; the node's own name stands beside it.
  *
  * @param {string} reading
+ * @param {string} [stated] the unit, if the name does not give it
  */
-export function label(reading) {
-  const unit = unitOf(reading);
+export function label(reading, stated) {
+  const unit = stated === undefined ? unitOf(reading) : '';
   const plain =
     unit in UNITS || unit === 's' || unit === 'up' ? reading.replace(/_[a-z]+$/, '') : reading;
   return NAMES[reading] || plain.replaceAll('_', ' ');
@@ -50,10 +51,13 @@ export function label(reading) {
  *
  * @param {string} reading
  * @param {number} value
+ * @param {string} [stated] the unit, if the name does not give it
  */
-export function valued(reading, value) {
+export function valued(reading, value, stated) {
   const unit = unitOf(reading);
-  if (isUpOrDown(reading)) {
+  if (stated !== undefined) {
+    return `${number(value)}\u00a0${stated}`.trim();
+  } else if (isUpOrDown(reading)) {
     return value > 0 ? 'up' : 'down';
   } else if (unit === 's') {
     return words(value);

@@ -39,6 +39,9 @@ public final class HealthJson {
    */
   static final int HINT_BYTES_MAX = 4_096;
 
+  /** Follows a reading's name in the field with its {@link Reading#unit}. */
+  public static final String UNIT_SUFFIX = "-unit";
+
   private static final int VERSION = 1;
 
   /** The JSON field that names the gateway reporting on another node. */
@@ -135,6 +138,11 @@ public final class HealthJson {
           }
           for (Map.Entry<String, BigDecimal> other : readings.entrySet()) {
             writeNumber(json, other.getKey(), other.getValue());
+          }
+          for (Reading reading : report.readings()) {
+            if (reading.unit().isPresent()) {
+              json.writeStringField(reading.name() + UNIT_SUFFIX, reading.unit().get());
+            }
           }
         });
   }

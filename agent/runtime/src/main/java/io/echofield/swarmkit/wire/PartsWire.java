@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -67,12 +68,14 @@ final class PartsWire {
             .setConfidential(report.confidential())
             .setPeers(Limits.uint32(report.peers(), "peers"));
     for (Reading reading : report.readings()) {
-      proto.addReadings(
-          io.echofield.swarmkit.wire.v1.Reading.newBuilder()
+      io.echofield.swarmkit.wire.v1.Reading.Builder added =
+          proto
+              .addReadingsBuilder()
               .setName(reading.name())
               .setMilli(reading.milli())
               .setNamed(report.named().contains(reading.name()))
-              .setState(toProto(reading.state())));
+              .setState(toProto(reading.state()));
+      reading.unit().filter(Reading::isLegalUnit).ifPresent(added::setUnit);
     }
     return proto.build();
   }
@@ -86,7 +89,11 @@ final class PartsWire {
     for (io.echofield.swarmkit.wire.v1.Reading reading : proto.getReadingsList()) {
       Limits.require(Reading.isLegalName(reading.getName()), "reading name illegal");
       Limits.require(names.add(reading.getName()), "a reading comes twice");
-      readings.add(new Reading(reading.getName(), reading.getMilli(), state(reading.getState())));
+      Optional<String> unit =
+          Optional.of(reading.getUnit())
+              .filter(text -> reading.hasUnit() && Reading.isLegalUnit(text));
+      readings.add(
+          new Reading(reading.getName(), reading.getMilli(), state(reading.getState()), unit));
       if (reading.getNamed()) {
         named.add(reading.getName());
       }

@@ -15,16 +15,21 @@ import java.util.TreeMap;
  *     services} and {@code services_down} are counts
  * @param unwell the states of all readings of the report that are not ok, by name
  * @param named the further values that the machine's owner has chosen; absent if there are none
+ * @param units the units of the named values whose names do not give them
  */
 public record KeyReadings(
-    Map<String, Double> readings, Map<String, String> unwell, Optional<Map<String, Double>> named)
+    Map<String, Double> readings,
+    Map<String, String> unwell,
+    Optional<Map<String, Double>> named,
+    Optional<Map<String, String>> units)
     implements Inlined {
   private static final Set<String> PASS_THROUGH_READINGS =
       Set.of("load1", "cpu_pct", "mem_pct", "temp_c", "battery_pct");
   private static final Set<String> NON_SERVICE_READINGS = Set.of("links_up", "charger_up");
 
   static KeyReadings of(HealthReport report) {
-    KeyReadings key = new KeyReadings(new TreeMap<>(), new TreeMap<>(), namedValues(report));
+    KeyReadings key =
+        new KeyReadings(new TreeMap<>(), new TreeMap<>(), namedValues(report), units(report));
     for (Reading reading : report.readings()) {
       String name = reading.name();
       if (PASS_THROUGH_READINGS.contains(name)) {
@@ -49,6 +54,14 @@ public record KeyReadings(
         .forEach(reading -> values.put(reading.name(), reading.milli() / 1_000.0));
     values.keySet().removeAll(PASS_THROUGH_READINGS);
     return values.isEmpty() ? Optional.empty() : Optional.of(values);
+  }
+
+  private static Optional<Map<String, String>> units(HealthReport report) {
+    Map<String, String> units = new TreeMap<>();
+    report
+        .namedReadings()
+        .forEach(reading -> reading.unit().ifPresent(unit -> units.put(reading.name(), unit)));
+    return units.isEmpty() ? Optional.empty() : Optional.of(units);
   }
 
   private static boolean isDisk(String readingName, HealthReport report) {

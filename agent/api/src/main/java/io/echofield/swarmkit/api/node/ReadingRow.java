@@ -12,6 +12,7 @@ import java.util.Optional;
  *
  * @param degraded the threshold for the degraded state; this and {@code critical} are present only
  *     for some of this node's own readings
+ * @param unit see {@link Reading#unit}
  */
 public record ReadingRow(
     String name,
@@ -19,7 +20,8 @@ public record ReadingRow(
     String state,
     Optional<String> reason,
     Optional<BigDecimal> degraded,
-    Optional<BigDecimal> critical)
+    Optional<BigDecimal> critical,
+    Optional<String> unit)
     implements Inlined {
   /** Creates the row for a reading. {@code reasons} is keyed by reading name. */
   static ReadingRow of(Reading reading, Map<String, String> reasons) {
@@ -29,7 +31,8 @@ public record ReadingRow(
         reading.state().word(),
         Optional.ofNullable(reasons.get(reading.name())),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        reading.unit());
   }
 
   public ReadingRow withLimits(long degradedMilli, long criticalMilli) {
@@ -39,7 +42,8 @@ public record ReadingRow(
         state,
         reason,
         Optional.of(Reading.number(degradedMilli)),
-        Optional.of(Reading.number(criticalMilli)));
+        Optional.of(Reading.number(criticalMilli)),
+        unit);
   }
 
   /** Returns the value in thousandths. */

@@ -83,6 +83,10 @@ public final class SensorSubscriptions implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     subscriptionByBroker.values().forEach(BrokerSubscription::close);
+    // The node of a command has not subscribed, and must not write.
+    if (!subscriptionByBroker.isEmpty()) {
+      states.save();
+    }
     subscriptionByBroker.clear();
   }
 

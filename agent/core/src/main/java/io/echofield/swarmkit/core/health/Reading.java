@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.health;
 
 import java.math.BigDecimal;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -10,15 +11,26 @@ import java.util.regex.Pattern;
  *     disk_pct}, {@code temp_c}, {@code load1})
  * @param milli the value, in thousandths of the unit
  * @param state how the check rates it: OK, DEGRADED or CRITICAL
+ * @param unit present if the name does not give the unit; an empty string if there is none
  */
-public record Reading(String name, long milli, HealthState state) {
+public record Reading(String name, long milli, HealthState state, Optional<String> unit) {
   private static final Pattern NAME_PATTERN = Pattern.compile("[a-z][a-z0-9_]{0,31}");
+  private static final Pattern UNIT_PATTERN = Pattern.compile("[^\\p{C}\\p{Zl}\\p{Zp},\"]{0,12}");
 
   public Reading {
     if (!isLegalName(name)) {
       throw new IllegalArgumentException(
           "reading name must match " + NAME_PATTERN + " but was \"" + name + "\"");
     }
+  }
+
+  /** Creates a reading whose name gives its unit. */
+  public Reading(String name, long milli, HealthState state) {
+    this(name, milli, state, Optional.empty());
+  }
+
+  public static boolean isLegalUnit(String unit) {
+    return UNIT_PATTERN.matcher(unit).matches();
   }
 
   public static boolean isLegalName(String name) {

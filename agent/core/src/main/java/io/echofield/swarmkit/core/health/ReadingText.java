@@ -106,6 +106,10 @@ public final class ReadingText {
 
   /** Returns {@code nginx is down} or {@code the disk has 4.2 % free}. */
   public static String of(Reading reading) {
+    if (reading.unit().isPresent()) {
+      return (reading.name() + " is at " + rounded(reading.milli()) + " " + reading.unit().get())
+          .strip();
+    }
     Optional<CollectReading> collect = CollectReading.kindOf(reading);
     if (collect.isPresent()) {
       return collect.get().source(reading) + " " + collect.get().text();

@@ -65,6 +65,10 @@ final class HealthReporter {
   private Findings findings = Findings.of(List.of());
   private List<String> checkErrors = List.of();
   private final PeerClocks clocks = new PeerClocks();
+
+  /** See {@link SwarmNode#referenceClockOffset}. */
+  private OptionalLong referenceClockOffset = OptionalLong.empty();
+
   private boolean cycleRunning;
   private boolean hasChecked;
   private boolean clockWasSet;
@@ -150,7 +154,20 @@ final class HealthReporter {
     }
   }
 
+  OptionalLong referenceClockOffset() {
+    return referenceClockOffset;
+  }
+
+  private boolean isStation(Author author) {
+    return node.roster.member(author).filter(member -> !member.hasAuthority()).isPresent();
+  }
+
   private void compareClocks(Author author, HealthReport peerReport) {
+    // Stations that have lost power together have the same wrong time.
+    if (!isStation(author) || !isStation(node.self)) {
+      referenceClockOffset =
+          OptionalLong.of(peerReport.time().wallMillis() - node.now.monoMillis());
+    }
     if (clocks.onReport(author, peerReport, node.now)) {
       checkSoon(node.now);
     }
@@ -333,7 +350,7 @@ final class HealthReporter {
     List<Reading> readings = new ArrayList<>(findings.readings());
     for (Reading detail : findings.details()) {
       if (node.settings.namedReadings().contains(detail.name())) {
-        readings.add(new Reading(detail.name(), detail.milli(), HealthState.OK));
+        readings.add(new Reading(detail.name(), detail.milli(), HealthState.OK, detail.unit()));
       }
     }
     readings.addAll(ownReadings());

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.heal.RunningTime;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.ReadingText;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -264,7 +265,12 @@ final class RepairRecorder {
     String name = episode.rule().trouble().reading();
     String value =
         DisruptionGuard.reading(findings, name)
-            .map(reading -> name + " " + Reading.decimal(reading.milli()))
+            // Readers of a bare name and value take the unit from the name.
+            .map(
+                reading ->
+                    reading.unit().isPresent()
+                        ? ReadingText.of(reading)
+                        : name + " " + Reading.decimal(reading.milli()))
             .orElse(RepairNote.unread(name));
     return Optional.ofNullable(findings.reasons().get(name))
         .map(reason -> value + ", " + reason)

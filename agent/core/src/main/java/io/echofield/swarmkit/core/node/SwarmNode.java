@@ -50,6 +50,7 @@ import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.core.time.ClockStep;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 
@@ -394,6 +395,14 @@ public final class SwarmNode {
 
   public HealthBoard board() {
     return node.board;
+  }
+
+  /**
+   * Returns the base's wall clock minus this node's monotonic one, as of its latest report. On the
+   * base and in an open swarm, any peer's clock is used.
+   */
+  public OptionalLong referenceClockOffset() {
+    return core.reporter.referenceClockOffset();
   }
 
   /** Returns the state of this node's remediation rules. */

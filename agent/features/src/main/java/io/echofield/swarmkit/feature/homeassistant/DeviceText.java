@@ -45,6 +45,7 @@ final class DeviceText {
    * @param version the node's software version; empty if unknown
    * @param healthTopic the topic of its health document
    * @param readings whether the node still reports each reading, by name
+   * @param units the unit of each reading, which may be empty
    * @param expireSeconds the time after which a value expires unless it is repeated
    */
   record Device(
@@ -54,6 +55,7 @@ final class DeviceText {
       String version,
       String healthTopic,
       SortedMap<String, Boolean> readings,
+      Map<String, String> units,
       long expireSeconds) {}
 
   static Bytes of(Device device) {
@@ -120,7 +122,7 @@ final class DeviceText {
         .readings()
         .forEach(
             (name, reported) -> {
-              Map<String, Object> sensor = ReadingSensor.of(name);
+              Map<String, Object> sensor = ReadingSensor.of(name, device.units().get(name));
               if (reported) {
                 // An offline node sends no readings.
                 sensor.put("availability_topic", device.healthTopic());

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.node.DueRepairs;
 import io.echofield.swarmkit.link.mqtt.SideConnection.Retained;
+import io.echofield.swarmkit.wire.HealthJson;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -70,12 +71,15 @@ public final class HomeDevices {
   private long connectedMillis;
 
   // State that this process has recorded.
-  private final Map<String, SortedMap<String, Long>> readingTimesByNode = new HashMap<>();
+  private final Map<String, SortedMap<String, SeenReading>> readingsByNode = new HashMap<>();
   private final Map<String, DeviceText.Device> publishedByNode = new HashMap<>();
   private boolean republishAll;
 
   /** The node metadata from the newest health document. */
   private record Health(String version) {}
+
+  /** When a reading was last seen, and its unit, which may be empty. */
+  private record SeenReading(long monoMillis, String unit) {}
 
   /** A device that the broker retains, and the key of its node. */
   private record RetainedDevice(Bytes payload, String key) {}
@@ -173,17 +177,25 @@ public final class HomeDevices {
     document.forEach(
         (name, value) -> {
           if (value instanceof Number && !IGNORED_FIELDS.contains(name)) {
-            recordReading(node, name, monoMillis);
+            recordReading(
+                node,
+                name,
+                document.getOrDefault(
+                    name + HealthJson.UNIT_SUFFIX, ReadingSensor.impliedUnit(name)),
+                monoMillis);
           }
         });
   }
 
-  private void recordReading(String node, String name, long monoMillis) {
-    SortedMap<String, Long> readings =
-        readingTimesByNode.computeIfAbsent(node, any -> new TreeMap<>());
+  private void recordReading(String node, String name, Object unit, long monoMillis) {
+    SortedMap<String, SeenReading> readings =
+        readingsByNode.computeIfAbsent(node, any -> new TreeMap<>());
     if (Reading.isLegalName(name)
         && (readings.containsKey(name) || readings.size() < READINGS_MAX)) {
-      readings.put(name, monoMillis);
+      readings.put(
+          name,
+          new SeenReading(
+              monoMillis, unit instanceof String text && Reading.isLegalUnit(text) ? text : ""));
     }
   }
 
@@ -202,13 +214,13 @@ public final class HomeDevices {
       String node = id.substring(idPrefix.length());
       components.forEach(
           (name, component) -> {
-            boolean hasConfig = component instanceof Map<?, ?> fields && fields.size() > 1;
-            SortedMap<String, Long> readings =
-                readingTimesByNode.getOrDefault(node, new TreeMap<>());
-            if (hasConfig
+            SortedMap<String, SeenReading> readings =
+                readingsByNode.getOrDefault(node, new TreeMap<>());
+            if (component instanceof Map<?, ?> fields
+                && fields.size() > 1
                 && DeviceText.isReading(String.valueOf(name))
                 && !readings.containsKey(String.valueOf(name))) {
-              recordReading(node, String.valueOf(name), monoMillis);
+              recordReading(node, String.valueOf(name), fields.get(ReadingSensor.UNIT), monoMillis);
             }
           });
     }
@@ -240,7 +252,7 @@ public final class HomeDevices {
         announcements.add(new Retained(topic(entry.getKey()), Bytes.EMPTY));
         retainedById.remove(entry.getKey());
         publishedByNode.remove(node);
-        readingTimesByNode.remove(node);
+        readingsByNode.remove(node);
       }
     }
     return announcements;
@@ -248,9 +260,14 @@ public final class HomeDevices {
 
   private DeviceText.Device device(String node, Member member, Health newest, long monoMillis) {
     SortedMap<String, Boolean> readings = new TreeMap<>();
-    SortedMap<String, Long> times = readingTimesByNode.getOrDefault(node, new TreeMap<>());
-    long last = times.values().stream().mapToLong(Long::longValue).max().orElse(monoMillis);
-    times.forEach((name, when) -> readings.put(name, last - when < READING_EXPIRY_MILLIS));
+    SortedMap<String, SeenReading> seen = readingsByNode.getOrDefault(node, new TreeMap<>());
+    long last = seen.values().stream().mapToLong(SeenReading::monoMillis).max().orElse(monoMillis);
+    Map<String, String> units = new TreeMap<>();
+    seen.forEach(
+        (name, reading) -> {
+          readings.put(name, last - reading.monoMillis() < READING_EXPIRY_MILLIS);
+          units.put(name, reading.unit());
+        });
     return new DeviceText.Device(
         id(node),
         node,
@@ -258,6 +275,7 @@ public final class HomeDevices {
         newest.version(),
         healthTopicPrefix + node,
         readings,
+        units,
         expireSeconds);
   }
 

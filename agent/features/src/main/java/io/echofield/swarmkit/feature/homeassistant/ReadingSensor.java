@@ -3,11 +3,9 @@ package io.echofield.swarmkit.feature.homeassistant;
 import io.echofield.swarmkit.api.Row;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/**
- * Describes how Home Assistant shows a reading, from its name and the unit at the end of the name.
- * Has no side effects.
- */
+/** Describes how Home Assistant shows a reading, from its name and unit. Has no side effects. */
 final class ReadingSensor {
   private static final String UP_SUFFIX = "_up";
 
@@ -17,7 +15,7 @@ final class ReadingSensor {
    */
   private static final String LINKS_UP = "links_up";
 
-  private static final String UNIT = "unit_of_measurement";
+  static final String UNIT = "unit_of_measurement";
   private static final String DEVICE_CLASS = "device_class";
   private static final String PERCENT = "%";
 
@@ -49,8 +47,17 @@ final class ReadingSensor {
 
   private ReadingSensor() {}
 
+  /** Returns the unit that the end of a name implies; empty if there is none. */
+  static String impliedUnit(String reading) {
+    return unitsOf(reading).map(Unit::text).findFirst().orElse("");
+  }
+
+  private static Stream<Unit> unitsOf(String reading) {
+    return UNITS.stream().filter(unit -> reading.endsWith(unit.suffix()));
+  }
+
   /** Returns the discovery component for a reading, without the fields common to all components. */
-  static Map<String, Object> of(String reading) {
+  static Map<String, Object> of(String reading, String unit) {
     Row sensor = new Row();
     if (reading.endsWith(UP_SUFFIX) && !reading.equals(LINKS_UP)) {
       sensor.put("platform", "binary_sensor");
@@ -62,12 +69,15 @@ final class ReadingSensor {
       sensor.put("platform", "sensor");
       sensor.put("name", DISPLAY_NAMES.getOrDefault(reading, displayName(reading)));
       sensor.put("state_class", "measurement");
-      for (Unit unit : UNITS) {
-        if (reading.endsWith(unit.suffix())) {
-          sensor.with(UNIT, unit.text()).withNonEmpty(DEVICE_CLASS, unit.deviceClass());
-          break;
-        }
-      }
+      sensor
+          .withNonEmpty(UNIT, unit)
+          .withNonEmpty(
+              DEVICE_CLASS,
+              unitsOf(reading)
+                  .filter(implied -> implied.text().equals(unit))
+                  .map(Unit::deviceClass)
+                  .findFirst()
+                  .orElse(""));
     }
     // Home Assistant shows None as unknown. Without it, the last value would stay for ever.
     sensor.put("value_template", "{{ value_json." + reading + " | default('None') }}");

@@ -2,14 +2,21 @@ package io.echofield.swarmkit.feature.homeassistant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.feature.homeassistant.HomeDevices.Member;
 import io.echofield.swarmkit.link.mqtt.SideConnection.Retained;
+import io.echofield.swarmkit.wire.HealthJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -212,5 +219,24 @@ class HomeDevicesTest {
     tell(",\"Illegal {{ name }}\":1,\"disk_pct\":2");
     assertThat(look()).hasSize(1);
     assertThat(components()).hasSize(5).containsKey("disk_pct");
+  }
+
+  @Test
+  void aSensorKeepsItsOwnUnitAlsoWhileItHasNoValue() throws IOException {
+    HealthReport report =
+        HealthReport.blank(new HybridTime(0))
+            .withReadings(
+                List.of(
+                    new Reading("air_mb", 1, HealthState.OK, Optional.of("")),
+                    new Reading("wind_ms", 1, HealthState.OK, Optional.of("m/s"))));
+    publish(HEALTH, HealthJson.report(new NodeId("van-2"), report, 1, ""));
+    look();
+    tell("");
+    assertThat(look(publisher())).isEmpty();
+    assertThat(components().get("air_mb"))
+        .doesNotContainKeys("unit_of_measurement", "device_class");
+    assertThat(components().get("wind_ms"))
+        .containsEntry("unit_of_measurement", "m/s")
+        .doesNotContainKey("device_class");
   }
 }

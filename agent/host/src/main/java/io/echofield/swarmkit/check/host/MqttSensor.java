@@ -12,8 +12,10 @@ import java.util.Optional;
  *
  * @param withinMillis how long a value is valid; empty if the last message applies at any age, also
  *     a retained one
+ * @param unit the unit that the check states
  */
-public record MqttSensor(SensorTopic source, Optional<Long> withinMillis, SensorLimits limits)
+public record MqttSensor(
+    SensorTopic source, Optional<Long> withinMillis, SensorLimits limits, Optional<String> unit)
     implements NamedCheck.Subject {
   public static final String LONGEST_SUFFIX = "_starting";
 
@@ -32,6 +34,12 @@ public record MqttSensor(SensorTopic source, Optional<Long> withinMillis, Sensor
     return sources;
   }
 
+  /** Returns the {@link Reading#unit} of the value. Only two endings of a name imply a unit. */
+  Optional<String> unitOf(String name) {
+    boolean mayMislead = name.contains("_") && !name.endsWith("_pct") && !name.endsWith("_c");
+    return unit.isEmpty() && mayMislead ? Optional.of("") : unit;
+  }
+
   @Override
   public String kind() {
     return "mqtt";
@@ -42,6 +50,7 @@ public record MqttSensor(SensorTopic source, Optional<Long> withinMillis, Sensor
     StringBuilder text = new StringBuilder(source.text());
     withinMillis.ifPresent(millis -> text.append(" within ").append(Spans.exact(millis)));
     limits.thresholds().forEach(threshold -> text.append(", ").append(threshold.text()));
+    unit.ifPresent(stated -> text.append(", unit ").append(stated));
     return text.toString();
   }
 

@@ -1,10 +1,12 @@
 package io.echofield.swarmkit.check.host;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -19,40 +21,81 @@ final class SensorCheck implements DetailedCheck {
   private final SensorDownFile downFile;
 
   @GuardedBy("this")
-  private List<SensorLimits.Threshold> crossed = List.of();
+  private final SensorMessageFile messageFile;
+
+  @GuardedBy("this")
+  private List<SensorLimits.Threshold> crossed;
 
   SensorCheck(
       String name,
       MqttSensor sensor,
       Function<SensorTopic, SensorState> states,
-      SensorDownFile downFile) {
+      SensorDownFile downFile,
+      SensorMessageFile messageFile) {
     this.name = name;
     this.sensor = sensor;
     this.states = states;
     this.downFile = downFile;
+    this.messageFile = messageFile;
+    this.crossed = messageFile.get().map(SensorMessageFile.Rated::crossed).orElse(List.of());
   }
 
   @Override
-  public Findings look(long deadlineNanos) {
-    SensorState.Status status = states.apply(sensor.source()).status(sensor.withinMillis());
-    if (status.milli().isPresent()) {
-      downFile.set(false);
+  public synchronized Findings look(long deadlineNanos) {
+    SensorState.Status status = update();
+    if (status.milli().isPresent() && !downFile.isDown()) {
       return NamedFindings.of(new Reading(name + "_up", 1_000, HealthState.OK), status.reason())
           .and(rate(status.milli().get()));
     }
-    if (status.isOverdue() || downFile.isDown()) {
-      // Without a deadline, the message that would end this state may never come.
-      downFile.set(sensor.withinMillis().isPresent());
+    if (downFile.isDown()) {
       return NamedFindings.of(new Reading(name + "_up", 0, HealthState.CRITICAL), status.reason());
     }
     return NamedFindings.detail(
         new Reading(name + "_starting", 1_000, HealthState.OK), status.reason());
   }
 
-  private synchronized Findings rate(long milli) {
-    crossed = sensor.limits().crossedBy(milli, crossed);
+  /** Saves what has arrived since the last cycle, because the agent stops. */
+  synchronized void save() {
+    update();
+    messageFile.flush();
+  }
+
+  SensorTopic source() {
+    return sensor.source();
+  }
+
+  /** Rates the latest message, and brings both files up to date. */
+  @GuardedBy("this")
+  @CanIgnoreReturnValue
+  private SensorState.Status update() {
+    SensorState state = states.apply(sensor.source());
+    boolean expires = sensor.withinMillis().isPresent();
+    SensorState.Status status =
+        state.status(
+            sensor.withinMillis(), messageFile.get().map(SensorMessageFile.Rated::message));
+    if (status.milli().isPresent()) {
+      crossed = sensor.limits().crossedBy(status.milli().get(), crossed);
+    }
+    // Without a deadline, no message may follow a reconnection.
+    boolean hasRecovered = expires ? status.milli().isPresent() : state.isConnected();
+    downFile.set(status.isOverdue() || (downFile.isDown() && !hasRecovered));
+    // A restart hides a value's age, so one that expires is kept only for its alarm.
+    List<SensorLimits.Threshold> limits = crossed;
+    boolean isKept = !expires || (status.milli().isPresent() && !limits.isEmpty());
+    messageFile.set(
+        status
+            .message()
+            .filter(message -> isKept)
+            .map(message -> new SensorMessageFile.Rated(message, limits)));
+    return status;
+  }
+
+  @GuardedBy("this")
+  private Findings rate(long milli) {
+    Optional<String> unit = sensor.unitOf(name);
     return crossed.isEmpty()
-        ? NamedFindings.detail(new Reading(name, milli, HealthState.OK), "")
-        : NamedFindings.of(new Reading(name, milli, crossed.get(0).state()), crossed.get(0).text());
+        ? NamedFindings.detail(new Reading(name, milli, HealthState.OK, unit), "")
+        : NamedFindings.of(
+            new Reading(name, milli, crossed.get(0).state(), unit), crossed.get(0).text());
   }
 }

@@ -27,7 +27,9 @@ final class SensorDownFile {
             BYTES_MAX,
             SavedFile.Trait.CREATES_FOLDER,
             SavedFile.Trait.NOT_PRIVATE);
-    this.content = new MqttSensor(sensor.source(), sensor.withinMillis(), SensorLimits.NONE).text();
+    this.content =
+        new MqttSensor(sensor.source(), sensor.withinMillis(), SensorLimits.NONE, Optional.empty())
+            .text();
   }
 
   synchronized boolean isDown() {

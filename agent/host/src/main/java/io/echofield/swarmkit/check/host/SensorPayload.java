@@ -54,37 +54,51 @@ final class SensorPayload {
 
   private SensorPayload() {}
 
-  /** Returns the value in thousandths, or a reason that follows "the last message". */
-  static Decoded<Long> read(Bytes payload, Optional<String> field) {
+  /**
+   * The result of reading a payload.
+   *
+   * @param milli the value in thousandths, or a reason that follows "the last message"
+   * @param isAboutOtherFields whether the payload is valid JSON without the check's field
+   */
+  record Parsed(Decoded<Long> milli, boolean isAboutOtherFields) {}
+
+  static Parsed read(Bytes payload, Optional<String> field) {
     if (payload.size() > BYTES_MAX) {
-      return new Decoded.Rejected<>("has more than " + BYTES_MAX + " bytes");
+      return unreadable("has more than " + BYTES_MAX + " bytes");
     }
     // Unlike strip(), trim() also removes the zero byte that ends a string in C.
     String text = new String(payload.toArray(), StandardCharsets.UTF_8).trim();
     if (text.isEmpty()) {
-      return new Decoded.Rejected<>("is empty");
+      return unreadable("is empty");
     }
     if (text.startsWith("{") || text.startsWith("[")) {
       try (JsonParser json = JSON.createParser(text)) {
         return readField(json, field);
       } catch (IOException e) {
-        return new Decoded.Rejected<>("is not valid JSON, or is nested too deeply");
+        return unreadable("is not valid JSON, or is nested too deeply");
       }
     }
     if (field.isPresent()) {
-      return new Decoded.Rejected<>("is not a JSON object; remove the field from the check");
+      return unreadable("is not a JSON object; remove the field from the check");
     }
     boolean isQuoted = text.length() > 1 && text.startsWith("\"") && text.endsWith("\"");
-    return readValue(isQuoted ? text.substring(1, text.length() - 1) : text);
+    return new Parsed(readValue(isQuoted ? text.substring(1, text.length() - 1) : text), false);
+  }
+
+  private static Parsed unreadable(String reason) {
+    return new Parsed(new Decoded.Rejected<>(reason), false);
   }
 
   /** Reads to the end, so that a truncated payload cannot give a truncated number. */
-  private static Decoded<Long> readField(JsonParser json, Optional<String> field)
-      throws IOException {
+  private static Parsed readField(JsonParser json, Optional<String> field) throws IOException {
     Optional<String> found = Optional.empty();
     List<String> others = new ArrayList<>();
     for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
-      if (token.isScalarValue() && !json.getParsingContext().inRoot()) {
+      if (token.isStructStart()
+          && (found.isPresent() || others.size() == SUGGESTIONS_MAX)
+          && !field.orElse("").startsWith(path(json.getParsingContext().getParent()))) {
+        json.skipChildren();
+      } else if (token.isScalarValue() && !json.getParsingContext().inRoot()) {
         // Comparing whole paths allows dots in keys, as in Tasmota's PM2.5.
         String path = path(json.getParsingContext());
         if (field.equals(Optional.of(path))) {
@@ -96,12 +110,14 @@ final class SensorPayload {
       }
     }
     if (found.isPresent()) {
-      return readValue(found.get());
+      return new Parsed(readValue(found.get()), false);
     }
     String cause =
         field.map("has no value at "::concat).orElse("is JSON, so the check needs a field");
-    return new Decoded.Rejected<>(
-        others.isEmpty() ? cause : cause + "; try " + String.join(", ", others));
+    return new Parsed(
+        new Decoded.Rejected<>(
+            others.isEmpty() ? cause : cause + "; try " + String.join(", ", others)),
+        field.isPresent());
   }
 
   private static String path(JsonStreamContext context) {

@@ -23,9 +23,12 @@ public final class SensorState {
   private final SensorTopic source;
   private final LongSupplier clock;
 
-  // The last message of any kind.
+  // The last message that was not about other fields, and the last one that was.
   @GuardedBy("this")
   private Optional<Decoded<Long>> lastMessage = Optional.empty();
+
+  @GuardedBy("this")
+  private Optional<Decoded<Long>> otherMessage = Optional.empty();
 
   // The last value that was not retained, and its time; without one, when the subscription began.
   @GuardedBy("this")
@@ -46,8 +49,10 @@ public final class SensorState {
    *
    * @param isOverdue whether a missing value is a failure; otherwise the check is still waiting for
    *     the first one
+   * @param message the message that decides the status
    */
-  record Status(Optional<Long> milli, boolean isOverdue, String reason) {}
+  record Status(
+      Optional<Long> milli, boolean isOverdue, String reason, Optional<Decoded<Long>> message) {}
 
   SensorState(SensorTopic source, LongSupplier clock) {
     this.source = source;
@@ -77,8 +82,16 @@ public final class SensorState {
    * Records a message. {@code retained} is true if the broker had stored it before the
    * subscription.
    */
-  public synchronized void onMessage(Bytes payload, boolean retained) {
-    Decoded<Long> message = SensorPayload.read(payload, source.field());
+  public void onMessage(Bytes payload, boolean retained) {
+    record(SensorPayload.read(payload, source.field()), retained);
+  }
+
+  private synchronized void record(SensorPayload.Parsed parsed, boolean retained) {
+    Decoded<Long> message = parsed.milli();
+    if (parsed.isAboutOtherFields()) {
+      otherMessage = Optional.of(message);
+      return;
+    }
     lastMessage = Optional.of(message);
     if (!retained && message instanceof Decoded.Accepted<Long> value) {
       liveMilli = Optional.of(value.value());
@@ -86,27 +99,38 @@ public final class SensorState {
     }
   }
 
-  synchronized Status status(Optional<Long> withinMillis) {
+  synchronized boolean isConnected() {
+    return brokerError.isEmpty();
+  }
+
+  /** {@code saved} is a message from before the restart, which applies until the next one. */
+  synchronized Status status(Optional<Long> withinMillis, Optional<Decoded<Long>> saved) {
+    Optional<Decoded<Long>> known = lastMessage.isPresent() ? lastMessage : saved;
+    Optional<Decoded<Long>> message = known.isPresent() ? known : otherMessage;
     if (brokerError.isPresent() && clock.getAsLong() >= graceEndMono) {
-      return new Status(Optional.empty(), true, brokerError.get());
+      return new Status(Optional.empty(), true, brokerError.get(), message);
     }
     if (withinMillis.isPresent()) {
-      return statusWithin(withinMillis.get());
+      return statusWithin(withinMillis.get(), liveMilli.or(() -> valueOf(saved)), error(message));
     }
-    Optional<Long> milli =
-        lastMessage.flatMap(message -> message.fold(Optional::of, reason -> Optional.empty()));
+    Optional<Long> milli = valueOf(message);
     return new Status(
         milli,
-        milli.isEmpty() && lastMessage.isPresent(),
-        error().orElse(milli.isPresent() ? "" : "no message on " + source.topic() + " yet"));
+        milli.isEmpty() && message.isPresent(),
+        error(message).orElse(milli.isPresent() ? "" : "no message on " + source.topic() + " yet"),
+        message);
+  }
+
+  private static Optional<Long> valueOf(Optional<Decoded<Long>> message) {
+    return message.flatMap(read -> read.fold(Optional::of, reason -> Optional.empty()));
   }
 
   @GuardedBy("this")
-  private Status statusWithin(long withinMillis) {
+  private Status statusWithin(long withinMillis, Optional<Long> milli, Optional<String> error) {
     long ageMillis = clock.getAsLong() - liveMono;
     boolean isOverdue = ageMillis > withinMillis;
-    if (liveMilli.isPresent() && !isOverdue) {
-      return new Status(liveMilli, false, error().orElse(""));
+    if (milli.isPresent() && !isOverdue) {
+      return new Status(milli, false, error.orElse(""), milli.map(Decoded.Accepted::new));
     }
     String silence =
         "no new message on "
@@ -116,14 +140,15 @@ public final class SensorState {
     return new Status(
         Optional.empty(),
         isOverdue,
-        error().orElse(isOnlyRetained ? silence + "; the retained one may be old" : silence));
+        error.orElse(isOnlyRetained ? silence + "; the retained one may be old" : silence),
+        Optional.empty());
   }
 
   @GuardedBy("this")
-  private Optional<String> error() {
+  private Optional<String> error(Optional<Decoded<Long>> message) {
     if (brokerError.isEmpty()
-        && lastMessage.isPresent()
-        && lastMessage.get() instanceof Decoded.Rejected<Long> unreadable) {
+        && message.isPresent()
+        && message.get() instanceof Decoded.Rejected<Long> unreadable) {
       return Optional.of("the last message " + unreadable.reason());
     }
     return brokerError;

@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
 public final class SensorStates {
   private final LongSupplier clock;
   private final Map<SensorTopic, SensorState> stateBySource = new ConcurrentHashMap<>();
+  private final Map<String, SensorCheck> checkByName = new ConcurrentHashMap<>();
 
   public SensorStates() {
     this(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
@@ -32,16 +33,31 @@ public final class SensorStates {
   /** Forgets all other sources. */
   public void retain(List<SensorTopic> sources) {
     stateBySource.keySet().retainAll(sources);
+    checkByName.values().removeIf(check -> !sources.contains(check.source()));
+  }
+
+  /** Saves the sensors' last messages for the next start. */
+  public void save() {
+    checkByName.values().forEach(SensorCheck::save);
   }
 
   /** Creates a configured check of any kind. That of a sensor reads these states. */
   public HealthCheck check(NamedCheck definition, Path dataFolder) {
+    String name = definition.name();
     return definition.subject() instanceof MqttSensor sensor
-        ? new SensorCheck(
-            definition.name(),
+        ? check(name, sensor, dataFolder)
+        : definition.subject().check(name);
+  }
+
+  SensorCheck check(String name, MqttSensor sensor, Path dataFolder) {
+    SensorCheck check =
+        new SensorCheck(
+            name,
             sensor,
             this::of,
-            new SensorDownFile(dataFolder, definition.name(), sensor))
-        : definition.subject().check(definition.name());
+            new SensorDownFile(dataFolder, name, sensor),
+            new SensorMessageFile(dataFolder, name, sensor, clock));
+    checkByName.put(name, check);
+    return check;
   }
 }

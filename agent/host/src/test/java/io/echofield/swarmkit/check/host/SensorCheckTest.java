@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.health.Comparison;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.ReadingText;
 import io.echofield.swarmkit.core.id.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SensorCheckTest {
   private static final long WITHIN_MILLIS = 600_000;
@@ -40,11 +43,19 @@ class SensorCheckTest {
   }
 
   private void startWith(Optional<Long> within) {
-    MqttSensor sensor = new MqttSensor(TANK, within, LIMITS);
-    SensorStates states = new SensorStates(() -> nowMillis);
-    state = states.of(TANK);
+    startWith(TANK, within);
     state.onConnected();
-    check = new SensorCheck("tank", sensor, states::of, new SensorDownFile(folder, "tank", sensor));
+  }
+
+  private void startWith(SensorTopic topic, Optional<Long> within) {
+    SensorStates states = new SensorStates(() -> nowMillis);
+    state = states.of(topic);
+    check = states.check("tank", new MqttSensor(topic, within, LIMITS, Optional.empty()), folder);
+  }
+
+  private void startWithField() {
+    startWith(new SensorTopic(Optional.empty(), "relay", Optional.of("a.level")), Optional.empty());
+    state.onConnected();
   }
 
   private void receive(String payload, boolean retained) {
@@ -151,5 +162,87 @@ class SensorCheckTest {
       assertThat(results()).contains("tank " + step);
       assertThat(check.look(0).readings()).hasSize(step.endsWith("ok") ? 1 : 2);
     }
+  }
+
+  @Test
+  void aCrossedLimitSurvivesRestartsWithItsMarginUntilTheValueExpires() {
+    receive("5", false);
+    assertThat(results()).contains("tank 5 critical");
+    start();
+    assertThat(results()).contains("tank 5 critical");
+    receive("10.5", false);
+    check.save();
+    start();
+    assertThat(results()).contains("tank 10.5 critical");
+    nowMillis += WITHIN_MILLIS + 1;
+    assertThat(results()).containsExactly(DOWN);
+    start();
+    assertThat(results()).containsExactly(DOWN);
+  }
+
+  @Test
+  void aRecoveryIsSavedImmediatelyAndAnotherValueLater() {
+    startWith(Optional.empty());
+    for (String value : List.of("5", "50", "60")) {
+      receive(value, false);
+      assertThat(results()).contains("tank_up 1 ok");
+    }
+    startWith(Optional.empty());
+    assertThat(results()).contains("tank 50 ok");
+    for (String value : List.of("70", "80")) {
+      receive(value, false);
+      assertThat(results()).contains("tank_up 1 ok");
+    }
+    nowMillis += SensorMessageFile.WRITE_INTERVAL_MILLIS;
+    assertThat(results()).contains("tank 80 ok");
+    startWith(Optional.empty());
+    assertThat(results()).contains("tank 80 ok");
+    startWithField();
+    assertThat(results()).containsExactly("tank_starting 1 ok");
+  }
+
+  @Test
+  void otherFieldsAreAFaultOnlyUntilTheFieldWasSeenAlsoAcrossRestarts() {
+    String other = "{\"a\":{\"energy\":3}}";
+    startWithField();
+    receive(other, false);
+    assertThat(results()).containsExactly(DOWN);
+    startWithField();
+    assertThat(results()).containsExactly(DOWN);
+    assertThat(reason()).contains("try a.energy");
+    receive("{\"b\":[1,2,3,4,5],\"c\":{},\"a\":{\"level\":42}}", false);
+    receive(other, false);
+    assertThat(results()).contains("tank 42 ok");
+    startWithField();
+    receive(other, true);
+    assertThat(results()).contains("tank 42 ok");
+  }
+
+  @Test
+  void anUnreachableBrokerStaysAFaultAcrossARestartUntilItAnswers() {
+    startWith(TANK, Optional.empty());
+    nowMillis += SensorState.BROKER_GRACE_MILLIS;
+    assertThat(results()).containsExactly(DOWN);
+    startWith(TANK, Optional.empty());
+    assertThat(results()).containsExactly(DOWN);
+    state.onConnected();
+    assertThat(results()).containsExactly("tank_starting 1 ok");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "wind_ms,,wind_ms is at 12",
+    "wind_ms,m/s,wind_ms is at 12 m/s",
+    "air_mb,,air_mb is at 12",
+    "fridge_c,,fridge is at 12 °C",
+    "phase_c,V,phase_c is at 12 V"
+  })
+  void onlyTwoEndingsImplyAUnit(String name, String unit, String text) {
+    SensorStates states = new SensorStates(() -> nowMillis);
+    state = states.of(TANK);
+    receive("12", false);
+    MqttSensor sensor = new MqttSensor(TANK, Optional.empty(), LIMITS, Optional.ofNullable(unit));
+    assertThat(states.check(name, sensor, folder).look(0).readings().stream().map(ReadingText::of))
+        .contains(text);
   }
 }

@@ -16,6 +16,7 @@ class SensorPayloadTest {
   private static String read(String payload, String field) {
     return SensorPayload.read(
             Bytes.copyOf(payload.getBytes(StandardCharsets.UTF_8)), Optional.ofNullable(field))
+        .milli()
         .fold(Reading::decimal, reason -> reason);
   }
 

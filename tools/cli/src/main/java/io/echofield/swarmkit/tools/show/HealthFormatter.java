@@ -55,7 +55,10 @@ public final class HealthFormatter {
       }
     }
     return List.of(
-        name, value(name, reading.value()), reading.state(), reading.reason().orElse(""));
+        name,
+        (value(name, reading.value()) + " " + reading.unit().orElse("")).strip(),
+        reading.state(),
+        reading.reason().orElse(""));
   }
 
   /** Returns the value of a reading; {@code up} or {@code down} in place of 1 or 0. */
@@ -72,8 +75,8 @@ public final class HealthFormatter {
     long milli = reading.milli();
     boolean degraded = reading.state().equals(HealthState.DEGRADED.word());
     return Table.printable(
-        degraded && Reading.isLegalName(name)
-            ? ReadingText.of(new Reading(name, milli, HealthState.DEGRADED))
+        (degraded || reading.unit().isPresent()) && Reading.isLegalName(name)
+            ? ReadingText.of(new Reading(name, milli, HealthState.DEGRADED, reading.unit()))
             : ReadingText.of(name, milli));
   }
 

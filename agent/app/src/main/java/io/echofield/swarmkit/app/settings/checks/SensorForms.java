@@ -6,6 +6,7 @@ import io.echofield.swarmkit.check.host.MqttSensor;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.SensorLimits;
 import io.echofield.swarmkit.check.host.SensorTopic;
+import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.setting.BrokerAddress;
@@ -68,17 +69,20 @@ final class SensorForms {
     Decoded<Optional<Long>> within = optional(form.group(3), SensorForms::within);
     return Decoding.flatMap(
         source,
-        topic -> Decoding.map(within, span -> new MqttSensor(topic, span, SensorLimits.NONE)));
+        topic ->
+            Decoding.map(
+                within, span -> new MqttSensor(topic, span, SensorLimits.NONE, Optional.empty())));
   }
 
   static Optional<NamedCheck.Subject> readLongForm(Section keys) {
     Optional<BrokerAddress> broker = keys.parse("broker", BrokerAddress::parse);
     Optional<String> field = keys.parse("field", SensorForms::field);
     Optional<Long> within = keys.parse("within", SensorForms::within);
+    Optional<String> unit = keys.parse("unit", SensorForms::unit);
     SensorLimits limits = SensorLimitsReader.read(keys);
     return SubjectForms.require(
             keys, "topic", keys.value("topic", text -> topic(text, broker.isEmpty())))
-        .map(topic -> new MqttSensor(new SensorTopic(broker, topic, field), within, limits));
+        .map(topic -> new MqttSensor(new SensorTopic(broker, topic, field), within, limits, unit));
   }
 
   private static <T> Decoded<Optional<T>> optional(
@@ -114,5 +118,12 @@ final class SensorForms {
 
   private static Decoded<Long> within(String text) {
     return ValueReader.duration(text, ServiceForms.SPAN_MILLIS_MIN, ServiceForms.WITHIN_MILLIS_MAX);
+  }
+
+  private static Decoded<String> unit(String text) {
+    return Reading.isLegalUnit(text)
+        ? new Decoded.Accepted<>(text)
+        : ValueReader.refused(
+            "a unit of up to 12 characters, without commas or quotes", "write it like hPa or m/s");
   }
 }

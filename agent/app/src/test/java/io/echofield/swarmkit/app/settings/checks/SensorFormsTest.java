@@ -31,6 +31,7 @@ class SensorFormsTest {
       sensors/tank within 10m | sensors/tank within 10 min
       "a field $.Power[0] within 1h" | a field Power.0 within 1 h
       {topic: z/Front door, field: contact, broker: "mqtt://[::1]"} | z/Front door field contact at mqtt://[::1]
+      {topic: a, unit: µg/m³, broker: "mqtts://b"} | a at mqtts://b, unit µg/m³
       {topic: a, degraded: 20, critical: 10} | a, degraded at or below 20, critical at or below 10
       {topic: a, degraded: 20, critical: 30} | a, degraded at or above 20, critical at or above 30
       {topic: a, critical: [below -2.5, above 8]} | a, critical below -2.5, critical above 8
@@ -55,6 +56,7 @@ class SensorFormsTest {
       tank: {topic: a, critical: low} | like below 20
       tank: {topic: a, degraded: below 5, critical: below 9} | contradicts
       tank: {topic: a, critical: [below 8, above 2]} | contradicts
+      tank: {topic: a, unit: litres per minute} | up to 12 characters
       temp_c: a | reserved
       score: a | reserved
       pump_up: a | end in _up

@@ -19,6 +19,7 @@ import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Gate
 class NamedReadingsTest {
   private static final long MINUTE = 60_000;
-  private static final Reading TANK = new Reading("tank", 42_000, HealthState.OK);
+  private static final Reading TANK =
+      new Reading("tank", 42_000, HealthState.OK, Optional.of("m³"));
   private static final Reading PRIVATE = new Reading("door", 1_000, HealthState.OK);
 
   private final VirtualSwarm swarm = VirtualSwarm.closed(1);

@@ -47,7 +47,8 @@ final class AgentSensorCheck implements DetailedCheck {
             new Reading(
                 row.name(),
                 row.milli(),
-                HealthState.valueOf(row.state().toUpperCase(Locale.ROOT))));
+                HealthState.valueOf(row.state().toUpperCase(Locale.ROOT)),
+                row.unit()));
         row.reason().ifPresent(reason -> reasons.put(row.name(), reason));
       }
     }
