@@ -37,4 +37,9 @@ public record SharingSetting(
   public boolean keeps(String key) {
     return keep.stream().anyMatch(kept -> key.equals(kept) || key.startsWith(kept + "."));
   }
+
+  /** Whether both sections are kept, which means that the machine takes nothing at all. */
+  public boolean keepsAll() {
+    return keeps("health") && keeps("remediation");
+  }
 }

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.NoticeSetting;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.SharingSetting;
 import io.echofield.swarmkit.app.features.LinkFeatures;
 import io.echofield.swarmkit.app.features.Timers;
 import io.echofield.swarmkit.app.links.BrokerHost;
@@ -18,6 +19,7 @@ import io.echofield.swarmkit.app.root.RootFolderRights;
 import io.echofield.swarmkit.app.root.RootLogs;
 import io.echofield.swarmkit.app.settings.links.LinkSecrets;
 import io.echofield.swarmkit.app.settings.stored.StoredInboxes;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.broker.LocalClient;
 import io.echofield.swarmkit.check.host.MqttSensor;
 import io.echofield.swarmkit.check.host.NamedCheck;
@@ -50,6 +52,7 @@ import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.setting.BrokerAddress;
+import io.echofield.swarmkit.setting.SettingValues;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -120,7 +123,20 @@ final class FeaturePorts extends AbstractModule {
 
   @Provides
   CollectSettings collectSettings() {
-    return () -> node.settings().features();
+    return new CollectSettings() {
+      @Override
+      public SettingValues current() {
+        return node.settings().features();
+      }
+
+      @Override
+      public boolean acceptsSharedTopics() {
+        SharingSetting sharing = node.settings().remediation().sharing();
+        return sharing.scripts()
+            && !sharing.keepsAll()
+            && !sharing.keeps(SettingKey.COLLECT.name());
+      }
+    };
   }
 
   @Provides

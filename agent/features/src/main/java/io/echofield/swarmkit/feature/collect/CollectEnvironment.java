@@ -10,6 +10,7 @@ import io.echofield.swarmkit.data.delivery.NoteSender;
 import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.VerifiedNote;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
+import io.echofield.swarmkit.data.delivery.station.MachineClocks;
 import io.echofield.swarmkit.data.delivery.station.SourceInput;
 import io.echofield.swarmkit.data.delivery.station.SourceRunner;
 import io.echofield.swarmkit.data.io.OpenFolder;
@@ -54,6 +55,7 @@ final class CollectEnvironment implements NoteSender {
   private final RoomTurns roomTurns = new RoomTurns();
   private final MachineBrokers brokers;
   private final FolderRights rights;
+  private final MachineClocks clocks;
 
   CollectEnvironment(
       FeatureContext node,
@@ -61,9 +63,11 @@ final class CollectEnvironment implements NoteSender {
       CollectSettings settings,
       MachineBrokers brokers,
       FolderRights rights,
+      MachineClocks clocks,
       Supplier<Optional<Author>> receiver) {
     this.receiver = receiver;
     this.rights = rights;
+    this.clocks = clocks;
     this.brokers = brokers;
     this.node = node;
     this.transfers = transfers;
@@ -90,18 +94,29 @@ final class CollectEnvironment implements NoteSender {
   }
 
   /** Creates a source that is not started yet. */
-  SourceRunner newRunner(SourceSetting source, Supplier<Optional<BaseContact>> base) {
+  SourceRunner newRunner(
+      SourceSetting source, Supplier<Optional<BaseContact>> base, Runnable onDelivered) {
     RealFileTree state = stateOf(source.name());
-    return new SourceRunner(source, state, base, worker -> newInput(source, state, worker));
+    return new SourceRunner(
+        source, state, base, worker -> newInput(source, state, worker, onDelivered));
   }
 
-  private SourceInput newInput(SourceSetting source, RealFileTree state, Worker worker) {
+  private SourceInput newInput(
+      SourceSetting source, RealFileTree state, Worker worker, Runnable onDelivered) {
     if (source instanceof FolderSetting files) {
       return new FolderInput(
           files, () -> treeOf(files), state, transport(), this, receiver, roomTurns, worker);
     }
     return new TopicInput(
-        (TopicSetting) source, brokers, clientId(), state, transport(), this, worker);
+        (TopicSetting) source,
+        brokers,
+        clientId(),
+        state,
+        transport(),
+        this,
+        worker,
+        clocks,
+        onDelivered);
   }
 
   private RealFileTree treeOf(FolderSetting source) {

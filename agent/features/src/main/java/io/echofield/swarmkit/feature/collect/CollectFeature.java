@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.data.delivery.SourceKind;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
+import io.echofield.swarmkit.data.delivery.station.RealClocks;
 import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.feature.Feature;
@@ -33,6 +34,7 @@ final class CollectFeature implements Feature {
   private final Carriers carriers;
   private final MachineBrokers brokers;
   private final FolderRights rights;
+  private final RealClocks clocks = new RealClocks();
   private volatile boolean running;
   private volatile Optional<Author> receiver = Optional.empty();
   private volatile boolean openSwarm;
@@ -73,7 +75,8 @@ final class CollectFeature implements Feature {
       service =
           Optional.of(
               new CollectService(
-                  new CollectEnvironment(node, transfers, settings, brokers, rights, this::base),
+                  new CollectEnvironment(
+                      node, transfers, settings, brokers, rights, clocks, this::base),
                   carriers));
     }
   }
@@ -120,7 +123,11 @@ final class CollectFeature implements Feature {
       receiver =
           contact.map(BaseContact::author).or(() -> core.roster().base().map(Member::author));
 
-      service.get().update(new CollectService.Situation(values, rosterRevision, isBase, contact));
+      service
+          .get()
+          .update(
+              new CollectService.Situation(
+                  values, settings.acceptsSharedTopics(), rosterRevision, isBase, contact));
     }
   }
 
@@ -142,6 +149,10 @@ final class CollectFeature implements Feature {
   /** Returns the service; empty if the node is stopped or does not use {@code collect}. */
   Optional<CollectService> service() {
     return service;
+  }
+
+  RealClocks clocks() {
+    return clocks;
   }
 
   boolean isInOpenSwarm() {
@@ -168,12 +179,17 @@ final class CollectFeature implements Feature {
         .orElse(settings.current().get(CollectModule.SOURCES).isEmpty());
   }
 
-  /** Returns the kind of a configured source. */
+  /** Returns the kind of a source that is configured or still delivers. */
   Optional<SourceKind> kindOf(String name) {
     return settings.current().get(CollectModule.SOURCES).stream()
         .filter(source -> source.name().equals(name))
         .map(SourceSetting::kind)
-        .findFirst();
+        .findFirst()
+        .or(
+            () ->
+                service
+                    .flatMap(active -> active.runner(name))
+                    .map(runner -> runner.options().kind()));
   }
 
   /** Returns the service, and starts it if necessary; empty if the node is stopped. */

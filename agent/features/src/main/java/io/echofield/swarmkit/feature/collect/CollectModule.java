@@ -129,7 +129,11 @@ public final class CollectModule extends FeatureModule {
 
   @ProvidesIntoSet
   AfterCommitHook followNode(CollectFeature collect) {
-    return AfterCommitHook.of((node, now) -> collect.follow(node));
+    return AfterCommitHook.of(
+        (node, now) -> {
+          collect.clocks().follow(node, now);
+          collect.follow(node);
+        });
   }
 
   @ProvidesIntoSet

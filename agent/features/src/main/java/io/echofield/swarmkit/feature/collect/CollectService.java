@@ -12,13 +12,16 @@ import io.echofield.swarmkit.data.delivery.station.BaseContact;
 import io.echofield.swarmkit.data.delivery.station.RetiredSources;
 import io.echofield.swarmkit.data.delivery.station.RunningSource;
 import io.echofield.swarmkit.data.delivery.station.SourceRunner;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.driver.Worker;
+import io.echofield.swarmkit.feature.collect.messages.station.SavedTopicSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.collect.status.SourceLog;
 import io.echofield.swarmkit.setting.SettingValues;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,7 +64,11 @@ final class CollectService implements AutoCloseable {
    * @param base the contact with the base; empty while the base is unreachable
    */
   record Situation(
-      SettingValues settings, int rosterRevision, boolean isBase, Optional<BaseContact> base) {}
+      SettingValues settings,
+      boolean acceptsSharedTopics,
+      int rosterRevision,
+      boolean isBase,
+      Optional<BaseContact> base) {}
 
   private record SignedNote(Author author, Bytes bytes) {}
 
@@ -112,7 +119,7 @@ final class CollectService implements AutoCloseable {
     return closed ? Optional.empty() : sinks.map(running -> running.of(kind));
   }
 
-  private Optional<SourceRunner> runner(String name) {
+  Optional<SourceRunner> runner(String name) {
     return runners.values().stream().filter(one -> one.options().name().equals(name)).findFirst();
   }
 
@@ -140,7 +147,7 @@ final class CollectService implements AutoCloseable {
       return;
     }
     if (!now.equals(applied)) {
-      boolean sourcesReady = adaptSources(now.get().settings().get(CollectModule.SOURCES));
+      boolean sourcesReady = adaptSources(wantedSources(now.get()));
       boolean sinksReady = adaptSinks(now.get().isBase());
       applied = sourcesReady && sinksReady ? now : Optional.empty();
       if (applied.isEmpty()) {
@@ -163,6 +170,24 @@ final class CollectService implements AutoCloseable {
     }
   }
 
+  /** Returns the configured sources, and the removed ones that may still deliver messages. */
+  private List<SourceSetting> wantedSources(Situation now) throws IOException {
+    List<SourceSetting> wanted = new ArrayList<>(now.settings().get(CollectModule.SOURCES));
+    for (String name : environment.sourcesWithState()) {
+      if (wanted.stream().noneMatch(source -> source.name().equals(name))) {
+        try (FileTree state = environment.stateOf(name)) {
+          new SavedTopicSetting(state)
+              .asRemoved(name)
+              .filter(source -> !source.shared() || now.acceptsSharedTopics())
+              .ifPresent(wanted::add);
+        } catch (IOException e) {
+          // An unreadable folder must not stop the other sources.
+        }
+      }
+    }
+    return wanted;
+  }
+
   /**
    * Starts and stops sources to match the settings. Returns false while a changed source's old
    * thread is still running, which delays its replacement.
@@ -173,7 +198,11 @@ final class CollectService implements AutoCloseable {
     for (SourceSetting source : wanted) {
       if (runner(source.name()).isEmpty()) {
         runners.put(
-            source, environment.newRunner(source, () -> situation.flatMap(Situation::base)));
+            source,
+            environment.newRunner(
+                source,
+                () -> situation.flatMap(Situation::base),
+                () -> timer.execute(this::applyAgain)));
       }
     }
     runners.values().forEach(runner -> runner.worker().schedule(0));

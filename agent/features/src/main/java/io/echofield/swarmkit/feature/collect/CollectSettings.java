@@ -7,4 +7,9 @@ import io.echofield.swarmkit.setting.SettingValues;
  */
 public interface CollectSettings {
   SettingValues current();
+
+  /** Whether the owner lets shared settings collect messages. */
+  default boolean acceptsSharedTopics() {
+    return false;
+  }
 }

@@ -3,11 +3,14 @@ package io.echofield.swarmkit.feature.history;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.data.delivery.station.ClockCorrections;
+import io.echofield.swarmkit.data.delivery.station.MachineClocks;
 import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Callable;
@@ -59,6 +62,8 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   private static final long READ_TIMEOUT_SECONDS = 20;
   private static final int TASKS_MAX = 1_000;
 
+  private final Path folder;
+  private final MachineClocks clocks;
   private final Ring cycles;
   private final Ring minutes;
   private final Ring hours;
@@ -68,6 +73,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   private final List<Sample> bufferedCycles = new ArrayList<>();
   private final Downsampler tenMinuteSampler = new Downsampler(TimeUnit.MINUTES.toMillis(10));
   private final Downsampler hourSampler = new Downsampler(TimeUnit.HOURS.toMillis(1));
+  private Optional<ClockCorrections> corrections = Optional.empty();
   private boolean loaded;
   private boolean writeFailing;
   private long lastCycle;
@@ -76,8 +82,15 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   private Set<String> criticalReadings = Set.of();
   private boolean criticalChanged;
 
-  /** Creates a history without accessing the folder yet. */
+  /** Creates a history for cycles that were not timed by this machine's clocks. */
   public HealthHistory(Path folder) {
+    this(folder, () -> 0);
+  }
+
+  /** Creates a history without accessing the folder yet. */
+  HealthHistory(Path folder, MachineClocks clocks) {
+    this.folder = folder;
+    this.clocks = clocks;
     this.cycles = new Ring(folder, "cycles", 3 << 19);
     this.minutes = new Ring(folder, "minutes", 1 << 19);
     this.hours = new Ring(folder, "hours", 1 << 20);
@@ -103,6 +116,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
       run = lastCycle + 1;
       lastWriteAttemptMono = monoMillis;
     }
+    observeClocks();
     lastCycle++;
     Sample sample = Sample.of(lastCycle, run, wallMillis, monoMillis, findings);
     bufferedCycles.add(sample);
@@ -125,6 +139,30 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
       criticalChanged = false;
       write();
     }
+  }
+
+  private ClockCorrections corrections() {
+    if (corrections.isEmpty()) {
+      // A gap between two runs is an absence: a whole history must not move for a step that nobody
+      // saw.
+      corrections = Optional.of(new ClockCorrections(folder, clocks, false));
+    }
+    return corrections.get();
+  }
+
+  private void observeClocks() {
+    if (run > 0) {
+      corrections().observe(run, lastCycle + 1);
+    }
+  }
+
+  /** Returns a consumer that passes samples on with their corrected times. */
+  private Consumer<Sample> correcting(Consumer<Sample> consumer) {
+    observeClocks();
+    return sample -> {
+      long millis = corrections().millis(sample.run(), sample.firstCycle());
+      consumer.accept(millis == 0 ? sample : sample.startingAt(sample.fromMillis() + millis));
+    };
   }
 
   private void write() {
@@ -206,21 +244,25 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   /**
    * Visits the ten-minute summaries, ending with the incomplete one. Call only from {@link #read}.
    */
-  void forEachSummary(Consumer<Sample> consumer) throws IOException {
+  void forEachSummary(Consumer<Sample> visitor) throws IOException {
     load();
+    Consumer<Sample> consumer = correcting(visitor);
     forEachInRing(minutes, tenMinuteSampler.completed(), Long.MAX_VALUE, new long[1], consumer);
     tenMinuteSampler.current().ifPresent(consumer);
   }
 
-  /** Whether the current process recorded the sample. Call only from {@link #read}. */
-  boolean isFromThisProcess(Sample sample) {
-    return sample.run() == run;
+  /**
+   * Whether the sample's time shares the present error of the clock. Call only from {@link #read}.
+   */
+  boolean isByPresentClock(Sample sample) {
+    return corrections().isByPresentClock(sample.run(), sample.firstCycle());
   }
 
   /** Visits the samples, using the finest resolution available for each period. */
   @Override
-  void forEach(Consumer<Sample> consumer) throws IOException {
+  void forEach(Consumer<Sample> visitor) throws IOException {
     load();
+    Consumer<Sample> consumer = correcting(visitor);
     long firstCycle = firstCycle(cycles, bufferedCycles);
     long firstTen = Math.min(firstCycle(minutes, tenMinuteSampler.completed()), firstCycle);
     long[] lastVisited = {0};

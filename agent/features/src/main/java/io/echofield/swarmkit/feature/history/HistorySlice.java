@@ -2,7 +2,6 @@ package io.echofield.swarmkit.feature.history;
 
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.time.WallTime;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -75,16 +74,15 @@ record HistorySlice(Window window, Bytes summaries) {
         Math.abs(ahead) < CLOCK_SKEW_MILLIS_MAX
             ? 0
             : Math.round(ahead / (double) MINUTE_MILLIS) * MINUTE_MILLIS;
-    boolean clockSet = WallTime.isPlausible(nowMillis);
+
     SampleTimes times = new SampleTimes();
     history.forEachSummary(times::observe);
     List<Sample> found = new ArrayList<>();
     history.forEachSummary(
         sample -> {
-          // If the clock is not set, its offset applies only to samples from the current process.
-          boolean unset = !clockSet && history.isFromThisProcess(sample);
-          long from = unset ? sample.fromMillis() : times.startMillis(sample);
-          long moved = from + (clockSet || unset ? shift : 0);
+          boolean sharesError = history.isByPresentClock(sample);
+          long from = sharesError ? sample.fromMillis() : times.startMillis(sample);
+          long moved = from + (sharesError ? shift : 0);
           if (from != SampleTimes.UNKNOWN && requested.has(moved) && isValid(sample)) {
             found.add(sample.startingAt(moved));
             found.sort(Comparator.comparingLong(Sample::fromMillis));

@@ -4,9 +4,11 @@ import static io.echofield.swarmkit.fixtures.PastDays.DAY;
 import static io.echofield.swarmkit.fixtures.PastDays.HOUR;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.delivery.station.SimulatedClocks;
 import io.echofield.swarmkit.fixtures.PastDays;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Fuzzer;
@@ -87,6 +89,25 @@ class HistorySliceTest {
                     .containsEntry("from", Instant.ofEpochMilli(NOW - DAY).toString())
                     .containsEntry("seconds", 3_600L)
                     .containsEntry("why", "no process"));
+  }
+
+  @ParameterizedTest(name = "clock set: {0}")
+  @ValueSource(booleans = {false, true})
+  @Shows("P-4")
+  void onlyTheBootWithTheWrongClockIsShifted(boolean isSet) throws IOException {
+    SimulatedClocks clocks = new SimulatedClocks();
+    for (long wall : List.of(NOW - DAY, NOW - HOUR - 3 * DAY)) {
+      history.close();
+      clocks.reboot();
+      clocks.step(wall - clocks.wallMillis());
+      history = new HealthHistory(folder.resolve("own"), clocks);
+      history.add(wall, 0, Findings.of(List.of()));
+      assertThat(history.read(() -> true)).isTrue();
+    }
+    clocks.run(HOUR);
+    clocks.step(isSet ? 3 * DAY : 0);
+    fetch(clocks.wallMillis(), 16_384);
+    assertThat(samples()).extracting(Sample::fromMillis).containsExactly(NOW - DAY, NOW - HOUR);
   }
 
   @Test

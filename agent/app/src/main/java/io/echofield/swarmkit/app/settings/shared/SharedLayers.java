@@ -280,8 +280,7 @@ public final class SharedLayers {
   }
 
   private void source(SourcedValue<SourceSetting> given) {
-    // Keeping both sections means that the machine takes nothing at all.
-    if (sharing.keeps("health") && sharing.keeps(REMEDIATION)) {
+    if (sharing.keepsAll()) {
       currentRemarks.add(
           CollectModule.SOURCES.key(given.value()) + " is left out: it keeps its own settings");
     } else if (!isKept(SettingKey.COLLECT.name())) {

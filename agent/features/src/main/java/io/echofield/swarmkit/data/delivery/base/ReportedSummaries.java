@@ -28,6 +28,11 @@ public final class ReportedSummaries {
             .clearFaults()
             .clearLosses()
             .setTooLarge(SourceFaults.printable(summary.getTooLarge()));
+    if (summary.hasMessages()) {
+      shown
+          .getMessagesBuilder()
+          .setTooLargeTopic(SourceFaults.printable(summary.getMessages().getTooLargeTopic()));
+    }
     for (SourceFault fault : summary.getFaultsList()) {
       shown.addFaults(fault.toBuilder().setDetail(SourceFaults.printable(fault.getDetail())));
     }

@@ -1,31 +1,10 @@
 package io.echofield.swarmkit.data.delivery.station;
 
-import io.echofield.swarmkit.link.LinkThread;
-import io.echofield.swarmkit.machine.KernelFiles;
-import java.nio.file.Path;
+import java.util.OptionalLong;
 
-/** The clocks that a {@link SourceClock} reads. Only the monotonic one is required. */
+/** The clocks that date recorded data. Only the monotonic one is required. */
 public interface MachineClocks {
-  MachineClocks REAL =
-      new MachineClocks() {
-        @Override
-        public long monoMillis() {
-          return LinkThread.monoMillis();
-        }
-
-        @Override
-        public long wallMillis() {
-          return System.currentTimeMillis();
-        }
-
-        @Override
-        public long suspendedMillis() {
-          // The uptime includes suspensions; see proc(5).
-          return KernelFiles.wordAfter(KernelFiles.readAll(Path.of("/proc/uptime")), "", 0)
-              .map(seconds -> Math.round(1_000 * Double.parseDouble(seconds)) - monoMillis())
-              .orElse(0L);
-        }
-      };
+  MachineClocks REAL = new RealClocks();
 
   /** Returns a time that never jumps, and stands still while the machine is suspended. */
   long monoMillis();
@@ -38,5 +17,15 @@ public interface MachineClocks {
   /** Returns a time that advances only while the machine is suspended. */
   default long suspendedMillis() {
     return 0;
+  }
+
+  /** Returns an ID that changes whenever the monotonic clock starts again. */
+  default String bootId() {
+    return "";
+  }
+
+  /** Returns the present time by another machine's wall clock, if one has reported. */
+  default OptionalLong referenceMillis() {
+    return OptionalLong.empty();
   }
 }

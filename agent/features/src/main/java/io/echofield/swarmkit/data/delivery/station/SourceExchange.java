@@ -216,13 +216,18 @@ public final class SourceExchange<T> {
   private long refreshMillis(SourceSummary summary) {
     if (summary.getHold() != reported.getHold()
         || summary.getLossesCount() != reported.getLossesCount()
+        || summary.getMessages().getTooLargeTopic().isEmpty()
+            != reported.getMessages().getTooLargeTopic().isEmpty()
         || !SourceFaults.kinds(summary).equals(SourceFaults.kinds(reported))) {
       return reportedMillis;
     }
     if (!summary.getLossesList().equals(reported.getLossesList())) {
       return reportedMillis + (base.orElseThrow().isCostly() ? COSTLY_LOSS_MILLIS : LOSS_MILLIS);
     }
-    boolean stale = mayBeOvertaken || summary.getWaitingFiles() != reported.getWaitingFiles();
+    boolean stale =
+        mayBeOvertaken
+            || summary.getWaitingFiles() != reported.getWaitingFiles()
+            || summary.getMessages().getDropped() != reported.getMessages().getDropped();
     return reportedMillis
         + (stale && !base.orElseThrow().isCostly() ? REFRESH_MILLIS : IDLE_REPORT_MILLIS);
   }

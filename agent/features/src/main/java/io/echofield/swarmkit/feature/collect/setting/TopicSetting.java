@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * An item of the setting {@code collect} whose MQTT messages are sent to the base.
  *
- * @param topics filters that do not overlap
+ * @param topics filters that do not overlap; none if the source was removed, and only delivers what
+ *     it has
  * @param broker empty for the embedded broker
  * @param spoolBytes the disk space for waiting messages
  */
@@ -26,6 +27,10 @@ public record TopicSetting(
     implements SourceSetting {
   public TopicSetting {
     topics = List.copyOf(topics);
+  }
+
+  public boolean isRemoved() {
+    return topics.isEmpty();
   }
 
   @Override

@@ -135,7 +135,9 @@ public final class SourceList {
             ? Optional.empty()
             : Optional.of(hold.name().toLowerCase(Locale.ROOT)),
         codes.map(Reason.Code::word).toList(),
-        losses.stream().map(loss -> loss.text() + "; ").collect(Collectors.joining()) + state,
+        losses.stream().map(loss -> loss.text() + "; ").collect(Collectors.joining())
+            + state
+            + tooLargeText(source),
         carriers,
         Documents.unlessFalse(source.hasCarried()));
   }
@@ -158,6 +160,11 @@ public final class SourceList {
             .filter(text -> !text.isEmpty())
             .distinct()
             .collect(Collectors.joining(", ")));
+  }
+
+  private static String tooLargeText(KnownSource source) {
+    String topic = source.getSummary().getMessages().getTooLargeTopic();
+    return topic.isEmpty() ? "" : "; dropped a message over 60,000 bytes on " + topic;
   }
 
   /** The lack of a link is no obstacle to a source that carriers serve. */

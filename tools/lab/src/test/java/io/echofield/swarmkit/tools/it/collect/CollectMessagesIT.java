@@ -191,12 +191,13 @@ class CollectMessagesIT {
     awaitMessages("tank " + large, "door shut retained");
     awaitStored("open", large, "x".repeat(60_000), "shut");
     awaitRow(BASE, row -> row.droppedMessages().equals(Optional.of(2L)));
+    awaitRow(BASE, row -> row.text().contains("over 60,000 bytes on sensors/photo"));
     await(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(ask(BASE, "metrics").text("text"))
+                    .doesNotContain("code=\"collect-dropped\"")
                     .contains(
-                        "code=\"collect-dropped\"",
                         "code=\"collect-refused\"",
                         "echofield_collect_waiting_messages{machine=\"station\",source=\"sensors\"} 0"));
   }
@@ -235,6 +236,54 @@ class CollectMessagesIT {
 
     insert(STATION);
     awaitWaiting(0);
+  }
+
+  @Test
+  void aRenamedSourceDeliversItsSpoolAndItsBrokersQueueAndThenRetires() throws Exception {
+    fleet.join(STATION, source(), hubLink());
+    spoolOneAndStop();
+    publish("sensors/tank", "2");
+    editStation("name: sensors, topics: ['#']", "name: other, topics: [other]");
+    fleet.start(STATION);
+    fleet.start(BASE);
+
+    awaitMessages("tank 1", "tank 2");
+    await(TIMEOUT.multipliedBy(2))
+        .untilAsserted(
+            () ->
+                assertThat(ask(BASE, "file.list").as(FileList.class).sources())
+                    .extracting(SourceRow::source)
+                    .containsExactly("other"));
+  }
+
+  @Test
+  void aSharedSourceSendsNothingOnceTheConsentIsWithdrawn() throws Exception {
+    fleet.join(STATION, "accept: {scripts: true}\n", hubLink());
+    fleet.awaitAll();
+    Path shared = Files.writeString(folder.resolve("shared.yaml"), source());
+    assertThat(fleet.type("config share " + shared + " --on station --yes").exit()).isZero();
+    spoolOneAndStop();
+    editStation("scripts: true", "scripts: false");
+    fleet.start(STATION);
+    fleet.start(BASE);
+
+    await(TIMEOUT).until(() -> Files.exists(fleet.file(STATION, "data/collect/sensors/retired")));
+    assertThat(reader.poll()).isEmpty();
+  }
+
+  private void spoolOneAndStop() throws Exception {
+    fleet.awaitAll();
+    awaitMessages("door open retained");
+    awaitWaiting(0);
+    fleet.stop(BASE);
+    publish("sensors/tank", "1");
+    awaitWaiting(1);
+    fleet.stop(STATION);
+  }
+
+  private void editStation(String old, String replacement) throws IOException {
+    Path config = fleet.file(STATION, "config.yaml");
+    Files.writeString(config, Files.readString(config).replace(old, replacement));
   }
 
   private void startVanAt(int port) throws Exception {

@@ -41,7 +41,7 @@ final class MessageIntake {
     if (!message.hasLegalTopic() || message.topicBytes() > MessageBatch.TOPIC_BYTES_MAX) {
       spool.countDropped(1, "a topic has more than 1,024 bytes, or an unsupported character");
     } else if (message.payload().size() > MessageBatch.PAYLOAD_BYTES_MAX) {
-      spool.countDropped(1, "more than 60,000 bytes on " + message.topic());
+      spool.countTooLarge(message.topic());
     } else if (allowance == 0) {
       spool.countDropped(1, "more than 1,000 messages a second, such as on " + message.topic());
     } else {

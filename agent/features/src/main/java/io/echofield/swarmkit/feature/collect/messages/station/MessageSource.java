@@ -87,6 +87,11 @@ final class MessageSource implements Source, AutoCloseable {
     intakeFault = fault;
   }
 
+  /** Withdraws the offered batch, so that the next one has the corrected times. */
+  void onClockSet() {
+    exchange.restart();
+  }
+
   /** Returns the first message that the base is not known to have published. */
   private long next() {
     return Math.max(publishedEnd, spool.oldest());
@@ -197,7 +202,7 @@ final class MessageSource implements Source, AutoCloseable {
 
   @Override
   public long revision() {
-    return Objects.hash(spool.end(), spool.state().getDropped());
+    return Objects.hash(spool.end(), spool.droppedCount());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect.messages.station;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.station.MachineClocks;
 import io.echofield.swarmkit.data.delivery.station.SourceClock;
@@ -15,11 +16,13 @@ import io.echofield.swarmkit.wire.collect.MessagePosition;
 import io.echofield.swarmkit.wire.collect.SpoolCheckpoint;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongBinaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
@@ -42,6 +45,10 @@ final class MessageSpool implements Closeable {
    */
   private static final long BYTES_MIN = 1_000_000;
 
+  /** How much of a topic fits into the checkpoint. */
+  private static final int NAMED_TOPIC_BYTES_MAX = 128;
+
+  private static final String DAMAGED = "a file of the spool is damaged";
   private static final int NEARLY_FULL_PERCENT = 80;
 
   /** The partly filled disk block at the end of a segment. */
@@ -51,6 +58,7 @@ final class MessageSpool implements Closeable {
   private final long bytesMax;
   private final boolean expectsData;
   private final SourceClock clock;
+  private final LongBinaryOperator correctionMillis;
   private final long stream;
 
   // Durable. A segment ends where the next begins.
@@ -64,14 +72,19 @@ final class MessageSpool implements Closeable {
   private long syncMillis = Long.MAX_VALUE;
   private long countedDamageEnd;
 
+  /**
+   * {@code correctionMillis} returns what to add to a message's time, given its stream and number.
+   */
   MessageSpool(
       FileTree tree,
       long bytesMax,
       boolean expectsData,
       MachineClocks clocks,
+      LongBinaryOperator correctionMillis,
       RandomGenerator random)
       throws IOException {
     this.tree = tree;
+    this.correctionMillis = correctionMillis;
     this.bytesMax = bytesMax;
     this.expectsData = expectsData;
     this.stream = random.nextLong() | 1;
@@ -100,11 +113,21 @@ final class MessageSpool implements Closeable {
                 state.getWallClock(),
                 state.getStopped()));
     end = Math.max(end, oldest());
-    state.setOldest(Math.max(oldest(), segments.isEmpty() ? end : segments.firstKey()));
+    skipMissing();
     save(true);
     deleteReleased();
     tree.syncFolder("");
     measureCapacity();
+  }
+
+  /** Counts the messages that damage has removed from either end of the spool. */
+  private void skipMissing() {
+    long first = Math.max(oldest(), segments.isEmpty() ? end : segments.firstKey());
+    long missing = (oldest() == 0 ? 0 : first - oldest()) + Math.max(0, state.getSyncedEnd() - end);
+    if (missing > 0) {
+      countDropped(missing, DAMAGED);
+    }
+    state.setOldest(first).setSyncedEnd(end);
   }
 
   private void add(SpoolSegment segment) {
@@ -242,6 +265,17 @@ final class MessageSpool implements Closeable {
     syncSoon();
   }
 
+  void countTooLarge(String topic) {
+    state
+        .setTooLarge(state.getTooLarge() + 1)
+        .setTooLargeTopic(Utf8.clip(SourceFaults.printable(topic), NAMED_TOPIC_BYTES_MAX));
+    syncSoon();
+  }
+
+  long droppedCount() {
+    return state.getDropped() + state.getTooLarge();
+  }
+
   private long endOf(SpoolSegment segment) {
     return Objects.requireNonNullElse(segments.higherKey(segment.first()), end);
   }
@@ -256,11 +290,15 @@ final class MessageSpool implements Closeable {
    */
   MessageBatch batch(long first, int batchBytesMax) throws IOException {
     SpoolSegment segment = segmentOf(first);
-    List<CollectedMessage> messages = segment.read(tree, first, endOf(segment), batchBytesMax);
+    List<CollectedMessage> messages = new ArrayList<>();
+    for (CollectedMessage message : segment.read(tree, first, endOf(segment), batchBytesMax)) {
+      long correction = correctionMillis.applyAsLong(segment.stream(), first + messages.size());
+      messages.add(message.toBuilder().setTime(message.getTime() + correction).build());
+    }
     long batchEnd = messages.isEmpty() ? endOf(segment) : first + messages.size();
     if (messages.isEmpty() && batchEnd > countedDamageEnd) {
       countedDamageEnd = batchEnd;
-      countDropped(batchEnd - first, "a file of the spool is damaged");
+      countDropped(batchEnd - first, DAMAGED);
     }
     return MessageBatch.of(
         BatchOffer.newBuilder()
@@ -294,7 +332,8 @@ final class MessageSpool implements Closeable {
     }
   }
 
-  private void deleteReleased() throws IOException {
+  /** Deletes the confirmed segments, except one that is still open. */
+  void deleteReleased() throws IOException {
     List<SpoolSegment> released =
         segments.values().stream()
             .limit(segments.size() - (appending.isPresent() ? 1L : 0L))
@@ -317,6 +356,7 @@ final class MessageSpool implements Closeable {
   void sync() throws IOException {
     if (syncMillis != Long.MAX_VALUE && appending.isPresent()) {
       last().sync(tree);
+      state.setSyncedEnd(end);
     }
     syncMillis = Long.MAX_VALUE;
     save(false);

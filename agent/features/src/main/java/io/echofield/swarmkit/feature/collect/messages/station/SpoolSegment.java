@@ -54,6 +54,10 @@ final class SpoolSegment {
         : Optional.empty();
   }
 
+  static boolean isSegment(String path) {
+    return NAME.matcher(path).matches();
+  }
+
   String path() {
     return first + "-" + HexFormat.of().toHexDigits(stream) + ".messages";
   }

@@ -43,14 +43,15 @@ final class SpoolSummaries {
             .setMessages(
                 MessageCounts.newBuilder()
                     .setEnd(spool.end())
-                    .setDropped(state.getDropped())
-                    .setOldest(spool.oldest()));
+                    .setOldest(spool.oldest())
+                    .setDropped(spool.droppedCount())
+                    .setTooLargeTopic(state.getTooLargeTopic()));
     if (state.getDropped() > 0 && now - state.getLastDrop() < DROP_SHOWN_MILLIS) {
       summary.addFaults(
           SourceFaults.of(
               SourceFault.Kind.DROPPED,
               state.getDropped(),
-              state.getDropReason() + " (" + state.getDropped() + " dropped in total)"));
+              state.getDropReason() + " (" + spool.droppedCount() + " dropped in total)"));
     }
     if (spool.isNearlyFull()) {
       summary.addFaults(SourceFaults.of(SourceFault.Kind.SPOOL_FULL, 1, spool.limitText()));

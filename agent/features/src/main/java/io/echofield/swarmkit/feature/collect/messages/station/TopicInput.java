@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.messages.station;
 
 import io.echofield.swarmkit.data.delivery.NoteSender;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
+import io.echofield.swarmkit.data.delivery.station.ClockCorrections;
 import io.echofield.swarmkit.data.delivery.station.MachineClocks;
 import io.echofield.swarmkit.data.delivery.station.RetiredSources;
 import io.echofield.swarmkit.data.delivery.station.Source;
@@ -29,12 +30,19 @@ public final class TopicInput implements SourceInput {
   private final PieceTransport transport;
   private final NoteSender notes;
   private final Worker worker;
+  private final MachineClocks clocks;
+  private final Runnable onDelivered;
 
   private Optional<Session> session = Optional.empty();
+  private boolean delivered;
 
   private record Session(
-      MessageSpool spool, TopicSubscription subscription, MessageSource source) {}
+      MessageSpool spool,
+      TopicSubscription subscription,
+      MessageSource source,
+      ClockCorrections corrections) {}
 
+  /** {@code onDelivered} is called when a removed source has nothing left. */
   public TopicInput(
       TopicSetting source,
       MachineBrokers brokers,
@@ -42,7 +50,9 @@ public final class TopicInput implements SourceInput {
       RealFileTree state,
       PieceTransport transport,
       NoteSender notes,
-      Worker worker) {
+      Worker worker,
+      MachineClocks clocks,
+      Runnable onDelivered) {
     this.source = source;
     this.brokers = brokers;
     this.clientId = clientId;
@@ -50,6 +60,8 @@ public final class TopicInput implements SourceInput {
     this.transport = transport;
     this.notes = notes;
     this.worker = worker;
+    this.clocks = clocks;
+    this.onDelivered = onDelivered;
   }
 
   @Override
@@ -62,24 +74,50 @@ public final class TopicInput implements SourceInput {
     if (session.isEmpty()) {
       session = Optional.of(open());
     }
-    session.get().source().update(base, session.get().subscription().step());
-    return session.get().source();
+    Session open = session.get();
+    MessageSpool spool = open.spool();
+    open.source().update(base, open.subscription().step());
+    open.corrections().observe(spool.stream(), spool.end());
+    if (open.corrections().pollChange()) {
+      open.source().onClockSet();
+    }
+    if (!delivered && open.subscription().hasEnded() && spool.oldest() == spool.end()) {
+      spool.close();
+      spool.deleteReleased();
+      new SavedTopicSetting(state).delete();
+      delivered = true;
+      onDelivered.run();
+    }
+    return open.source();
   }
 
   private Session open() throws IOException {
     state.delete(RetiredSources.MARKER);
+    if (!source.isRemoved()) {
+      new SavedTopicSetting(state).save(source);
+    }
+    ClockCorrections corrections = new ClockCorrections(state.locate(""), clocks, true);
     RandomGenerator random = new SecureRandom();
     MessageSpool spool =
         new MessageSpool(
             state,
             source.spoolBytes(),
             source.expectMillis().isPresent(),
-            MachineClocks.REAL,
+            clocks,
+            corrections::millis,
             random);
     return new Session(
         spool,
-        new TopicSubscription(source, brokers, clientId, state, spool, () -> worker.schedule(0)),
-        new MessageSource(source, spool, transport, notes, random));
+        new TopicSubscription(
+            source,
+            brokers,
+            clientId,
+            state,
+            spool,
+            () -> corrections.observe(spool.stream(), spool.end()),
+            () -> worker.schedule(0)),
+        new MessageSource(source, spool, transport, notes, random),
+        corrections);
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.LongSupplier;
 
 /**
  * Moves the messages of a source from its broker into the spool. Confined to the source's thread.
@@ -29,6 +30,9 @@ final class TopicSubscription implements AutoCloseable {
   /** A shorter interruption is no problem, because brokers restart. */
   private static final long GRACE_MILLIS = 60_000;
 
+  /** After this long without a message, the broker has none left for a removed source. */
+  private static final long QUIET_MILLIS = 5_000;
+
   private static final long WRITE_RETRY_MILLIS = 30_000;
 
   private final TopicSetting source;
@@ -38,12 +42,15 @@ final class TopicSubscription implements AutoCloseable {
   private final MessageIntake intake;
   private final KnownFilters filters;
   private final Runnable wake;
+  private final LongSupplier wallClock;
   private final CompletableFuture<MqttLinkSettings> broker;
 
   private Optional<DurableSubscriber> subscriber = Optional.empty();
   private OptionalLong downMillis = OptionalLong.empty();
   private Optional<IOException> writeError = Optional.empty();
   private long retryMillis = Long.MIN_VALUE;
+  private long activeMillis = LinkThread.monoMillis();
+  private boolean ended;
 
   TopicSubscription(
       TopicSetting source,
@@ -51,6 +58,7 @@ final class TopicSubscription implements AutoCloseable {
       String clientId,
       FileTree tree,
       MessageSpool spool,
+      LongSupplier wallClock,
       Runnable wake)
       throws IOException {
     this.source = source;
@@ -58,6 +66,7 @@ final class TopicSubscription implements AutoCloseable {
     this.clientId = clientId;
     this.tree = tree;
     this.wake = wake;
+    this.wallClock = wallClock;
     this.intake = new MessageIntake(spool, brokers.ownTopicPrefixes());
     this.filters = new KnownFilters(tree, source.topics());
     this.broker = brokers.clientSettings(source.broker(), new LinkName("collect"));
@@ -66,6 +75,29 @@ final class TopicSubscription implements AutoCloseable {
 
   /** Spools the messages that have arrived, and returns what keeps further ones from arriving. */
   Optional<SourceFault> step() {
+    if (ended) {
+      return Optional.empty();
+    }
+    Optional<SourceFault> fault = receive();
+    if (source.isRemoved() && writeError.isEmpty()) {
+      boolean isDrained =
+          filters.saved().isEmpty() && LinkThread.monoMillis() - activeMillis >= QUIET_MILLIS;
+      // The broker of a removed source may be gone for good.
+      ended = isDrained || fault.isPresent();
+      if (ended) {
+        close();
+      }
+      return Optional.empty();
+    }
+    return fault;
+  }
+
+  /** Whether the source was removed, and has fetched what its broker had queued. */
+  boolean hasEnded() {
+    return ended;
+  }
+
+  private Optional<SourceFault> receive() {
     long now = LinkThread.monoMillis();
     if (subscriber.isEmpty() && broker.isDone() && now >= retryMillis) {
       subscriber =
@@ -104,9 +136,10 @@ final class TopicSubscription implements AutoCloseable {
         filters.onDrained(now);
         return;
       }
-      intake.accept(next.get().message(), System.currentTimeMillis());
+      intake.accept(next.get().message(), wallClock.getAsLong());
       filters.onSpooled(next.get().message().retained());
       next.get().acknowledge().run();
+      activeMillis = now;
       writeError = Optional.empty();
     }
     wake.run();

@@ -285,6 +285,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
                     source.spoolBytes(),
                     source.expectMillis().isPresent(),
                     () -> now,
+                    (stream, number) -> 0,
                     random);
             sender =
                 new MessageSource(

@@ -9,6 +9,8 @@ import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.wire.collect.CollectedMessage;
+import io.echofield.swarmkit.wire.collect.MessageCounts;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +18,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MessageSpoolTest {
   private final MessageSimulation world = new MessageSimulation(1, 1_000_000);
@@ -71,7 +75,9 @@ class MessageSpoolTest {
   void messagesBeyondTheRateAreCounted(@TempDir Path folder) throws IOException {
     AtomicLong clock = new AtomicLong();
     try (FileTree tree = RealFileTree.creating(folder);
-        MessageSpool spool = new MessageSpool(tree, 100_000_000, false, clock::get, world.random)) {
+        MessageSpool spool =
+            new MessageSpool(
+                tree, 100_000_000, false, clock::get, (stream, number) -> 0, world.random)) {
       MessageIntake intake = new MessageIntake(spool, List.of());
       for (int i = 0; i < 101_007; i++) {
         clock.set(i < 50_000 ? 0 : 1_000);
@@ -88,7 +94,8 @@ class MessageSpoolTest {
     long silentMillis = 0;
     for (int day = 0; day < 3; day++) {
       try (MessageSpool spool =
-          new MessageSpool(world.station.disk, 1_000_000, true, clocks, world.random)) {
+          new MessageSpool(
+              world.station.disk, 1_000_000, true, clocks, (stream, number) -> 0, world.random)) {
         for (long end = spool.now() + 240_000; spool.now() < end; ) {
           clocks.run(Math.min(spool.syncIfDue(), end - spool.now()));
         }
@@ -99,5 +106,55 @@ class MessageSpoolTest {
     }
 
     assertThat(silentMillis).isEqualTo(2 * 86_400_000 + 240_000);
+  }
+
+  @Test
+  void aLargeMessageIsCountedAndNamedAlsoOnTheBaseButIsNoFault() throws IOException {
+    world.run(30_000);
+    world.produce(1, 60_001);
+    world.run(30_000);
+    MessageCounts counts = world.registry.all().get(0).getSummary().getMessages();
+
+    assertThat(counts.getDropped()).isEqualTo(1);
+    assertThat(counts.getTooLargeTopic()).isEqualTo("sensors/0");
+    assertThat(faults()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1-, 6", "7-, 2"})
+  void aMissingSegmentAtEitherEndIsCountedOnce(String prefix, int lost) throws IOException {
+    world.produce(8, 50_000);
+    world.spool.sync();
+    for (String file : world.station.disk.entries("")) {
+      if (file.startsWith(prefix)) {
+        world.station.disk.delete(file);
+      }
+    }
+    for (int start = 0; start < 2; start++) {
+      world.station.stop(false);
+      world.run(30_000);
+    }
+
+    assertThat(world.published).hasSize(8 - lost);
+    assertThat(world.spool.droppedCount()).isEqualTo(lost);
+  }
+
+  @Test
+  void eachMessageLeavesWithItsCorrectedTime() throws IOException {
+    try (MessageSpool spool =
+        new MessageSpool(
+            world.station.disk,
+            1_000_000,
+            false,
+            () -> 0,
+            (stream, number) -> number == 1 ? 500 : 0,
+            world.random)) {
+      spool.append(CollectedMessage.newBuilder().setTime(1).build());
+      spool.append(CollectedMessage.newBuilder().setTime(502).build());
+
+      assertThat(spool.batch(1, 1_000).messages().orElseThrow())
+          .extracting(CollectedMessage::getTime)
+          .containsExactly(501L, 502L);
+    }
   }
 }

@@ -1,0 +1,76 @@
+package io.echofield.swarmkit.feature.collect.messages.station;
+
+import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
+import io.echofield.swarmkit.setting.BrokerAddress;
+import io.echofield.swarmkit.store.state.SavedFile;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps the settings of a source beside its spool, so that it can deliver the rest after it was
+ * removed. Not thread-safe.
+ */
+public final class SavedTopicSetting {
+  private static final int BYTES_MAX = 4_096;
+  private static final long WAIT_MILLIS_DEFAULT = 86_400_000;
+
+  private final FileTree state;
+  private final SavedFile file;
+
+  public SavedTopicSetting(FileTree state) {
+    this.state = state;
+    this.file = SavedFile.at(state.locate("topic-setting"), BYTES_MAX);
+  }
+
+  void save(TopicSetting source) {
+    String text =
+        String.join(
+            "\n",
+            source.broker().map(BrokerAddress::text).orElse(""),
+            String.valueOf(source.spoolBytes()),
+            String.valueOf(source.maxWaitMillis()),
+            String.valueOf(source.metered()),
+            source.shared() ? "shared" : "own");
+    if (!file.readText(text::equals).orElse(false)) {
+      file.save(text);
+    }
+  }
+
+  void delete() {
+    file.delete();
+  }
+
+  /** Returns the source without its topics; empty if it has nothing left to deliver. */
+  public Optional<TopicSetting> asRemoved(String name) throws IOException {
+    Optional<TopicSetting> saved = file.readText(text -> parse(name, text));
+    if (saved.isPresent() || state.entries("").stream().noneMatch(SpoolSegment::isSegment)) {
+      return saved;
+    }
+    // Release 0.3.0 saved no settings, so assume that the source needs consent.
+    return Optional.of(
+        new TopicSetting(
+            name,
+            List.of(),
+            Optional.empty(),
+            Long.MAX_VALUE,
+            WAIT_MILLIS_DEFAULT,
+            Optional.empty(),
+            false,
+            true));
+  }
+
+  private static TopicSetting parse(String name, String text) {
+    String[] lines = text.split("\n", -1);
+    return new TopicSetting(
+        name,
+        List.of(),
+        BrokerAddress.parse(lines[0]).fold(Optional::of, reason -> Optional.empty()),
+        Long.parseLong(lines[1]),
+        Long.parseLong(lines[2]),
+        Optional.empty(),
+        Boolean.parseBoolean(lines[3]),
+        !lines[4].equals("own"));
+  }
+}
