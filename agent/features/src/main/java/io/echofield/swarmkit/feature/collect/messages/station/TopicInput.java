@@ -76,8 +76,8 @@ public final class TopicInput implements SourceInput {
     }
     Session open = session.get();
     MessageSpool spool = open.spool();
-    open.source().update(base, open.subscription().step());
     open.corrections().observe(spool.stream(), spool.end());
+    open.source().update(base, open.subscription().step());
     if (open.corrections().pollChange()) {
       open.source().onClockSet();
     }
