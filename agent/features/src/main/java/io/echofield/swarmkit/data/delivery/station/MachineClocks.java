@@ -4,7 +4,6 @@ import java.util.OptionalLong;
 
 /** The clocks that date recorded data. Only the monotonic one is required. */
 public interface MachineClocks {
-  MachineClocks REAL = new RealClocks();
 
   /** Returns a time that never jumps, and stands still while the machine is suspended. */
   long monoMillis();

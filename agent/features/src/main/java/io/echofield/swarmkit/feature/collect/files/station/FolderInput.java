@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.data.delivery.NoteSender;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
-import io.echofield.swarmkit.data.delivery.station.MachineClocks;
+import io.echofield.swarmkit.data.delivery.station.RealClocks;
 import io.echofield.swarmkit.data.delivery.station.RetiredSources;
 import io.echofield.swarmkit.data.delivery.station.Source;
 import io.echofield.swarmkit.data.delivery.station.SourceInput;
@@ -112,7 +112,7 @@ public final class FolderInput implements SourceInput {
     Predicate<String> watch =
         path -> watcher.isPresent() && watcher.get().watch(path) && disks.reportsChanges(path);
     FolderStream stream =
-        new FolderStream(source, folder, disks, state, watch, MachineClocks.REAL, random);
+        new FolderStream(source, folder, disks, state, watch, new RealClocks(), random);
     return new Session(
         stream, new FileSource(source, stream, transport, notes, folders::get, random));
   }
