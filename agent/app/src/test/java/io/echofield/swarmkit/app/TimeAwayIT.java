@@ -232,7 +232,7 @@ class TimeAwayIT {
       assertThat(i).as("requests").isLessThan(250);
       long before = sentBytes(van);
       long clock = now + i % 2 * PastDays.DAY;
-      long from = before < 950_000 ? 0 : clock - PastDays.DAY / 2;
+      long from = before < 950_000 ? 0 : now - PastDays.DAY / 2;
       HistoryMessage request =
           new HistoryMessage(
               Kind.REQUEST, key(van), key(van), true, clock, from, clock, Bytes.EMPTY);
