@@ -176,7 +176,10 @@ final class RenameDetector {
                 <= WRITING_PAUSE_SECONDS_MAX
             && earlier.isQueued();
     boolean mayBeFinished =
-        earlier.is(Mark.EDITED) && wasBeingWritten && seen.size() >= earlier.seen().size();
+        earlier.is(Mark.EDITED)
+            && !earlier.is(Mark.GROWN)
+            && wasBeingWritten
+            && seen.size() >= earlier.seen().size();
     boolean mayBeTouched = seen.size() > 0 && seen.endsLike(earlier.seen());
     boolean hasChanged = file.is(Mark.EDITED) || file.changedMillis() >= earlier.changedMillis();
     boolean isNew = !file.is(Mark.LASTING);

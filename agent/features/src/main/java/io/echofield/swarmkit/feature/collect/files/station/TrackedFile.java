@@ -194,8 +194,10 @@ record TrackedFile(
     Optional<Bytes> hash =
         isInDoubt() && !is(Mark.MISSING) && !staysHome ? Optional.empty() : packedHash();
 
+    // A new file in the place of the undelivered one must still settle.
+    boolean isNew = queue() == Stage.SETTLING && !is(Mark.LASTING);
     return withStage(Stage.SETTLING)
-        .withTimes(changedMillis, Math.min(waitingSinceMillis, millis))
+        .withTimes(changedMillis, isNew ? waitingSinceMillis : Math.min(waitingSinceMillis, millis))
         .withDelivered(Delivered.noBytes(home, hash.orElse(Delivered.NO_HASH)), home);
   }
 

@@ -157,6 +157,16 @@ class CarryCrashTest {
     allDataArrivesOnceAndAllCarriersEndEmpty(1_174_786);
   }
 
+    @Test
+  void aShortLivedFileDoesNotInheritTheAgeOfAMissedOne() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(1_175_211);
+  }
+
+  @Test
+  void aNewFileWithTheInodeOfOneThatHasJustGrownIsNoRename() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(1_175_323);
+  }
+
   /** A large file needs several pieces on a small carrier. */
   private int fileSize() {
     return random.nextInt(3_000) + (random.nextInt(50) == 0 ? 270_000 : 0);
