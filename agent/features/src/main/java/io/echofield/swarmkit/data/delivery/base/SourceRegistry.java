@@ -120,10 +120,10 @@ public final class SourceRegistry {
     SourceReport.Builder report = note.getReport().toBuilder();
     KnownSource before = get(key);
     boolean outdated = isOutdated(key, parcel);
-    boolean precedes = precedes(note, before);
-    if (outdated && precedes && !report.getAwaitsReceipt()) {
+    boolean precedes = (outdated || !hasPlausibleTime(parcel)) && precedes(note, before);
+    if (precedes && !report.getAwaitsReceipt()) {
       return false;
-    } else if (outdated || (precedes && !hasPlausibleTime(parcel))) {
+    } else if (outdated || precedes) {
       report.getSummaryBuilder().addAllLosses(before.getSummary().getLossesList());
       if (report.getLostHashesCount() < before.getLostHashesCount()) {
         report.clearLostHashes();

@@ -124,7 +124,8 @@ class SourceRegistryTest {
     long future = 5_000;
     carry(lost(2), future);
 
-    assertThat(carry(lost(1), future).getSummary().getLosses(0).getFiles()).isEqualTo(2);
+    assertThat(carry(lost(1).setAwaitsReceipt(true), future).getSummary().getLosses(0).getFiles())
+        .isEqualTo(2);
   }
 
   @Test
@@ -135,6 +136,8 @@ class SourceRegistryTest {
     CollectNote note = CollectNote.newBuilder().setSerial(20).setReport(late).build();
 
     assertThat(registry.recordCarriedReport(KEY, loadedAt(10), note)).isFalse();
+    assertThat(registry.recordCarriedReport(KEY, loadedAt(5_000), note)).isFalse();
+
     assertThat(registry.get(KEY)).isEqualTo(latest);
   }
 }
