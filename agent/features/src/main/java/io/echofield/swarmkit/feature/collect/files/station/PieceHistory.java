@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.io.ByteRanges;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.ProtoBytes;
@@ -18,6 +19,7 @@ final class PieceHistory {
 
   private static final String FILE = "history";
   private static final int ID_BYTES = 8;
+  private static final Bytes NO_ID = Bytes.copyOf(new byte[ID_BYTES]);
 
   /** Room that is taken in advance, for the pieces of a station whose disk is full. */
   private static final int SPARE_BYTES = 2_048;
@@ -59,11 +61,22 @@ final class PieceHistory {
   }
 
   private boolean contains(String path, StreamPosition position) {
+    return idAt(path, position)
+        .filter(ProtoBytes.bytes(position.getPiece())::startsWith)
+        .isPresent();
+  }
+
+  /** Whether the present branch has any piece with this number. */
+  boolean hasNumberOf(StreamPosition position) {
+    return position.getNumber() > 0
+        && idAt(FILE, position).filter(id -> !id.equals(NO_ID)).isPresent();
+  }
+
+  private Optional<Bytes> idAt(String path, StreamPosition position) {
     try (FileTree.Handle file = tree.openToRead(path)) {
-      return ProtoBytes.bytes(position.getPiece())
-          .startsWith(file.read(offset(position), ID_BYTES));
+      return Optional.of(file.read(offset(position), ID_BYTES));
     } catch (IOException e) {
-      return false;
+      return Optional.empty();
     }
   }
 

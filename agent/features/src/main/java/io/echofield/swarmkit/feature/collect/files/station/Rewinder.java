@@ -50,10 +50,12 @@ final class Rewinder {
 
     Optional<Integer> branch = history.branchOf(position, losses.branch());
     // A piece that a full disk has kept out of the history may be of any earlier branch.
+    // If the history has another piece in its place, the receiver lacks at least that one.
+
     long guess =
         losses.branch() > 0 && position.getNumber() <= own
             ? 0
-            : Math.min(own, position.getNumber());
+            : Math.min(own, position.getNumber() - (history.hasNumberOf(position) ? 1 : 0));
     StreamFork fork =
         StreamFork.newBuilder()
             .setParent(branch.orElse(losses.branch()))
