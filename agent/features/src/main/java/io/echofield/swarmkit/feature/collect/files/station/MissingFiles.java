@@ -173,7 +173,8 @@ final class MissingFiles {
     renames.remove(sought.key());
     index.remove(sought.key());
     offered.onRenamed(sought.key(), FileIndex.Key.of(path), earlier);
-    return renamed;
+    // A crash within an earlier rename may have left a second record.
+    return recognise(path, renamed);
   }
 
   private TrackedFile inherit(

@@ -157,7 +157,7 @@ class CarryCrashTest {
     allDataArrivesOnceAndAllCarriersEndEmpty(1_174_786);
   }
 
-    @Test
+  @Test
   void aShortLivedFileDoesNotInheritTheAgeOfAMissedOne() throws IOException {
     allDataArrivesOnceAndAllCarriersEndEmpty(1_175_211);
   }
@@ -165,6 +165,16 @@ class CarryCrashTest {
   @Test
   void aNewFileWithTheInodeOfOneThatHasJustGrownIsNoRename() throws IOException {
     allDataArrivesOnceAndAllCarriersEndEmpty(1_175_323);
+  }
+
+  @Test
+  void aBaseWithAnotherPieceOfTheSameNumberLacksTheStationsOwn() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(1_176_134);
+  }
+
+  @Test
+  void aSecondRenameAfterACrashWithinTheFirstIsNoLoss() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(1_176_295);
   }
 
   /** A large file needs several pieces on a small carrier. */
