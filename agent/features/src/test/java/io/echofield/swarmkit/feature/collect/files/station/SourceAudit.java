@@ -39,6 +39,8 @@ final class SourceAudit {
     this.registry = registry;
     this.folder = new WrittenFolder(station);
     station.folder().beforeDelete = this::onDelete;
+    // Such a file may still be renamed or finished, and is judged like any other that is present.
+    folder.returnListener = (path, content) -> deleted.remove(copy(path, content));
   }
 
   private void onDelete(String path, Bytes content) {
@@ -66,17 +68,9 @@ final class SourceAudit {
 
   void requireDeletedFiles() {
     List<Copy> kept = base.synced();
-    assertThat(deleted.stream().filter(version -> !isKept(kept, version)).map(Copy::path))
+    assertThat(deleted.stream().filter(version -> !version.isIn(kept)).map(Copy::path))
         .as("deleted files that the base lacks")
         .isEmpty();
-  }
-
-  /** A deleted file that a power cut brought back may have been renamed since, also on the base. */
-  private boolean isKept(List<Copy> kept, Copy version) {
-    return version.isIn(kept)
-        || folder.undeleted().stream()
-            .filter(file -> isIn(List.of(version), file, version.content()))
-            .anyMatch(file -> isIn(kept, file, version.content()));
   }
 
   /** Returns the files that the station has yet to deliver or to delete. */

@@ -8,12 +8,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 
 /**
  * Changes a source's folder as other programs do, and remembers each file. Of the agent it knows
  * only when it was running, and what it deleted.
  */
 final class WrittenFolder {
+  /** Is told of each file whose deletion a power cut has undone. */
+  BiConsumer<String, Bytes> returnListener = (path, content) -> {};
+
   /** Without an event, a change must be noticed within this time. */
   private static final long POLL_MILLIS = 60_000;
 
@@ -27,7 +31,6 @@ final class WrittenFolder {
 
   private final SimulatedTree disk;
   private final List<WrittenFile> files = new ArrayList<>();
-  private final List<WrittenFile> undeleted = new ArrayList<>();
   private long session = -1;
 
   /** Whether the agent was restored, and may not know that yet. */
@@ -52,11 +55,6 @@ final class WrittenFolder {
     return files.stream().filter(file -> file.gone).toList();
   }
 
-  /** Returns the files whose deletion a power cut has undone, also if they are gone again. */
-  List<WrittenFile> undeleted() {
-    return undeleted;
-  }
-
   Optional<WrittenFile> find(String path) {
     return present().stream().filter(file -> file.path().equals(path)).findAny();
   }
@@ -64,14 +62,14 @@ final class WrittenFolder {
   /** A power cut has undone a deletion. Whether that makes one file or two is open. */
   private void onReturned(String path, Bytes content) {
     station.log(path + " is back");
+    returnListener.accept(path, content);
+
     gone().stream()
         .filter(old -> old.content.equals(content))
         .forEach(old -> old.seen = Optional.empty());
     WrittenFile file = create(path);
     file.createdMillis = 0;
     file.returned = true;
-    undeleted.add(file);
-
     file.content = content;
     file.modified.accept(modifiedSeconds(path));
     markChanged(file);
