@@ -2,7 +2,9 @@ package io.echofield.swarmkit.broker.embed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.echofield.swarmkit.testing.Waits;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -85,7 +87,7 @@ final class Client implements AutoCloseable {
       connected.waitForCompletion(WAIT_MILLIS);
       client.told = connected.getResponseProperties();
     } catch (MqttException e) {
-      client.paho.close(true);
+      client.release();
       throw e;
     }
     return client;
@@ -144,7 +146,7 @@ final class Client implements AutoCloseable {
   /** Ends the connection without a DISCONNECT, so that the will is sent. */
   void die() throws MqttException {
     paho.disconnectForcibly(0, 0, false);
-    paho.close(true);
+    release();
   }
 
   @Override
@@ -152,6 +154,14 @@ final class Client implements AutoCloseable {
     if (paho.isConnected()) {
       paho.disconnect().waitForCompletion(WAIT_MILLIS);
     }
+    release();
+  }
+
+  /** Closing clears the fields of Paho's receiver, which fails if it is still within a packet. */
+  private void release() throws MqttException {
+    Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().equals("MQTT Rec: " + paho.getClientId()))
+        .forEach(receiver -> Uninterruptibles.joinUninterruptibly(receiver, Duration.ofSeconds(1)));
     paho.close(true);
   }
 
