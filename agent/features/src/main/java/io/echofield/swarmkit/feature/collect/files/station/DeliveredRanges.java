@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
+import io.echofield.swarmkit.data.delivery.FileLosses;
 import io.echofield.swarmkit.wire.collect.DeliveredRange;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import java.util.Comparator;
@@ -28,18 +29,6 @@ final class DeliveredRanges {
     ranges.addAll(saved);
   }
 
-  /** Returns two groups of files as one, with the cause of the second. */
-  static FileLoss sum(FileLoss one, FileLoss other) {
-    return one.getFiles() == 0
-        ? other
-        : other.toBuilder()
-            .setFiles(one.getFiles() + other.getFiles())
-            .setEarliest(Math.min(one.getEarliest(), other.getEarliest()))
-            .setLatest(Math.max(one.getLatest(), other.getLatest()))
-            .setEstimated(one.getEstimated() || other.getEstimated())
-            .build();
-  }
-
   void add(int branch, long piece, FileLoss files) {
     DeliveredRange range =
         DeliveredRange.newBuilder()
@@ -59,7 +48,7 @@ final class DeliveredRanges {
   private static DeliveredRange join(DeliveredRange first, DeliveredRange second) {
     return first.toBuilder()
         .setLast(Math.max(first.getLast(), second.getLast()))
-        .setFiles(sum(first.getFiles(), second.getFiles()))
+        .setFiles(FileLosses.sum(first.getFiles(), second.getFiles()))
         .build();
   }
 

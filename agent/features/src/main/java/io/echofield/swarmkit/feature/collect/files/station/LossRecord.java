@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
+import io.echofield.swarmkit.data.delivery.FileLosses;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.wire.collect.DeliveredRange;
 import io.echofield.swarmkit.wire.collect.DepartedFiles;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,7 +93,7 @@ final class LossRecord {
     if (hasReceipt) {
       state.addLosses(files);
     } else {
-      state.setMissingAtStart(DeliveredRanges.sum(state.getMissingAtStart(), files));
+      state.setMissingAtStart(FileLosses.sum(state.getMissingAtStart(), files));
     }
   }
 
@@ -257,18 +257,11 @@ final class LossRecord {
     List<FileLoss> all = new ArrayList<>(state.getLossesList());
     all.add(state.getMissingAtStart());
     state.getDeliveredList().forEach(range -> all.add(range.getFiles()));
-    return byCause(all);
-  }
-
-  private static List<FileLoss> byCause(List<FileLoss> all) {
-    Map<FileLoss.Cause, FileLoss> sums = new EnumMap<>(FileLoss.Cause.class);
-    all.forEach(files -> sums.merge(files.getCause(), files, DeliveredRanges::sum));
-    sums.remove(FileLoss.Cause.NONE);
-    return List.copyOf(sums.values());
+    return FileLosses.byCause(all);
   }
 
   private void save() {
-    List<FileLoss> finalLosses = byCause(state.getLossesList());
+    List<FileLoss> finalLosses = FileLosses.byCause(state.getLossesList());
     state.clearLosses().addAllLosses(finalLosses);
     state.clearDelivered().addAllDelivered(ranges.compacted());
     losses = addUp();

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect.messages.base;
 
+import io.echofield.swarmkit.data.delivery.FileLosses;
 import io.echofield.swarmkit.wire.collect.BatchOffer;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.KnownSource;
@@ -9,9 +10,7 @@ import io.echofield.swarmkit.wire.collect.RowRange;
 import io.echofield.swarmkit.wire.collect.StoredRows;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -182,19 +181,11 @@ final class RowIndex {
 
   /** Returns at most one loss for each cause. */
   Collection<FileLoss> losses() {
-    Map<FileLoss.Cause, FileLoss> byCause = new EnumMap<>(FileLoss.Cause.class);
-    for (RowRange range : state.getLostList()) {
-      byCause.merge(
-          range.getLoss().getCause(),
-          range.getLoss().toBuilder().setFiles(range.getEnd() - range.getFirst()).build(),
-          (one, other) ->
-              one.toBuilder()
-                  .setFiles(one.getFiles() + other.getFiles())
-                  .setEarliest(Math.min(one.getEarliest(), other.getEarliest()))
-                  .setLatest(Math.max(one.getLatest(), other.getLatest()))
-                  .setEstimated(one.getEstimated() || other.getEstimated())
-                  .build());
-    }
-    return byCause.values();
+    return FileLosses.byCause(
+        state.getLostList().stream()
+            .map(
+                range ->
+                    range.getLoss().toBuilder().setFiles(range.getEnd() - range.getFirst()).build())
+            .toList());
   }
 }

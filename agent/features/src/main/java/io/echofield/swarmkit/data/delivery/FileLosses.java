@@ -1,0 +1,31 @@
+package io.echofield.swarmkit.data.delivery;
+
+import io.echofield.swarmkit.wire.collect.FileLoss;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** Adds up groups of files or rows, with their periods. Has no side effects. */
+public final class FileLosses {
+  private FileLosses() {}
+
+  /** Returns two groups as one, with the cause of the second. */
+  public static FileLoss sum(FileLoss one, FileLoss other) {
+    return one.getFiles() == 0
+        ? other
+        : other.toBuilder()
+            .setFiles(one.getFiles() + other.getFiles())
+            .setEarliest(Math.min(one.getEarliest(), other.getEarliest()))
+            .setLatest(Math.max(one.getLatest(), other.getLatest()))
+            .setEstimated(one.getEstimated() || other.getEstimated())
+            .build();
+  }
+
+  /** Returns one loss for each cause, and leaves out the groups that have none. */
+  public static List<FileLoss> byCause(List<FileLoss> all) {
+    Map<FileLoss.Cause, FileLoss> sums = new EnumMap<>(FileLoss.Cause.class);
+    all.forEach(files -> sums.merge(files.getCause(), files, FileLosses::sum));
+    sums.remove(FileLoss.Cause.NONE);
+    return List.copyOf(sums.values());
+  }
+}
