@@ -7,7 +7,15 @@ import java.util.Map;
 
 /** Adds up groups of files or rows, with their periods. Has no side effects. */
 public final class FileLosses {
+  /** A report lists the hashes of at most this many lost files. */
+  public static final int HASHES_MAX = 200;
+
   private FileLosses() {}
+
+  /** Returns the latest hashes, as many as a report lists. */
+  public static List<Long> listedHashes(List<Long> hashes) {
+    return List.copyOf(hashes.subList(Math.max(0, hashes.size() - HASHES_MAX), hashes.size()));
+  }
 
   /** Returns two groups as one, with the cause of the second. */
   public static FileLoss sum(FileLoss one, FileLoss other) {

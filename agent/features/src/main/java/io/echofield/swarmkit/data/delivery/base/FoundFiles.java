@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.data.delivery.base;
 
+import io.echofield.swarmkit.data.delivery.FileLosses;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSourceOrBuilder;
@@ -10,11 +11,8 @@ import java.util.Set;
 
 /** Counts the files that a source reports as deleted, but that have arrived nevertheless. */
 public final class FoundFiles {
-  /** A source lists only its latest losses. */
-  static final int LISTED_MAX = 200;
-
-  /** More are remembered, because carriers bring the lists in any order. */
-  private static final int REMEMBERED_MAX = 2 * LISTED_MAX;
+  /** More hashes are remembered than listed, because carriers bring the lists in any order. */
+  private static final int REMEMBERED_MAX = 2 * FileLosses.HASHES_MAX;
 
   private FoundFiles() {}
 
@@ -32,7 +30,7 @@ public final class FoundFiles {
   public static boolean mayBeLost(KnownSource known, long hash) {
     return known.getLostHashesList().contains(hash)
         || known.getLostHashesCount() == 0
-        || known.getLostHashesCount() >= LISTED_MAX;
+        || known.getLostHashesCount() >= FileLosses.HASHES_MAX;
   }
 
   /** Takes over a reported list. An empty one says nothing while the summary has such losses. */
@@ -40,7 +38,7 @@ public final class FoundFiles {
     if (deleted(known.getSummary()) == 0) {
       known.clearLostHashes();
     } else if (!hashes.isEmpty()) {
-      known.clearLostHashes().addAllLostHashes(latest(hashes, LISTED_MAX));
+      known.clearLostHashes().addAllLostHashes(FileLosses.listedHashes(hashes));
     }
     add(known, Set.of());
   }
@@ -49,7 +47,9 @@ public final class FoundFiles {
     List<Long> found = new ArrayList<>(known.getFoundHashesList());
     missing(known).stream().filter(arrived::contains).forEach(found::add);
     long total = known.getFoundFiles() + found.size() - known.getFoundHashesCount();
-    known.clearFoundHashes().addAllFoundHashes(latest(found, REMEMBERED_MAX));
+    known
+        .clearFoundHashes()
+        .addAllFoundHashes(found.subList(Math.max(0, found.size() - REMEMBERED_MAX), found.size()));
     // The source's own number falls if files turn up, or if it is restored.
     long missing = missing(known).size();
     long most = Math.max(0, deleted(known.getSummary()) - missing);
@@ -61,9 +61,5 @@ public final class FoundFiles {
         .filter(loss -> loss.getCause() == FileLoss.Cause.DELETED)
         .mapToLong(FileLoss::getFiles)
         .sum();
-  }
-
-  private static List<Long> latest(List<Long> hashes, int count) {
-    return hashes.subList(Math.max(0, hashes.size() - count), hashes.size());
   }
 }

@@ -100,7 +100,8 @@ public record SourceLoss(
         .with("source", key.source())
         .with("count", extent.files())
         .with("items", items())
-        .with("roughly", estimated ? "about" : "")
+        .with("roughly", roughly())
+        .with("restored", estimated ? key.station() : "")
         .with("period", period())
         .withTime("earliest", 1_000 * extent.earliestSeconds())
         .withTime("latest", 1_000 * extent.latestSeconds())
@@ -128,11 +129,18 @@ public record SourceLoss(
         };
     return Texts.format(
         "%s%d %s %s (%s)",
-        estimated ? "about " : "",
+        estimated ? roughly() + " " : "",
         extent.files(),
         items(),
         provisional ? "may be missing" : fate,
         period());
+  }
+
+  private String roughly() {
+    if (!estimated) {
+      return "";
+    }
+    return cause == FileLoss.Cause.DELETED ? "up to" : "about";
   }
 
   private String items() {

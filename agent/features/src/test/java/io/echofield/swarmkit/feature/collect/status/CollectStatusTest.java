@@ -176,6 +176,20 @@ class CollectStatusTest {
         Set.of("a"), Map.of(status.losses().get(0), LossExtent.parse(extent).orElseThrow()));
   }
 
+  @Test
+  void theCountOfARestoredStationIsAnUpperBound() {
+    KnownSource.Builder source = lost(FileLoss.Cause.DELETED, 5, 60, 120).setFoundFiles(2);
+    assertThat(MessageCatalog.of(base(NOW, source).problems("/data").get(0)))
+        .contains("lost 3 files")
+        .doesNotContain("restored");
+
+    source.getSummaryBuilder().getLossesBuilder(0).setEstimated(true);
+
+    assertThat(rowOf(base(NOW, source)).text()).contains("up to 3 files lost");
+    assertThat(MessageCatalog.of(base(NOW, source).problems("/data").get(0)))
+        .contains("lost up to 3 files", "a was restored");
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"DELETED", "RESTORED", "FORMER_DISK"})
   void aLossIsAProblemUntilItIsAcknowledgedAndItsNumberStays(FileLoss.Cause cause) {

@@ -5,16 +5,20 @@ import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * Remembers under which path each version of a source arrived, by the prefix of its hash. Not
- * thread-safe.
+ * Remembers under which path each version of a source arrived, by the prefix of its hash. It knows
+ * a new file by the hash of its attributes too. Not thread-safe.
  *
  * <p>New records gather in a small log. When they move to the large one, versions that have grown
  * since are left out, so a growing file does not displace the others.
@@ -22,7 +26,7 @@ import java.util.function.BiConsumer;
 final class ArrivalCatalogue {
   private static final long RECENT_BYTES_MAX = 64 * 1_024;
 
-  /** Size of each of the two large files: a million paths of 45 bytes. */
+  /** Size of each of the two large files: a million paths of 30 bytes. */
   private static final long BYTES_MAX = 64 << 20;
 
   /** The catalogue counts towards the quota, so each large file takes at most this part of it. */
@@ -30,6 +34,7 @@ final class ArrivalCatalogue {
 
   private static final String NEW = "=";
   private static final String GROWN = "+";
+  private static final String ATTRIBUTES = "@";
 
   private final HintLog recent;
   private final HintLog earlier;
@@ -45,22 +50,35 @@ final class ArrivalCatalogue {
       earlier.append(recentFinalVersions(), Math.min(BYTES_MAX, quotaBytes / QUOTA_DIVISOR));
       recent.clear();
     }
-    recent.append(versions.stream().map(ArrivalCatalogue::entryOf).toList(), RECENT_BYTES_MAX);
+    recent.append(
+        versions.stream().flatMap(ArrivalCatalogue::entriesOf).toList(), RECENT_BYTES_MAX);
+  }
+
+  /**
+   * Returns which of these hashes of content or attributes have ever arrived. Reads the whole
+   * catalogue, unless there are none.
+   */
+  Set<Long> arrived(Collection<Long> hashPrefixes) {
+    Set<Long> arrived = new HashSet<>();
+    read(Set.copyOf(hashPrefixes), entry -> arrived.add(entry.key()));
+    return arrived;
   }
 
   /** Visits the prefix and the station's path of each arrival with such a hash, oldest first. */
   void find(Set<Long> hashPrefixes, BiConsumer<Long, String> visitor) {
-    if (hashPrefixes.isEmpty()) {
-      return;
-    }
-    for (HintLog log : List.of(earlier, recent)) {
-      log.read(
-          hashPrefixes::contains,
-          entry -> {
-            if (TreePaths.isLegal(pathOf(entry))) {
-              visitor.accept(entry.key(), pathOf(entry));
-            }
-          });
+    read(
+        hashPrefixes,
+        entry -> {
+          if (TreePaths.isLegal(pathOf(entry))) {
+            visitor.accept(entry.key(), pathOf(entry));
+          }
+        });
+  }
+
+  private void read(Set<Long> keys, Consumer<HintLog.Entry> visitor) {
+    if (!keys.isEmpty()) {
+      earlier.read(keys::contains, visitor);
+      recent.read(keys::contains, visitor);
     }
   }
 
@@ -79,10 +97,13 @@ final class ArrivalCatalogue {
     return kept;
   }
 
-  private static HintLog.Entry entryOf(FileSegment version) {
-    return new HintLog.Entry(
-        PieceFormat.hashPrefix(version.getHash()),
-        (PieceFormat.isNewFile(version) ? NEW : GROWN) + version.getPath());
+  private static Stream<HintLog.Entry> entriesOf(FileSegment version) {
+    long hash = PieceFormat.hashPrefix(version.getHash());
+    return PieceFormat.isNewFile(version)
+        ? Stream.of(
+            new HintLog.Entry(hash, NEW + version.getPath()),
+            new HintLog.Entry(PieceFormat.attributesHash(version), ATTRIBUTES))
+        : Stream.of(new HintLog.Entry(hash, GROWN + version.getPath()));
   }
 
   private static String pathOf(HintLog.Entry entry) {

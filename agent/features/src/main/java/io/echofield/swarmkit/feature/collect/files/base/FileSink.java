@@ -111,7 +111,7 @@ public final class FileSink implements Sink {
       inbox.failures().joinThrough(report.getConfirmed().getNumber(), KnownFailures.of(report));
     }
     if (report.getLostHashesCount() > 0) {
-      registry.recordFound(key, inbox.arrived(FoundFiles.missing(registry.get(key))));
+      registry.recordFound(key, inbox.catalogue().arrived(FoundFiles.missing(registry.get(key))));
     }
     if (report.getSummary().getWaitingFiles() == 0
         && report.getSummary().getLossesCount() == 0

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect.files.base;
 
+import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,13 +22,13 @@ final class HintTable {
 
   Optional<String> get(String name) {
     load();
-    return Optional.ofNullable(textByKey.get(HintLog.keyOf(name)));
+    return Optional.ofNullable(textByKey.get(PieceFormat.hashPrefix(name)));
   }
 
   void put(String name, String text) {
     load();
-    textByKey.put(HintLog.keyOf(name), text);
-    unsaved.add(new HintLog.Entry(HintLog.keyOf(name), text));
+    textByKey.put(PieceFormat.hashPrefix(name), text);
+    unsaved.add(new HintLog.Entry(PieceFormat.hashPrefix(name), text));
   }
 
   private void load() {

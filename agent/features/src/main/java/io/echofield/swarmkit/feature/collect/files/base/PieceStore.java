@@ -336,7 +336,11 @@ final class PieceStore {
   }
 
   private void recordFound(SourceKey key, List<FileSegment> stored) {
-    registry.recordFound(key, hashesOf(stored));
+    Set<Long> hashes = new HashSet<>(hashesOf(stored));
+    stored.stream()
+        .filter(PieceFormat::completesFile)
+        .forEach(version -> hashes.add(PieceFormat.attributesHash(version)));
+    registry.recordFound(key, hashes);
   }
 
   private static Set<Long> hashesOf(List<FileSegment> segments) {

@@ -11,11 +11,8 @@ import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -100,16 +97,6 @@ public final class SourceInbox {
 
   ArrivalCatalogue catalogue() {
     return new ArrivalCatalogue(tree, folder);
-  }
-
-  /**
-   * Returns which of these {@linkplain PieceFormat#hashPrefix hash prefixes} have ever arrived, as
-   * far as the catalogue knows. Reads the whole catalogue, unless there are none.
-   */
-  Set<Long> arrived(Collection<Long> hashPrefixes) {
-    Set<Long> arrived = new HashSet<>();
-    catalogue().find(Set.copyOf(hashPrefixes), (hash, path) -> arrived.add(hash));
-    return arrived;
   }
 
   /** Durably replaces the position. */

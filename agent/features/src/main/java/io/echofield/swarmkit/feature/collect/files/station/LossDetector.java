@@ -138,21 +138,6 @@ final class LossDetector {
     }
   }
 
-  /**
-   * Forgets the waiting files that are missing: the station has probably delivered and deleted them
-   * after its backup.
-   */
-  void onStationRestored() {
-    losses.onReceipt(/* stationWasRestored= */ true);
-    index.forEach(
-        (key, file) -> {
-          if (file.is(Mark.MISSING)
-              && (file.homePiece() == 0 || !index.isConfirmed(file.homePiece()))) {
-            index.remove(key);
-          }
-        });
-  }
-
   /** Returns how many waiting files are on disks that were not mounted at the last scan. */
   long waitingOnAbsentDisks() {
     return absentWaiting;

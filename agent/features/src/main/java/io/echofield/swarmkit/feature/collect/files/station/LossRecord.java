@@ -2,19 +2,20 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.data.delivery.FileLosses;
 import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.wire.collect.DeliveredRange;
 import io.echofield.swarmkit.wire.collect.DepartedFiles;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.StreamFork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Durably counts the files that have left a station, and knows which of them the receiver lacks.
@@ -29,7 +30,6 @@ final class LossRecord {
 
   private static final String FILE = "departed";
   private static final int SLOT_BYTES = 40 * 1_024;
-  private static final int HASHES_MAX = 200;
 
   private final SlotFile<DepartedFiles> file;
   private final DepartedFiles.Builder state;
@@ -67,7 +67,6 @@ final class LossRecord {
    * removed before the next call.
    */
   void count(Map<FileIndex.Key, TrackedFile> files) {
-    List<Long> hashes = new ArrayList<>(state.getLostHashesList());
     state.clearCounted();
     files.forEach(
         (key, gone) -> {
@@ -78,22 +77,29 @@ final class LossRecord {
           if (gone.homePiece() > 0) {
             ranges.add(branchOf(gone.homePiece()), gone.homePiece(), one.build());
           } else {
-            addDeleted(one.setCause(FileLoss.Cause.DELETED).build());
-            gone.packedHash()
-                .ifPresent(hash -> hashes.add(ByteBuffer.wrap(hash.toArray()).getLong()));
+            addDeleted(key, gone, one.setCause(FileLoss.Cause.DELETED));
           }
         });
-    state
-        .clearLostHashes()
-        .addAllLostHashes(hashes.subList(Math.max(0, hashes.size() - HASHES_MAX), hashes.size()));
     save();
   }
 
-  private void addDeleted(FileLoss files) {
+  private void addDeleted(FileIndex.Key key, TrackedFile gone, FileLoss.Builder one) {
+    boolean precedesRestore =
+        state.getRestoredClock() > 0 && gone.waitingSinceMillis() <= state.getRestoredClock();
+    one.setEstimated(precedesRestore);
     if (hasReceipt) {
-      state.addLosses(files);
+      state.addLosses(one);
     } else {
-      state.setMissingAtStart(FileLosses.sum(state.getMissingAtStart(), files));
+      state.setMissingAtStart(FileLosses.sum(state.getMissingAtStart(), one.build()));
+    }
+    long attributes =
+        PieceFormat.attributesHash(key.high(), gone.seen().size(), gone.seen().modifiedNanos());
+    if (gone.packedHash().isPresent()) {
+      state.addLostHashes(gone.packedHash().get().longAt(0));
+    } else if (precedesRestore) {
+      state.addLostHashes(attributes);
+    } else if (!hasReceipt) {
+      state.addHashesAtStart(attributes);
     }
   }
 
@@ -110,16 +116,22 @@ final class LossRecord {
   }
 
   /**
-   * A station that was restored misses the files that it delivered and deleted after its backup.
-   * Only a receipt shows that.
+   * Takes note of a receipt which shows that the station was restored. It may have delivered any of
+   * its waiting files after the backup, and only the receiver knows which.
    */
-  void onReceipt(boolean stationWasRestored) {
+  void onStationRestored(long nowMillis) {
+    if (state.hasMissingAtStart()) {
+      state.getMissingAtStartBuilder().setEstimated(true);
+    }
+    state.addAllLostHashes(state.getHashesAtStartList()).clearHashesAtStart();
+    state.setRestoredClock(nowMillis);
+    save();
+  }
+
+  void onReceipt() {
     hasReceipt = true;
     if (state.hasMissingAtStart()) {
-      if (!stationWasRestored) {
-        state.addLosses(state.getMissingAtStart());
-      }
-      state.clearMissingAtStart();
+      state.addLosses(state.getMissingAtStart()).clearMissingAtStart().clearHashesAtStart();
       save();
     }
   }
@@ -249,8 +261,11 @@ final class LossRecord {
     return losses;
   }
 
+  /** Returns the hashes of the latest lost files that may have arrived nevertheless. */
   List<Long> lostHashes() {
-    return List.copyOf(state.getLostHashesList());
+    return FileLosses.listedHashes(
+        Stream.concat(state.getHashesAtStartList().stream(), state.getLostHashesList().stream())
+            .toList());
   }
 
   private List<FileLoss> addUp() {
@@ -264,6 +279,13 @@ final class LossRecord {
     List<FileLoss> finalLosses = FileLosses.byCause(state.getLossesList());
     state.clearLosses().addAllLosses(finalLosses);
     state.clearDelivered().addAllDelivered(ranges.compacted());
+    List<Long> lost = FileLosses.listedHashes(state.getLostHashesList());
+    List<Long> atStart = FileLosses.listedHashes(state.getHashesAtStartList());
+    state
+        .clearLostHashes()
+        .addAllLostHashes(lost)
+        .clearHashesAtStart()
+        .addAllHashesAtStart(atStart);
     losses = addUp();
     unsaved = !allocate();
     if (unsaved) {
@@ -276,7 +298,6 @@ final class LossRecord {
         file.save(state.setRevision(state.getRevision() + 1).build());
         lossesInBothSlots = losses;
       }
-
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -109,7 +109,7 @@ final class ReceiptHandler {
     if (!chain.isLastReceiver(receiver)) {
       chain.save(chain.changed().setReceiver(ProtoBytes.proto(receiver.bytes())));
     }
-    files.losses().onReceipt(/* stationWasRestored= */ false);
+    files.losses().onReceipt();
     tracker.deleter().ifPresent(FileDeleter::onReceipt);
   }
 

@@ -51,7 +51,6 @@ final class Rewinder {
     Optional<Integer> branch = history.branchOf(position, losses.branch());
     // A piece that a full disk has kept out of the history may be of any earlier branch.
     // If the history has another piece in its place, the receiver lacks at least that one.
-
     long guess =
         losses.branch() > 0 && position.getNumber() <= own
             ? 0
@@ -64,7 +63,7 @@ final class Rewinder {
     // After a new beginning, late carriers can take the receiver ahead too.
     boolean hasBegunAgain = own == 0 && losses.branch() > 0;
     if (branch.isEmpty() && position.getNumber() > own && !hasBegunAgain) {
-      files.lossDetector().onStationRestored();
+      losses.onStationRestored(files.clock().getAsLong());
     }
     long shared = Math.min(own, losses.lastSharedPiece(fork));
     tracker.resendAfter(
@@ -97,7 +96,6 @@ final class Rewinder {
 
   /** Returns the number of the last delivered piece that a receiver at this position still has. */
   private long lastPieceAtReceiver(StreamPosition position, long own, boolean mayBeClone) {
-
     if (position.getNumber() <= own) {
       return history.contains(position) ? position.getNumber() : 0;
     }

@@ -16,7 +16,10 @@ class ArrivalCatalogueTest {
   private final TestInbox base = new TestInbox();
 
   private boolean hasArrived(String content) {
-    return !base.inbox().arrived(List.of(PieceFormat.hashPrefix(hash(content)))).isEmpty();
+    return !base.inbox()
+        .catalogue()
+        .arrived(List.of(PieceFormat.hashPrefix(hash(content))))
+        .isEmpty();
   }
 
   @Test

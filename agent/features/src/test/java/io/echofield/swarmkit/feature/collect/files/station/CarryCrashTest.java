@@ -177,6 +177,11 @@ class CarryCrashTest {
     allDataArrivesOnceAndAllCarriersEndEmpty(1_176_295);
   }
 
+  @Test
+  void whatVanishesBeforeARestoredStationsFirstReceiptIsTold() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(1_175_759);
+  }
+
   /** A large file needs several pieces on a small carrier. */
   private int fileSize() {
     return random.nextInt(3_000) + (random.nextInt(50) == 0 ? 270_000 : 0);

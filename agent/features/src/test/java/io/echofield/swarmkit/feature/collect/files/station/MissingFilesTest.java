@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.feature.collect.setting.Deletion;
+import io.echofield.swarmkit.feature.collect.status.CollectStatus;
+import io.echofield.swarmkit.feature.collect.status.SourceLoss;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,18 +166,60 @@ class MissingFilesTest extends SourceStory {
     assertThat(losses()).isEmpty();
   }
 
-  @Test
-  void aRestoredStationDoesNotMissWhatItHasDeliveredSinceItsBackup() {
+  /** Restores the station to a moment at which the files waited that it has since deleted. */
+  private void restoreStationAfterDelivering(String... paths) {
     delete(Deletion.after(1_000));
-    letWait("a");
+    letWait(paths);
     Runnable backup = sim.state.backUp();
     reconnect();
+    assertThat(sim.folder.files()).isEmpty();
     sim.station.stop(false);
     backup.run();
     sim.linkUp = false;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRestoredStationDoesNotMissWhatItHasDeliveredSinceItsBackup(boolean linkUp) {
+    restoreStationAfterDelivering("a", "b");
+    sim.linkUp = linkUp;
+    sim.afterReport = sentMillis -> assertThat(statusOnBase().losses()).isEmpty();
     reconnect();
 
-    assertThat(losses()).isEmpty();
+    assertThat(statusOnBase().losses()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 120})
+  void whatVanishesBeforeARestoredStationsFirstReceiptIsLost(int secondsBeforeReceipt) {
+    restoreStationAfterDelivering("a", "b");
+    letWait("c");
+    sim.remove("c");
+    sim.run(secondsBeforeReceipt);
+    sim.linkUp = true;
+    sim.run(240);
+
+    assertThat(statusOnBase().losses())
+        .singleElement()
+        .satisfies(loss -> assertThat(loss.extent().files()).isOne())
+        .matches(SourceLoss::estimated);
+  }
+
+  @Test
+  void aRestoredStationMissesAnotherFileOfADeliveredName() {
+    restoreStationAfterDelivering("a");
+    sim.run(120);
+    letWait("a");
+    sim.remove("a");
+    reconnect();
+
+    assertThat(statusOnBase().losses())
+        .singleElement()
+        .satisfies(loss -> assertThat(loss.extent().files()).isOne());
+  }
+
+  private CollectStatus statusOnBase() {
+    return new CollectStatus("base", false, Map.of(), sim.receivedSources(), 0);
   }
 
   @Test

@@ -33,9 +33,6 @@ final class WrittenFolder {
   private final List<WrittenFile> files = new ArrayList<>();
   private long session = -1;
 
-  /** Whether the agent was restored, and may not know that yet. */
-  private boolean restored;
-
   private boolean everRestored;
 
   WrittenFolder(AuditedStation station) {
@@ -131,7 +128,6 @@ final class WrittenFolder {
     disk.removeDurably(file.path());
     station.disks().openPaths.remove(file.path());
     file.gone = true;
-    file.seen = file.seen.filter(content -> !restored);
     markChanged(file);
     announce(file.path());
   }
@@ -144,7 +140,6 @@ final class WrittenFolder {
     file.content = content;
     file.gone = true;
     file.returned = false;
-    restored = false;
     file.atRest = true;
     file.justRenamed = false;
     markSeen(file);
@@ -177,7 +172,6 @@ final class WrittenFolder {
 
   /** Called when the agent's own state is restored or erased, so that it may forget any file. */
   void onAgentRestored() {
-    restored = true;
     everRestored = true;
     for (WrittenFile file : files) {
       file.seen = Optional.empty();
