@@ -254,7 +254,7 @@ class ArchitectureTest implements DeterminismRules, InputOutputRules {
 
   @ParameterizedTest(name = "{0} never uses {1}")
   @CsvSource({
-    "data.io, data.transport data.cargo data.delivery.. api..",
+    "data.io data.clock, data.transport data.cargo data.delivery.. api..",
     "data.transport, data.cargo data.delivery.. core.order.. core.node.context api.task..",
     "data.cargo, data.transport data.delivery..",
     "data.delivery.station feature.collect..station, data.delivery.base feature.collect..base",

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.node;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
+import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.app.AgentException;
@@ -26,6 +27,9 @@ import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.SensorTopic;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.data.clock.MachineClocks;
+import io.echofield.swarmkit.data.clock.RealClocks;
+import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.MachineBrokers;
 import io.echofield.swarmkit.feature.alerts.AlertOptions;
@@ -69,6 +73,7 @@ import java.util.TreeMap;
 final class FeaturePorts extends AbstractModule {
   private final AgentNode node;
   private final Timers timers;
+  private final RealClocks clocks = new RealClocks();
 
   FeaturePorts(AgentNode node, Timers timers) {
     this.node = node;
@@ -79,6 +84,16 @@ final class FeaturePorts extends AbstractModule {
   @Singleton
   FeatureContext context() {
     return new NodeFeatureContext(node, NodeFeatureContext.values(node.settings()), timers);
+  }
+
+  @Provides
+  MachineClocks clocks() {
+    return clocks;
+  }
+
+  @ProvidesIntoSet
+  AfterCommitHook followClocks() {
+    return AfterCommitHook.of(clocks::follow);
   }
 
   @Provides

@@ -5,12 +5,12 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.data.clock.MachineClocks;
 import io.echofield.swarmkit.data.delivery.NoteCodec;
 import io.echofield.swarmkit.data.delivery.NoteSender;
 import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.VerifiedNote;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
-import io.echofield.swarmkit.data.delivery.station.MachineClocks;
 import io.echofield.swarmkit.data.delivery.station.SourceInput;
 import io.echofield.swarmkit.data.delivery.station.SourceRunner;
 import io.echofield.swarmkit.data.io.OpenFolder;
@@ -105,7 +105,15 @@ final class CollectEnvironment implements NoteSender {
       SourceSetting source, RealFileTree state, Worker worker, Runnable onDelivered) {
     if (source instanceof FolderSetting files) {
       return new FolderInput(
-          files, () -> treeOf(files), state, transport(), this, receiver, roomTurns, worker);
+          files,
+          () -> treeOf(files),
+          state,
+          transport(),
+          this,
+          receiver,
+          roomTurns,
+          worker,
+          clocks);
     }
     return new TopicInput(
         (TopicSetting) source,

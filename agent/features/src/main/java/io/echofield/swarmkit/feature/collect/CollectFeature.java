@@ -6,9 +6,9 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.data.cargo.Carriers;
+import io.echofield.swarmkit.data.clock.MachineClocks;
 import io.echofield.swarmkit.data.delivery.SourceKind;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
-import io.echofield.swarmkit.data.delivery.station.RealClocks;
 import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.feature.Feature;
@@ -34,7 +34,7 @@ final class CollectFeature implements Feature {
   private final Carriers carriers;
   private final MachineBrokers brokers;
   private final FolderRights rights;
-  private final RealClocks clocks = new RealClocks();
+  private final MachineClocks clocks;
   private volatile boolean running;
   private volatile Optional<Author> receiver = Optional.empty();
   private volatile boolean openSwarm;
@@ -50,7 +50,9 @@ final class CollectFeature implements Feature {
       CollectSettings settings,
       Carriers carriers,
       MachineBrokers brokers,
-      FolderRights rights) {
+      FolderRights rights,
+      MachineClocks clocks) {
+    this.clocks = clocks;
     this.rights = rights;
     this.brokers = brokers;
     this.carriers = carriers;
@@ -149,10 +151,6 @@ final class CollectFeature implements Feature {
   /** Returns the service; empty if the node is stopped or does not use {@code collect}. */
   Optional<CollectService> service() {
     return service;
-  }
-
-  RealClocks clocks() {
-    return clocks;
   }
 
   boolean isInOpenSwarm() {

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Carriers;
+import io.echofield.swarmkit.data.clock.MachineClocks;
 import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.SourceKind;
 import io.echofield.swarmkit.data.delivery.carried.SourceCargo;
@@ -98,8 +99,9 @@ public final class CollectModule extends FeatureModule {
       CollectSettings settings,
       Carriers carriers,
       MachineBrokers brokers,
-      FolderRights rights) {
-    return new CollectFeature(node, transfers, settings, carriers, brokers, rights);
+      FolderRights rights,
+      MachineClocks clocks) {
+    return new CollectFeature(node, transfers, settings, carriers, brokers, rights, clocks);
   }
 
   @ProvidesIntoSet
@@ -129,11 +131,7 @@ public final class CollectModule extends FeatureModule {
 
   @ProvidesIntoSet
   AfterCommitHook followNode(CollectFeature collect) {
-    return AfterCommitHook.of(
-        (node, now) -> {
-          collect.clocks().follow(node, now);
-          collect.follow(node);
-        });
+    return AfterCommitHook.of((node, now) -> collect.follow(node));
   }
 
   @ProvidesIntoSet

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.feature.history;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
-import io.echofield.swarmkit.data.delivery.station.RealClocks;
+import io.echofield.swarmkit.data.clock.MachineClocks;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.FrameInterceptor;
 import io.echofield.swarmkit.driver.Jobs;
@@ -23,13 +23,7 @@ public final class HistoryModule extends FeatureModule {
 
   @Provides
   @Singleton
-  RealClocks clocks() {
-    return new RealClocks();
-  }
-
-  @Provides
-  @Singleton
-  HealthHistory history(FeatureContext node, RealClocks clocks) {
+  HealthHistory history(FeatureContext node, MachineClocks clocks) {
     return new HealthHistory(node.dataDir().resolve(FOLDER), clocks);
   }
 
@@ -59,11 +53,6 @@ public final class HistoryModule extends FeatureModule {
         return new RecordedJobs(jobs, history);
       }
     };
-  }
-
-  @ProvidesIntoSet
-  AfterCommitHook followClocks(RealClocks clocks) {
-    return AfterCommitHook.of(clocks::follow);
   }
 
   @ProvidesIntoSet

@@ -8,7 +8,7 @@ import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.data.delivery.station.SimulatedClocks;
+import io.echofield.swarmkit.data.clock.SimulatedClocks;
 import io.echofield.swarmkit.fixtures.PastDays;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Fuzzer;

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.data.delivery.station;
 
 import io.echofield.swarmkit.core.time.WallTime;
+import io.echofield.swarmkit.data.clock.MachineClocks;
 import java.util.OptionalLong;
 
 /**

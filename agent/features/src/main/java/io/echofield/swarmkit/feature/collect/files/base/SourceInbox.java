@@ -25,7 +25,6 @@ import java.util.regex.Pattern;
  * that move all files away.
  */
 public final class SourceInbox {
-  private static final String ROOT = SourceKey.INBOXES;
   private static final String LATE = "late-";
   private static final Pattern MARKER = Pattern.compile("stored-([0-9]{1,18})-([0-9a-f]{64})");
 
@@ -43,12 +42,12 @@ public final class SourceInbox {
 
   /** Returns the parent of all inboxes of a station. */
   static String workFolder(String station) {
-    return ROOT + "/" + station;
+    return SourceKey.INBOXES + "/" + station;
   }
 
   /** Whether a path is a downloaded piece. Only the unpacked files count towards the quota. */
   static boolean isDownload(String path) {
-    return path.startsWith(ROOT)
+    return path.startsWith(SourceKey.INBOXES)
         && path.chars().filter(c -> c == '/').count() > 2
         && TreePaths.name(path).startsWith(PieceTransport.PIECE_FILE);
   }
@@ -65,7 +64,7 @@ public final class SourceInbox {
 
   /** Durably creates the inbox if it is missing, and returns its absolute path. */
   public Path create(StationQuota quota) throws IOException {
-    for (String path : List.of(ROOT, workFolder(station), folder)) {
+    for (String path : List.of(SourceKey.INBOXES, workFolder(station), folder)) {
       if (tree.stat(path).isEmpty()) {
         quota.chargeFile(0);
         tree.createFolder(path);

@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.data.clock.MachineClocks;
 import io.echofield.swarmkit.data.delivery.NoteSender;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
-import io.echofield.swarmkit.data.delivery.station.RealClocks;
 import io.echofield.swarmkit.data.delivery.station.RetiredSources;
 import io.echofield.swarmkit.data.delivery.station.Source;
 import io.echofield.swarmkit.data.delivery.station.SourceInput;
@@ -44,6 +44,7 @@ public final class FolderInput implements SourceInput {
   private final NoteSender notes;
   private final Supplier<Optional<Author>> receiver;
   private final Worker worker;
+  private final MachineClocks clocks;
   private final RememberedDisk disk;
   private final RealSourceDisks disks;
 
@@ -62,7 +63,8 @@ public final class FolderInput implements SourceInput {
       NoteSender notes,
       Supplier<Optional<Author>> receiver,
       RoomTurns turns,
-      Worker worker) {
+      Worker worker,
+      MachineClocks clocks) {
     this.source = source;
     this.folders = folders;
     this.folder = folders.get();
@@ -71,6 +73,7 @@ public final class FolderInput implements SourceInput {
     this.notes = notes;
     this.receiver = receiver;
     this.worker = worker;
+    this.clocks = clocks;
     this.disk =
         new RememberedDisk(
             FolderDisk.strict(Path.of(source.folder())), state, RetiredSources.DISK_FILE);
@@ -111,8 +114,7 @@ public final class FolderInput implements SourceInput {
     RandomGenerator random = new SecureRandom();
     Predicate<String> watch =
         path -> watcher.isPresent() && watcher.get().watch(path) && disks.reportsChanges(path);
-    FolderStream stream =
-        new FolderStream(source, folder, disks, state, watch, new RealClocks(), random);
+    FolderStream stream = new FolderStream(source, folder, disks, state, watch, clocks, random);
     return new Session(
         stream, new FileSource(source, stream, transport, notes, folders::get, random));
   }

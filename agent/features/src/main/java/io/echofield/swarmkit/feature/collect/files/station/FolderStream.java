@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.data.clock.MachineClocks;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
-import io.echofield.swarmkit.data.delivery.station.MachineClocks;
 import io.echofield.swarmkit.data.delivery.station.SourceClock;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.feature.collect.messages.station;
 
+import io.echofield.swarmkit.data.clock.ClockCorrections;
+import io.echofield.swarmkit.data.clock.MachineClocks;
 import io.echofield.swarmkit.data.delivery.NoteSender;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
-import io.echofield.swarmkit.data.delivery.station.ClockCorrections;
-import io.echofield.swarmkit.data.delivery.station.MachineClocks;
 import io.echofield.swarmkit.data.delivery.station.RetiredSources;
 import io.echofield.swarmkit.data.delivery.station.Source;
 import io.echofield.swarmkit.data.delivery.station.SourceInput;

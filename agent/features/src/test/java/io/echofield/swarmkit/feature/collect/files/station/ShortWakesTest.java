@@ -3,8 +3,8 @@ package io.echofield.swarmkit.feature.collect.files.station;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.clock.SimulatedClocks;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
-import io.echofield.swarmkit.data.delivery.station.SimulatedClocks;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceSummary;

@@ -3,8 +3,8 @@ package io.echofield.swarmkit.feature.collect.messages.station;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.clock.SimulatedClocks;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
-import io.echofield.swarmkit.data.delivery.station.SimulatedClocks;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.data.delivery.station;
+package io.echofield.swarmkit.data.clock;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.core.time.ClockStep;

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.data.delivery.station;
+package io.echofield.swarmkit.data.clock;
 
 import java.util.OptionalLong;
 

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.data.delivery.station;
+package io.echofield.swarmkit.data.clock;
 
 import java.util.OptionalLong;
 
@@ -31,7 +31,7 @@ public final class SimulatedClocks implements MachineClocks {
     wall += millis;
   }
 
-  void suspend(long millis) {
+  public void suspend(long millis) {
     suspended += millis;
     wall += millis;
   }
