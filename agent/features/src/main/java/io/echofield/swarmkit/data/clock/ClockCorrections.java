@@ -48,6 +48,10 @@ public final class ClockCorrections {
 
   private enum State {
     OPEN,
+    /**
+     * Its clock was set back between two runs. It corrects no earlier span until it is confirmed.
+     */
+    DOUBTED,
     CONFIRMED,
     /** Its clock cannot be compared with the present one, so its correction is final. */
     CLOSED
@@ -88,8 +92,7 @@ public final class ClockCorrections {
   /**
    * Reads the corrections of the records in a folder.
    *
-   * @param followsUnseenSteps whether to correct a plausible clock that was set forward between two
-   *     runs
+   * @param followsUnseenSteps whether to correct a plausible clock that was set between two runs
    */
   public ClockCorrections(Path folder, MachineClocks clocks, boolean followsUnseenSteps) {
     this.file =
@@ -149,10 +152,14 @@ public final class ClockCorrections {
   private void beginRun(Span first) {
     // A run that crashed before it wrote a record leaves its ID to the next.
     spans.removeIf(span -> span.run == first.run);
-    if (!spans.isEmpty() && spans.element().isPlausible()) {
+    if (!spans.isEmpty()
+        && spans.element().state != State.CLOSED
+        && spans.element().isPlausible()) {
       long step = first.bootMillis - spans.element().bootMillis;
-      if (isStep(step) && !(followsUnseenSteps && step > 0)) {
+      if (isStep(step) && !followsUnseenSteps) {
         spans.forEach(span -> span.state = State.CLOSED);
+      } else if (isStep(step) ? step < 0 : spans.element().state == State.DOUBTED) {
+        first.state = State.DOUBTED;
       }
     }
     Set<Long> neededRuns =
@@ -180,7 +187,7 @@ public final class ClockCorrections {
         .filter(
             span -> span.isPlausible() && Math.abs(span.bootMillis - bootMillis) < AGREEMENT_MILLIS)
         .findFirst()
-        .filter(span -> span.state == State.OPEN)
+        .filter(span -> span.state != State.CONFIRMED)
         .ifPresent(
             span -> {
               span.state = State.CONFIRMED;
@@ -195,7 +202,8 @@ public final class ClockCorrections {
       if (span.state == State.CLOSED) {
         break;
       }
-      if (span.state == State.CONFIRMED || (trueBootMillis.isEmpty() && span.isPlausible())) {
+      if (span.state == State.CONFIRMED
+          || (trueBootMillis.isEmpty() && span.state == State.OPEN && span.isPlausible())) {
         trueBootMillis = OptionalLong.of(span.bootMillis);
       }
       long difference = trueBootMillis.orElse(span.bootMillis) - span.bootMillis;
