@@ -10,7 +10,6 @@ import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.NoticeSetting;
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.SharingSetting;
 import io.echofield.swarmkit.app.features.LinkFeatures;
 import io.echofield.swarmkit.app.features.Timers;
 import io.echofield.swarmkit.app.links.BrokerHost;
@@ -19,8 +18,8 @@ import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.app.root.RootFolderRights;
 import io.echofield.swarmkit.app.root.RootLogs;
 import io.echofield.swarmkit.app.settings.links.LinkSecrets;
+import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.app.settings.stored.StoredInboxes;
-import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.broker.LocalClient;
 import io.echofield.swarmkit.check.host.MqttSensor;
 import io.echofield.swarmkit.check.host.NamedCheck;
@@ -146,10 +145,12 @@ final class FeaturePorts extends AbstractModule {
 
       @Override
       public boolean acceptsSharedTopics() {
-        SharingSetting sharing = node.settings().remediation().sharing();
-        return sharing.scripts()
-            && !sharing.keepsAll()
-            && !sharing.keeps(SettingKey.COLLECT.name());
+        return SharedLayers.acceptsTopics(node.settings().remediation().sharing());
+      }
+
+      @Override
+      public boolean hasSharedSettings() {
+        return node.settings().remediation().sharing().own().isPresent();
       }
     };
   }

@@ -177,17 +177,17 @@ final class CollectFeature implements Feature {
         .orElse(settings.current().get(CollectModule.SOURCES).isEmpty());
   }
 
-  /** Returns the kind of a source that is configured or still delivers. */
+  /** Returns the kind of a source that runs or is configured. */
   Optional<SourceKind> kindOf(String name) {
-    return settings.current().get(CollectModule.SOURCES).stream()
-        .filter(source -> source.name().equals(name))
-        .map(SourceSetting::kind)
-        .findFirst()
+    return service
+        .flatMap(active -> active.runner(name))
+        .map(runner -> runner.options().kind())
         .or(
             () ->
-                service
-                    .flatMap(active -> active.runner(name))
-                    .map(runner -> runner.options().kind()));
+                settings.current().get(CollectModule.SOURCES).stream()
+                    .filter(source -> source.name().equals(name))
+                    .map(SourceSetting::kind)
+                    .findFirst());
   }
 
   /** Returns the service, and starts it if necessary; empty if the node is stopped. */

@@ -12,16 +12,13 @@ import io.echofield.swarmkit.data.delivery.station.BaseContact;
 import io.echofield.swarmkit.data.delivery.station.RetiredSources;
 import io.echofield.swarmkit.data.delivery.station.RunningSource;
 import io.echofield.swarmkit.data.delivery.station.SourceRunner;
-import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.driver.Worker;
-import io.echofield.swarmkit.feature.collect.messages.station.SavedTopicSetting;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.collect.status.SourceLog;
 import io.echofield.swarmkit.setting.SettingValues;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -147,7 +144,10 @@ final class CollectService implements AutoCloseable {
       return;
     }
     if (!now.equals(applied)) {
-      boolean sourcesReady = adaptSources(wantedSources(now.get()));
+      boolean sourcesReady =
+          adaptSources(
+              WantedSources.of(
+                  environment.settings(), environment.sourcesWithState(), environment::stateOf));
       boolean sinksReady = adaptSinks(now.get().isBase());
       applied = sourcesReady && sinksReady ? now : Optional.empty();
       if (applied.isEmpty()) {
@@ -168,24 +168,6 @@ final class CollectService implements AutoCloseable {
     if (now.get().base().isPresent()) {
       retired.report(now.get().base().get()).ifPresent(timer::schedule);
     }
-  }
-
-  /** Returns the configured sources, and the removed ones that may still deliver messages. */
-  private List<SourceSetting> wantedSources(Situation now) throws IOException {
-    List<SourceSetting> wanted = new ArrayList<>(now.settings().get(CollectModule.SOURCES));
-    for (String name : environment.sourcesWithState()) {
-      if (wanted.stream().noneMatch(source -> source.name().equals(name))) {
-        try (FileTree state = environment.stateOf(name)) {
-          new SavedTopicSetting(state)
-              .asRemoved(name)
-              .filter(source -> !source.shared() || now.acceptsSharedTopics())
-              .ifPresent(wanted::add);
-        } catch (IOException e) {
-          // An unreadable folder must not stop the other sources.
-        }
-      }
-    }
-    return wanted;
   }
 
   /**

@@ -8,6 +8,10 @@ import io.echofield.swarmkit.setting.SettingValues;
 public interface CollectSettings {
   SettingValues current();
 
+  default boolean hasSharedSettings() {
+    return false;
+  }
+
   /** Whether the owner lets shared settings collect messages. */
   default boolean acceptsSharedTopics() {
     return false;

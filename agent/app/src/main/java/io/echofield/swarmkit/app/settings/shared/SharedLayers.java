@@ -288,6 +288,11 @@ public final class SharedLayers {
     }
   }
 
+  /** Whether a machine takes any shared source of messages. */
+  public static boolean acceptsTopics(SharingSetting sharing) {
+    return sharing.scripts() && !sharing.keepsAll() && !sharing.keeps(SettingKey.COLLECT.name());
+  }
+
   /** Records a consent grant as missing, and returns advice on how to grant it. */
   private String recordMissingGrant(String word) {
     missingGrants.add(word);

@@ -71,7 +71,7 @@ final class SharedSources {
     if (!SharedReader.isLocal(source.broker())) {
       return Optional.of("its broker is not on loopback");
     }
-    return own.remediation().sharing().scripts()
+    return SharedLayers.acceptsTopics(own.remediation().sharing())
         ? Optional.empty()
         : Optional.of(requestConsent.apply("scripts"));
   }

@@ -24,7 +24,7 @@ public final class SavedTopicSetting {
     this.file = SavedFile.at(state.locate("topic-setting"), BYTES_MAX);
   }
 
-  void save(TopicSetting source) {
+  public void save(TopicSetting source) {
     String text =
         String.join(
             "\n",
@@ -42,13 +42,16 @@ public final class SavedTopicSetting {
     file.delete();
   }
 
-  /** Returns the source without its topics; empty if it has nothing left to deliver. */
-  public Optional<TopicSetting> asRemoved(String name) throws IOException {
+  /**
+   * Returns the source without its topics; empty if it has nothing left to deliver.
+   *
+   * @param mayBeShared what to assume of a spool of release 0.3.0, which saved no settings
+   */
+  public Optional<TopicSetting> asRemoved(String name, boolean mayBeShared) throws IOException {
     Optional<TopicSetting> saved = file.readText(text -> parse(name, text));
     if (saved.isPresent() || state.entries("").stream().noneMatch(SpoolSegment::isSegment)) {
       return saved;
     }
-    // Release 0.3.0 saved no settings, so assume that the source needs consent.
     return Optional.of(
         new TopicSetting(
             name,
@@ -58,7 +61,7 @@ public final class SavedTopicSetting {
             WAIT_MILLIS_DEFAULT,
             Optional.empty(),
             false,
-            true));
+            mayBeShared));
   }
 
   private static TopicSetting parse(String name, String text) {
