@@ -1,7 +1,5 @@
 package io.echofield.swarmkit.feature.collect.files;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -17,7 +15,6 @@ import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
@@ -85,26 +82,6 @@ public final class PieceFormat {
   /** Returns the first 8 bytes of a SHA-256, big-endian. */
   public static long hashPrefix(ByteString hash) {
     return ProtoBytes.bytes(hash).longAt(0);
-  }
-
-  /** Returns the hash prefix of a text in UTF-8. */
-  public static long hashPrefix(String text) {
-    return Bytes.copyOf(SwarmHash.sha256().digest(text.getBytes(UTF_8))).longAt(0);
-  }
-
-  /**
-   * Returns a hash prefix that identifies a version whose content was never read.
-   *
-   * @param pathHash the hash prefix of its path
-   */
-  public static long attributesHash(long pathHash, long size, long modifiedNanos) {
-    ByteBuffer attributes =
-        ByteBuffer.allocate(3 * Long.BYTES).putLong(pathHash).putLong(size).putLong(modifiedNanos);
-    return Bytes.copyOf(SwarmHash.sha256().digest(attributes.array())).longAt(0);
-  }
-
-  public static long attributesHash(FileSegment version) {
-    return attributesHash(hashPrefix(version.getPath()), version.getSize(), version.getModified());
   }
 
   /** Whether a version builds on one that was sent under another path. */

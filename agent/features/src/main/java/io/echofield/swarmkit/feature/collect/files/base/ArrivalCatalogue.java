@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Remembers under which path each version of a source arrived, by the prefix of its hash. It knows
- * a new file by the hash of its attributes too. Not thread-safe.
+ * a new file by its sighting hash too. Not thread-safe.
  *
  * <p>New records gather in a small log. When they move to the large one, versions that have grown
  * since are left out, so a growing file does not displace the others.
@@ -34,7 +34,7 @@ final class ArrivalCatalogue {
 
   private static final String NEW = "=";
   private static final String GROWN = "+";
-  private static final String ATTRIBUTES = "@";
+  private static final String SIGHTING = "@";
 
   private final HintLog recent;
   private final HintLog earlier;
@@ -55,7 +55,7 @@ final class ArrivalCatalogue {
   }
 
   /**
-   * Returns which of these hashes of content or attributes have ever arrived. Reads the whole
+   * Returns which of these hashes of content or sightings have ever arrived. Reads the whole
    * catalogue, unless there are none.
    */
   Set<Long> arrived(Collection<Long> hashPrefixes) {
@@ -98,12 +98,13 @@ final class ArrivalCatalogue {
   }
 
   private static Stream<HintLog.Entry> entriesOf(FileSegment version) {
-    long hash = PieceFormat.hashPrefix(version.getHash());
-    return PieceFormat.isNewFile(version)
-        ? Stream.of(
-            new HintLog.Entry(hash, NEW + version.getPath()),
-            new HintLog.Entry(PieceFormat.attributesHash(version), ATTRIBUTES))
-        : Stream.of(new HintLog.Entry(hash, GROWN + version.getPath()));
+    HintLog.Entry content =
+        new HintLog.Entry(
+            PieceFormat.hashPrefix(version.getHash()),
+            (PieceFormat.isNewFile(version) ? NEW : GROWN) + version.getPath());
+    return version.getSightingHash() == 0
+        ? Stream.of(content)
+        : Stream.of(content, new HintLog.Entry(version.getSightingHash(), SIGHTING));
   }
 
   private static String pathOf(HintLog.Entry entry) {

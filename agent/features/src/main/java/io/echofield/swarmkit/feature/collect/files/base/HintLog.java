@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect.files.base;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.TreePaths;
 import java.io.IOException;
@@ -34,6 +35,10 @@ final class HintLog {
     this.tree = tree;
     this.path = path;
     this.oldPath = path + ".old";
+  }
+
+  static long keyOf(String text) {
+    return Bytes.copyOf(SwarmHash.sha256().digest(text.getBytes(StandardCharsets.UTF_8))).longAt(0);
   }
 
   /** Durably adds hints, in a new file if the present one has reached {@code fullBytes}. */

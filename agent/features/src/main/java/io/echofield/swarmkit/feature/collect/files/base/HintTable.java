@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature.collect.files.base;
 
-import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,13 +21,13 @@ final class HintTable {
 
   Optional<String> get(String name) {
     load();
-    return Optional.ofNullable(textByKey.get(PieceFormat.hashPrefix(name)));
+    return Optional.ofNullable(textByKey.get(HintLog.keyOf(name)));
   }
 
   void put(String name, String text) {
     load();
-    textByKey.put(PieceFormat.hashPrefix(name), text);
-    unsaved.add(new HintLog.Entry(PieceFormat.hashPrefix(name), text));
+    textByKey.put(HintLog.keyOf(name), text);
+    unsaved.add(new HintLog.Entry(HintLog.keyOf(name), text));
   }
 
   private void load() {

@@ -339,7 +339,7 @@ final class PieceStore {
     Set<Long> hashes = new HashSet<>(hashesOf(stored));
     stored.stream()
         .filter(PieceFormat::completesFile)
-        .forEach(version -> hashes.add(PieceFormat.attributesHash(version)));
+        .forEach(version -> hashes.add(version.getSightingHash()));
     registry.recordFound(key, hashes);
   }
 

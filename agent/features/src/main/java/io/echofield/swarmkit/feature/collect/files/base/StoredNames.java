@@ -3,7 +3,6 @@ package io.echofield.swarmkit.feature.collect.files.base;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.TreePaths;
-import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -80,7 +79,7 @@ final class StoredNames {
     String stem = refused.matcher(VersionNames.withoutExtension(name)).replaceAll("_");
     return Utf8.clip(stem, STEM_BYTES_MAX)
         + "_"
-        + HexFormat.of().toHexDigits((int) PieceFormat.hashPrefix(name))
+        + HexFormat.of().toHexDigits((int) HintLog.keyOf(name))
         + VersionNames.extension(name);
   }
 

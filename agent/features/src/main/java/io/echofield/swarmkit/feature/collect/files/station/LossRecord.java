@@ -2,7 +2,6 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.data.delivery.FileLosses;
 import io.echofield.swarmkit.data.io.FileTree;
-import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.wire.collect.DeliveredRange;
 import io.echofield.swarmkit.wire.collect.DepartedFiles;
 import io.echofield.swarmkit.wire.collect.FileLoss;
@@ -92,14 +91,12 @@ final class LossRecord {
     } else {
       state.setMissingAtStart(FileLosses.sum(state.getMissingAtStart(), one.build()));
     }
-    long attributes =
-        PieceFormat.attributesHash(key.high(), gone.seen().size(), gone.seen().modifiedNanos());
     if (gone.packedHash().isPresent()) {
       state.addLostHashes(gone.packedHash().get().longAt(0));
     } else if (precedesRestore) {
-      state.addLostHashes(attributes);
+      state.addLostHashes(gone.sightingHash(key));
     } else if (!hasReceipt) {
-      state.addHashesAtStart(attributes);
+      state.addHashesAtStart(gone.sightingHash(key));
     }
   }
 

@@ -223,6 +223,9 @@ final class PiecePlanner {
     if (reusesContent && stat.size() > 0 && tracker.pollMoved(digest.hash())) {
       segment.clearHead().setBase(stat.size()).setRenamedHash(segment.getHash());
     }
+    if (PieceFormat.isNewFile(segment.build()) && file.record().seen().fits(segment.build())) {
+      segment.setSightingHash(file.record().sightingHash(FileIndex.Key.of(file.path())));
+    }
     tracker.markPacked(segment.build());
     return Optional.of(new Version(segment.build(), fingerprint(file), digest.bodyCheck()));
   }

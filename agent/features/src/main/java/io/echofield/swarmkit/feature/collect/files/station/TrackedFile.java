@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
+import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -223,6 +224,22 @@ record TrackedFile(
                     && !hash.equals(Delivered.NO_HASH)
                     && !hash.equals(Delivered.EMPTY_HASH))
         .filter(hash -> homePiece > 0 || delivered.size() == 0);
+  }
+
+  /**
+   * Returns a hash that identifies the present content without reading it. A station that has
+   * forgotten a delivery still gets the same one.
+   */
+  long sightingHash(FileIndex.Key key) {
+    ByteBuffer facts =
+        ByteBuffer.allocate(4 * Long.BYTES)
+            .putLong(key.high())
+            .putLong(seen.size())
+            .putLong(seen.modifiedNanos())
+            .putInt(seen.tail())
+            // Without a clock, nothing else shows that a header was filled in.
+            .putInt(is(Mark.EDITED) ? 1 : 0);
+    return Bytes.copyOf(SwarmHash.sha256().digest(facts.array())).longAt(0);
   }
 
   boolean isQueued() {

@@ -206,10 +206,11 @@ class MissingFilesTest extends SourceStory {
   }
 
   @Test
-  void aRestoredStationMissesAnotherFileOfADeliveredName() {
+  void aRestoredStationMissesAnotherFileWithTheNameSizeAndDateOfADeliveredOne() {
     restoreStationAfterDelivering("a");
     sim.run(120);
-    letWait("a");
+    sim.write("a", sim.randomBytes(10_000), 1);
+    sim.run(60);
     sim.remove("a");
     reconnect();
 
