@@ -87,6 +87,7 @@ public final class SourceRunner implements RunningSource {
     return KnownSource.newBuilder()
         .setSource(options.name())
         .setLastArrival(lastArrivalMillis)
+        .setFoundFiles(summary.getFoundFiles())
         .setSummary(
             stalled < HUNG_MILLIS
                 ? summary

@@ -176,7 +176,13 @@ public final class FileSink implements Sink {
     } catch (IOException e) {
       receipt.setHold(CollectHold.RECEIVER_FAILED);
     }
-    return CollectNote.newBuilder().setReceipt(receipt.setReusesContent(true));
+    return note(key, receipt);
+  }
+
+  private CollectNote.Builder note(SourceKey key, PieceReceipt.Builder receipt) {
+    return CollectNote.newBuilder()
+        .setReceipt(
+            receipt.setReusesContent(true).setFoundFiles(registry.get(key).getFoundFiles()));
   }
 
   @Override
@@ -221,7 +227,6 @@ public final class FileSink implements Sink {
       PieceReceipt.Builder receipt =
           PieceReceipt.newBuilder()
               .setPosition(store.durablePosition(key))
-              .setReusesContent(true)
               .setRoomBytes(store.quota(key).pieceRoomBytes())
               .addAllFailures(store.failures(key));
       if ((source.getHold() == CollectHold.QUOTA_REACHED
@@ -229,7 +234,7 @@ public final class FileSink implements Sink {
           && !carried(key).letsOthersPass()) {
         receipt.setHold(source.getHold());
       }
-      return Optional.of(CollectNote.newBuilder().setReceipt(receipt));
+      return Optional.of(note(key, receipt));
     } catch (IOException e) {
       store.recordError(key, e);
       return Optional.empty();

@@ -153,6 +153,7 @@ final class FolderStream implements Closeable {
     FolderBacklog backlog = backlog();
     SourceSummary.Builder summary =
         backlog.summary().addAllLosses(files.losses().losses()).addAllFaults(tracker.faults());
+    summary.setFoundFiles(files.losses().foundFiles());
     if (chain.waitsForRoom()) {
       chain.describeTooLarge(summary);
     } else if (files.lossDetector().waitingOnAbsentDisks() > 0) {

@@ -125,12 +125,18 @@ final class LossRecord {
     save();
   }
 
-  void onReceipt() {
+  /** {@code foundFiles} is how many of the deleted files the receiver has nevertheless. */
+  void onReceipt(long foundFiles) {
     hasReceipt = true;
-    if (state.hasMissingAtStart()) {
+    if (state.hasMissingAtStart() || state.getFoundFiles() != foundFiles) {
       state.addLosses(state.getMissingAtStart()).clearMissingAtStart().clearHashesAtStart();
+      state.setFoundFiles(foundFiles);
       save();
     }
+  }
+
+  long foundFiles() {
+    return state.getFoundFiles();
   }
 
   /** Returns the number of the present branch. */

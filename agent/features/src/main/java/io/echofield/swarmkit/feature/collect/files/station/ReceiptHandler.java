@@ -109,7 +109,7 @@ final class ReceiptHandler {
     if (!chain.isLastReceiver(receiver)) {
       chain.save(chain.changed().setReceiver(ProtoBytes.proto(receiver.bytes())));
     }
-    files.losses().onReceipt();
+    files.losses().onReceipt(receipt.getFoundFiles());
     tracker.deleter().ifPresent(FileDeleter::onReceipt);
   }
 

@@ -185,8 +185,13 @@ class MissingFilesTest extends SourceStory {
     sim.linkUp = linkUp;
     sim.afterReport = sentMillis -> assertThat(statusOnBase().losses()).isEmpty();
     reconnect();
+    sim.linkUp = false;
+    sim.station.stop(false);
+    sim.run(1);
 
     assertThat(statusOnBase().losses()).isEmpty();
+    assertThat(losses()).containsExactly("DELETED 2 1..2");
+    assertThat(sim.summary().getFoundFiles()).isEqualTo(2);
   }
 
   @ParameterizedTest
