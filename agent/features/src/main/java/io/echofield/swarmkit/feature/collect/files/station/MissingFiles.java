@@ -88,8 +88,10 @@ final class MissingFiles {
 
   /** Begins the search for a file that is marked as missing. */
   void seek(FileIndex.Key key, TrackedFile file) {
-    renames.add(new RenameDetector.Sought(key, file, clock.getAsLong()));
-    searchMillis = Math.min(searchMillis, clock.getAsLong() + graceMillis());
+    // A carrier would leave during a second grace period, with a report that the file still waits.
+    long sinceMillis = clock.getAsLong() - (file.is(Mark.GONE) ? graceMillis() : 0);
+    renames.add(new RenameDetector.Sought(key, file, sinceMillis));
+    searchMillis = Math.min(searchMillis, sinceMillis + graceMillis());
   }
 
   /** Whether a file has been missing for too long to be overwritten by a new one at its path. */

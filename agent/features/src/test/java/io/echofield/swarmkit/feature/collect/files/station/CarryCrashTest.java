@@ -182,6 +182,11 @@ class CarryCrashTest {
     allDataArrivesOnceAndAllCarriersEndEmpty(1_175_759);
   }
 
+  @Test
+  void aLossThatAReceiptShowsLeavesWithTheSameCarrier() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(1_220_135);
+  }
+
   /** A large file needs several pieces on a small carrier. */
   private int fileSize() {
     return random.nextInt(3_000) + (random.nextInt(50) == 0 ? 270_000 : 0);
