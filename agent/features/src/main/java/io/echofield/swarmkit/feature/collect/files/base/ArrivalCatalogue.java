@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Remembers under which path each version of a source arrived, by the prefix of its hash. It knows
- * a new file by its sighting hash too. Not thread-safe.
+ * each by its sighting hash too. Not thread-safe.
  *
  * <p>New records gather in a small log. When they move to the large one, versions that have grown
  * since are left out, so a growing file does not displace the others.
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class ArrivalCatalogue {
   private static final long RECENT_BYTES_MAX = 64 * 1_024;
 
-  /** Size of each of the two large files: a million paths of 30 bytes. */
+  /** Size of each of the two large files: a million paths of 20 bytes. */
   private static final long BYTES_MAX = 64 << 20;
 
   /** The catalogue counts towards the quota, so each large file takes at most this part of it. */
@@ -34,7 +34,6 @@ final class ArrivalCatalogue {
 
   private static final String NEW = "=";
   private static final String GROWN = "+";
-  private static final String SIGHTING = "@";
 
   private final HintLog recent;
   private final HintLog earlier;
@@ -98,13 +97,13 @@ final class ArrivalCatalogue {
   }
 
   private static Stream<HintLog.Entry> entriesOf(FileSegment version) {
-    HintLog.Entry content =
-        new HintLog.Entry(
-            PieceFormat.hashPrefix(version.getHash()),
-            (PieceFormat.isNewFile(version) ? NEW : GROWN) + version.getPath());
-    return version.getSightingHash() == 0
-        ? Stream.of(content)
-        : Stream.of(content, new HintLog.Entry(version.getSightingHash(), SIGHTING));
+    String kind = PieceFormat.isNewFile(version) ? NEW : GROWN;
+    // A sighting needs a path only to be displaced by the next. This one is short, and no file's.
+    String series = "/" + Integer.toHexString(version.getPath().hashCode());
+    return Stream.of(
+            new HintLog.Entry(PieceFormat.hashPrefix(version.getHash()), kind + version.getPath()),
+            new HintLog.Entry(version.getSightingHash(), kind + series))
+        .filter(entry -> entry.key() != 0);
   }
 
   private static String pathOf(HintLog.Entry entry) {

@@ -223,7 +223,7 @@ final class PiecePlanner {
     if (reusesContent && stat.size() > 0 && tracker.pollMoved(digest.hash())) {
       segment.clearHead().setBase(stat.size()).setRenamedHash(segment.getHash());
     }
-    if (PieceFormat.isNewFile(segment.build()) && file.record().seen().fits(segment.build())) {
+    if (file.record().seen().fits(segment.build())) {
       segment.setSightingHash(file.record().sightingHash(FileIndex.Key.of(file.path())));
     }
     tracker.markPacked(segment.build());

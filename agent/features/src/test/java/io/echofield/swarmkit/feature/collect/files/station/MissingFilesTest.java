@@ -194,6 +194,24 @@ class MissingFilesTest extends SourceStory {
     assertThat(sim.summary().getFoundFiles()).isEqualTo(2);
   }
 
+  @Test
+  void aRestoredStationDoesNotMissTheEndOfALogThatItHasDelivered() {
+    take("log");
+    sim.run(60);
+    sim.linkUp = false;
+    append("log", 100);
+    sim.run(60);
+    Runnable backup = sim.state.backUp();
+    reconnect();
+    sim.station.stop(false);
+    sim.folder.remove("log");
+    backup.run();
+    reconnect();
+
+    assertThat(losses()).containsExactly("DELETED 1 2..2");
+    assertThat(statusOnBase().losses()).isEmpty();
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 120})
   void whatVanishesBeforeARestoredStationsFirstReceiptIsLost(int secondsBeforeReceipt) {

@@ -115,9 +115,16 @@ final class SourceAudit {
         losses.stream().anyMatch(loss -> loss.estimated().isPresent())
             ? base.beforeLosses()
             : List.of();
+    boolean isUpperBound =
+        losses.stream()
+            .anyMatch(loss -> loss.cause().equals("deleted") && loss.estimated().isPresent());
     List<WrittenFile> possible =
         folder.gone().stream()
-            .filter(file -> mayCountAsLost(file) || isIn(inDoubt, file, file.content))
+            .filter(
+                file ->
+                    mayCountAsLost(file)
+                        || isIn(inDoubt, file, file.content)
+                        || (isUpperBound && file.misremembered))
             .toList();
     bounds.add(hardship, certain.size(), lostFiles(), possible.size());
     if (hardship == Hardship.ORDINARY) {

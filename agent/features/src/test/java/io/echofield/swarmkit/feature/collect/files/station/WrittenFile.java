@@ -55,6 +55,12 @@ final class WrittenFile {
    */
   boolean justRewritten;
 
+  /** Whether it has been changed or renamed since it was created. */
+  boolean changed;
+
+  /** Whether a restored agent may remember it as it was before such a change. */
+  boolean misremembered;
+
   boolean gone;
 
   String path() {

@@ -87,6 +87,7 @@ final class WrittenFolder {
             + content.size()
             + " bytes, dated "
             + modifiedSeconds);
+    file.changed |= file.modified.getCount() > 0;
     file.justRewritten |= !content.startsWith(file.content);
     file.content = content;
     file.seen = file.seen.filter(content::startsWith);
@@ -100,6 +101,7 @@ final class WrittenFolder {
     station.log(file.path() + " changes through a memory mapping");
     disk.changeUnnoticed(file.path());
     file.content = disk.files().get(file.path());
+    file.changed = true;
     file.mapped = true;
     file.seen = Optional.empty();
   }
@@ -114,6 +116,7 @@ final class WrittenFolder {
           station.disks().openPaths.add(path);
         }
         name(file, path);
+        file.changed = true;
         file.justRenamed = true;
         markChanged(file);
       }
@@ -177,6 +180,7 @@ final class WrittenFolder {
       file.seen = Optional.empty();
       file.atRest = false;
       file.returned |= !file.gone;
+      file.misremembered = file.changed;
     }
   }
 
