@@ -90,8 +90,8 @@ final class MissingFiles {
   void seek(FileIndex.Key key, TrackedFile file) {
     // A carrier would leave during a second grace period, with a report that the file still waits.
     long sinceMillis = clock.getAsLong() - (file.is(Mark.GONE) ? graceMillis() : 0);
-    renames.add(new RenameDetector.Sought(key, file, sinceMillis));
-    searchMillis = Math.min(searchMillis, sinceMillis + graceMillis());
+    RenameDetector.Sought sought = renames.add(new RenameDetector.Sought(key, file, sinceMillis));
+    searchMillis = Math.min(searchMillis, sought.sinceMillis() + graceMillis());
   }
 
   /** Whether a file has been missing for too long to be overwritten by a new one at its path. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.feature.collect.files.NameConventions;
 import io.echofield.swarmkit.feature.collect.files.station.TrackedFile.Mark;
@@ -76,11 +77,13 @@ final class RenameDetector {
     return List.copyOf(soughtByKey.values());
   }
 
-  /** Adds a file, unless it is there already or there is no room. */
-  void add(Sought sought) {
+  /** Adds a file, unless it is there already or there is no room. Returns the item that applies. */
+  @CanIgnoreReturnValue
+  Sought add(Sought sought) {
     if (!isFull() && soughtByKey.putIfAbsent(sought.key(), sought) == null) {
       cluesOf(sought).forEach(clue -> soughtByClue.put(clue, sought));
     }
+    return soughtByKey.getOrDefault(sought.key(), sought);
   }
 
   void remove(FileIndex.Key key) {

@@ -75,21 +75,21 @@ final class Rewinder {
     // A late carrier may bring confirmed pieces once more, and no receipt tells of that.
     boolean isGuess = fixed.wasUsed() || (branch.isEmpty() && position.getNumber() > 0);
     losses.fork(fork, isSameDisk ? FileLoss.Cause.RESTORED : FileLoss.Cause.FORMER_DISK, isGuess);
-    countSkipped(receipt);
+    countSkipped(receipt, own);
     wasOvertaken |= branch.isEmpty() && position.getNumber() > own;
   }
 
   /**
    * A restored receiver may have got to its position by skipping pieces that it had once confirmed.
+   * It may also lack parts of those beyond {@code own}, whose failures the source has not handled.
    */
-  private void countSkipped(PieceReceipt receipt) {
+  private void countSkipped(PieceReceipt receipt, long own) {
     files
         .losses()
         .loseSkipped(
             receipt.getFailuresList().stream()
-                .filter(
-                    failure ->
-                        failure.getFirst() == failure.getLast() && failure.getSegments().isEmpty())
+                .filter(failure -> failure.getFirst() == failure.getLast())
+                .filter(failure -> failure.getSegments().isEmpty() || failure.getFirst() > own)
                 .map(PieceFailure::getFirst)
                 .collect(Collectors.toSet()));
   }

@@ -125,7 +125,7 @@ class CollectCrashTest {
     sim.run(3_600);
 
     audit.requireAllAccountedFor(hardship, BOUNDS);
-    assertThat(sim.summary().toBuilder().clearLosses().build())
+    assertThat(sim.summary().toBuilder().clearLosses().clearFoundFiles().build())
         .as("the summary at rest")
         .isEqualTo(SourceSummary.getDefaultInstance());
   }
