@@ -54,19 +54,17 @@ final class BrokerInternals {
    * Looks up HiveMQ's internal components, and installs {@link QueuedPayloads} in the client queues
    * if the JVM permits.
    */
-  static BrokerInternals of(
-      EmbeddedHiveMQ broker, StoreSyncPeriod syncPeriod, DeliveryWindow window)
+  static BrokerInternals of(EmbeddedHiveMQ broker, StoreSyncPeriod syncPeriod)
       throws BrokerException {
     try {
       Injector parts = injector(broker);
       Object queues = parts.getInstance(ClientQueueLocalPersistence.class);
       if (queues instanceof ClientQueueXodusLocalPersistence) {
-        window.inherit(StoreBuckets.requireReadable(parts));
+        StoreBuckets.requireReadable(parts);
         syncPeriod.whenCollecting(() -> StoreSyncPeriod.lengthen(parts));
         Field store = ClientQueueXodusLocalPersistence.class.getDeclaredField("payloadPersistence");
         store.setAccessible(true);
-        QueuedPayloads payloads =
-            new QueuedPayloads((PublishPayloadPersistence) store.get(queues), window);
+        QueuedPayloads payloads = new QueuedPayloads((PublishPayloadPersistence) store.get(queues));
         FinalFields.trySet(store, queues, payloads, "messages at QoS 0 are written to disk");
       }
       return new BrokerInternals(

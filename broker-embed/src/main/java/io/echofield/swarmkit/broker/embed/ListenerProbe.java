@@ -29,23 +29,10 @@ final class ListenerProbe {
 
   private final String clientId = ID_PREFIX + UUID.randomUUID();
   private final CountDownLatch probeReceived = new CountDownLatch(1);
-  private final Runnable whileConnected;
-
-  /**
-   * @param whileConnected runs while the broker has a connection of the probe
-   */
-  ListenerProbe(Runnable whileConnected) {
-    this.whileConnected = whileConnected;
-  }
-
-  Runnable whileConnected() {
-    return whileConnected;
-  }
 
   /** Called for each client that connects to this broker. */
   void onConnect(String connectingId) {
     if (connectingId.equals(clientId)) {
-      whileConnected.run();
       probeReceived.countDown();
     }
   }

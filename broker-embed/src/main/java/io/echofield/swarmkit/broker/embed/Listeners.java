@@ -77,9 +77,7 @@ record Listeners(BindAddress plain, int port, Optional<Tls> tls) {
       tlsPort = Optional.of(ports.get(1));
       tls.get()
           .key()
-          .requireServed(
-              new InetSocketAddress(tls.get().bind().connectAddress(), ports.get(1)),
-              probe.whileConnected());
+          .requireServed(new InetSocketAddress(tls.get().bind().connectAddress(), ports.get(1)));
     }
     return new BrokerEndpoints(plain.text(), ports.get(0), ProcessHandle.current().pid(), tlsPort);
   }

@@ -51,14 +51,13 @@ record OwnKey(Bytes pin, List<Bytes> allPins) {
    *
    * @throws BrokerException if the listener presents a different key, or the handshake fails
    */
-  void requireServed(InetSocketAddress listener, Runnable whileConnected) throws BrokerException {
+  void requireServed(InetSocketAddress listener) throws BrokerException {
     try (Socket plain = new Socket()) {
       plain.connect(listener, HANDSHAKE_MILLIS_MAX);
       plain.setSoTimeout(HANDSHAKE_MILLIS_MAX);
       String host = listener.getAddress().getHostAddress();
       try (SSLSocket socket = (SSLSocket) Tls.pinned(pin).wrap(plain, host, listener.getPort())) {
         socket.startHandshake();
-        whileConnected.run();
       }
     } catch (IOException e) {
       throw new BrokerException(

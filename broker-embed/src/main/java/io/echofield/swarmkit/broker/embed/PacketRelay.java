@@ -62,7 +62,6 @@ final class PacketRelay implements PublishInboundInterceptor {
     // This interceptor runs before the authorizer, so it skips unauthorised packets and lets the
     // authorizer reject them.
     if (!policy.isTransferPacket(topic)
-        || AccessAuthorizer.payloadBytes(packet) > BrokerLimits.SMALL_BYTES_MAX
         || AccessAuthenticator.accountOf(input.getConnectionInformation())
             .filter(account -> policy.mayPublish(account, topic))
             .isEmpty()) {

@@ -11,7 +11,6 @@ import io.echofield.swarmkit.broker.BrokerException;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 
@@ -32,12 +31,8 @@ final class StoreBuckets {
   /**
    * Reads all keys and sessions. HiveMQ ignores errors while it loads a store, and would then fail
    * each client that needs the damaged part.
-   *
-   * @return the sizes of the stored values that {@link DeliveryWindow} counts
    */
-  static IntSummaryStatistics requireReadable(Injector parts)
-      throws ReflectiveOperationException, BrokerException {
-    IntSummaryStatistics sizes = new IntSummaryStatistics();
+  static void requireReadable(Injector parts) throws ReflectiveOperationException, BrokerException {
     try {
       for (Class<?> store :
           List.of(
@@ -46,7 +41,7 @@ final class StoreBuckets {
               PublishPayloadLocalPersistence.class,
               RetainedMessageLocalPersistence.class)) {
         for (Object bucket : of(parts, store)) {
-          readKeys(bucket, sizes);
+          readKeys(bucket);
         }
       }
       var sessions = parts.getInstance(ClientSessionLocalPersistence.class);
@@ -55,7 +50,6 @@ final class StoreBuckets {
           Object unused = sessions.getSession(client, /* expiry */ false, /* will */ false);
         }
       }
-      return sizes;
     } catch (InvocationTargetException | RuntimeException e) {
       throw new BrokerException(
           BrokerException.Reason.FAILED,
@@ -64,22 +58,15 @@ final class StoreBuckets {
     }
   }
 
-  private static void readKeys(Object bucket, IntSummaryStatistics sizes)
-      throws ReflectiveOperationException {
+  private static void readKeys(Object bucket) throws ReflectiveOperationException {
     Object transaction = call(call(bucket, "getEnvironment"), "beginReadonlyTransaction");
     try {
       // A store uses the transaction of the current thread.
       Object cursor = call(call(bucket, "getStore"), "openCursor");
       Method next = method("Cursor", "getNext");
       Method key = method("Cursor", "getKey");
-      Method value = method("Cursor", "getValue");
-      Method length = value.getReturnType().getMethod("getLength");
       while ((Boolean) next.invoke(cursor)) {
         key.invoke(cursor);
-        int bytes = (Integer) length.invoke(value.invoke(cursor));
-        if (bytes > DeliveryWindow.UNCOUNTED_BYTES_MAX) {
-          sizes.accept(bytes);
-        }
       }
     } finally {
       method("Transaction", "abort").invoke(transaction);

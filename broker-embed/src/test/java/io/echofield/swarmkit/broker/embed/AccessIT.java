@@ -182,7 +182,7 @@ class AccessIT {
       assertThat(node.told().getTopicAliasMaximum()).isEqualTo(BrokerLimits.TOPIC_ALIASES_MAX);
       assertThat(node.told().getMaximumPacketSize()).isEqualTo(BrokerLimits.PACKET_BYTES_MAX);
       assertThat(node.told().isSharedSubscriptionAvailable()).isFalse();
-      int room = BrokerLimits.SMALL_BYTES_MAX - 100;
+      int room = BrokerLimits.PACKET_BYTES_MAX - 100;
       assertThat(node.publish("swarm/health/n1", "x".repeat(room), false)).isZero();
     }
     try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -193,8 +193,8 @@ class AccessIT {
   @Test
   void anOverlargePacketEndsTheConnection() throws Exception {
     try (Socket raw = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      // A CONNECT that announces 2,097,151 more bytes than its header, and none of them.
-      raw.getOutputStream().write(new byte[] {0x10, (byte) 0xff, (byte) 0xff, 0x7f});
+      // A CONNECT that announces 65,537 more bytes than its header, and none of them.
+      raw.getOutputStream().write(new byte[] {0x10, (byte) 0x81, (byte) 0x80, 0x04});
       assertThat(readUntilClosed(raw)).hasSizeLessThan(64);
     }
   }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.echofield.swarmkit.core.id.Bytes;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -20,8 +21,9 @@ import java.util.concurrent.ThreadLocalRandom;
  * <p>Paho allocates whatever length a packet announces, up to 256 MiB, before the link can refuse
  * it. This stream cuts the payload of a PUBLISH longer than {@value #PACKET_BYTES_MAX} bytes to
  * that length and discards the rest. Paho still acknowledges the packet, and the link refuses it
- * for its size. Any other packet of that length is an error. A read that timed out may be repeated,
- * as on a socket.
+ * for its size. Long properties of such a packet are left out first, because they would shorten the
+ * payload to a legal size. Any other packet of that length is an error. A read that timed out may
+ * be repeated, as on a socket.
  *
  * <p>Paho decodes a payload byte by byte, which takes longer than decrypting it. So it gets only
  * the beginning of a long PUBLISH at QoS 0, and a ticket in place of the rest; {@link #restore}
@@ -46,6 +48,9 @@ final class PacketLimiter extends InputStream {
   private static final int PREFIX_BYTES = 512;
 
   private static final int TICKET_BYTES = 64;
+
+  /** Largest length of properties that takes one byte. */
+  private static final int SHORT_PROPERTIES_BYTES_MAX = 127;
 
   private final InputStream input;
   private final Runnable onPingResponse;
@@ -72,6 +77,11 @@ final class PacketLimiter extends InputStream {
   // Position in the body, and the end of a topic that must be replaced, or 0.
   private int bodyPassed;
   private int illegalTopicEnd;
+
+  // Where properties are replaced by the length 0, and how many of their bytes are still to skip.
+  private int propertiesStart;
+  private long propertiesToDrop;
+  private boolean isMqtt5;
 
   // Position in a PUBACK or SUBACK, and the length of a SUBACK's properties as far as it is read.
   private int ackPosition;
@@ -133,7 +143,7 @@ final class PacketLimiter extends InputStream {
     if (ticket.length > 0 && bodyToPass <= ticket.length) {
       return passTicket(target, offset);
     }
-    int count = input.read(target, offset, Math.min(length, bodyToPass - ticket.length));
+    int count = readBody(target, offset, Math.min(length, bodyToPass - ticket.length));
     bodyToPass -= Math.max(count, 0);
     for (int i = Math.max(0, Short.BYTES - bodyPassed);
         i < Math.min(count, illegalTopicEnd - bodyPassed);
@@ -151,6 +161,29 @@ final class PacketLimiter extends InputStream {
           (byte) (isReasonCode(type, next) ? ReasonCodes.toPaho(type, next) : next);
     }
     return count;
+  }
+
+  private int readBody(byte[] target, int offset, int length) throws IOException {
+    if (propertiesToDrop == 0) {
+      return input.read(target, offset, length);
+    }
+    if (bodyPassed < propertiesStart) {
+      return input.read(target, offset, Math.min(length, propertiesStart - bodyPassed));
+    }
+    while (propertiesToDrop > 0) {
+      int skipped = discard(propertiesToDrop);
+      if (skipped < 0) {
+        return -1;
+      }
+      propertiesToDrop -= skipped;
+    }
+    target[offset] = 0;
+    return 1;
+  }
+
+  /** Skips up to this many bytes, and returns their number; -1 if the stream ended. */
+  private int discard(long bytes) throws IOException {
+    return input.read(new byte[(int) Math.min(bytes, BUFFER_BYTES)]);
   }
 
   /**
@@ -206,7 +239,7 @@ final class PacketLimiter extends InputStream {
   /** Reads the next packet's fixed header. Returns false if the stream ended. */
   private boolean nextHeader() throws IOException {
     while (bodyToDrop > 0) {
-      int skipped = input.read(new byte[(int) Math.min(bodyToDrop, BUFFER_BYTES)]);
+      int skipped = discard(bodyToDrop);
       if (skipped < 0) {
         return false;
       }
@@ -229,15 +262,16 @@ final class PacketLimiter extends InputStream {
     return true;
   }
 
-  private void beginPacket(int announced) throws IOException {
-    int passed = Math.min(announced, PACKET_BYTES_MAX);
-    if (passed < announced && (header[0] & 0xf0) >> 4 != PUBLISH) {
-      throw new IOException("packet of " + announced + " bytes that is not a PUBLISH");
+  private void beginPacket(int length) throws IOException {
+    int type = (header[0] & 0xf0) >> 4;
+    if (length > PACKET_BYTES_MAX && type != PUBLISH) {
+      throw new IOException("packet of " + length + " bytes that is not a PUBLISH");
     }
-    illegalTopicEnd =
-        (header[0] & 0xf0) >> 4 == PUBLISH && passed > Short.BYTES
-            ? findIllegalTopicEnd(passed)
-            : 0;
+    isMqtt5 |= type == CONNACK && length > 2; // Only MQTT 5 has properties.
+    propertiesToDrop = isMqtt5 && length > PACKET_BYTES_MAX ? findLongProperties(length) : 0;
+    long announced = length - Math.max(0, propertiesToDrop - 1);
+    int passed = (int) Math.min(announced, PACKET_BYTES_MAX);
+    illegalTopicEnd = type == PUBLISH && passed > Short.BYTES ? findIllegalTopicEnd(passed) : 0;
     bodyPassed = 0;
     ticket = new byte[passed > 2 * PREFIX_BYTES && beginsPayloadEarly() ? TICKET_BYTES : 0];
     remainder = ByteBuffer.allocate(ticket.length > 0 ? passed - PREFIX_BYTES : 0);
@@ -252,7 +286,33 @@ final class PacketLimiter extends InputStream {
     ackPosition = 0;
     propertiesLeft = 0;
     propertiesKnown = false;
-    bodyToDrop = (long) announced - passed;
+    bodyToDrop = announced - passed;
+  }
+
+  /**
+   * Sets {@link #propertiesStart} for the next PUBLISH. Returns the size of its properties with
+   * their length, or 0 if they are short.
+   */
+  private int findLongProperties(int bodyBytes) throws IOException {
+    input.mark(PACKET_BYTES_MAX);
+    try {
+      DataInputStream body = new DataInputStream(input);
+      boolean hasPacketId = (header[0] & 0x06) != 0;
+      propertiesStart = Short.BYTES + body.readUnsignedShort() + (hasPacketId ? Short.BYTES : 0);
+      body.readFully(new byte[propertiesStart - Short.BYTES]);
+      int length = 0;
+      int digits = 0;
+      for (int digit = 0x80; digit >= 0x80 && digits < Integer.BYTES; digits++) {
+        digit = body.readUnsignedByte();
+        length |= (digit & 0x7f) << (7 * digits);
+      }
+      if (propertiesStart + digits + length > bodyBytes) {
+        throw new IOException("invalid length of MQTT properties");
+      }
+      return length > SHORT_PROPERTIES_BYTES_MAX ? digits + length : 0;
+    } finally {
+      input.reset();
+    }
   }
 
   /**

@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -20,9 +21,11 @@ import org.eclipse.paho.mqttv5.common.packet.MqttDataTypes;
 import org.eclipse.paho.mqttv5.common.packet.MqttProperties;
 import org.eclipse.paho.mqttv5.common.packet.MqttPublish;
 import org.eclipse.paho.mqttv5.common.packet.MqttWireMessage;
+import org.eclipse.paho.mqttv5.common.packet.UserProperty;
 import org.eclipse.paho.mqttv5.common.packet.util.VariableByteInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PacketLimiterTest {
@@ -49,6 +52,44 @@ class PacketLimiterTest {
     System.arraycopy(large, bodyAt, cut, cut.length - LIMIT, LIMIT);
     assertThat(new PacketLimiter(new ByteArrayInputStream(join(large, next))).readAllBytes())
         .isEqualTo(join(cut, next));
+  }
+
+  @ParameterizedTest(name = "properties of {0} bytes, payload of {1}, QoS {2}")
+  @CsvSource({
+    "12000, 59000, 1",
+    "12000, 200000, 1",
+    "60000, 30000, 0",
+    "120000, 4, 1",
+    "120000, 0, 0"
+  })
+  void longPropertiesNeverMakeACutPayloadLookWhole(int propertyBytes, int payloadBytes, int qos)
+      throws Exception {
+    Random random = new Random(1);
+    byte[] payload = new byte[payloadBytes];
+    random.nextBytes(payload);
+    MqttProperties properties = new MqttProperties();
+    properties.setUserProperties(
+        Collections.nCopies(4, new UserProperty("p", "p".repeat(propertyBytes / 4))));
+    MqttPublish sent =
+        new MqttPublish("t", new MqttMessage(payload, qos, false, properties), properties);
+    sent.setMessageId(qos);
+    byte[] connack = {0x20, 3, 0, 0, 0};
+    byte[] next = packet(PUBACK, 2);
+
+    byte[] passed =
+        readAll(
+            new PacketLimiter(new Stuttering(join(connack, sent.serialize(), next), random)),
+            random);
+
+    assertThat(passed).endsWith(next);
+    byte[] packet = Arrays.copyOfRange(passed, connack.length, passed.length - next.length);
+    byte[] seen =
+        ((MqttPublish) MqttWireMessage.createWireMessage(packet)).getMessage().getPayload();
+    if (payloadBytes <= 65_536) {
+      assertThat(seen).hasSameSizeAs(payload).isEqualTo(payload);
+    } else {
+      assertThat(seen).hasSizeGreaterThan(65_536);
+    }
   }
 
   @Test
