@@ -35,6 +35,10 @@ public record BrokerMessage(
    * signs.
    */
   public boolean hasLegalTopic() {
+    return isLegalTopic(topic);
+  }
+
+  static boolean isLegalTopic(String topic) {
     return !topic.isEmpty()
         && !topic.contains("#")
         && !topic.contains("+")

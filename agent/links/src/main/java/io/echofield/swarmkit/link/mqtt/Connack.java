@@ -13,6 +13,7 @@ import java.util.Optional;
  *
  * @param code 0 if accepted; otherwise the reason as in section 3.2.2.2 of MQTT 5 or 3.2.2.3 of
  *     3.1.1
+ * @param sessionPresent whether the broker has resumed a session
  * @param receiveMaximum maximum number of unacknowledged publishes
  * @param packetBytesMax the broker's maximum packet size; {@link Integer#MAX_VALUE} if unspecified
  * @param qosMax the highest QoS that the broker supports
@@ -26,6 +27,7 @@ import java.util.Optional;
  */
 record Connack(
     int code,
+    boolean sessionPresent,
     int receiveMaximum,
     int packetBytesMax,
     int qosMax,
@@ -66,6 +68,7 @@ record Connack(
     }
     ByteBuffer in = ByteBuffer.wrap(body.toArray(), 1, body.size() - 1);
     Parser parser = new Parser(in.get() & 0xff);
+    parser.sessionPresent = (in.get(0) & 1) != 0;
     try {
       if (in.hasRemaining()) { // Only MQTT 5 has properties.
         int length = readVarInt(in);
@@ -83,6 +86,7 @@ record Connack(
   /** Collects the properties of a CONNACK. Absent ones keep their defaults. */
   private static final class Parser {
     private final int code;
+    private boolean sessionPresent;
     private int receiveMaximum = RECEIVE_MAXIMUM_DEFAULT;
     private int packetBytesMax = Integer.MAX_VALUE;
     private int qosMax = 2;
@@ -132,6 +136,7 @@ record Connack(
     Connack build() {
       return new Connack(
           code,
+          sessionPresent,
           receiveMaximum,
           packetBytesMax,
           qosMax,

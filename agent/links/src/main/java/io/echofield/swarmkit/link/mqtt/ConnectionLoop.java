@@ -77,9 +77,17 @@ final class ConnectionLoop<L extends BrokerConnection.Listener> {
    * Closes the connection and waits for the thread. {@code wake} must end any wait of the service.
    */
   void close(Runnable wake) {
+    close(wake, 0);
+  }
+
+  /** Closes the connection, but first gives the service this long to finish its work on it. */
+  void close(Runnable wake, long graceMillis) {
     closing.countDown();
-    negotiator.abort(); // Do not interrupt the thread, because it may be inside Paho.
     wake.run();
+    if (graceMillis > 0) {
+      Daemons.awaitEnd(thread, graceMillis);
+    }
+    negotiator.abort(); // Do not interrupt the thread, because it may be inside Paho.
     Daemons.awaitEnd(
         thread, BrokerConnection.DISCONNECT_TIMEOUT_MILLIS + PahoThreads.END_MILLIS_MAX);
   }

@@ -13,6 +13,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Subscribes at QoS 1 with a persistent session, so that the broker keeps each message until the
@@ -25,6 +26,15 @@ public final class DurableSubscriber implements AutoCloseable {
 
   private static final long POLL_MILLIS = 1_000;
 
+  /** Time for which a stop waits until the broker has read the last acknowledgements. */
+  private static final long CLOSE_MILLIS_MAX = 1_000;
+
+  /** Pause after which a resumed session is taken to have delivered its queue. */
+  private static final long QUIET_MILLIS = 500;
+
+  /** Maximum number of such periods for which a new filter waits. */
+  private static final int QUIET_WAITS_MAX = 10;
+
   private final List<String> filters;
   private final Runnable onChange;
   private final ConnectionLoop<Inbox> loop;
@@ -32,6 +42,7 @@ public final class DurableSubscriber implements AutoCloseable {
   private final Semaphore freeBytes = new Semaphore(QUEUE_BYTES_MAX);
   private final Semaphore wakeUps = new Semaphore(0);
 
+  private volatile boolean connected;
   private volatile List<String> subscribed;
   private volatile Optional<String> failure = Optional.of("not connected yet");
 
@@ -96,7 +107,29 @@ public final class DurableSubscriber implements AutoCloseable {
 
   private String serve(AcceptedConnection<Inbox> accepted)
       throws ConnectException, InterruptedException {
+    connected = true;
+    try {
+      String reason = receive(accepted);
+      if (loop.isClosed()) {
+        // Acknowledgements wait in Paho's queue. The broker answers after it has read them.
+        accepted.connection().pingAndWait();
+      }
+      return reason;
+    } finally {
+      connected = false;
+    }
+  }
 
+  private String receive(AcceptedConnection<Inbox> accepted)
+      throws ConnectException, InterruptedException {
+    if (accepted.connack().filter(Connack::sessionPresent).isPresent()
+        && !subscribed.containsAll(filters)) {
+      awaitQueued(accepted.listener());
+    }
+    if (loop.isClosed()) {
+      return "closed";
+    }
+    accepted.listener().repeats.onSubscribe();
     Optional<String> refusal = subscribe(accepted.connection());
     if (refusal.isPresent()) {
       return refusal.get();
@@ -109,6 +142,16 @@ public final class DurableSubscriber implements AutoCloseable {
       loop.logIfStable();
     }
     return accepted.listener().endReason.orElse("closed");
+  }
+
+  /** Waits for the session's queue, so that {@link RetainedRepeats} knows what it contains. */
+  private void awaitQueued(Inbox inbox) throws InterruptedException {
+    for (int i = 0; i < QUIET_WAITS_MAX && !loop.isClosed(); i++) {
+      boolean unused = wakeUps.tryAcquire(QUIET_MILLIS, TimeUnit.MILLISECONDS);
+      if (!inbox.active.getAndSet(false)) {
+        return;
+      }
+    }
   }
 
   /** Brings the session's filters up to date, and returns the broker's refusal, if any. */
@@ -149,7 +192,8 @@ public final class DurableSubscriber implements AutoCloseable {
           queue.clear();
           freeBytes.release(QUEUE_BYTES_MAX);
           wakeUps.release();
-        });
+        },
+        connected ? CLOSE_MILLIS_MAX : 0);
   }
 
   /** Receives the events of one connection from Paho's threads. */
@@ -157,6 +201,10 @@ public final class DurableSubscriber implements AutoCloseable {
 
     /** MQTT 3.1.1 sends the retained messages at each subscription. */
     private final boolean skipsRetained;
+
+    private final RetainedRepeats repeats =
+        new RetainedRepeats(filters.stream().filter(one -> !subscribed.contains(one)).toList());
+    private final AtomicBoolean active = new AtomicBoolean();
 
     private volatile Optional<String> endReason = Optional.empty();
 
@@ -171,7 +219,8 @@ public final class DurableSubscriber implements AutoCloseable {
 
     @Override
     public void onMessage(String topic, byte[] payload, boolean retained, Runnable acknowledge) {
-      if (retained && skipsRetained) {
+      active.set(true);
+      if (retained && (skipsRetained || repeats.isRepeat(topic, payload))) {
         acknowledge.run();
         return;
       }

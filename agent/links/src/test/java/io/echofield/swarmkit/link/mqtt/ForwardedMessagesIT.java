@@ -97,6 +97,39 @@ class ForwardedMessagesIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStopJustAfterTheFirstSubscriptionRepeatsNoRetainedMessage(boolean oldVersion)
+      throws Exception {
+    try (TcpProxy proxy = TcpProxy.to(broker.port(), OnlyMqtt311.refusing())) {
+      int port = oldVersion ? proxy.port() : broker.port();
+      try (OrderedPublisher publisher = OrderedPublisher.start(at(port), "writer", 128)) {
+        assertThat(publishAll(publisher, message("a/old", 1, true))).isEmpty();
+        subscribe(port, List.of()).close();
+        try (DurableSubscriber reader = subscribe(port, List.of())) {
+          assertThat(publishAll(publisher, message("a/1", 1, false), message("a/old", 1, true)))
+              .isEmpty();
+          assertThat(List.of(next(reader).topic(), next(reader).topic(), next(reader).topic()))
+              .containsExactly("a/old", "a/1", "a/old");
+        }
+      }
+    }
+  }
+
+  @Test
+  void aStopDeliversTheLastAcknowledgement() throws Exception {
+    try (OrderedPublisher publisher = OrderedPublisher.start(at(broker.port()), "writer", 128)) {
+      for (int i = 0; i < 10; i++) {
+        try (DurableSubscriber reader = subscribe(broker.port(), FILTERS)) {
+          assertThat(publishAll(publisher, message("a/" + i, 1, false))).isEmpty();
+          var received = await().until(reader::poll, Optional::isPresent).orElseThrow();
+          assertThat(received.message().topic()).isEqualTo("a/" + i);
+          received.acknowledge().run();
+        }
+      }
+    }
+  }
+
   @Test
   void aTopicThatPahoCannotReadDoesNotBreakTheConnection() throws Exception {
     try (DurableSubscriber reader = subscribe(broker.port(), FILTERS)) {

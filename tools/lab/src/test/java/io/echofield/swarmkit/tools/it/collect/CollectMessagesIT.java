@@ -26,7 +26,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -208,7 +207,7 @@ class CollectMessagesIT {
   void aVanAndADriveCarryOverlappingBatchesAndBringBackReceipts() throws Exception {
     int stationPort = FreePort.find();
     fleet.join(VAN, "accept: {carry: 20MB}\n");
-    joinWithSource("http: {links: '127.0.0.1:" + stationPort + "'}\n", "");
+    fleet.join(STATION, "http: {links: '127.0.0.1:" + stationPort + "'}\n" + source(), "");
     fleet.start(STATION);
     for (String machine : List.of(BASE, STATION)) {
       fleet.type(
@@ -241,7 +240,7 @@ class CollectMessagesIT {
 
   @Test
   void aRenamedSourceDeliversItsSpoolAndItsBrokersQueueAndThenRetires() throws Exception {
-    joinWithSource("", hubLink());
+    fleet.join(STATION, source(), hubLink());
     spoolOneAndStop();
     publish("sensors/tank", "2");
     editStation("name: sensors, topics: ['#']", "name: other, topics: [other]");
@@ -280,12 +279,6 @@ class CollectMessagesIT {
     publish("sensors/tank", "1");
     awaitWaiting(1);
     fleet.stop(STATION);
-  }
-
-  /** Joining ends with a stop, after which the broker may repeat a message that was under way. */
-  private void joinWithSource(String config, String links) throws Exception {
-    fleet.join(STATION, config, links);
-    Files.writeString(fleet.file(STATION, "config.yaml"), source(), StandardOpenOption.APPEND);
   }
 
   private void editStation(String old, String replacement) throws IOException {
