@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature;
 
+import io.echofield.swarmkit.broker.MissedMessages;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
 import io.echofield.swarmkit.setting.BrokerAddress;
@@ -33,6 +34,12 @@ public interface MachineBrokers {
 
   /** Whether the node is configured to run an embedded broker. */
   boolean hasEmbedded();
+
+  /**
+   * Returns what the embedded broker has dropped instead of delivering it to this client of {@link
+   * #clientSettings}, since the last call; empty if nothing.
+   */
+  Optional<MissedMessages> takeMissed(String clientId);
 
   /**
    * Returns the address and login for a separate connection. On the embedded broker, it may read

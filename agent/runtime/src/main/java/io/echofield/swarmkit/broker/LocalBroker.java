@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.broker;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -38,6 +39,14 @@ public interface LocalBroker {
    */
   default List<String> droppedTopics(String account) {
     return List.of();
+  }
+
+  /**
+   * Returns what a client of the account {@link BrokerAccess#AGENT_ACCOUNT} has missed since the
+   * last call; empty if nothing. Does not block.
+   */
+  default Optional<MissedMessages> takeMissed(String clientId) {
+    return Optional.empty();
   }
 
   /**

@@ -1,30 +1,24 @@
 package io.echofield.swarmkit.broker.embed;
 
-import com.hivemq.extension.sdk.api.async.Async;
 import com.hivemq.extension.sdk.api.auth.PublishAuthorizer;
 import com.hivemq.extension.sdk.api.auth.SubscriptionAuthorizer;
 import com.hivemq.extension.sdk.api.auth.parameter.PublishAuthorizerInput;
 import com.hivemq.extension.sdk.api.auth.parameter.PublishAuthorizerOutput;
 import com.hivemq.extension.sdk.api.auth.parameter.SubscriptionAuthorizerInput;
 import com.hivemq.extension.sdk.api.auth.parameter.SubscriptionAuthorizerOutput;
-import com.hivemq.extension.sdk.api.packets.disconnect.DisconnectReasonCode;
 import com.hivemq.extension.sdk.api.packets.publish.AckReasonCode;
 import com.hivemq.extension.sdk.api.packets.publish.PublishPacket;
 import com.hivemq.extension.sdk.api.packets.subscribe.SubackReasonCode;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.link.LinkThread;
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Checks each publish, will and subscription of an admitted client with {@link AccessPolicy}. */
 final class AccessAuthorizer implements PublishAuthorizer, SubscriptionAuthorizer {
   private final AccessPolicy policy;
-  private final LargeRetainedMessages retained;
+  private final ToolMessagePacer pacer;
 
-  AccessAuthorizer(AccessPolicy policy, LargeRetainedMessages retained) {
-    this.retained = retained;
+  AccessAuthorizer(AccessPolicy policy, ToolMessagePacer pacer) {
+    this.pacer = pacer;
     this.policy = policy;
   }
 
@@ -39,11 +33,11 @@ final class AccessAuthorizer implements PublishAuthorizer, SubscriptionAuthorize
                     policy.mayPublish(account, topic)
                         || policy.mayRelayHealth(account, topic, payload(publish)))
             .orElse(false);
-    if (payloadBytes(publish) > BrokerLimits.SMALL_BYTES_MAX
-        && !ClientIds.isTool(input.getClientInformation().getClientId())) {
-      output.disconnectClient(DisconnectReasonCode.PACKET_TOO_LARGE);
-    } else if (allowed) {
+    if (allowed) {
       output.authorizeSuccessfully();
+      if (ClientIds.isTool(input.getClientInformation().getClientId())) {
+        pacer.pace(publish, output);
+      }
     } else {
       output.failAuthorization(AckReasonCode.NOT_AUTHORIZED, "not your topic");
     }
@@ -67,12 +61,6 @@ final class AccessAuthorizer implements PublishAuthorizer, SubscriptionAuthorize
             .orElse(false);
     if (allowed) {
       output.authorizeSuccessfully();
-      long delayMillis = retained.reserveTurn(filter, LinkThread.monoMillis());
-      if (delayMillis > 0) {
-        Async<?> answer = output.async(Duration.ofMillis(delayMillis).plusMinutes(1));
-        CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, Runnable::run)
-            .execute(answer::resume);
-      }
     } else {
       output.failAuthorization(
           SubackReasonCode.NOT_AUTHORIZED, "not authorised to subscribe to this topic");

@@ -2,20 +2,26 @@ package io.echofield.swarmkit.broker.embed;
 
 import com.google.common.util.concurrent.Futures;
 import com.hivemq.bootstrap.ClientConnection;
+import com.hivemq.bootstrap.netty.ChannelHandlerNames;
 import com.hivemq.extension.sdk.api.ExtensionMain;
+import com.hivemq.extension.sdk.api.client.ClientContext;
+import com.hivemq.extension.sdk.api.packets.general.Qos;
 import com.hivemq.extension.sdk.api.parameter.ExtensionStartInput;
 import com.hivemq.extension.sdk.api.parameter.ExtensionStartOutput;
 import com.hivemq.extension.sdk.api.parameter.ExtensionStopInput;
 import com.hivemq.extension.sdk.api.parameter.ExtensionStopOutput;
 import com.hivemq.extension.sdk.api.services.Services;
 import com.hivemq.extension.sdk.api.services.admin.AdminService;
-import io.echofield.swarmkit.broker.BrokerAccess;
+import com.hivemq.extension.sdk.api.services.publish.RetainedMessageStore;
+import io.echofield.swarmkit.broker.MissedMessages;
+import io.echofield.swarmkit.link.LinkThread;
 import io.netty.channel.Channel;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * Applies the access policy to the broker's clients.
@@ -28,17 +34,12 @@ final class AccessExtension implements ExtensionMain {
   private final AccessPolicy policy;
   private final PacketRelay relay;
   private final DropLog drops;
+  private final BiConsumer<String, MissedMessages> misses;
   private final UnstoredAcknowledgements acknowledgements;
   private final CompletableFuture<BrokerInternals> internals = new CompletableFuture<>();
   private final Logins logins = new Logins();
-  private final HeapReserve heap = new HeapReserve();
-  private final LoginBudget loginBudget = new LoginBudget(heap::isLow);
-  private final Semaphore largePackets = new Semaphore(BrokerLimits.LARGE_PACKETS_MAX);
-  private final SlowSubscribers slowSubscribers = new SlowSubscribers();
-  private final DeliveryWindow window = new DeliveryWindow(BrokerTuning::setDeliveryWindow);
-  // A listener can be reached only through one of its connections.
-  private final ListenerProbe probe =
-      new ListenerProbe(() -> loginBudget.install(internals.join().channels()));
+  private final AgentBacklogs backlogs = new AgentBacklogs();
+  private final ListenerProbe probe = new ListenerProbe();
   private final StoreSyncPeriod syncPeriod = new StoreSyncPeriod();
 
   // These fields are set in extensionStart, with admin last. They are cached because Services is a
@@ -47,7 +48,12 @@ final class AccessExtension implements ExtensionMain {
   private volatile LargeRetainedMessages retained;
   private volatile AdminService admin;
 
-  AccessExtension(AccessPolicy policy, UnstoredAcknowledgements acknowledgements, DropLog drops) {
+  AccessExtension(
+      AccessPolicy policy,
+      UnstoredAcknowledgements acknowledgements,
+      DropLog drops,
+      BiConsumer<String, MissedMessages> misses) {
+    this.misses = misses;
     this.drops = drops;
     this.acknowledgements = acknowledgements;
     this.policy = policy;
@@ -56,9 +62,6 @@ final class AccessExtension implements ExtensionMain {
 
   /** Supplies the broker's internal components. Must be called once the broker has started. */
   void attach(BrokerInternals started) {
-    if (admin != null && window.hasInheritedLargePayloads()) {
-      retained.restore(Futures.getUnchecked(started.retainedMessages().getWithWildcards("#")));
-    }
     internals.complete(started);
     relay.attach(started);
   }
@@ -73,10 +76,6 @@ final class AccessExtension implements ExtensionMain {
     return probe;
   }
 
-  DeliveryWindow window() {
-    return window;
-  }
-
   StoreSyncPeriod syncPeriod() {
     return syncPeriod;
   }
@@ -84,15 +83,29 @@ final class AccessExtension implements ExtensionMain {
   /** Removes everything that belongs to removed accounts. Call it only while the broker runs. */
   void evict() {
     retained.forgetEvicted();
-    eviction.run(() -> internals.join().retainedMessages().getWithWildcards("#"));
+    eviction.run(this::retainedTopics);
+  }
+
+  private Future<Set<String>> retainedTopics() {
+    return internals.join().retainedMessages().getWithWildcards("#");
   }
 
   @Override
   public void extensionStart(ExtensionStartInput input, ExtensionStartOutput output) {
     AccessAuthenticator authenticator = new AccessAuthenticator(policy, logins, syncPeriod);
-    retained = new LargeRetainedMessages(policy, Services.retainedMessageStore());
-    AccessAuthorizer authorizer = new AccessAuthorizer(policy, retained);
-    ToolMessageFilter filter = new ToolMessageFilter(policy, window, retained, drops);
+    RetainedMessageStore store = Services.retainedMessageStore();
+    retained =
+        new LargeRetainedMessages(
+            policy,
+            store,
+            () -> Futures.getUnchecked(retainedTopics()),
+            acknowledgements.isInMemory());
+    AccessAuthorizer authorizer =
+        new AccessAuthorizer(
+            policy, new ToolMessagePacer(backlogs, internals::join, store, misses));
+    ToolMessageFilter filter =
+        new ToolMessageFilter(policy, internals::join, retained, drops, misses);
+    Services.eventRegistry().setClientLifecycleEventListener(provider -> filter);
     ClientIdMarker clientIds = new ClientIdMarker(policy, probe);
     Services.interceptorRegistry()
         .setConnectInboundInterceptorProvider(
@@ -107,11 +120,17 @@ final class AccessExtension implements ExtensionMain {
         .setClientInitializer(
             (client, context) -> {
               String clientId = client.getClientInformation().getClientId();
-              context.addPublishInboundInterceptor(ClientIds.isTool(clientId) ? filter : relay);
-              installToolHandlers(clientId);
-              var unused =
-                  internals.thenAccept(
-                      parts -> limitMemory(parts.connections().get(clientId), clientId));
+              if (ClientIds.isTool(clientId)) {
+                initialiseTool(clientId, context, filter);
+              } else {
+                context.addPublishInboundInterceptor(relay);
+              }
+              if (acknowledgements.isInMemory()) {
+                // HiveMQ limits only the queues of QoS 0 in bytes, and this store is discarded
+                // anyway.
+                context.addPublishInboundInterceptor(
+                    (message, changed) -> changed.getPublishPacket().setQos(Qos.AT_MOST_ONCE));
+              }
             });
     long startNanos = System.nanoTime();
     eviction =
@@ -119,47 +138,15 @@ final class AccessExtension implements ExtensionMain {
             policy,
             logins,
             Services.clientService(),
-            Services.retainedMessageStore(),
+            store,
             () -> TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
     admin = Services.adminService();
   }
 
   /**
-   * Replaces the limits of a login with those of a client; {@code connection} is null if it has
-   * ended.
-   */
-  private void limitMemory(ClientConnection connection, String clientId) {
-    if (connection == null) {
-      return;
-    }
-    Channel channel = connection.getChannel();
-    Consumer<String> disconnect = reason -> DisconnectLog.close(channel, clientId, reason);
-    // Nodes limit their own rate, and may be on slow links.
-    boolean node = !ClientIds.isTool(clientId) && !ClientIds.isAnonymous(clientId);
-    channel
-        .eventLoop()
-        .execute(
-            () -> {
-              if (!channel.isActive() || channel.pipeline().get(ReadThrottle.class) != null) {
-                return;
-              }
-              LoginBudget.onLogin(channel);
-              new ReadThrottle(
-                      largePackets, node ? Optional.empty() : Optional.of(heap::isLow), disconnect)
-                  .install(channel);
-              if (!node && !ClientIds.ownerOf(clientId).equals(BrokerAccess.AGENT_ACCOUNT)) {
-                slowSubscribers.watch(channel, disconnect);
-              }
-            });
-  }
-
-  /**
    * Installs the handlers of a tool's connection. During startup, this waits for {@link #attach}.
    */
-  private void installToolHandlers(String clientId) {
-    if (!ClientIds.isTool(clientId)) {
-      return;
-    }
+  private void initialiseTool(String clientId, ClientContext context, ToolMessageFilter filter) {
     ClientConnection connection =
         internals
             .copy()
@@ -167,14 +154,45 @@ final class AccessExtension implements ExtensionMain {
             .join()
             .connections()
             .get(clientId);
-    if (connection != null) {
-      PublishBackpressure.install(connection.getChannel());
-      // The node's other own account shows the full disk in Home Assistant, so it must not stall.
-      String account = ClientIds.ownerOf(clientId);
-      if (account.equals(BrokerAccess.AGENT_ACCOUNT) || !account.startsWith("-")) {
-        acknowledgements.install(connection.getChannel());
-      }
+    if (connection == null) {
+      return;
     }
+    Channel channel = connection.getChannel();
+    PublishBackpressure backpressure = new PublishBackpressure(channel);
+    context.addPublishInboundInterceptor(
+        (input, output) -> {
+          if (input.getPublishPacket().getQos() == Qos.AT_MOST_ONCE) {
+            backpressure.onIntercepted(AccessAuthorizer.payloadBytes(input.getPublishPacket()));
+          }
+          filter.onInboundPublish(input, output);
+        });
+    if (ClientIds.isAgent(clientId)) {
+      backlogs.onLogin(clientId);
+      context.addPublishOutboundInterceptor(
+          (input, output) ->
+              backlogs.onSent(
+                  clientId,
+                  AccessAuthorizer.payloadBytes(input.getPublishPacket()),
+                  LinkThread.monoMillis()));
+    }
+    // This runs before HiveMQ sends the CONNACK.
+    channel
+        .eventLoop()
+        .execute(
+            () -> {
+              if (!channel.isActive()) {
+                return;
+              }
+              backpressure.install();
+              channel
+                  .pipeline()
+                  .addAfter(ChannelHandlerNames.MQTT_MESSAGE_ENCODER, null, new ToolPacketLimit());
+              // The node's other own account shows the full disk in Home Assistant, so it must not
+              // stall.
+              if (ClientIds.isAgent(clientId) || !ClientIds.ownerOf(clientId).startsWith("-")) {
+                acknowledgements.install(channel);
+              }
+            });
   }
 
   @Override

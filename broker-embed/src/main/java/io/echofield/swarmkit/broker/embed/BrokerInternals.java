@@ -2,6 +2,7 @@ package io.echofield.swarmkit.broker.embed;
 
 import com.google.inject.Injector;
 import com.hivemq.embedded.EmbeddedHiveMQ;
+import com.hivemq.mqtt.topic.SubscriberWithIdentifiers;
 import com.hivemq.mqtt.topic.tree.LocalTopicTree;
 import com.hivemq.persistence.clientqueue.ClientQueueLocalPersistence;
 import com.hivemq.persistence.clientqueue.ClientQueueXodusLocalPersistence;
@@ -12,6 +13,8 @@ import io.echofield.swarmkit.broker.BrokerException;
 import io.netty.channel.group.ChannelGroup;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Internal components of a running broker that its extension API does not expose. They may change
@@ -22,12 +25,15 @@ final class BrokerInternals {
   private final ConnectionPersistence connections;
   private final RetainedMessagePersistence retainedMessages;
   private final ChannelGroup channels;
+  private final Optional<QueuedPayloads> payloads;
 
   BrokerInternals(
       LocalTopicTree subscriptions,
       ConnectionPersistence connections,
       RetainedMessagePersistence retainedMessages,
-      ChannelGroup channels) {
+      ChannelGroup channels,
+      Optional<QueuedPayloads> payloads) {
+    this.payloads = payloads;
     this.subscriptions = subscriptions;
     this.connections = connections;
     this.retainedMessages = retainedMessages;
@@ -50,6 +56,19 @@ final class BrokerInternals {
     return channels;
   }
 
+  /** Returns the total size of the large payloads that this process has queued on disk. */
+  long queuedLargeBytes() {
+    return payloads.map(QueuedPayloads::largeBytes).orElse(0L);
+  }
+
+  /** Returns the IDs of the agent's own clients that have subscribed to a topic. */
+  List<String> agentSubscribers(String topic) {
+    return subscriptions.findTopicSubscribers(topic).getSubscribers().stream()
+        .map(SubscriberWithIdentifiers::getSubscriber)
+        .filter(ClientIds::isAgent)
+        .toList();
+  }
+
   /**
    * Looks up HiveMQ's internal components, and installs {@link QueuedPayloads} in the client queues
    * if the JVM permits.
@@ -59,19 +78,21 @@ final class BrokerInternals {
     try {
       Injector parts = injector(broker);
       Object queues = parts.getInstance(ClientQueueLocalPersistence.class);
+      QueuedPayloads payloads = null;
       if (queues instanceof ClientQueueXodusLocalPersistence) {
         StoreBuckets.requireReadable(parts);
         syncPeriod.whenCollecting(() -> StoreSyncPeriod.lengthen(parts));
         Field store = ClientQueueXodusLocalPersistence.class.getDeclaredField("payloadPersistence");
         store.setAccessible(true);
-        QueuedPayloads payloads = new QueuedPayloads((PublishPayloadPersistence) store.get(queues));
+        payloads = new QueuedPayloads((PublishPayloadPersistence) store.get(queues));
         FinalFields.trySet(store, queues, payloads, "messages at QoS 0 are written to disk");
       }
       return new BrokerInternals(
           parts.getInstance(LocalTopicTree.class),
           parts.getInstance(ConnectionPersistence.class),
           parts.getInstance(RetainedMessagePersistence.class),
-          parts.getInstance(ChannelGroup.class));
+          parts.getInstance(ChannelGroup.class),
+          Optional.ofNullable(payloads));
     } catch (ReflectiveOperationException e) {
       throw new BrokerException(
           BrokerException.Reason.FAILED, "this version of HiveMQ is not supported", e);

@@ -3,21 +3,16 @@ package io.echofield.swarmkit.broker.embed;
 /** The limits of the embedded broker, each with its effect. */
 final class BrokerLimits {
   /**
-   * Maximum packet size: a payload of 1 MiB with its topic and properties. A larger packet closes
-   * the connection (MQTT 5: reason 149).
+   * Maximum packet size, except of a tool that has logged in. A larger packet closes the connection
+   * (MQTT 5: reason 149). The largest frame of a node has 48 KiB. Payloads above this size are
+   * called large.
    */
-  static final int PACKET_BYTES_MAX = (1 << 20) + 1_024;
+  static final int PACKET_BYTES_MAX = 65_536;
 
-  /**
-   * Maximum size of a login, and of a node's payload, whose largest frame has 48 KiB. More closes
-   * the connection. Messages above this size are called large.
-   */
-  static final int SMALL_BYTES_MAX = 65_536;
+  /** Maximum packet size of a tool: a payload of 1 MiB with its topic and properties. */
+  static final int TOOL_PACKET_BYTES_MAX = (1 << 20) + 1_024;
 
-  /** Maximum number of large packets that are read at the same time. Further ones wait. */
-  static final int LARGE_PACKETS_MAX = 4;
-
-  /** Size of the queues on disk above which large messages are dropped. */
+  /** Total size of the large messages queued on disk. Further ones are dropped. */
   static final long QUEUED_BYTES_MAX = 512L << 20;
 
   /**

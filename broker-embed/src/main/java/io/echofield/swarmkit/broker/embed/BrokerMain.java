@@ -44,6 +44,9 @@ final class BrokerMain {
     System.setOut(new PrintStream(System.err, true, UTF_8));
     ChildLogging.install();
     DisconnectLog.install(details -> report(agent, ChildProtocol.encodeClosed(details)));
+    MissLog misses =
+        MissLog.install(
+            (client, missed) -> report(agent, ChildProtocol.encodeMissed(client, missed)));
     InputStream commands = System.in;
     BrokerSettings settings = ChildProtocol.decode(commands);
     InProcessBroker broker =
@@ -52,7 +55,8 @@ final class BrokerMain {
             List.of(args).contains(ChildCommand.IN_MEMORY),
             configuration -> {},
             step -> report(agent, ChildProtocol.encodeAwaits(step)),
-            dropped -> report(agent, ChildProtocol.encodeDropped(dropped)));
+            dropped -> report(agent, ChildProtocol.encodeDropped(dropped)),
+            misses::count);
     Daemons.start("agent-watch", () -> processCommands(commands, broker));
     try {
       agent.write(ChildProtocol.encodeReady(broker.start(state -> {})));

@@ -39,10 +39,7 @@ final class BrokerTuning {
    * Bytes of QoS 0 messages that may wait for a client that reads slowly; further ones are dropped.
    * It leaves room for the values behind the largest message.
    */
-  static final int QOS_0_BYTES_PER_CLIENT_MAX = BrokerLimits.PACKET_BYTES_MAX + 256 * 1024;
-
-  /** Messages that HiveMQ reads from a queue by default, even if the window is smaller. */
-  private static final int POLL_MESSAGES = 50;
+  static final int QOS_0_BYTES_PER_CLIENT_MAX = BrokerLimits.TOOL_PACKET_BYTES_MAX + 256 * 1024;
 
   private static final List<String> LOGGERS =
       List.of("com.hivemq", "migrations", "jetbrains.exodus", "io.netty", "oshi", "com.sun.jna");
@@ -61,16 +58,8 @@ final class BrokerTuning {
     InternalConfigurations.MANAGED_EXTENSION_EXECUTOR_SHUTDOWN_TIMEOUT_SEC.set(
         STOP_WAIT_SECONDS_MAX);
     InternalConfigurations.QOS_0_MEMORY_LIMIT_PER_CLIENT_BYTES.set(QOS_0_BYTES_PER_CLIENT_MAX);
-    setDeliveryWindow(IN_FLIGHT_MESSAGES_MAX);
+    InternalConfigurations.MAX_INFLIGHT_WINDOW_SIZE_MESSAGES = IN_FLIGHT_MESSAGES_MAX;
     InternalConfigurations.JMX_REPORTER_ENABLED.set(false);
-  }
-
-  /**
-   * Sets how many messages are loaded and sent to a subscriber at a time, from its next batch on.
-   */
-  static void setDeliveryWindow(int messages) {
-    InternalConfigurations.MAX_INFLIGHT_WINDOW_SIZE_MESSAGES = messages;
-    InternalConfigurations.PUBLISH_POLL_BATCH_SIZE = Math.min(messages, POLL_MESSAGES);
   }
 
   /** Sets the broker's loggers to WARN unless they have a level; changes no other logging. */

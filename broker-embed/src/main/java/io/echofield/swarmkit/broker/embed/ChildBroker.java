@@ -7,8 +7,12 @@ import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.LocalBroker;
+import io.echofield.swarmkit.broker.MissedMessages;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -30,6 +34,7 @@ public final class ChildBroker implements LocalBroker {
   private final String classPath;
   private final Duration startTimeout;
   private final RandomGenerator random;
+  private final Map<String, MissedMessages> missedByClient = new ConcurrentHashMap<>();
 
   // Guarded by this object's monitor.
   @GuardedBy("this")
@@ -93,7 +98,8 @@ public final class ChildBroker implements LocalBroker {
               startTimeout,
               random,
               access,
-              onChange);
+              onChange,
+              (client, missed) -> missedByClient.merge(client, missed, MissedMessages::plus));
       supervisor = starting;
     }
     try {
@@ -124,6 +130,11 @@ public final class ChildBroker implements LocalBroker {
   @Override
   public synchronized List<String> droppedTopics(String account) {
     return supervisor == null ? List.of() : supervisor.droppedTopics(account);
+  }
+
+  @Override
+  public Optional<MissedMessages> takeMissed(String clientId) {
+    return Optional.ofNullable(missedByClient.remove(clientId));
   }
 
   @Override

@@ -24,8 +24,12 @@ final class ChildCommand {
   /** The argument with which the child stores nothing. */
   static final String IN_MEMORY = "in-memory";
 
-  /** Heap of the child. If it is too small, the child exits and is restarted. */
-  static final int HEAP_MEBIBYTES_MAX = 48;
+  /**
+   * Maximum heap of the child, which takes only what it needs. HiveMQ loads up to 6 MiB of large
+   * messages for each subscriber; see BrokerMemoryIT. If the heap is too small, the child exits and
+   * is restarted.
+   */
+  static final int HEAP_MEBIBYTES_MAX = 160;
 
   /** Class path entry of the broker's jars, relative to a distribution's home. */
   private static final String BROKER_JARS = String.join(File.separator, "", "lib", "broker", "*");
@@ -92,7 +96,7 @@ final class ChildCommand {
             "-XX:ErrorFile=" + folders.temporary().resolve("hs_err.log"),
             // The store's cache defaults to 60 % of the heap, too much to restart with 25 MB of
             // messages.
-            "-Dexodus.memoryUsagePercentage=12",
+            "-Dexodus.memoryUsage=" + (6 << 20),
             "-Dio.netty.allocator.numDirectArenas=1",
             "-Dio.netty.allocator.numHeapArenas=1",
             // Netty's two arenas allocate chunks of 512 KiB instead of 4 MiB.

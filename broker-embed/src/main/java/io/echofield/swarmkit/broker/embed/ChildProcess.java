@@ -7,6 +7,7 @@ import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerException.Reason;
 import io.echofield.swarmkit.broker.BrokerSettings;
+import io.echofield.swarmkit.broker.MissedMessages;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.machine.Daemons;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +40,7 @@ final class ChildProcess {
   private static final Logger LOG = LoggerFactory.getLogger(ChildBroker.class);
 
   private final Process process;
+  private final BiConsumer<String, MissedMessages> onMissed;
   private final LastLines lastLines = new LastLines();
   private final Map<String, List<String>> droppedTopicsByAccount = new ConcurrentHashMap<>();
   private final CompletableFuture<BrokerEndpoints> ready = new CompletableFuture<>();
@@ -45,7 +48,8 @@ final class ChildProcess {
   /** A description of the startup step that the child is waiting for. */
   private volatile String startupStep = "its process";
 
-  private ChildProcess(Process process) {
+  private ChildProcess(Process process, BiConsumer<String, MissedMessages> onMissed) {
+    this.onMissed = onMissed;
     this.process = process;
   }
 
@@ -54,13 +58,14 @@ final class ChildProcess {
    *
    * @throws BrokerException if the program does not exist, or ends before it has read the settings
    */
-  static ChildProcess launch(List<String> arguments, BrokerSettings settings)
+  static ChildProcess launch(
+      List<String> arguments, BrokerSettings settings, BiConsumer<String, MissedMessages> onMissed)
       throws BrokerException {
     ProcessBuilder builder = new ProcessBuilder(arguments);
     ChildCommand.cleanEnvironment(builder.environment());
     ChildProcess child;
     try {
-      child = new ChildProcess(builder.start());
+      child = new ChildProcess(builder.start(), onMissed);
     } catch (IOException e) {
       throw new BrokerException(Reason.FAILED, "cannot start " + arguments.get(0), e);
     }
@@ -257,11 +262,14 @@ final class ChildProcess {
     closed.ifPresent(details -> LOG.info("broker connection=closed {}", details));
     Optional<DroppedTopic> dropped = ChildProtocol.parseDropped(line);
     dropped.ifPresent(this::onDropped);
+    var missed = ChildProtocol.parseMissed(line);
+    missed.ifPresent(entry -> onMissed.accept(entry.getKey(), entry.getValue()));
     if (listening.isEmpty()
         && failed.isEmpty()
         && step.isEmpty()
         && closed.isEmpty()
-        && dropped.isEmpty()) {
+        && dropped.isEmpty()
+        && missed.isEmpty()) {
       lastLines.add(line);
     }
   }

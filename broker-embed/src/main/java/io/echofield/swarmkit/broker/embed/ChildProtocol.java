@@ -8,6 +8,7 @@ import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerException.Reason;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
+import io.echofield.swarmkit.broker.MissedMessages;
 import io.echofield.swarmkit.broker.TlsListener;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -15,6 +16,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,9 +25,9 @@ import java.util.Optional;
  * <p>The agent sends the settings once, then commands: {@link #ADMIT} with a new table of accounts,
  * or {@link #STOP} for a clean stop. The end of the stream means that the agent is gone. The child
  * sends lines {@code awaits STEP} during its start, then one {@code ready HOST PORT PID TLS_PORT}
- * or {@code failed REASON MESSAGE}, {@code closed DETAILS} when it closes a connection, and {@code
- * dropped ACCOUNT CAUSE TOPIC}. All other lines are log output. Both sides always have the same
- * version.
+ * or {@code failed REASON MESSAGE}, {@code closed DETAILS} when it closes a connection, {@code
+ * dropped ACCOUNT CAUSE TOPIC}, and {@code missed CLIENT OTHER TOO_LARGE TOPIC}. All other lines
+ * are log output. Both sides always have the same version.
  */
 final class ChildProtocol {
   static final int STOP = 'S';
@@ -34,6 +36,7 @@ final class ChildProtocol {
   private static final String AWAITS_PREFIX = "swarmkit-broker awaits ";
   private static final String CLOSED_PREFIX = "swarmkit-broker closed ";
   private static final String DROPPED_PREFIX = "swarmkit-broker dropped ";
+  private static final String MISSED_PREFIX = "swarmkit-broker missed ";
   private static final String READY_PREFIX = "swarmkit-broker ready ";
   private static final String NO_PORT = "-";
   private static final String FAILED_PREFIX = "swarmkit-broker failed ";
@@ -114,6 +117,13 @@ final class ChildProtocol {
             + String.join(" ", dropped.account(), dropped.cause().name(), dropped.topic()));
   }
 
+  static byte[] encodeMissed(String clientId, MissedMessages missed) {
+    String topic = DisconnectLog.sanitise(missed.topic());
+    return line(
+        MISSED_PREFIX
+            + String.join(" ", clientId, "" + missed.other(), "" + missed.tooLarge(), topic));
+  }
+
   static byte[] encodeReady(BrokerEndpoints endpoints) {
     String tlsPort = endpoints.tlsPort().map(String::valueOf).orElse(NO_PORT);
     return line(
@@ -144,6 +154,18 @@ final class ChildProtocol {
     }
     String[] words = line.substring(DROPPED_PREFIX.length()).split(" ", 3);
     return Optional.of(new DroppedTopic(words[0], DroppedTopic.Cause.valueOf(words[1]), words[2]));
+  }
+
+  /** Returns the client ID and content of a {@code missed} line; empty for any other line. */
+  static Optional<Map.Entry<String, MissedMessages>> parseMissed(String line) {
+    if (!line.startsWith(MISSED_PREFIX)) {
+      return Optional.empty();
+    }
+    String[] words = line.substring(MISSED_PREFIX.length()).split(" ", 4);
+    return Optional.of(
+        Map.entry(
+            words[0],
+            new MissedMessages(Long.parseLong(words[1]), Long.parseLong(words[2]), words[3])));
   }
 
   /** Returns the startup step of an {@code awaits} line; empty for any other line. */

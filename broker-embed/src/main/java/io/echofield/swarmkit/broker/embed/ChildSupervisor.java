@@ -7,6 +7,7 @@ import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerException.Reason;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerState;
+import io.echofield.swarmkit.broker.MissedMessages;
 import io.echofield.swarmkit.broker.TlsListener;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.machine.Daemons;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -64,6 +66,7 @@ final class ChildSupervisor {
   private final Duration startTimeout;
   private final RandomGenerator random;
   private final Consumer<BrokerState> onChange;
+  private final BiConsumer<String, MissedMessages> onMissed;
   private final CountDownLatch stopSignal = new CountDownLatch(1);
 
   // Guarded by this object's monitor.
@@ -96,13 +99,15 @@ final class ChildSupervisor {
       Duration startTimeout,
       RandomGenerator random,
       BrokerAccess access,
-      Consumer<BrokerState> onChange) {
+      Consumer<BrokerState> onChange,
+      BiConsumer<String, MissedMessages> onMissed) {
     this.classPath = classPath;
     this.folders = folders;
     this.startTimeout = startTimeout;
     this.random = random;
     this.access = access;
     this.onChange = onChange;
+    this.onMissed = onMissed;
   }
 
   /** Starts the first child and, once it listens, the thread that watches it. */
@@ -182,7 +187,7 @@ final class ChildSupervisor {
     if (inMemory) {
       arguments.add(ChildCommand.IN_MEMORY);
     }
-    ChildProcess newChild = ChildProcess.launch(arguments, given);
+    ChildProcess newChild = ChildProcess.launch(arguments, given, onMissed);
     synchronized (accountsLock) {
       BrokerAccess latest;
       synchronized (this) {

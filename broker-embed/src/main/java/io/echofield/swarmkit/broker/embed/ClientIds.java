@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.broker.embed;
 
+import io.echofield.swarmkit.broker.BrokerAccess;
 import java.util.regex.Pattern;
 
 /**
@@ -44,6 +45,16 @@ final class ClientIds {
 
   static boolean isTool(String clientId) {
     return clientId.startsWith(TOOL_PREFIX);
+  }
+
+  /** Whether the client belongs to the account with which the broker's own node reads sensors. */
+  static boolean isAgent(String clientId) {
+    return clientId.startsWith(ofTool(BrokerAccess.AGENT_ACCOUNT, ""));
+  }
+
+  /** Returns the ID that a tool has chosen. */
+  static String withoutPrefix(String toolClientId) {
+    return toolClientId.split(PURPOSE_SEPARATOR, 2)[1];
   }
 
   /** Returns the node or tool to which a client ID belongs. */

@@ -6,8 +6,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import com.hivemq.logging.EventLog;
 import io.echofield.swarmkit.core.text.Texts;
-import io.netty.channel.Channel;
-import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -31,9 +29,6 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
    */
   static final int LINES_MAX = 20;
 
-  /** The ID that HiveMQ logs for a client that has not sent one. */
-  static final String NO_CLIENT_ID = "UNKNOWN";
-
   private static final int TEXT_CHARACTERS_MAX = 300;
 
   /** The format of {@link EventLog#clientWasDisconnected}. */
@@ -55,23 +50,19 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
 
   /** Attaches the appender to this JVM's broker. Call it after {@link ChildLogging#install}. */
   static void install(Consumer<String> output) {
-    Logger events = (Logger) LoggerFactory.getLogger(EventLog.EVENT_CLIENT_DISCONNECTED);
-    DisconnectLog log =
-        new DisconnectLog(output, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    listen(
+        EventLog.EVENT_CLIENT_DISCONNECTED,
+        new DisconnectLog(output, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
+  }
+
+  /** Sends one kind of HiveMQ's events only to this appender. */
+  static void listen(String kind, AppenderBase<ILoggingEvent> log) {
+    Logger events = (Logger) LoggerFactory.getLogger(kind);
     log.setContext(events.getLoggerContext());
     log.start();
     events.setAdditive(false);
     events.setLevel(Level.DEBUG);
     events.addAppender(log);
-  }
-
-  /** Closes a connection, and reports it as HiveMQ would. */
-  static void close(Channel connection, String clientId, String reason) {
-    if (connection.isActive() && connection.remoteAddress() instanceof InetSocketAddress client) {
-      LoggerFactory.getLogger(EventLog.EVENT_CLIENT_DISCONNECTED)
-          .debug(CLOSED_BY_BROKER, clientId, client.getHostString(), reason);
-    }
-    var unused = connection.close();
   }
 
   @Override
@@ -89,7 +80,7 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
   void onClosed(String clientId, String address, String reason) {
     // HiveMQ also reports a failed handshake when a client hangs up. A client with an ID has
     // completed its handshake.
-    boolean hungUp = !clientId.equals(NO_CLIENT_ID) && reason.startsWith("SSL handshake failed");
+    boolean hungUp = !clientId.equals("UNKNOWN") && reason.startsWith("SSL handshake failed");
     if (hungUp || clientId.startsWith(ListenerProbe.ID_PREFIX)) {
       return;
     }

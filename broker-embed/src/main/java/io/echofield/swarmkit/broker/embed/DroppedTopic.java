@@ -7,8 +7,9 @@ record DroppedTopic(String account, Cause cause, String topic) {
     DENIED("the account may not write this topic"),
     DENIED_WILL("the account may not use this topic for its will"),
     LONG_TOPIC("the topic is too long"),
+    TOO_LARGE("the broker has closed the connection"),
     QUEUES_FULL("too many large messages are queued for slow or absent subscribers"),
-    NOT_RETAINED("too many large messages are retained; it went only to current subscribers");
+    NOT_RETAINED("too much is retained; it went only to current subscribers");
 
     private final String text;
 

@@ -11,18 +11,18 @@ import io.echofield.swarmkit.broker.BrokerException.Reason;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.LocalBroker;
+import io.echofield.swarmkit.broker.MissedMessages;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.LinkThread;
 import java.util.ArrayList;
-import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +46,7 @@ public final class InProcessBroker implements LocalBroker {
   private final Consumer<NavigableMap<String, String>> configurationEditor;
   private final Consumer<String> stepListener;
   private final Consumer<DroppedTopic> dropListener;
+  private final BiConsumer<String, MissedMessages> missListener;
 
   /**
    * Lock for the account table. It is held only briefly, even while the broker starts or removes
@@ -82,7 +83,13 @@ public final class InProcessBroker implements LocalBroker {
    */
   InProcessBroker(
       BrokerSettings settings, Consumer<NavigableMap<String, String>> configurationEditor) {
-    this(settings, /* inMemory= */ false, configurationEditor, step -> {}, dropped -> {});
+    this(
+        settings,
+        /* inMemory= */ false,
+        configurationEditor,
+        step -> {},
+        dropped -> {},
+        (client, missed) -> {});
   }
 
   /**
@@ -93,12 +100,14 @@ public final class InProcessBroker implements LocalBroker {
       boolean inMemory,
       Consumer<NavigableMap<String, String>> configurationEditor,
       Consumer<String> stepListener,
-      Consumer<DroppedTopic> dropListener) {
+      Consumer<DroppedTopic> dropListener,
+      BiConsumer<String, MissedMessages> missListener) {
     this.inMemory = inMemory;
     this.settings = settings;
     this.configurationEditor = configurationEditor;
     this.stepListener = stepListener;
     this.dropListener = dropListener;
+    this.missListener = missListener;
     this.access = settings.access();
   }
 
@@ -114,7 +123,8 @@ public final class InProcessBroker implements LocalBroker {
         new AccessExtension(
             createAccessControl(pins),
             new UnstoredAcknowledgements(folders, inMemory),
-            new DropLog(dropListener, LinkThread::monoMillis));
+            new DropLog(dropListener, LinkThread::monoMillis),
+            missListener);
     folders.prepare();
     requested.requireFree();
     NavigableMap<String, String> configuration = requested.configuration();
@@ -129,8 +139,7 @@ public final class InProcessBroker implements LocalBroker {
     try {
       stepListener.accept("its code and stored messages to load");
       startWithTimeout(broker, requested);
-      BrokerInternals internals =
-          BrokerInternals.of(broker, extension.syncPeriod(), extension.window());
+      BrokerInternals internals = BrokerInternals.of(broker, extension.syncPeriod());
       extension.attach(internals);
       stepListener.accept("an answer on its own port");
       BrokerEndpoints endpoints = requested.requireLive(listeners(extension), extension.probe());
@@ -139,14 +148,8 @@ public final class InProcessBroker implements LocalBroker {
       }
       stepListener.accept("the removal of former accounts");
       extension.evict();
-      ScheduledExecutorService timer = StalledLogins.watch(internals.channels());
-      // By then, the queues of the previous process have been delivered or have expired.
-      var unused =
-          timer.schedule(
-              () -> extension.window().inherit(new IntSummaryStatistics()),
-              BrokerLimits.SESSION_EXPIRY_SECONDS_MAX,
-              TimeUnit.SECONDS);
-      runningBroker = new RunningBroker(broker, extension, timer);
+      runningBroker =
+          new RunningBroker(broker, extension, StalledLogins.watch(internals.channels()));
       listener = onChange;
       return endpoints;
     } catch (BrokerException e) {

@@ -6,56 +6,58 @@ import com.hivemq.extension.sdk.api.services.publish.RetainedPublish;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
- * Limits the retained messages above {@link BrokerLimits#SMALL_BYTES_MAX}. HiveMQ loads 25 retained
- * messages at a time for each new subscription, whatever their size. Thread-safe.
+ * Limits the tools' retained messages above {@link BrokerLimits#PACKET_BYTES_MAX}, and all of them
+ * if the store is in RAM. HiveMQ loads 25 retained messages at a time for each new subscription,
+ * whatever their size. Thread-safe.
  */
 final class LargeRetainedMessages {
   /** Maximum total size. Further messages are delivered, but not retained. */
   static final int BYTES_MAX = 4 << 20;
 
-  /** Rate at which all new subscriptions together may load them. */
-  private static final int BYTES_PER_MILLI = 4_000;
+  /** What a smaller message takes in a store in RAM. */
+  private static final int MESSAGE_BYTES_MIN = 1_024;
 
   private final AccessPolicy policy;
   private final RetainedMessageStore store;
+  private final Supplier<Set<String>> storedTopics;
+  private final int uncountedBytesMax;
 
   @GuardedBy("this")
   private final Map<String, Integer> bytesByTopic = new HashMap<>();
 
   @GuardedBy("this")
-  private long nextLoadMillis = Long.MIN_VALUE;
+  private boolean restored;
 
-  LargeRetainedMessages(AccessPolicy policy, RetainedMessageStore store) {
+  LargeRetainedMessages(
+      AccessPolicy policy,
+      RetainedMessageStore store,
+      Supplier<Set<String>> storedTopics,
+      boolean inMemory) {
     this.policy = policy;
     this.store = store;
+    this.storedTopics = storedTopics;
+    this.uncountedBytesMax = inMemory ? 0 : BrokerLimits.PACKET_BYTES_MAX;
   }
 
-  /** Counts the stored messages of these topics. Blocks while it reads them. */
-  void restore(Set<String> topics) {
-    for (String topic : topics) {
-      if (!policy.isSwarmTopic(topic)) {
-        store
-            .getRetainedMessage(topic)
-            .join()
-            .flatMap(RetainedPublish::getPayload)
-            .ifPresent(payload -> tryReplace(topic, payload.remaining()));
-      }
-    }
-  }
-
-  /** Returns whether a topic's new message may be retained. If not, deletes its outdated one. */
+  /**
+   * Returns whether a topic's new message may be retained. If not, deletes its outdated one. For
+   * the first large message, it blocks while it reads the store.
+   */
   synchronized boolean tryReplace(String topic, int bytes) {
-    bytesByTopic.remove(topic);
-    if (bytes <= BrokerLimits.SMALL_BYTES_MAX) {
-      return true;
+    if (bytes > uncountedBytesMax && !restored) {
+      restored = true;
+      restore();
     }
-    if (bytesMatching("#") + bytes > BYTES_MAX) {
+    bytesByTopic.remove(topic);
+    if (bytes > uncountedBytesMax
+        && bytesByTopic.values().stream().mapToLong(size -> size).sum() + bytes > BYTES_MAX) {
       var unused = store.remove(topic);
       return false;
     }
-    bytesByTopic.put(topic, bytes);
+    count(topic, bytes);
     return true;
   }
 
@@ -64,22 +66,20 @@ final class LargeRetainedMessages {
     bytesByTopic.keySet().removeIf(topic -> !policy.shouldKeepRetained(topic, Set.of()));
   }
 
-  /** Reserves a turn for a new subscription, and returns how many milliseconds it must wait. */
-  synchronized long reserveTurn(String filter, long monoMillis) {
-    int bytes = bytesMatching(filter);
-    if (bytes == 0) {
-      return 0;
+  @GuardedBy("this")
+  private void restore() {
+    for (String topic : storedTopics.get()) {
+      if (!policy.isSwarmTopic(topic)) {
+        var stored = store.getRetainedMessage(topic).join().flatMap(RetainedPublish::getPayload);
+        count(topic, stored.isPresent() ? stored.get().remaining() : 0);
+      }
     }
-    long turnMillis = Math.max(monoMillis, nextLoadMillis);
-    nextLoadMillis = turnMillis + bytes / BYTES_PER_MILLI;
-    return turnMillis - monoMillis;
   }
 
   @GuardedBy("this")
-  private int bytesMatching(String filter) {
-    return bytesByTopic.entrySet().stream()
-        .filter(entry -> TopicFilters.covers(filter, entry.getKey()))
-        .mapToInt(Map.Entry::getValue)
-        .sum();
+  private void count(String topic, int bytes) {
+    if (bytes > uncountedBytesMax) {
+      bytesByTopic.put(topic, Math.max(MESSAGE_BYTES_MIN, bytes));
+    }
   }
 }

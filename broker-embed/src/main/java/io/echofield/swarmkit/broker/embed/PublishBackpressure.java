@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.broker.embed;
 
 import com.hivemq.bootstrap.netty.ChannelHandlerNames;
+import com.hivemq.mqtt.message.MessageWithID;
 import com.hivemq.mqtt.message.QoS;
 import com.hivemq.mqtt.message.puback.PUBACK;
 import com.hivemq.mqtt.message.publish.PUBLISH;
@@ -10,39 +11,60 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
- * Stops reading from a client that has reached the Receive Maximum, until the broker has caught up.
+ * Stops reading from a tool until the broker has caught up with its messages.
  *
- * <p>HiveMQ would disconnect such a client (MQTT 5 section 3.3.4). A bridge of mosquitto 2.0.11
- * exceeds the limit with any large backlog, and sends the same messages after each reconnect. Runs
- * on the connection's thread.
+ * <p>HiveMQ would read however far its store is behind, and disconnect an MQTT 5 client that
+ * exceeds the Receive Maximum (MQTT 5 section 3.3.4). A bridge of mosquitto 2.0.11 does that with
+ * any large backlog, and sends the same messages after each reconnect. Runs on the connection's
+ * thread.
  */
 final class PublishBackpressure extends ChannelDuplexHandler {
-  private int unacknowledgedCount;
+  /** Size of the unfinished messages at which reading stops. */
+  private static final int PENDING_BYTES_MAX = 256 * 1_024;
+
+  /** A smaller payload counts as this much, so that the Receive Maximum applies too. */
+  private static final int MESSAGE_BYTES_MIN = PENDING_BYTES_MAX / BrokerLimits.RECEIVE_MAXIMUM;
+
+  private final Channel channel;
+  private final Map<Integer, PUBLISH> unacknowledgedById = new HashMap<>();
+  private int pendingBytes;
   private boolean paused;
   private boolean releasing;
 
-  /** Replaces HiveMQ's flow control handler, which only MQTT 5 connections have. Thread-safe. */
-  static void install(Channel channel) {
+  PublishBackpressure(Channel channel) {
+    this.channel = channel;
+  }
+
+  /** Takes the place of HiveMQ's flow control handler, which only MQTT 5 connections have. */
+  void install() {
     String name = ChannelHandlerNames.MQTT_5_FLOW_CONTROL_HANDLER;
-    channel
-        .eventLoop()
-        .execute(
-            () -> {
-              if (channel.pipeline().get(name) != null) {
-                channel.pipeline().replace(name, name, new PublishBackpressure());
-              }
-            });
+    if (channel.pipeline().get(name) != null) {
+      channel.pipeline().remove(name);
+    }
+    channel.pipeline().addBefore(ChannelHandlerNames.MQTT_MESSAGE_BARRIER, name, this);
+  }
+
+  /**
+   * Reports that a message at QoS 0, which gets no acknowledgement, has reached the interceptor.
+   * Thread-safe.
+   */
+  void onIntercepted(int payloadBytes) {
+    channel.eventLoop().execute(() -> finish(payloadBytes));
   }
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
-    if (message instanceof PUBLISH publish && publish.getQoS() != QoS.AT_MOST_ONCE) {
-      unacknowledgedCount++;
-      if (unacknowledgedCount >= BrokerLimits.RECEIVE_MAXIMUM) {
+    if (message instanceof PUBLISH publish
+        && (publish.getQoS() == QoS.AT_MOST_ONCE
+            || unacknowledgedById.putIfAbsent(publish.getPacketIdentifier(), publish) == null)) {
+      pendingBytes += Math.max(MESSAGE_BYTES_MIN, publish.getPayload().length);
+      if (pendingBytes >= PENDING_BYTES_MAX) {
         paused = true;
-        context.channel().config().setAutoRead(false);
+        channel.config().setAutoRead(false);
       }
     }
     super.channelRead(context, message);
@@ -56,8 +78,8 @@ final class PublishBackpressure extends ChannelDuplexHandler {
       return;
     }
     if (message instanceof PUBREC refusal && refusal.getReasonCode().isError()) {
-      // No PUBREL follows a refusal (MQTT 5 section 4.3.3). HiveMQ would keep the message in RAM,
-      // and discard the next one with this packet ID as a duplicate.
+      // No PUBREL follows a refusal (MQTT 5 section 4.3.3), so HiveMQ would discard the next
+      // message with this packet ID as a duplicate.
       releasing = true;
       context.fireChannelRead(new PUBREL(refusal.getPacketIdentifier()));
       releasing = false;
@@ -65,12 +87,22 @@ final class PublishBackpressure extends ChannelDuplexHandler {
     // Count PUBREC rather than PUBCOMP, which answers a PUBREL that a paused connection would never
     // read.
     if (message instanceof PUBACK || message instanceof PUBREC) {
-      unacknowledgedCount = Math.max(0, unacknowledgedCount - 1);
-      if (paused && unacknowledgedCount < BrokerLimits.RECEIVE_MAXIMUM) {
-        paused = false;
-        context.channel().config().setAutoRead(true);
+      PUBLISH publish = unacknowledgedById.remove(((MessageWithID) message).getPacketIdentifier());
+      if (publish != null) {
+        finish(publish.getPayload().length);
+        // At QoS 2, HiveMQ keeps this object until the PUBREL, only to recognise a duplicate.
+        publish.setPayload(null);
       }
     }
     super.write(context, message, promise);
+  }
+
+  private void finish(int payloadBytes) {
+    // Messages that arrived together with the CONNECT were not counted.
+    pendingBytes = Math.max(0, pendingBytes - Math.max(MESSAGE_BYTES_MIN, payloadBytes));
+    if (paused && pendingBytes < PENDING_BYTES_MAX) {
+      paused = false;
+      channel.config().setAutoRead(true);
+    }
   }
 }

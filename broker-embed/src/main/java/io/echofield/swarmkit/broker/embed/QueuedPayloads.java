@@ -20,9 +20,8 @@ final class QueuedPayloads implements PublishPayloadPersistence {
   static final int BYTES_MAX = 2 << 20;
 
   private final PublishPayloadPersistence store;
-  private final DeliveryWindow window;
 
-  /** Stored payloads that are still in RAM, so that their subscribers share one copy. */
+  /** Large stored payloads that are still in RAM, so that their subscribers share one copy. */
   private final Map<Long, byte[]> loadedById = new MapMaker().weakValues().makeMap();
 
   // Guarded by this object's monitor.
@@ -34,8 +33,17 @@ final class QueuedPayloads implements PublishPayloadPersistence {
   @GuardedBy("this")
   private int totalBytes;
 
-  QueuedPayloads(PublishPayloadPersistence store, DeliveryWindow window) {
-    this.window = window;
+  // The large payloads that this process has queued on disk.
+  @GuardedBy("this")
+  private final Map<Long, Integer> largeBytesById = new HashMap<>();
+
+  @GuardedBy("this")
+  private final Multiset<Long> largeReferences = HashMultiset.create();
+
+  @GuardedBy("this")
+  private long largeBytes;
+
+  QueuedPayloads(PublishPayloadPersistence store) {
     this.store = store;
   }
 
@@ -46,7 +54,7 @@ final class QueuedPayloads implements PublishPayloadPersistence {
     String caller =
         StackWalker.getInstance().walk(calls -> calls.skip(1).findFirst()).get().getMethodName();
     if (!caller.equals("addQos0Publish") || !tryKeepInMemory(payload, id)) {
-      window.onQueued(id, payload.length);
+      countStored(id, payload.length);
       store.add(payload, id);
     }
   }
@@ -62,7 +70,7 @@ final class QueuedPayloads implements PublishPayloadPersistence {
 
   private byte[] load(long id) {
     byte[] payload = store.get(id);
-    return payload == null || payload.length <= DeliveryWindow.UNCOUNTED_BYTES_MAX
+    return payload == null || payload.length <= BrokerLimits.PACKET_BYTES_MAX
         ? payload
         : loadedById.merge(id, payload, (first, second) -> first);
   }
@@ -70,7 +78,7 @@ final class QueuedPayloads implements PublishPayloadPersistence {
   @Override
   public void decrementReferenceCounter(long id) {
     if (!release(id)) {
-      window.onDequeued(id);
+      forgetStored(id);
       store.decrementReferenceCounter(id);
     }
   }
@@ -88,6 +96,24 @@ final class QueuedPayloads implements PublishPayloadPersistence {
   @Override
   public void closeDB() {
     store.closeDB();
+  }
+
+  /** Returns the total size of the large payloads that this process has queued on disk. */
+  synchronized long largeBytes() {
+    return largeBytes;
+  }
+
+  private synchronized void countStored(long id, int bytes) {
+    if (bytes > BrokerLimits.PACKET_BYTES_MAX && largeReferences.add(id, 1) == 0) {
+      largeBytesById.put(id, bytes);
+      largeBytes += bytes;
+    }
+  }
+
+  private synchronized void forgetStored(long id) {
+    if (largeReferences.remove(id, 1) == 1) {
+      largeBytes -= largeBytesById.remove(id);
+    }
   }
 
   private synchronized boolean tryKeepInMemory(byte[] payload, long id) {

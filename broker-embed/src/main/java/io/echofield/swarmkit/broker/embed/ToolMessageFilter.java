@@ -1,34 +1,54 @@
 package io.echofield.swarmkit.broker.embed;
 
+import com.hivemq.extension.sdk.api.events.client.ClientLifecycleEventListener;
+import com.hivemq.extension.sdk.api.events.client.parameters.AuthenticationSuccessfulInput;
+import com.hivemq.extension.sdk.api.events.client.parameters.ConnectionStartInput;
+import com.hivemq.extension.sdk.api.events.client.parameters.DisconnectEventInput;
+import com.hivemq.extension.sdk.api.events.client.parameters.ServerInitiatedDisconnectInput;
 import com.hivemq.extension.sdk.api.interceptor.publish.PublishInboundInterceptor;
 import com.hivemq.extension.sdk.api.interceptor.publish.parameter.PublishInboundInput;
 import com.hivemq.extension.sdk.api.interceptor.publish.parameter.PublishInboundOutput;
+import com.hivemq.extension.sdk.api.packets.general.DisconnectedReasonCode;
 import com.hivemq.extension.sdk.api.packets.general.MqttVersion;
 import com.hivemq.extension.sdk.api.packets.publish.AckReasonCode;
 import com.hivemq.extension.sdk.api.packets.publish.ModifiableConnectPacket;
 import com.hivemq.extension.sdk.api.packets.publish.PublishPacket;
+import io.echofield.swarmkit.broker.MissedMessages;
 import io.echofield.swarmkit.broker.embed.DroppedTopic.Cause;
 import io.echofield.swarmkit.core.id.Bytes;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * Drops the messages and wills that a tool may not send, before {@link AccessAuthorizer} would
  * disconnect it. Firmware repeats them at each connection, and would never deliver anything else.
  * Thread-safe.
  */
-final class ToolMessageFilter implements PublishInboundInterceptor {
+final class ToolMessageFilter implements PublishInboundInterceptor, ClientLifecycleEventListener {
+  /** Stands for the topic of a packet that HiveMQ refuses as soon as it has read the length. */
+  static final String UNREAD_TOPIC = "an unknown topic (more than 1 MiB)";
+
   private final AccessPolicy policy;
-  private final DeliveryWindow window;
+  private final Supplier<BrokerInternals> internals;
   private final LargeRetainedMessages retained;
   private final DropLog log;
+  private final BiConsumer<String, MissedMessages> misses;
 
+  /**
+   * @param misses receives the ID of a client of the agent, and a message that it has missed
+   */
   ToolMessageFilter(
-      AccessPolicy policy, DeliveryWindow window, LargeRetainedMessages retained, DropLog log) {
+      AccessPolicy policy,
+      Supplier<BrokerInternals> internals,
+      LargeRetainedMessages retained,
+      DropLog log,
+      BiConsumer<String, MissedMessages> misses) {
     this.policy = policy;
-    this.window = window;
+    this.internals = internals;
     this.retained = retained;
     this.log = log;
+    this.misses = misses;
   }
 
   /** Removes a denied will. One on the swarm's topics stays, so that the login is refused. */
@@ -67,14 +87,38 @@ final class ToolMessageFilter implements PublishInboundInterceptor {
       drop.accept(Cause.DENIED, AckReasonCode.NOT_AUTHORIZED);
     } else if (isTooLong(topic)) {
       drop.accept(Cause.LONG_TOPIC, AckReasonCode.TOPIC_NAME_INVALID);
-    } else if (bytes > BrokerLimits.SMALL_BYTES_MAX
-        && window.queuedBytes() > BrokerLimits.QUEUED_BYTES_MAX) {
+      count(new MissedMessages(1, 0, topic));
+    } else if (bytes > BrokerLimits.PACKET_BYTES_MAX
+        && internals.get().queuedLargeBytes() > BrokerLimits.QUEUED_BYTES_MAX) {
       drop.accept(Cause.QUEUES_FULL, AckReasonCode.QUOTA_EXCEEDED);
+      count(new MissedMessages(0, 1, topic));
     } else if (packet.getRetain() && !retained.tryReplace(topic, bytes)) {
       output.getPublishPacket().setRetain(false);
       log.report(tool.get(), Cause.NOT_RETAINED, topic);
     }
   }
+
+  private void count(MissedMessages missed) {
+    internals.get().agentSubscribers(missed.topic()).forEach(id -> misses.accept(id, missed));
+  }
+
+  @Override
+  public void onServerInitiatedDisconnect(ServerInitiatedDisconnectInput input) {
+    if (input.getReasonCode().equals(Optional.of(DisconnectedReasonCode.PACKET_TOO_LARGE))) {
+      AccessAuthenticator.accountOf(input.getConnectionInformation())
+          .filter(account -> account.kind() == Account.Kind.TOOL)
+          .ifPresent(tool -> log.report(tool, Cause.TOO_LARGE, UNREAD_TOPIC));
+    }
+  }
+
+  @Override
+  public void onMqttConnectionStart(ConnectionStartInput input) {}
+
+  @Override
+  public void onAuthenticationSuccessful(AuthenticationSuccessfulInput input) {}
+
+  @Override
+  public void onDisconnect(DisconnectEventInput input) {}
 
   private static boolean isTooLong(String topic) {
     return topic.length() > BrokerLimits.TOPIC_CHARACTERS_MAX;

@@ -23,6 +23,10 @@ final class UnstoredAcknowledgements extends ChannelOutboundHandlerAdapter {
     this.inMemory = inMemory;
   }
 
+  boolean isInMemory() {
+    return inMemory;
+  }
+
   void install(Channel channel) {
     channel
         .pipeline()

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.broker.embed;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.embed.BareClient.Received;
@@ -54,7 +55,10 @@ class BrokerMemoryIT {
                     BrokerClients.with(
                         BrokerClients.members("n1"),
                         List.of(),
-                        List.of(BrokerClients.tool("tool", List.of("t/#"), List.of("t/#"))))));
+                        List.of(
+                            BrokerClients.tool("tool", List.of("t/#"), List.of("t/#")),
+                            BrokerClients.tool(
+                                BrokerAccess.AGENT_ACCOUNT, List.of("#"), List.of())))));
     endpoints = broker.start(states::add);
   }
 
@@ -126,6 +130,40 @@ class BrokerMemoryIT {
     assertThat(device.publish("t/x", 4, 1, true)).isZero();
   }
 
+  @ParameterizedTest(name = "{0} devices, {1} messages of {2} bytes each at QoS {3}, retained {4}")
+  @CsvSource({
+    "4, 15000, 4, 0, false",
+    "1, 15000, 4, 1, false",
+    "4, 500, 30000, 0, true",
+    "8, 40, 230000, 2, true",
+    "8, 8, 1048576, 0, false"
+  })
+  void aSlowAgentMissesNothingOfABurst(int devices, int count, int bytes, int qos, boolean retain)
+      throws Exception {
+    BareClient agent = agent();
+    inParallel(
+        devices + 1,
+        i -> {
+          if (i < devices) {
+            sendUnread("t/" + i, count, bytes, qos, retain);
+            return;
+          }
+          Thread.sleep(2_000); // Long enough for an unpaced burst to overflow the queue.
+          for (int n = 0; n < devices * count; n++) {
+            assertThat(agent.receive().bytes()).isEqualTo(bytes);
+          }
+        });
+    assertThat(broker.takeMissed("source")).isEmpty();
+  }
+
+  @Test
+  void aDeviceNeverReleasesItsMessagesAtQos2() throws Exception {
+    BareClient device = sendUnread("t/x", 200, LARGE, 2, false);
+    for (int i = 0; i < 200; i++) {
+      device.read(0x50);
+    }
+  }
+
   @Test
   void largeRetainedMessagesKeepTheirLimitAfterARestart() throws Exception {
     BareClient device = connect("device");
@@ -154,7 +192,7 @@ class BrokerMemoryIT {
         Arrays.copyOf(
             tls
                 ? new byte[] {22, 3, 3, 0x40, 0, 1, 1, 0, 0}
-                : BareClient.packet(0x10, new byte[LARGE]),
+                : BareClient.packet(0x10, new byte[bytes]),
             bytes);
     for (int i = 0; i < 900; i++) {
       Socket client =
@@ -173,14 +211,27 @@ class BrokerMemoryIT {
 
   /** Sends all messages before it reads any acknowledgement. */
   private void burst(String topic, int count, int bytes, int qos) throws IOException {
-    BareClient device = connect(topic);
-    for (int i = 0; i < count; i++) {
-      device.write(device.message(topic, bytes, qos, false));
-    }
+    BareClient device = sendUnread(topic, count, bytes, qos, false);
     for (int i = 0; i < count * qos; i++) {
       device.read(0x40);
     }
     assertThat(device.publish("t/end", 1, 1, false)).isZero();
+  }
+
+  private BareClient sendUnread(String topic, int count, int bytes, int qos, boolean retain)
+      throws IOException {
+    BareClient device = connect(topic);
+    for (int i = 0; i < count; i++) {
+      device.write(device.message(topic, bytes, qos, retain));
+    }
+    return device;
+  }
+
+  private BareClient agent() throws IOException {
+    BareClient agent = new BareClient(endpoints.port(), BrokerAccess.AGENT_ACCOUNT, "source");
+    connections.add(agent);
+    assertThat(agent.subscribe("t/#", 1)).isTrue();
+    return agent;
   }
 
   private BareClient subscriber(int index, String filter, int qos) throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.testing.Needs;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +31,7 @@ class BrokerOnFullDiskIT {
         BrokerClients.with(
             BrokerClients.members("n1"),
             List.of(),
-            List.of(BrokerClients.tool("sensor", List.of("data"), List.of("data"))));
+            List.of(BrokerClients.tool("sensor", List.of("data/#"), List.of("data/#"))));
     ChildBroker broker = new ChildBroker(new BrokerClients(folder).settings(access));
     try {
       int port = broker.start(states::add).port();
@@ -52,6 +53,10 @@ class BrokerOnFullDiskIT {
       assertThat(waiting.subscribe("data")).isEqualTo(1);
       IMqttToken unstored = waiting.beginPublish("data", "unstored", true);
       await().until(() -> waiting.received().contains("data=unstored"));
+      if (lacking.equals("blocks")) {
+        sendMoreThanTheHeap(port);
+      }
+      assertThat(states).hasSize(2);
 
       assertThat(shell("rm filler*")).isZero();
       assertThat(waiting.subscribe("data")).isEqualTo(1);
@@ -66,6 +71,19 @@ class BrokerOnFullDiskIT {
     } finally {
       broker.stop();
       assertThat(shell("umount -l $PWD")).isZero();
+    }
+  }
+
+  /** Sends messages that the store in RAM would keep: retained, and for an absent subscriber. */
+  private static void sendMoreThanTheHeap(int port) throws IOException {
+    try (BareClient absent = new BareClient(port, "sensor", "absent")) {
+      assertThat(absent.subscribe("data/+", 1)).isTrue();
+    }
+    try (BareClient device = new BareClient(port, "sensor", "device")) {
+      for (int i = 0; i < 4_000; i++) {
+        device.write(device.message("data/" + i, 50_000, 1, true));
+      }
+      assertThat(device.subscribe("data/none", 0)).isTrue();
     }
   }
 

@@ -30,7 +30,7 @@ class ChildCommandTest {
   void argumentsEndWithClassPathAndMainAndHoldNoSettings() {
     List<String> arguments = ChildCommand.arguments("a.jar", BrokerFolders.of(Path.of("/x")), 17);
     assertThat(arguments).endsWith("-cp", "a.jar", BrokerMain.class.getName());
-    assertThat(arguments).contains("-Djava.io.tmpdir=/x/tmp", "-Xmx48m");
+    assertThat(arguments).contains("-Djava.io.tmpdir=/x/tmp", "-Xmx160m");
     assertThat(arguments).doesNotContain("--sun-misc-unsafe-memory-access=allow");
   }
 

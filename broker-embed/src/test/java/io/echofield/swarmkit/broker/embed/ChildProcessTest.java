@@ -36,7 +36,9 @@ class ChildProcessTest {
     log.addAppender(lines);
     ChildProcess child =
         ChildProcess.launch(
-            List.of("/bin/sh", "-c", slow, logged.toString()), Swarm.settings(Path.of("/x"), 0));
+            List.of("/bin/sh", "-c", slow, logged.toString()),
+            Swarm.settings(Path.of("/x"), 0),
+            (client, missed) -> {});
     try {
       assertThat(child.awaitReady(Waits.ampleTimeout().toMillis(), 200).port()).isEqualTo(1);
     } finally {

@@ -130,7 +130,7 @@ class DevicesIT {
   @Test
   void aNodeIsDisconnectedForALargeMessage() throws Exception {
     try (Client node = Client.node(port, "n1")) {
-      node.send("swarm/health/n1", "x".repeat(BrokerLimits.SMALL_BYTES_MAX + 1));
+      node.send("swarm/health/n1", "x".repeat(BrokerLimits.PACKET_BYTES_MAX + 1));
       await().until(node::isLost);
     }
   }

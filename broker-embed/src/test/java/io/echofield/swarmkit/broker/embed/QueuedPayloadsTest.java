@@ -33,6 +33,17 @@ class QueuedPayloadsTest {
     assertThat(payloads.get(1)).isNull();
   }
 
+  @Test
+  void aLargePayloadOnDiskCountsOnceUntilItsLastQueueReleasesIt() {
+    payloads.add(new byte[100_000], 1);
+    payloads.add(new byte[100_000], 1);
+    payloads.add(new byte[BrokerLimits.PACKET_BYTES_MAX], 2);
+    payloads.decrementReferenceCounter(1);
+    assertThat(payloads.largeBytes()).isEqualTo(100_000);
+    payloads.decrementReferenceCounter(1);
+    assertThat(payloads.largeBytes()).isZero();
+  }
+
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(ints = {1, 2, 3})
   void inAnyOrderTheStoreHasWhatDurableQueuesNeedAndNothingRemains(int seed) {
@@ -58,6 +69,7 @@ class QueuedPayloadsTest {
     for (long id = 0; id < 8; id++) {
       assertThat(payloads.get(id)).isNull();
     }
+    assertThat(payloads.largeBytes()).isZero();
   }
 
   private static int size(long id) {

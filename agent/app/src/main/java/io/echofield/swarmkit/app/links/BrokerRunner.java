@@ -8,6 +8,7 @@ import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.LocalBroker;
+import io.echofield.swarmkit.broker.MissedMessages;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.machine.Daemons;
 import java.util.List;
@@ -120,6 +121,10 @@ final class BrokerRunner implements AutoCloseable {
 
   List<String> droppedTopics(String account) {
     return broker.droppedTopics(account);
+  }
+
+  Optional<MissedMessages> takeMissed(String clientId) {
+    return broker.takeMissed(clientId);
   }
 
   /** Returns a human-readable status, such as {@code 127.0.0.1:1883 running}. */

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.links;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.app.BrokerFactory;
 import io.echofield.swarmkit.broker.BrokerSettings;
+import io.echofield.swarmkit.broker.MissedMessages;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -13,8 +14,8 @@ import java.util.Optional;
 public final class BrokerSlot {
   private static final int PASSWORD_BYTES = 16;
 
-  @GuardedBy("this")
-  private Optional<BrokerRunner> runner = Optional.empty();
+  /** Written under this object's monitor, which is held for seconds while a broker stops. */
+  private volatile Optional<BrokerRunner> runner = Optional.empty();
 
   @GuardedBy("this")
   private String agentPassword = "";
@@ -40,6 +41,10 @@ public final class BrokerSlot {
       runner.get().start();
     }
     return runner.get();
+  }
+
+  Optional<MissedMessages> takeMissed(String clientId) {
+    return runner.flatMap(held -> held.takeMissed(clientId));
   }
 
   /** Stops the broker, if there is one, and returns when its ports and its folder are free. */

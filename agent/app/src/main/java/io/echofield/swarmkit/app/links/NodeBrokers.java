@@ -5,6 +5,7 @@ import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.LocalClient;
+import io.echofield.swarmkit.broker.MissedMessages;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
@@ -61,6 +62,11 @@ public final class NodeBrokers implements MachineBrokers {
         address ->
             MqttLinkSettings.of(name, address.host(), address.port(), settings.topicRoot())
                 .withUser(BrokerAccess.AGENT_ACCOUNT, password::toCharArray));
+  }
+
+  @Override
+  public Optional<MissedMessages> takeMissed(String clientId) {
+    return slot.takeMissed(clientId);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect.messages.station;
 
+import io.echofield.swarmkit.broker.MissedMessages;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.feature.collect.messages.MessageBatch;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
@@ -53,6 +54,17 @@ final class MessageIntake {
               .setRetained(message.retained())
               .setTime(wallMillis)
               .build());
+    }
+  }
+
+  /** Counts messages that the embedded broker has dropped. */
+  void count(MissedMessages missed) {
+    if (missed.other() > 0) {
+      spool.countDropped(
+          missed.other(), "the embedded broker dropped messages, such as on " + missed.topic());
+    }
+    for (long i = 0; i < missed.tooLarge(); i++) {
+      spool.countTooLarge(missed.topic());
     }
   }
 }

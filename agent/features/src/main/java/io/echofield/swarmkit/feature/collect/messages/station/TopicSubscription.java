@@ -63,7 +63,7 @@ final class TopicSubscription implements AutoCloseable {
       throws IOException {
     this.source = source;
     this.brokers = brokers;
-    this.clientId = clientId;
+    this.clientId = clientId + "-" + source.name();
     this.tree = tree;
     this.wake = wake;
     this.wallClock = wallClock;
@@ -79,6 +79,7 @@ final class TopicSubscription implements AutoCloseable {
       return Optional.empty();
     }
     Optional<SourceFault> fault = receive();
+    brokers.takeMissed(clientId).ifPresent(intake::count);
     if (source.isRemoved() && writeError.isEmpty()) {
       boolean isDrained =
           filters.saved().isEmpty() && LinkThread.monoMillis() - activeMillis >= QUIET_MILLIS;
@@ -103,11 +104,7 @@ final class TopicSubscription implements AutoCloseable {
       subscriber =
           Optional.of(
               DurableSubscriber.start(
-                  broker.join(),
-                  clientId + "-" + source.name(),
-                  source.topics(),
-                  filters.saved(),
-                  wake));
+                  broker.join(), clientId, source.topics(), filters.saved(), wake));
     }
     try {
       if (subscriber.isPresent()) {

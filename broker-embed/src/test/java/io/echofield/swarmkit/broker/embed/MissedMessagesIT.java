@@ -1,0 +1,144 @@
+package io.echofield.swarmkit.broker.embed;
+
+import static io.echofield.swarmkit.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.echofield.swarmkit.broker.BrokerAccess;
+import io.echofield.swarmkit.broker.MissedMessages;
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.testing.Needs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the broker drops of a device's messages is counted for the agent, or shown. */
+@Needs.Time
+class MissedMessagesIT {
+  @TempDir static Path folder;
+  private static ChildBroker broker;
+  private static int port;
+
+  @BeforeAll
+  static void start() throws Exception {
+    broker =
+        new ChildBroker(
+            new BrokerClients(folder)
+                .settings(
+                    BrokerClients.with(
+                        BrokerClients.members("n1"),
+                        List.of(),
+                        List.of(
+                            BrokerClients.tool("device", List.of(), List.of("+/allowed/#")),
+                            BrokerClients.tool(
+                                BrokerAccess.AGENT_ACCOUNT, List.of("#"), List.of())))));
+    port = broker.start(state -> {}).port();
+  }
+
+  @AfterAll
+  static void stop() {
+    broker.stop();
+  }
+
+  @Test
+  void eachMessageForAStalledAgentIsDeliveredOrCounted() throws Exception {
+    AtomicLong received = new AtomicLong();
+    AtomicLong missed = new AtomicLong();
+    try (BareClient agent = agent("stalled");
+        BareClient device = device()) {
+      for (int i = 0; i < 1_000; i++) {
+        device.publish("stalled/allowed", 30_000, 0, false);
+      }
+      Daemons.start("agent", () -> countUntilClosed(agent, received));
+      await()
+          .untilAsserted(
+              () -> {
+                broker.takeMissed("stalled").ifPresent(more -> missed.addAndGet(more.other()));
+                assertThat(received.get() + missed.get()).isEqualTo(1_000);
+              });
+    }
+    assertThat(missed).hasPositiveValue();
+  }
+
+  @Test
+  void aMessageAtQos0WaitsAWhileForAnAbsentAgentAndIsThenCounted() throws Exception {
+    leave(agent("absent"));
+    try (BareClient device = device()) {
+      device.publish("absent/allowed", 1, 0, false);
+      // The answer shows that the broker has read the message.
+      device.write(BareClient.packet(0xc0));
+      device.read(0xd0);
+      BareClient agent = new BareClient(port, BrokerAccess.AGENT_ACCOUNT, "absent");
+      assertThat(agent.receive().bytes()).isEqualTo(1);
+
+      leave(agent);
+      await(Duration.ofSeconds(30))
+          .until(
+              () -> {
+                device.publish("absent/allowed", 1, 0, false);
+                return broker.takeMissed("absent").isPresent();
+              });
+    }
+  }
+
+  @Test
+  void aLongTopicIsCountedButNotADeniedOne() throws Exception {
+    String topic = "long/allowed/" + "x".repeat(128);
+    agent("long").close();
+    try (BareClient device = device()) {
+      device.publish("long/denied", 1, 1, false);
+      device.publish(topic, 1, 1, false);
+    }
+    assertThat(await().until(() -> broker.takeMissed("long"), Optional::isPresent))
+        .contains(new MissedMessages(1, 0, topic));
+  }
+
+  @Test
+  void aToolIsToldItsPacketLimitAndALargerPacketIsShown() throws Exception {
+    try (Client tool =
+        Client.connect(
+            port, "v5", "device", BrokerClients.toolPassword("device"), Optional.empty())) {
+      assertThat(tool.told().getMaximumPacketSize()).isEqualTo(BrokerLimits.TOOL_PACKET_BYTES_MAX);
+    }
+    try (BareClient device = device()) {
+      // A PUBLISH that announces 2,097,151 bytes.
+      device.write(new byte[] {0x30, (byte) 0xff, (byte) 0xff, 0x7f});
+      await().until(() -> broker.droppedTopics("device").contains(ToolMessageFilter.UNREAD_TOPIC));
+    }
+  }
+
+  private static void countUntilClosed(BareClient agent, AtomicLong received) {
+    try {
+      while (true) {
+        agent.receive();
+        received.incrementAndGet();
+      }
+    } catch (IOException e) {
+      // The test has closed the connection.
+    }
+  }
+
+  private static BareClient agent(String source) throws IOException {
+    BareClient agent = new BareClient(port, BrokerAccess.AGENT_ACCOUNT, source);
+    assertThat(agent.subscribe(source + "/#", 1)).isTrue();
+    return agent;
+  }
+
+  private static void leave(BareClient client) throws IOException {
+    try (client) {
+      client.write(BareClient.packet(0xe0));
+      assertThatIOException().isThrownBy(client::receive);
+    }
+  }
+
+  private static BareClient device() throws IOException {
+    return new BareClient(port, "device", "device");
+  }
+}
