@@ -117,7 +117,7 @@ public final class SinkExchange implements AutoCloseable {
       return;
     }
     retiring.remove(key);
-    boolean outdated = registry.isOutdated(key, parcel);
+    boolean outdated = registry.isOutdated(key, parcel, note.getReport());
     if (registry.recordCarriedReport(key, parcel, note)
         && sink.onCarriedReport(key, note.getReport(), parcel, outdated)) {
       registry.oweReceipt(key, parcel.origin());

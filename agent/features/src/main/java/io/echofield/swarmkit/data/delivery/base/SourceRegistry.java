@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.delivery.ReportOrders;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.io.ProtoBytes;
@@ -12,6 +13,7 @@ import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
+import io.echofield.swarmkit.wire.collect.ReportOrder;
 import io.echofield.swarmkit.wire.collect.RowStatus;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
@@ -102,9 +104,16 @@ public final class SourceRegistry {
             < SOURCES_PER_STATION_MAX;
   }
 
-  /** Whether a carried report seems older than the recorded one. Clocks may be wrong. */
-  synchronized boolean isOutdated(SourceKey key, Parcel report) {
-    return hasPlausibleTime(report) && report.loadedMillis() < get(key).getReported();
+  /**
+   * Whether a carried report is older than the recorded one. If their source has not ordered them,
+   * the clocks decide, which may be wrong.
+   */
+  synchronized boolean isOutdated(SourceKey key, Parcel parcel, SourceReport report) {
+    ReportOrder recorded = get(key).getCarried().getOrder();
+    return ReportOrders.precedes(report.getOrder(), recorded)
+        || (!ReportOrders.precedes(recorded, report.getOrder())
+            && hasPlausibleTime(parcel)
+            && parcel.loadedMillis() < get(key).getReported());
   }
 
   private boolean hasPlausibleTime(Parcel report) {
@@ -119,11 +128,12 @@ public final class SourceRegistry {
   synchronized boolean recordCarriedReport(SourceKey key, Parcel parcel, CollectNote note) {
     SourceReport.Builder report = note.getReport().toBuilder();
     KnownSource before = get(key);
-    boolean outdated = isOutdated(key, parcel);
-    boolean precedes = (outdated || !hasPlausibleTime(parcel)) && precedes(note, before);
+    ReportOrder newest = before.getCarried().getOrder();
+    boolean outdated = isOutdated(key, parcel, note.getReport());
+    boolean precedes = ReportOrders.precedes(report.getOrder(), newest);
     if (precedes && !report.getAwaitsReceipt()) {
       return false;
-    } else if (outdated || precedes) {
+    } else if (outdated) {
       report.getSummaryBuilder().addAllLosses(before.getSummary().getLossesList());
       if (report.getLostHashesCount() < before.getLostHashesCount()) {
         report.clearLostHashes();
@@ -145,17 +155,11 @@ public final class SourceRegistry {
                 CarriedContact.newBuilder()
                     .setStation(ProtoBytes.proto(parcel.origin().bytes()))
                     .setSerial(note.getSerial())
+                    .setOrder(precedes ? newest : report.getOrder())
                     .setAwaitsReceipt(report.getAwaitsReceipt())
                     .setCounted(report.getConfirmed().getNumber()))
             .build());
     return true;
-  }
-
-  /** Whether a report is older than the recorded one: between two receipts, losses only grow. */
-  private static boolean precedes(CollectNote note, KnownSource known) {
-    return note.getSerial() == known.getCarried().getSerial()
-        && FoundFiles.deleted(note.getReport().getSummary())
-            < FoundFiles.deleted(known.getSummary());
   }
 
   /**

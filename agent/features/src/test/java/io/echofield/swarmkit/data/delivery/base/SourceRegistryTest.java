@@ -13,11 +13,13 @@ import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
+import io.echofield.swarmkit.wire.collect.ReportOrder;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -122,16 +124,32 @@ class SourceRegistryTest {
   @Test
   void aLateCarrierWithAWrongClockTakesBackNoLoss() {
     long future = 5_000;
-    carry(lost(2), future);
+    carry(lost(2).setOrder(order(2, 7)), future);
+    for (int number : List.of(0, 1)) {
+      SourceReport.Builder late = lost(1).setOrder(order(number, 7)).setAwaitsReceipt(true);
+      assertThat(carry(late, future).getSummary().getLosses(0).getFiles()).isEqualTo(2);
+    }
+  }
 
-    assertThat(carry(lost(1).setAwaitsReceipt(true), future).getSummary().getLosses(0).getFiles())
-        .isEqualTo(2);
+  private static ReportOrder order(long number, long... runs) {
+    return ReportOrder.newBuilder()
+        .addAllRuns(LongStream.of(runs).boxed().toList())
+        .setNumber(number)
+        .build();
+  }
+
+  @Test
+  void aLaterReportAppliesWhateverItsClockAndSoDoesThatOfARestoredStation() {
+    carry(lost(3).setOrder(order(5, 7)), 20);
+
+    assertThat(carry(lost(2).setOrder(order(0, 7, 8)), 10).getLostHashesCount()).isEqualTo(2);
+    assertThat(carry(lost(1).setOrder(order(0, 7, 9)), 5_000).getLostHashesCount()).isOne();
   }
 
   @Test
   void aLateReportDoesNotMakeALostFileWaitAgain() {
-    KnownSource latest = carry(lost(1), 20);
-    SourceReport.Builder late = lost(0);
+    KnownSource latest = carry(lost(1).setOrder(order(0, 7, 8)), 20);
+    SourceReport.Builder late = lost(0).setOrder(order(5, 7));
     late.getSummaryBuilder().setWaitingFiles(1);
     CollectNote note = CollectNote.newBuilder().setSerial(20).setReport(late).build();
 

@@ -19,6 +19,7 @@ import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
+import io.echofield.swarmkit.wire.collect.ReportOrder;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
@@ -65,6 +66,7 @@ public final class FileSource implements Source, AutoCloseable {
   private List<Long> lostHashes = List.of();
 
   private boolean baseHasLostHashes;
+  private SourceReport lastCarried = SourceReport.getDefaultInstance();
 
   /** {@code folderForServing} returns a tree of the source's folder for use on another thread. */
   FileSource(
@@ -244,13 +246,18 @@ public final class FileSource implements Source, AutoCloseable {
   public CollectNote carriedReport(Author base) throws IOException {
     prepare(base);
     boolean awaitsReceipt = chain.hasDataToSend() || stream.nextDeleteMillis() != Long.MAX_VALUE;
+    SourceReport report =
+        report()
+            .addAllLostHashes(stream.lostHashes())
+            .addAllRemaining(stream.backlog().remainingAges())
+            .setAwaitsReceipt(awaitsReceipt)
+            .build();
+    // An unchanged report stays the same parcel, so a drive is not written again.
+    ReportOrder order = chain.reportOrder(!report.equals(lastCarried));
+    lastCarried = report;
     return CollectNote.newBuilder()
         .setSerial(chain.serial())
-        .setReport(
-            report()
-                .addAllLostHashes(stream.lostHashes())
-                .addAllRemaining(stream.backlog().remainingAges())
-                .setAwaitsReceipt(awaitsReceipt))
+        .setReport(report.toBuilder().setOrder(order))
         .build();
   }
 

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.data.delivery.ReportOrders;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.station.SourceClock;
 import io.echofield.swarmkit.data.io.ProtoBytes;
@@ -11,6 +12,7 @@ import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
+import io.echofield.swarmkit.wire.collect.ReportOrder;
 import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
@@ -39,6 +41,7 @@ final class PieceChain {
   private final Rewinder rewinder;
   private Optional<PlannedPiece> outstanding = Optional.empty();
   private boolean reusesContent;
+  private ReportOrder reportOrder = ReportOrder.getDefaultInstance();
 
   /** The last file that was too large for the receiver's room, and the receiver's reason. */
   private String tooLarge = "";
@@ -98,6 +101,18 @@ final class PieceChain {
   /** Returns the serial for a report on a carrier. */
   long serial() {
     return checkpoint.get().getSerial();
+  }
+
+  /** Returns the order of a report on a carrier, which may equal the one before it. */
+  ReportOrder reportOrder(boolean hasChanged) throws IOException {
+    if (reportOrder.getRunsCount() == 0) {
+      ReportOrder first = ReportOrders.begin(saved().getReportRunsList(), random.nextLong());
+      save(changed().clearReportRuns().addAllReportRuns(first.getRunsList()));
+      reportOrder = first;
+    } else if (hasChanged) {
+      reportOrder = reportOrder.toBuilder().setNumber(reportOrder.getNumber() + 1).build();
+    }
+    return reportOrder;
   }
 
   boolean isLastReceiver(Author receiver) {

@@ -1,0 +1,29 @@
+package io.echofield.swarmkit.data.delivery;
+
+import io.echofield.swarmkit.wire.collect.ReportOrder;
+import java.util.List;
+
+/** The rules of a {@link ReportOrder}. Has no side effects. */
+public final class ReportOrders {
+  private static final int RUNS_MAX = 8;
+
+  private ReportOrders() {}
+
+  /** Returns the order of a run that has not reported yet. */
+  public static ReportOrder begin(List<Long> earlierRuns, long run) {
+    return ReportOrder.newBuilder()
+        .addAllRuns(
+            earlierRuns.subList(Math.max(0, earlierRuns.size() + 1 - RUNS_MAX), earlierRuns.size()))
+        .addRuns(run)
+        .build();
+  }
+
+  /** Whether one report is certainly older than another. Neither is if a restore lies between. */
+  public static boolean precedes(ReportOrder one, ReportOrder other) {
+    if (one.getRunsCount() == 0) {
+      return false;
+    }
+    int place = other.getRunsList().indexOf(one.getRuns(one.getRunsCount() - 1));
+    return place >= 0 && (place < other.getRunsCount() - 1 || one.getNumber() < other.getNumber());
+  }
+}
