@@ -95,8 +95,8 @@ final class ChildCommand {
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:ErrorFile=" + folders.temporary().resolve("hs_err.log"),
             // The store's cache defaults to 60 % of the heap, too much to restart with 25 MB of
-            // messages.
-            "-Dexodus.memoryUsage=" + (6 << 20),
+            // messages. It does not start with less than 5 %.
+            "-Dexodus.memoryUsagePercentage=5",
             "-Dio.netty.allocator.numDirectArenas=1",
             "-Dio.netty.allocator.numHeapArenas=1",
             // Netty's two arenas allocate chunks of 512 KiB instead of 4 MiB.
