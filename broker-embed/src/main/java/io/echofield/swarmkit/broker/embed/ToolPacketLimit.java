@@ -9,8 +9,7 @@ import java.lang.reflect.Field;
 
 /**
  * Raises the packet limit of a tool's connection once it has logged in. HiveMQ has one limit for
- * all clients, with which a few large CONNECTs would fill its heap. Runs on the connection's
- * thread.
+ * all clients, with which large CONNECTs would use up its memory. Runs on the connection's thread.
  */
 final class ToolPacketLimit extends ChannelOutboundHandlerAdapter {
   @Override
