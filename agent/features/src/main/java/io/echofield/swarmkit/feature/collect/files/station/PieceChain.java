@@ -237,7 +237,13 @@ final class PieceChain {
     history.add(position);
     for (int i = 0; i < piece.getFingerprintsCount(); i++) {
       FileSegment segment = piece.getHeader().getSegments(i);
-      if (PieceFormat.completesFile(segment)) {
+      TrackedFile.Delivered known = index.get(segment.getPath()).delivered();
+      // Each start repeats this for the last piece, and the file may have changed since.
+      boolean isRecorded =
+          known.piece() == position.getNumber()
+              && known.size() == segment.getSize()
+              && known.hash().equals(ProtoBytes.bytes(segment.getHash()));
+      if (PieceFormat.completesFile(segment) && !isRecorded) {
         tracker.markDelivered(
             segment.getPath(),
             new TrackedFile.Delivered(

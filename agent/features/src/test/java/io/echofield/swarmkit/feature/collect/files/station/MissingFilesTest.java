@@ -247,6 +247,21 @@ class MissingFilesTest extends SourceStory {
   }
 
   @Test
+  void aRestartDoesNotTakeARewrittenFileForTheDeliveredOne() {
+    sim.run(600);
+    take("a");
+    sim.run(35);
+    sim.linkUp = false;
+    sim.write("a", sim.randomBytes(10_000), 1);
+    sim.run(35);
+    sim.station.stop(false);
+    sim.folder.remove("a");
+    reconnect();
+
+    assertThat(losses()).containsExactly("DELETED 1 1..1");
+  }
+
+  @Test
   void lossesOutliveTheLimitOfBranches() {
     delete(Deletion.after(1_000));
     for (int i = 0; i < 20; i++) {
