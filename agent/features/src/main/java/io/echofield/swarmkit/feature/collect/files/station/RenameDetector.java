@@ -24,6 +24,9 @@ final class RenameDetector {
   /** A file that left so soon after a change may have changed once more, unseen. */
   private static final long WRITING_MILLIS = 1_000;
 
+  /** Longest time between the two events of a rename, as the source handles them. */
+  private static final long RENAME_MILLIS_MAX = 5_000;
+
   /** A change may be noticed late, so the dates must also show that the writing continued. */
   private static final long WRITING_PAUSE_SECONDS_MAX = 60;
 
@@ -178,10 +181,13 @@ final class RenameDetector {
             && seen.modifiedSeconds() - earlier.seen().modifiedSeconds()
                 <= WRITING_PAUSE_SECONDS_MAX
             && earlier.isQueued();
+    // The new name of a renamed file appears when the old one goes.
+    boolean hasFollowed = file.changedMillis() - sought.sinceMillis() < RENAME_MILLIS_MAX;
     boolean mayBeFinished =
         earlier.is(Mark.EDITED)
             && !earlier.is(Mark.GROWN)
             && wasBeingWritten
+            && hasFollowed
             && seen.size() >= earlier.seen().size();
     boolean mayBeTouched = seen.size() > 0 && seen.endsLike(earlier.seen());
     boolean hasChanged = file.is(Mark.EDITED) || file.changedMillis() >= earlier.changedMillis();
