@@ -34,6 +34,7 @@ final class AccessExtension implements ExtensionMain {
   private final AccessPolicy policy;
   private final PacketRelay relay;
   private final DropLog drops;
+  private final ExpectedSubscribers expected;
   private final BiConsumer<String, MissedMessages> misses;
   private final UnstoredAcknowledgements acknowledgements;
   private final CompletableFuture<BrokerInternals> internals = new CompletableFuture<>();
@@ -52,9 +53,11 @@ final class AccessExtension implements ExtensionMain {
       AccessPolicy policy,
       UnstoredAcknowledgements acknowledgements,
       DropLog drops,
+      ExpectedSubscribers expected,
       BiConsumer<String, MissedMessages> misses) {
     this.misses = misses;
     this.drops = drops;
+    this.expected = expected;
     this.acknowledgements = acknowledgements;
     this.policy = policy;
     this.relay = new PacketRelay(policy);
@@ -102,7 +105,7 @@ final class AccessExtension implements ExtensionMain {
             acknowledgements.isInMemory());
     AccessAuthorizer authorizer =
         new AccessAuthorizer(
-            policy, new ToolMessagePacer(backlogs, internals::join, store, misses));
+            policy, new ToolMessagePacer(backlogs, expected, internals::join, store, misses));
     ToolMessageFilter filter =
         new ToolMessageFilter(policy, internals::join, retained, drops, misses);
     Services.eventRegistry().setClientLifecycleEventListener(provider -> filter);
@@ -168,6 +171,10 @@ final class AccessExtension implements ExtensionMain {
         });
     if (ClientIds.isAgent(clientId)) {
       backlogs.onLogin(clientId);
+      context.addSubackOutboundInterceptor(
+          (input, output) ->
+              expected.onSubscribed(
+                  clientId, id -> internals.join().connections().get(id) != null));
       context.addPublishOutboundInterceptor(
           (input, output) ->
               backlogs.onSent(

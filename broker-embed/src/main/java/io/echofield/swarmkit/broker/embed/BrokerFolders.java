@@ -43,6 +43,10 @@ record BrokerFolders(Path configuration, Path data, Path extensions, Path tempor
         root.resolve("tmp"));
   }
 
+  Path subscribersFile() {
+    return configuration.resolve("subscribers");
+  }
+
   Path configurationFile() {
     return configuration.resolve("config.xml");
   }

@@ -124,6 +124,7 @@ public final class InProcessBroker implements LocalBroker {
             createAccessControl(pins),
             new UnstoredAcknowledgements(folders, inMemory),
             new DropLog(dropListener, LinkThread::monoMillis),
+            new ExpectedSubscribers(folders.subscribersFile()),
             missListener);
     folders.prepare();
     requested.requireFree();

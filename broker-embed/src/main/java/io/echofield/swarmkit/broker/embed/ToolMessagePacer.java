@@ -30,6 +30,7 @@ final class ToolMessagePacer {
       CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run);
 
   private final AgentBacklogs backlogs;
+  private final ExpectedSubscribers expected;
   private final Supplier<BrokerInternals> internals;
   private final RetainedMessageStore retained;
   private final BiConsumer<String, MissedMessages> misses;
@@ -39,10 +40,12 @@ final class ToolMessagePacer {
    */
   ToolMessagePacer(
       AgentBacklogs backlogs,
+      ExpectedSubscribers expected,
       Supplier<BrokerInternals> internals,
       RetainedMessageStore retained,
       BiConsumer<String, MissedMessages> misses) {
     this.backlogs = backlogs;
+    this.expected = expected;
     this.internals = internals;
     this.retained = retained;
     this.misses = misses;
@@ -64,8 +67,11 @@ final class ToolMessagePacer {
 
   private boolean tryPass(PublishPacket message) {
     BrokerInternals broker = internals.get();
-    List<String> subscribers = broker.agentSubscribers(message.getTopic());
     long now = LinkThread.monoMillis();
+    if (expected.areMissing(now)) {
+      return false;
+    }
+    List<String> subscribers = broker.agentSubscribers(message.getTopic());
     // HiveMQ queues nothing at QoS 0 for a session whose client is away, and does not report that.
     List<String> absent =
         message.getQos() == Qos.AT_MOST_ONCE

@@ -1,0 +1,63 @@
+package io.echofield.swarmkit.broker.embed;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.echofield.swarmkit.store.state.SavedFile;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Knows whether the agent's subscribers are back after a start. Devices send what they have kept as
+ * soon as the broker listens, and the agent's checks and expired sessions would miss that.
+ * Thread-safe.
+ */
+final class ExpectedSubscribers {
+  /** Longest wait, as for a subscriber that has been removed from the settings. */
+  static final long WAIT_MILLIS_MAX = 15_000;
+
+  private static final int FILE_BYTES_MAX = 16;
+
+  /** Has the number of subscribers, whose IDs may change. */
+  private final SavedFile file;
+
+  @GuardedBy("this")
+  private final Set<String> subscribed = new HashSet<>();
+
+  @GuardedBy("this")
+  private int expected;
+
+  @GuardedBy("this")
+  private OptionalLong firstWaitMillis = OptionalLong.empty();
+
+  ExpectedSubscribers(Path file) {
+    this.file = SavedFile.at(file, FILE_BYTES_MAX, SavedFile.Trait.CACHE);
+    this.expected = this.file.readText(Integer::parseInt).orElse(0);
+  }
+
+  synchronized void onSubscribed(String clientId, Predicate<String> isConnected) {
+    subscribed.removeIf(isConnected.negate());
+    subscribed.add(clientId);
+    if (subscribed.size() >= expected) {
+      endWait();
+    }
+  }
+
+  /** Returns whether a device's message should wait. */
+  synchronized boolean areMissing(long monoMillis) {
+    if (expected > 0) {
+      firstWaitMillis = OptionalLong.of(firstWaitMillis.orElse(monoMillis));
+      if (monoMillis - firstWaitMillis.getAsLong() >= WAIT_MILLIS_MAX) {
+        endWait();
+      }
+    }
+    return expected > 0;
+  }
+
+  @GuardedBy("this")
+  private void endWait() {
+    expected = 0;
+    file.save(String.valueOf(subscribed.size()));
+  }
+}

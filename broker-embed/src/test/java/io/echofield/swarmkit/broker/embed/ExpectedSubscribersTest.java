@@ -1,0 +1,40 @@
+package io.echofield.swarmkit.broker.embed;
+
+import static io.echofield.swarmkit.broker.embed.ExpectedSubscribers.WAIT_MILLIS_MAX;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ExpectedSubscribersTest {
+  @TempDir Path folder;
+
+  private ExpectedSubscribers start(String... subscribers) {
+    ExpectedSubscribers expected = new ExpectedSubscribers(folder.resolve("subscribers"));
+    for (String clientId : subscribers) {
+      expected.onSubscribed(clientId, id -> !id.equals("gone"));
+    }
+    return expected;
+  }
+
+  @Test
+  void devicesWaitForAsManySubscribersAsTheLastRunHad() {
+    assertThat(start().areMissing(0)).isFalse();
+    start("gone", "source", "checks");
+
+    assertThat(start("source", "source").areMissing(0)).isTrue();
+    assertThat(start("source", "other checks").areMissing(0)).isFalse();
+  }
+
+  @Test
+  void aRemovedSubscriberDelaysOnlyOneStart() {
+    start("source", "checks");
+    ExpectedSubscribers second = start("source");
+
+    assertThat(second.areMissing(0)).isTrue();
+    assertThat(second.areMissing(WAIT_MILLIS_MAX - 1)).isTrue();
+    assertThat(second.areMissing(WAIT_MILLIS_MAX)).isFalse();
+    assertThat(start("source").areMissing(0)).isFalse();
+  }
+}
