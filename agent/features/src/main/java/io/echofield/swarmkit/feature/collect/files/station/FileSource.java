@@ -102,6 +102,7 @@ public final class FileSource implements Source, AutoCloseable {
       baseHasLostHashes = false;
     }
     exchange.setBase(contact);
+    contact.map(BaseContact::session).ifPresent(chain::setReceiverSession);
     folderFault = fault;
   }
 

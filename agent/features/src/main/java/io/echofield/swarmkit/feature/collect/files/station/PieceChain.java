@@ -147,6 +147,10 @@ final class PieceChain {
     return piece.getHeader().getSegmentsList().stream().allMatch(planner::mayContinue);
   }
 
+  void setReceiverSession(long session) {
+    rewinder.setReceiverSession(session);
+  }
+
   void setReusesContent(boolean reusesContent) {
     this.reusesContent = reusesContent;
   }

@@ -21,8 +21,10 @@ final class Rewinder {
   private final PieceHistory history;
   private final FixedPieces fixed;
 
-  /** Whether the receiver has been ahead, at an unknown piece, since the stream was opened. */
+  /** Whether the receiver has been ahead, at an unknown piece, since either end started. */
   private boolean wasOvertaken;
+
+  private long receiverSession;
 
   Rewinder(
       FolderSetting source,
@@ -35,6 +37,12 @@ final class Rewinder {
     this.tracker = tracker;
     this.history = history;
     this.fixed = fixed;
+  }
+
+  /** A receiver that has restarted may have been restored, so being ahead shows no clone. */
+  void setReceiverSession(long session) {
+    wasOvertaken &= session == receiverSession;
+    receiverSession = session;
   }
 
   /**

@@ -89,6 +89,11 @@ class CollectCrashTest {
   }
 
   @Test
+  void aRestoreOfTheBaseAfterOneOfTheStationIsNoClone() {
+    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_280_430);
+  }
+
+  @Test
   void aGrowingLogInThePlaceOfAWaitingOneCountsAsLost() {
     eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_174_239);
   }
