@@ -47,10 +47,6 @@ public final class SinkExchange implements AutoCloseable {
   private final Executor ownThread;
   private final LongSupplier clock;
   private final Map<SourceKey, Request> lastRequests = new HashMap<>();
-
-  /** The last request of each source's previous start, whose delayed copies may still come. */
-  private final Map<SourceKey, Request> formerRequests = new HashMap<>();
-
   private final Map<SourceKey, Arrival> arrivals = new LinkedHashMap<>();
 
   /** Removed sources whose last parcels may still need what has arrived before. */
@@ -93,23 +89,16 @@ public final class SinkExchange implements AutoCloseable {
         && sink.isValid(report)
         && registry.recordReport(key, report)) {
       retiring.remove(key);
-      Request last = lastRequests.put(key, request);
-      if (last != null && Math.abs(request.serial - last.serial) >= OVERTAKEN_SERIALS_MAX) {
-        formerRequests.put(key, last);
-      }
+      lastRequests.put(key, request);
       sink.onReport(key, report, request).ifPresent(request::answer);
     }
   }
 
   /** This ends after a while, because a machine may have been reset to a snapshot. */
   private boolean isOvertaken(Request request) {
-    return isBehind(request, lastRequests.get(request.key), 1)
-        || isBehind(request, formerRequests.get(request.key), 0);
-  }
-
-  private static boolean isBehind(Request request, Request last, long serialsMin) {
-    long behind = last == null ? -1 : last.serial - request.serial;
-    return serialsMin <= behind
+    Request last = lastRequests.getOrDefault(request.key, request);
+    long behind = last.serial - request.serial;
+    return 0 < behind
         && behind < OVERTAKEN_SERIALS_MAX
         && request.millis - last.millis < ABANDONED_MILLIS;
   }
@@ -192,7 +181,6 @@ public final class SinkExchange implements AutoCloseable {
       if (SourceKind.of(known.getSummary()) == kind && !names.contains(known.getStation())) {
         // Its incomplete file stays, because a carrier may have the rest.
         lastRequests.remove(SourceKey.of(known));
-        formerRequests.remove(SourceKey.of(known));
         registry.remove(SourceKey.of(known));
       }
     }
@@ -201,7 +189,6 @@ public final class SinkExchange implements AutoCloseable {
   private void forget(SourceKey key) {
     stopDownload(key);
     lastRequests.remove(key);
-    formerRequests.remove(key);
     registry.remove(key);
     sink.forget(key);
   }

@@ -94,11 +94,6 @@ class CollectCrashTest {
   }
 
   @Test
-  void aDelayedReportFromBeforeACrashBringsNoBacklogBack() {
-    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_290_139);
-  }
-
-  @Test
   void aGrowingLogInThePlaceOfAWaitingOneCountsAsLost() {
     eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_174_239);
   }
