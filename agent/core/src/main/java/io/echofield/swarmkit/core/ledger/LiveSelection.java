@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.ledger;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.text.Tails;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -188,7 +189,7 @@ public final class LiveSelection {
         distinct.add(remark);
       }
     }
-    return distinct.subList(Math.max(0, distinct.size() - REMARKS_MAX), distinct.size());
+    return Tails.last(distinct, REMARKS_MAX);
   }
 
   private static StoredEntry greater(StoredEntry a, StoredEntry b) {

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.text.Tails;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -305,6 +306,6 @@ final class TaskParts {
   private static List<Entry> oldestFirst(SortedMap<EntryId, Entry> remarks) {
     List<Entry> sorted = new ArrayList<>(remarks.values());
     sorted.sort(LiveSelection.BY_TIME);
-    return sorted.subList(Math.max(0, sorted.size() - LiveSelection.REMARKS_MAX), sorted.size());
+    return Tails.last(sorted, LiveSelection.REMARKS_MAX);
   }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.data.delivery;
 
+import io.echofield.swarmkit.core.text.Tails;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import java.util.EnumMap;
 import java.util.List;
@@ -14,7 +15,7 @@ public final class FileLosses {
 
   /** Returns the latest hashes, as many as a report lists. */
   public static List<Long> listedHashes(List<Long> hashes) {
-    return List.copyOf(hashes.subList(Math.max(0, hashes.size() - HASHES_MAX), hashes.size()));
+    return List.copyOf(Tails.last(hashes, HASHES_MAX));
   }
 
   /** Returns two groups as one, with the cause of the second. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.data.delivery;
 
+import io.echofield.swarmkit.core.text.Tails;
 import io.echofield.swarmkit.wire.collect.ReportOrder;
 import java.util.List;
 
@@ -12,8 +13,7 @@ public final class ReportOrders {
   /** Returns the order of a run that has not reported yet. */
   public static ReportOrder begin(List<Long> earlierRuns, long run) {
     return ReportOrder.newBuilder()
-        .addAllRuns(
-            earlierRuns.subList(Math.max(0, earlierRuns.size() + 1 - RUNS_MAX), earlierRuns.size()))
+        .addAllRuns(Tails.last(earlierRuns, RUNS_MAX - 1))
         .addRuns(run)
         .build();
   }

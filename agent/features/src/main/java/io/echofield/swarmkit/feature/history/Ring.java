@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.echofield.swarmkit.core.text.Tails;
 import io.echofield.swarmkit.machine.FolderListing;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -64,7 +65,7 @@ final class Ring {
   /** Reads the newest files, each up to its first damaged block. */
   void read(int filesMax, Reader reader) throws IOException {
     List<Path> all = List.copyOf(files().values());
-    for (Path file : all.subList(Math.max(0, all.size() - filesMax), all.size())) {
+    for (Path file : Tails.last(all, filesMax)) {
       boolean unused = read(file, reader);
     }
   }

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskHistory;
 import io.echofield.swarmkit.api.task.TaskList;
+import io.echofield.swarmkit.core.text.Tails;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -220,7 +221,7 @@ final class DemoNode {
   private String logTail() {
     try (Stream<String> lines = Files.lines(log, StandardCharsets.UTF_8)) {
       List<String> all = lines.filter(line -> !line.isBlank()).toList();
-      List<String> last = all.subList(Math.max(0, all.size() - LOG_LINES_SHOWN), all.size());
+      List<String> last = Tails.last(all, LOG_LINES_SHOWN);
       return String.join(" | ", last);
     } catch (IOException e) {
       return "it left no log (" + e.getMessage() + ")";

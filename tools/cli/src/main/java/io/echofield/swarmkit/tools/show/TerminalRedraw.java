@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.core.text.Tails;
 import java.io.PrintStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -78,6 +79,6 @@ public final class TerminalRedraw {
   private List<String> recentLines(ScreenSize currentSize, int count) {
     List<String> lines = new ArrayList<>();
     scrollback.forEach(one -> lines.addAll(one.lines(currentSize.textColumns())));
-    return lines.subList(Math.max(0, lines.size() - Math.max(0, count)), lines.size());
+    return Tails.last(lines, Math.max(0, count));
   }
 }

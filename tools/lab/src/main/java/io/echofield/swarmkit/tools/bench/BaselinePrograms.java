@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.bench;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.text.Tails;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -141,7 +142,7 @@ final class BaselinePrograms {
 
   private static String lastLines(Path log) throws IOException {
     List<String> lines = Files.readAllLines(log, StandardCharsets.UTF_8);
-    return String.join(" ", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
+    return String.join(" ", Tails.last(lines, LAST_LINES));
   }
 
   /** Returns the folder's name: a hash over all files with their names. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.field;
 
+import io.echofield.swarmkit.core.text.Tails;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -103,10 +104,7 @@ final class FieldProcess implements AutoCloseable {
     if (!ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false)) {
       List<String> lines = log();
       throw new IOException(
-          name
-              + " ended: "
-              + String.join(
-                  " | ", lines.subList(Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size())));
+          name + " ended: " + String.join(" | ", Tails.last(lines, LOG_LINES_SHOWN)));
     }
   }
 

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.membership.keys;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.RosterState.KeyGrant;
+import io.echofield.swarmkit.core.text.Tails;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.wire.FrameKeySource;
 import io.echofield.swarmkit.wire.FrameKeys;
@@ -150,8 +151,7 @@ public final class SwarmKeys implements FrameKeySource {
     }
     lastGrants = grants;
     boolean changed = false;
-    for (KeyGrant grant :
-        grants.subList(Math.max(0, grants.size() - PREVIOUS_KEYS_MAX), grants.size())) {
+    for (KeyGrant grant : Tails.last(grants, PREVIOUS_KEYS_MAX)) {
       boolean newer = appliedGrant.isEmpty() || grant.compareTo(appliedGrant.get()) > 0;
       if (newer && grant.keyVersion() >= current.version()) {
         changed |= applyGrant(grant, nowMono);

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.data.delivery.base;
 
+import io.echofield.swarmkit.core.text.Tails;
 import io.echofield.swarmkit.data.delivery.FileLosses;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.KnownSource;
@@ -47,9 +48,7 @@ public final class FoundFiles {
     List<Long> found = new ArrayList<>(known.getFoundHashesList());
     missing(known).stream().filter(arrived::contains).forEach(found::add);
     long total = known.getFoundFiles() + found.size() - known.getFoundHashesCount();
-    known
-        .clearFoundHashes()
-        .addAllFoundHashes(found.subList(Math.max(0, found.size() - REMEMBERED_MAX), found.size()));
+    known.clearFoundHashes().addAllFoundHashes(Tails.last(found, REMEMBERED_MAX));
     // The source's own number falls if files turn up, or if it is restored.
     long missing = missing(known).size();
     long most = Math.max(0, deleted(known.getSummary()) - missing);

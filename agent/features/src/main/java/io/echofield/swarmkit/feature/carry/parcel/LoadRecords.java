@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.text.Tails;
 import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.ProtoBytes;
@@ -80,7 +81,7 @@ public final class LoadRecords {
     if (unsaved || !Set.copyOf(next).equals(Set.copyOf(records.values()))) {
       synchronized (records) {
         records.clear();
-        next.subList(Math.max(0, next.size() - RECORDS_MAX), next.size()).forEach(this::put);
+        Tails.last(next, RECORDS_MAX).forEach(this::put);
       }
       unsaved = !file.save(LoadedShipments.newBuilder().addAllShipments(records.values()).build());
     }

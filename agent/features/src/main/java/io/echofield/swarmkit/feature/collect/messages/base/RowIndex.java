@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect.messages.base;
 
+import io.echofield.swarmkit.core.text.Tails;
 import io.echofield.swarmkit.data.delivery.FileLosses;
 import io.echofield.swarmkit.wire.collect.BatchOffer;
 import io.echofield.swarmkit.wire.collect.FileLoss;
@@ -91,7 +92,7 @@ final class RowIndex {
   }
 
   private static <T> List<T> newest(List<T> items) {
-    return items.subList(Math.max(0, items.size() - ITEMS_MAX), items.size());
+    return Tails.last(items, ITEMS_MAX);
   }
 
   private void setLost(List<RowRange> lost) {
