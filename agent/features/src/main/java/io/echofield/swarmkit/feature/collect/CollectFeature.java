@@ -129,7 +129,12 @@ final class CollectFeature implements Feature {
           .get()
           .update(
               new CollectService.Situation(
-                  values, settings.acceptsSharedTopics(), rosterRevision, isBase, contact));
+                  values,
+                  settings.hasSharedSettings(),
+                  settings.acceptsSharedTopics(),
+                  rosterRevision,
+                  isBase,
+                  contact));
     }
   }
 

@@ -62,6 +62,7 @@ final class CollectService implements AutoCloseable {
    */
   record Situation(
       SettingValues settings,
+      boolean hasSharedSettings,
       boolean acceptsSharedTopics,
       int rosterRevision,
       boolean isBase,
@@ -146,8 +147,7 @@ final class CollectService implements AutoCloseable {
     if (!now.equals(applied)) {
       boolean sourcesReady =
           adaptSources(
-              WantedSources.of(
-                  environment.settings(), environment.sourcesWithState(), environment::stateOf));
+              WantedSources.of(now.get(), environment.sourcesWithState(), environment::stateOf));
       boolean sinksReady = adaptSinks(now.get().isBase());
       applied = sourcesReady && sinksReady ? now : Optional.empty();
       if (applied.isEmpty()) {

@@ -22,18 +22,17 @@ final class WantedSources {
    * @param withState the names of the sources that have stored state
    */
   static List<SourceSetting> of(
-      CollectSettings settings, List<String> withState, Function<String, FileTree> stateOf) {
+      CollectService.Situation now, List<String> withState, Function<String, FileTree> stateOf) {
     Map<String, SourceSetting> sourceByName = new LinkedHashMap<>();
-    settings
-        .current()
+    now.settings()
         .get(CollectModule.SOURCES)
         .forEach(source -> sourceByName.put(source.name(), source));
     for (String name : withState) {
       if (!(sourceByName.get(name) instanceof TopicSetting)) {
         try (FileTree state = stateOf.apply(name)) {
           new SavedTopicSetting(state)
-              .asRemoved(name, settings.hasSharedSettings())
-              .filter(source -> !source.shared() || settings.acceptsSharedTopics())
+              .asRemoved(name, now.hasSharedSettings())
+              .filter(source -> !source.shared() || now.acceptsSharedTopics())
               .ifPresent(source -> sourceByName.put(name, source));
         } catch (IOException e) {
           // An unreadable folder must not stop the other sources.

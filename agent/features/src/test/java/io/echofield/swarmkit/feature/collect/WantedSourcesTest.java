@@ -48,10 +48,6 @@ class WantedSourcesTest {
   @TempDir Path state;
   private Path segment;
 
-  private record Settings(
-      SettingValues current, boolean hasSharedSettings, boolean acceptsSharedTopics)
-      implements CollectSettings {}
-
   @BeforeEach
   void spoolMessages() throws IOException {
     segment = Files.createFile(state.resolve("1-00000000000000a1.messages"));
@@ -60,7 +56,7 @@ class WantedSourcesTest {
   private List<SourceSetting> wanted(boolean shares, boolean consents, SourceSetting... sources) {
     SettingValues values = SettingValues.DEFAULTS.with(CollectModule.SOURCES, List.of(sources));
     return WantedSources.of(
-        new Settings(values, shares, consents),
+        new CollectService.Situation(values, shares, consents, 0, false, Optional.empty()),
         List.of("tank"),
         name -> RealFileTree.creating(state));
   }
