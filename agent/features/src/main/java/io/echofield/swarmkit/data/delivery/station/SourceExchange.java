@@ -11,6 +11,7 @@ import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -46,6 +47,9 @@ public final class SourceExchange<T> {
 
   /** Whether an earlier report may have reached the base after the latest one. */
   private boolean mayBeOvertaken;
+
+  /** Until then, a report of the previous run may follow, which the base cannot recognise. */
+  private OptionalLong formerRunEndMillis = OptionalLong.empty();
 
   /** A report that awaits its receipt. */
   private final class OpenReport {
@@ -184,10 +188,13 @@ public final class SourceExchange<T> {
     if (!hasNews && clock.getAsLong() < due) {
       return due;
     }
+    formerRunEndMillis =
+        OptionalLong.of(formerRunEndMillis.orElse(clock.getAsLong() + REFRESH_MILLIS));
     // A receipt does not say which repetition it answers.
     mayBeOvertaken =
-        pending.filter(earlier -> earlier.serial == reportedSerial).isPresent()
-            && (mayBeOvertaken || !report.getSummary().equals(reported));
+        clock.getAsLong() < formerRunEndMillis.getAsLong()
+            || (pending.filter(earlier -> earlier.serial == reportedSerial).isPresent()
+                && (mayBeOvertaken || !report.getSummary().equals(reported)));
     OpenReport open = pending.orElseGet(() -> new OpenReport(Optional.empty()));
     pending = Optional.of(open);
     reported = report.getSummary();

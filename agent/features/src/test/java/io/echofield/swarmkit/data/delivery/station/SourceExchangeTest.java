@@ -108,12 +108,17 @@ class SourceExchangeTest implements PieceTransport {
   }
 
   @Test
-  void anIdleSourceReportsEverySixHours() {
+  void anIdleSourceRepeatsItsFirstReportOnceAndThenReportsEverySixHours() {
+    exchange.end();
+    pass(301);
+    assertThat(sent).hasSize(2);
+
+    sent.remove(0);
     exchange.end();
 
-    pass(6 * 3_600 - 1);
+    pass(6 * 3_600 - 2);
     assertThat(sent).hasSize(1);
-    pass(2);
+    pass(3);
     assertThat(sent).hasSize(2);
   }
 

@@ -94,6 +94,11 @@ class CollectCrashTest {
   }
 
   @Test
+  void aDelayedReportFromBeforeACrashLeavesNoBacklog() {
+    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_290_139);
+  }
+
+  @Test
   void aGrowingLogInThePlaceOfAWaitingOneCountsAsLost() {
     eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_174_239);
   }
