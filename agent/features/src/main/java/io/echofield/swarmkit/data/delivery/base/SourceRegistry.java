@@ -155,7 +155,8 @@ public final class SourceRegistry {
                 CarriedContact.newBuilder()
                     .setStation(ProtoBytes.proto(parcel.origin().bytes()))
                     .setSerial(note.getSerial())
-                    .setOrder(precedes ? newest : report.getOrder())
+                    .setOrder(
+                        precedes || (outdated && !report.hasOrder()) ? newest : report.getOrder())
                     .setAwaitsReceipt(report.getAwaitsReceipt())
                     .setCounted(report.getConfirmed().getNumber()))
             .build());

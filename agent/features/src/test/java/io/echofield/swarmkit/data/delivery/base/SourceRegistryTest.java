@@ -131,6 +131,13 @@ class SourceRegistryTest {
     }
   }
 
+  @Test
+  void aLateReportFromBeforeAnUpgradeLeavesTheOrderOfTheOthers() {
+    carry(lost(2).setOrder(order(2, 7)), 20);
+
+    assertThat(carry(lost(0), 10).getCarried().getOrder()).isEqualTo(order(2, 7));
+  }
+
   private static ReportOrder order(long number, long... runs) {
     return ReportOrder.newBuilder()
         .addAllRuns(LongStream.of(runs).boxed().toList())
