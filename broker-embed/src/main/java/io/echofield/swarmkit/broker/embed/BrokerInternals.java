@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.broker.embed;
 
 import com.google.inject.Injector;
+import com.hivemq.bootstrap.ClientConnection;
+import com.hivemq.bootstrap.ClientState;
 import com.hivemq.embedded.EmbeddedHiveMQ;
 import com.hivemq.mqtt.topic.SubscriberWithIdentifiers;
 import com.hivemq.mqtt.topic.tree.LocalTopicTree;
@@ -25,6 +27,7 @@ final class BrokerInternals {
   private final ConnectionPersistence connections;
   private final RetainedMessagePersistence retainedMessages;
   private final ChannelGroup channels;
+  private final HeapLimit heap;
   private final Optional<QueuedPayloads> payloads;
 
   BrokerInternals(
@@ -32,7 +35,9 @@ final class BrokerInternals {
       ConnectionPersistence connections,
       RetainedMessagePersistence retainedMessages,
       ChannelGroup channels,
+      HeapLimit heap,
       Optional<QueuedPayloads> payloads) {
+    this.heap = heap;
     this.payloads = payloads;
     this.subscriptions = subscriptions;
     this.connections = connections;
@@ -54,6 +59,16 @@ final class BrokerInternals {
 
   ChannelGroup channels() {
     return channels;
+  }
+
+  HeapLimit heap() {
+    return heap;
+  }
+
+  /** Returns a client's connection, but not before its session resumes or after its DISCONNECT. */
+  Optional<ClientConnection> loggedIn(String clientId) {
+    return Optional.ofNullable(connections.get(clientId))
+        .filter(connection -> connection.getClientState() == ClientState.AUTHENTICATED);
   }
 
   /** Returns the total size of the large payloads that this process has queued on disk. */
@@ -78,20 +93,23 @@ final class BrokerInternals {
     try {
       Injector parts = injector(broker);
       Object queues = parts.getInstance(ClientQueueLocalPersistence.class);
+      ChannelGroup channels = parts.getInstance(ChannelGroup.class);
+      HeapLimit heap = new HeapLimit(channels);
       QueuedPayloads payloads = null;
       if (queues instanceof ClientQueueXodusLocalPersistence) {
         StoreBuckets.requireReadable(parts);
         syncPeriod.whenCollecting(() -> StoreSyncPeriod.lengthen(parts));
         Field store = ClientQueueXodusLocalPersistence.class.getDeclaredField("payloadPersistence");
         store.setAccessible(true);
-        payloads = new QueuedPayloads((PublishPayloadPersistence) store.get(queues));
+        payloads = new QueuedPayloads((PublishPayloadPersistence) store.get(queues), heap);
         FinalFields.trySet(store, queues, payloads, "messages at QoS 0 are written to disk");
       }
       return new BrokerInternals(
           parts.getInstance(LocalTopicTree.class),
           parts.getInstance(ConnectionPersistence.class),
           parts.getInstance(RetainedMessagePersistence.class),
-          parts.getInstance(ChannelGroup.class),
+          channels,
+          heap,
           Optional.ofNullable(payloads));
     } catch (ReflectiveOperationException e) {
       throw new BrokerException(

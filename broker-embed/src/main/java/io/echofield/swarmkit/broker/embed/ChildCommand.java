@@ -26,8 +26,7 @@ final class ChildCommand {
 
   /**
    * Maximum heap of the child, which takes only what it needs. HiveMQ loads up to 6 MiB of large
-   * messages for each subscriber; see BrokerMemoryIT. If the heap is too small, the child exits and
-   * is restarted.
+   * messages for each subscriber; see {@link HeapLimit}.
    */
   static final int HEAP_MEBIBYTES_MAX = 160;
 

@@ -9,6 +9,7 @@ record DroppedTopic(String account, Cause cause, String topic) {
     LONG_TOPIC("the topic is too long"),
     TOO_LARGE("the broker has closed the connection"),
     QUEUES_FULL("too many large messages are queued for slow or absent subscribers"),
+    HEAP_FULL("the broker's RAM is full"),
     NOT_RETAINED("too much is retained; it went only to current subscribers");
 
     private final String text;

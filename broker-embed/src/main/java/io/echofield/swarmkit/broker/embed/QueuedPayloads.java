@@ -20,6 +20,7 @@ final class QueuedPayloads implements PublishPayloadPersistence {
   static final int BYTES_MAX = 2 << 20;
 
   private final PublishPayloadPersistence store;
+  private final HeapLimit heap;
 
   /** Large stored payloads that are still in RAM, so that their subscribers share one copy. */
   private final Map<Long, byte[]> loadedById = new MapMaker().weakValues().makeMap();
@@ -43,7 +44,8 @@ final class QueuedPayloads implements PublishPayloadPersistence {
   @GuardedBy("this")
   private long largeBytes;
 
-  QueuedPayloads(PublishPayloadPersistence store) {
+  QueuedPayloads(PublishPayloadPersistence store, HeapLimit heap) {
+    this.heap = heap;
     this.store = store;
   }
 
@@ -69,6 +71,7 @@ final class QueuedPayloads implements PublishPayloadPersistence {
   }
 
   private byte[] load(long id) {
+    heap.makeRoom();
     byte[] payload = store.get(id);
     return payload == null || payload.length <= BrokerLimits.PACKET_BYTES_MAX
         ? payload

@@ -10,6 +10,7 @@ import com.hivemq.extension.sdk.api.interceptor.publish.parameter.PublishInbound
 import com.hivemq.extension.sdk.api.interceptor.publish.parameter.PublishInboundOutput;
 import com.hivemq.extension.sdk.api.packets.general.DisconnectedReasonCode;
 import com.hivemq.extension.sdk.api.packets.general.MqttVersion;
+import com.hivemq.extension.sdk.api.packets.general.Qos;
 import com.hivemq.extension.sdk.api.packets.publish.AckReasonCode;
 import com.hivemq.extension.sdk.api.packets.publish.ModifiableConnectPacket;
 import com.hivemq.extension.sdk.api.packets.publish.PublishPacket;
@@ -83,15 +84,20 @@ final class ToolMessageFilter implements PublishInboundInterceptor, ClientLifecy
           log.report(tool.get(), cause, topic);
         };
     int bytes = AccessAuthorizer.payloadBytes(packet);
+    boolean large = bytes > BrokerLimits.PACKET_BYTES_MAX;
     if (!policy.mayPublish(tool.get(), topic)) {
       drop.accept(Cause.DENIED, AckReasonCode.NOT_AUTHORIZED);
     } else if (isTooLong(topic)) {
       drop.accept(Cause.LONG_TOPIC, AckReasonCode.TOPIC_NAME_INVALID);
       count(new MissedMessages(1, 0, topic));
-    } else if (bytes > BrokerLimits.PACKET_BYTES_MAX
-        && internals.get().queuedLargeBytes() > BrokerLimits.QUEUED_BYTES_MAX) {
+    } else if (large && internals.get().queuedLargeBytes() > BrokerLimits.QUEUED_BYTES_MAX) {
       drop.accept(Cause.QUEUES_FULL, AckReasonCode.QUOTA_EXCEEDED);
       count(new MissedMessages(0, 1, topic));
+    } else if ((large || packet.getQos() == Qos.AT_MOST_ONCE)
+        && !internals.get().heap().makeRoom()) {
+      // Other messages need little room, because each tool waits for its acknowledgements.
+      drop.accept(Cause.HEAP_FULL, AckReasonCode.QUOTA_EXCEEDED);
+      count(new MissedMessages(large ? 0 : 1, large ? 1 : 0, topic));
     } else if (packet.getRetain() && !retained.tryReplace(topic, bytes)) {
       output.getPublishPacket().setRetain(false);
       log.report(tool.get(), Cause.NOT_RETAINED, topic);

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.broker.embed;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -12,6 +13,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A tool's MQTT connection that, like firmware, reads and acknowledges only when it is told to. */
 final class BareClient implements AutoCloseable {
@@ -96,6 +98,24 @@ final class BareClient implements AutoCloseable {
       write(packet(0x40, number(body.getShort())));
     }
     return new Received(new String(topic, UTF_8), body.remaining() - noProperties.length);
+  }
+
+  /** Receives in the background until the connection ends, and returns the growing count. */
+  AtomicLong countReceived() {
+    AtomicLong count = new AtomicLong();
+    Daemons.start(
+        "reader",
+        () -> {
+          try {
+            while (true) {
+              receive();
+              count.incrementAndGet();
+            }
+          } catch (IOException e) {
+            // The test has closed the connection.
+          }
+        });
+    return count;
   }
 
   /** Returns the body of the next packet, which must have this type. */

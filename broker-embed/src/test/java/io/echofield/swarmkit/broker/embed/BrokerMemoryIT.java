@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerState;
+import io.echofield.swarmkit.broker.MissedMessages;
 import io.echofield.swarmkit.broker.embed.BareClient.Received;
 import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
@@ -14,13 +15,16 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,6 +100,43 @@ class BrokerMemoryIT {
         });
   }
 
+  @Test
+  void moreBacklogThanTheHeapHoldsWaitsUntilItsSubscribersRead() throws Exception {
+    int subscribers = ChildCommand.HEAP_MEBIBYTES_MAX / 5;
+    for (int i = 0; i < subscribers; i++) {
+      subscriber(i, "t/" + i, 1).close();
+      burst("t/" + i, 5, LARGE, 1);
+    }
+    inParallel(subscribers, i -> connect("reader" + i));
+
+    for (int i = 0; i < subscribers; i++) {
+      try (BareClient reader = connect("reader" + i)) {
+        for (int n = 0; n < 5; n++) {
+          assertThat(reader.receive()).isEqualTo(new Received("t/" + i, LARGE));
+        }
+      }
+    }
+  }
+
+  @Test
+  void eachMessageOfABurstBeyondTheHeapIsDeliveredOrCounted() throws Exception {
+    int devices = 100;
+    BareClient agent = agent();
+    inParallel(devices, i -> sendUnread("t/" + i, 1, LARGE, 0, false));
+    // The agent reads nothing until the broker has run out of room, or of patience.
+    MissedMessages first =
+        await().until(() -> broker.takeMissed("source"), Optional::isPresent).get();
+
+    AtomicLong total = agent.countReceived();
+    total.addAndGet(first.other() + first.tooLarge());
+    await()
+        .untilAsserted(
+            () -> {
+              broker.takeMissed("source").ifPresent(m -> total.addAndGet(m.other() + m.tooLarge()));
+              assertThat(total).hasValue(devices);
+            });
+  }
+
   @ParameterizedTest(name = "30 stalled subscribers, {0} messages of {1} bytes each at QoS {2}")
   @CsvSource({"6, 1048576, 0", "4, 1048576, 1", "100, 50000, 1"})
   void subscribersStopReading(int count, int bytes, int qos) throws Exception {
@@ -148,7 +189,8 @@ class BrokerMemoryIT {
             sendUnread("t/" + i, count, bytes, qos, retain);
             return;
           }
-          Thread.sleep(2_000); // Long enough for an unpaced burst to overflow the queue.
+          // In this time, an unpaced burst would overflow the queue.
+          await().during(Duration.ofSeconds(2)).until(() -> broker.takeMissed("source").isEmpty());
           for (int n = 0; n < devices * count; n++) {
             assertThat(agent.receive().bytes()).isEqualTo(bytes);
           }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.MissedMessages;
-import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,14 +48,13 @@ class MissedMessagesIT {
 
   @Test
   void eachMessageForAStalledAgentIsDeliveredOrCounted() throws Exception {
-    AtomicLong received = new AtomicLong();
     AtomicLong missed = new AtomicLong();
     try (BareClient agent = agent("stalled");
         BareClient device = device()) {
       for (int i = 0; i < 1_000; i++) {
         device.publish("stalled/allowed", 30_000, 0, false);
       }
-      Daemons.start("agent", () -> countUntilClosed(agent, received));
+      AtomicLong received = agent.countReceived();
       await()
           .untilAsserted(
               () -> {
@@ -111,17 +109,6 @@ class MissedMessagesIT {
       // A PUBLISH that announces 2,097,151 bytes.
       device.write(new byte[] {0x30, (byte) 0xff, (byte) 0xff, 0x7f});
       await().until(() -> broker.droppedTopics("device").contains(ToolMessageFilter.UNREAD_TOPIC));
-    }
-  }
-
-  private static void countUntilClosed(BareClient agent, AtomicLong received) {
-    try {
-      while (true) {
-        agent.receive();
-        received.incrementAndGet();
-      }
-    } catch (IOException e) {
-      // The test has closed the connection.
     }
   }
 

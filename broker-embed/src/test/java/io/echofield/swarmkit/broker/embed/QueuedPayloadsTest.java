@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class QueuedPayloadsTest {
   private final Store store = new Store();
-  private final QueuedPayloads payloads = new QueuedPayloads(store);
+  private final QueuedPayloads payloads = new QueuedPayloads(store, new HeapLimit(List.of()));
 
   private record Waiting(long id, boolean isDurable) {}
 
