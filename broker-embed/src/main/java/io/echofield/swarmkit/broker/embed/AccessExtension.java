@@ -171,10 +171,10 @@ final class AccessExtension implements ExtensionMain {
         });
     if (ClientIds.isAgent(clientId)) {
       backlogs.onLogin(clientId);
+      expected.onLogin(clientId);
       context.addSubackOutboundInterceptor(
           (input, output) ->
-              expected.onSubscribed(
-                  clientId, id -> internals.join().connections().get(id) != null));
+              expected.onSubscribed(clientId, id -> internals.join().loggedIn(id).isPresent()));
       context.addPublishOutboundInterceptor(
           (input, output) ->
               backlogs.onSent(

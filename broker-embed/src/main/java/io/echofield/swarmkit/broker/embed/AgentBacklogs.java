@@ -22,9 +22,6 @@ final class AgentBacklogs {
   @GuardedBy("this")
   private final Map<String, Backlog> backlogByClient = new HashMap<>();
 
-  @GuardedBy("this")
-  private final Map<String, Long> absentSinceByClient = new HashMap<>();
-
   private record Backlog(long bytes, long progressMillis) {}
 
   /** Adds a message to the backlogs of these subscribers; returns false if it must wait. */
@@ -58,14 +55,7 @@ final class AgentBacklogs {
     }
   }
 
-  /** Returns whether messages should still wait for a subscriber that is not connected. */
-  synchronized boolean isExpected(String clientId, long monoMillis) {
-    return monoMillis - absentSinceByClient.computeIfAbsent(clientId, id -> monoMillis)
-        < STALL_MILLIS;
-  }
-
   synchronized void onLogin(String clientId) {
-    absentSinceByClient.remove(clientId);
     backlogByClient.remove(clientId);
   }
 

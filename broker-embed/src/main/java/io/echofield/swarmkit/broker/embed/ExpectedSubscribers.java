@@ -3,14 +3,16 @@ package io.echofield.swarmkit.broker.embed;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.store.state.SavedFile;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Knows whether the agent's subscribers are back after a start. Devices send what they have kept as
- * soon as the broker listens, and the agent's checks and expired sessions would miss that.
+ * Decides how long devices wait for the agent's subscribers while those are away. Devices send what
+ * they have kept as soon as the broker listens, and checks and expired sessions would miss that.
  * Thread-safe.
  */
 final class ExpectedSubscribers {
@@ -24,6 +26,9 @@ final class ExpectedSubscribers {
 
   @GuardedBy("this")
   private final Set<String> subscribed = new HashSet<>();
+
+  @GuardedBy("this")
+  private final Map<String, Long> absentSinceByClient = new HashMap<>();
 
   @GuardedBy("this")
   private int expected;
@@ -44,7 +49,17 @@ final class ExpectedSubscribers {
     }
   }
 
-  /** Returns whether a device's message should wait. */
+  synchronized void onLogin(String clientId) {
+    absentSinceByClient.remove(clientId);
+  }
+
+  /** Returns whether a message should still wait for a session whose client is not connected. */
+  synchronized boolean isAwaited(String clientId, long monoMillis) {
+    return monoMillis - absentSinceByClient.computeIfAbsent(clientId, id -> monoMillis)
+        < WAIT_MILLIS_MAX;
+  }
+
+  /** Returns whether all messages should still wait, because the broker has just started. */
   synchronized boolean areMissing(long monoMillis) {
     if (expected > 0) {
       firstWaitMillis = OptionalLong.of(firstWaitMillis.orElse(monoMillis));

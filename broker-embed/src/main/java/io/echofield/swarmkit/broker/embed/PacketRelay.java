@@ -4,7 +4,6 @@ import com.google.common.util.concurrent.MoreExecutors;
 import com.google.common.util.concurrent.SettableFuture;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.hivemq.bootstrap.ClientConnection;
-import com.hivemq.bootstrap.ClientState;
 import com.hivemq.extension.sdk.api.interceptor.publish.PublishInboundInterceptor;
 import com.hivemq.extension.sdk.api.interceptor.publish.parameter.PublishInboundInput;
 import com.hivemq.extension.sdk.api.interceptor.publish.parameter.PublishInboundOutput;
@@ -76,10 +75,8 @@ final class PacketRelay implements PublishInboundInterceptor {
         packet.getPayload().map(AccessAuthenticator::toBytes).orElse(Bytes.EMPTY).toArray();
     for (SubscriberWithIdentifiers subscriber :
         parts.subscriptions().findTopicSubscribers(topic).getSubscribers()) {
-      ClientConnection connection = parts.connections().get(subscriber.getSubscriber());
-      if (connection != null && connection.getClientState() == ClientState.AUTHENTICATED) {
-        send(connection, subscriber.getSubscriber(), topic, payload);
-      }
+      String client = subscriber.getSubscriber();
+      parts.loggedIn(client).ifPresent(connection -> send(connection, client, topic, payload));
     }
   }
 

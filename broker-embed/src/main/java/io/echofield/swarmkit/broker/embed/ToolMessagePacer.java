@@ -1,7 +1,5 @@
 package io.echofield.swarmkit.broker.embed;
 
-import com.hivemq.bootstrap.ClientConnection;
-import com.hivemq.bootstrap.ClientState;
 import com.hivemq.extension.sdk.api.async.Async;
 import com.hivemq.extension.sdk.api.auth.parameter.PublishAuthorizerOutput;
 import com.hivemq.extension.sdk.api.packets.general.Qos;
@@ -77,19 +75,14 @@ final class ToolMessagePacer {
     // HiveMQ queues nothing at QoS 0 for a session whose client is away, and does not report that.
     List<String> absent =
         message.getQos() == Qos.AT_MOST_ONCE
-            ? subscribers.stream().filter(id -> !isLoggedIn(broker.connections().get(id))).toList()
+            ? subscribers.stream().filter(id -> broker.loggedIn(id).isEmpty()).toList()
             : List.of();
-    if (absent.stream().anyMatch(id -> backlogs.isExpected(id, now))
+    if (absent.stream().anyMatch(id -> expected.isAwaited(id, now))
         || !backlogs.tryAdd(subscribers, AccessAuthorizer.payloadBytes(message), now)) {
       return false;
     }
     absent.forEach(id -> misses.accept(id, new MissedMessages(1, 0, message.getTopic())));
     return true;
-  }
-
-  /** A connection exists before its session resumes, and after its DISCONNECT. */
-  private static boolean isLoggedIn(ClientConnection connection) {
-    return connection != null && connection.getClientState() == ClientState.AUTHENTICATED;
   }
 
   private static void resumeWhen(BooleanSupplier condition, Async<?> held) {

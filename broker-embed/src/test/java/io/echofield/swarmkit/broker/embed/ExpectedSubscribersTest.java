@@ -28,6 +28,15 @@ class ExpectedSubscribersTest {
   }
 
   @Test
+  void eachAbsenceIsAwaitedOnce() {
+    ExpectedSubscribers expected = start();
+    assertThat(expected.isAwaited("source", 0)).isTrue();
+    assertThat(expected.isAwaited("source", WAIT_MILLIS_MAX)).isFalse();
+    expected.onLogin("source");
+    assertThat(expected.isAwaited("source", WAIT_MILLIS_MAX)).isTrue();
+  }
+
+  @Test
   void aRemovedSubscriberDelaysOnlyOneStart() {
     start("source", "checks");
     ExpectedSubscribers second = start("source");
