@@ -68,6 +68,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
   private final Optional<CarryLimit> limit;
   private final LoadTimes loadTimes = new LoadTimes();
   private volatile boolean running;
+  private volatile Set<String> memberNames = Set.of();
   private volatile Optional<VanRunner> van = Optional.empty();
   private volatile Optional<VanPlace> reportedPlace = Optional.empty();
 
@@ -83,6 +84,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
   // Confined to the driver thread.
   private Optional<PlaceTracker> tracker = Optional.empty();
   private long nextLookMillis = Long.MIN_VALUE;
+  private int rosterRevision = -1;
   private long arrivals;
   private long meetingMillis = Long.MAX_VALUE;
 
@@ -129,6 +131,13 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
   public long afterCommit(NodeDriver driver, SwarmNode core, Now now) {
     loadTimes.observe(
         now.wallMillis(), now.monoMillis(), core.roster().memberSinceMillis(core.self()));
+    if (rosterRevision != core.roster().revision()) {
+      rosterRevision = core.roster().revision();
+      memberNames =
+          core.roster().members().stream()
+              .map(one -> one.name().text())
+              .collect(Collectors.toSet());
+    }
     if (!running || limit.isEmpty()) {
       return Long.MAX_VALUE;
     }
@@ -204,6 +213,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
   @Override
   public List<Loaded> carrying(Author destination, String shipment) {
     return loadRecords().of(destination, shipment).stream()
+        .filter(one -> one.van().map(memberNames::contains).orElse(true))
         .map(one -> new Loaded(one.van(), shownTime(one.sinceMillis()), one.complete()))
         .toList();
   }

@@ -141,6 +141,14 @@ public final class TransferList {
         : Optional.empty();
   }
 
+  /** Returns the van that a transfer names; empty if it names none, or that van was removed. */
+  private static String namedVan(Transfer transfer, SwarmNode core) {
+    String via = transfer.parameter(Transfer.VIA);
+    return core.roster().members().stream().anyMatch(one -> one.name().text().equals(via))
+        ? via
+        : "";
+  }
+
   private static Author otherEnd(Transfer transfer, SwarmNode core) {
     return transfer.target().equals(core.self()) ? transfer.task().creator() : transfer.target();
   }
@@ -158,13 +166,12 @@ public final class TransferList {
     }
     TransferRow row = row(transfer, core);
     boolean hasNoLink = row.isHeldBy(Obstacle.AWAY) || row.isHeldBy(Obstacle.NARROW);
-    boolean waitsForVan = row.waits().isPresent() && !transfer.parameter(Transfer.VIA).isEmpty();
+    boolean waitsForVan = row.waits().isPresent() && !namedVan(transfer, core).isEmpty();
     if (!hasNoLink && !waitsForVan && row.carriers().isEmpty()) {
       return Optional.empty();
     }
     CarryAdvice advice =
-        CarryAdvice.of(
-            otherEnd(transfer, core), sends ? transfer.parameter(Transfer.VIA) : "", core);
+        CarryAdvice.of(otherEnd(transfer, core), sends ? namedVan(transfer, core) : "", core);
     return Optional.of(
         row.carriers()
             .map(advice::loaded)
@@ -229,7 +236,7 @@ public final class TransferList {
     boolean mayBeCarried =
         List.of(transfer.source(), transfer.reader()).contains(core.self())
             && PeerAbilities.mayTakeCarriedFiles(new PeerAbilities(core, other).version());
-    String via = transfer.parameter(Transfer.VIA);
+    String via = namedVan(transfer, core);
     if (mayBeCarried && !via.isEmpty() && obstacle != Obstacle.GONE) {
       return "waits for " + via;
     }
