@@ -134,7 +134,9 @@ public final class FleetHistory {
               isReachable ? view.state().word() : MISSING,
               view.sinceWallMillis(),
               isReachable ? reachableKeys.contains(key) : isFresh);
-      views.add(view.withSince(recordPeriod(key, now, isFresh).sinceMillis()));
+      long since = recordPeriod(key, now, isFresh).sinceMillis();
+      // A visit begins a new absence, although the station was never reachable from here.
+      views.add(view.isCarried() ? view : view.withSince(since));
       seen.add(List.of(key, view.state(), links.of(view)));
       if (isFresh && isReachable) {
         reachableKeys.add(key);

@@ -59,7 +59,16 @@ final class FailureDetector {
 
   /** Returns the state for display, with its reason. */
   PeerView view(KnownPeer known, long now) {
-    return view(known, now, true, RELAY_HOPS_MAX);
+    PeerView view = view(known, now, true, RELAY_HOPS_MAX);
+    if (!view.isCarried() || known.peer().isShutDown()) {
+      return view;
+    }
+    // Nobody waits for the beacons of such a station, so it is never merely suspect.
+    return newView(
+        view.state() == PeerState.SUSPECT ? PeerState.OFFLINE : view.state(),
+        "no news since the last visit",
+        known.peer().lastSeenWallMillis(),
+        known);
   }
 
   /** Whether the peer reported its health lately and is not known to be gone. */

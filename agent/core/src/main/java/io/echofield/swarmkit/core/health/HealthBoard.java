@@ -59,6 +59,8 @@ public final class HealthBoard {
   // persisted.
   private final SortedMap<Author, Long> supersededUntilByPeer = new TreeMap<>();
 
+  private final CarriedReports carriedReports = new CarriedReports();
+
   /**
    * Creates an empty board.
    *
@@ -245,7 +247,7 @@ public final class HealthBoard {
     if (direct && !hasMissedReport(update, before.peer())) {
       return Optional.empty();
     }
-    Optional<Peer> after = offer(update, Optional.of(via), fromFeed);
+    Optional<Peer> after = offer(carriedReports.complete(update), Optional.of(via), fromFeed);
     KnownPeer now = peerByAuthor.get(update.author());
     boolean same =
         now != null
@@ -269,6 +271,36 @@ public final class HealthBoard {
     }
     if (fromFeed && !same && now != null && now.viaFeed() && (suspect || update.isShutDown())) {
       stopTrackingViaFeed(now);
+    }
+    return after;
+  }
+
+  /**
+   * Applies a report that a station has signed for a carrier.
+   *
+   * @param memberSinceMillis when the station joined
+   * @return the peer record to store; empty if the report adds nothing
+   */
+  public Optional<Peer> offerCarried(Peer signed, long memberSinceMillis, long nowWallMillis) {
+    Author author = signed.author();
+    Optional<KnownPeer> before = Optional.ofNullable(peerByAuthor.get(author));
+    Optional<KnownPeer> last =
+        before.or(() -> Optional.ofNullable(tombstones.get(author)).map(KnownPeer::of));
+    if (before.isEmpty() && peerByAuthor.size() >= PEERS_MAX) {
+      return Optional.empty();
+    }
+    Optional<Peer> after = carriedReports.merge(last, signed, memberSinceMillis, nowWallMillis);
+    if (after.isPresent()) {
+      KnownPeer visited = KnownPeer.of(after.get());
+      Optional<Author> van =
+          before.filter(known -> !hasNewerStamp(signed, known.peer())).flatMap(KnownPeer::via);
+      // A report on a carrier is no sign that its station can be reached now.
+      put(
+          before
+              .filter(known -> failureDetector.view(known, nowWallMillis).state().isReachable())
+              .map(known -> visited.withRoute(known.via(), known.viaFeed()))
+              .orElse(visited.withRoute(van, false).asSuspect(after.get().lastSeenWallMillis())));
+      tombstones.remove(author);
     }
     return after;
   }
@@ -532,6 +564,7 @@ public final class HealthBoard {
     freshMillisByPeer.remove(author);
     restoredPeers.remove(author);
     supersededUntilByPeer.remove(author);
+    carriedReports.forget(author);
     gone.ifPresent(this::dropName);
     return gone;
   }

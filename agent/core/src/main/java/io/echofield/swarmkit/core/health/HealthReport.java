@@ -174,7 +174,36 @@ public record HealthReport(
         .shortened();
   }
 
-  /** Whether a neighbour took this report from a machine that had no link of its own. */
+  /** Returns a copy with all readings that is marked as carried. */
+  HealthReport markedAsCarried() {
+    return withMarker(readings.stream());
+  }
+
+  /**
+   * Returns this carried, {@link #shortened} report with the other readings of an earlier one.
+   * Those that have recovered since stay out, because their values are unknown.
+   */
+  HealthReport completedBy(HealthReport earlier) {
+    boolean hasAllProblems = problems().size() < BRIEF_READINGS_MAX;
+    Stream<Reading> others =
+        earlier.readings.stream()
+            .filter(each -> reading(each.name()).isEmpty() && !isMarker(each))
+            .filter(each -> each.state() == HealthState.OK || !hasAllProblems);
+    return withMarker(Stream.concat(readings.stream(), others));
+  }
+
+  private HealthReport withMarker(Stream<Reading> all) {
+    List<String> keptLast = Stream.concat(named.stream(), Stream.of(CARRIED, PAUSE)).toList();
+    List<Reading> kept =
+        new ArrayList<>(
+            Scoring.forReport(Stream.concat(all, Stream.of(CARRIED_MARKER)).toList(), keptLast));
+    if (!kept.contains(CARRIED_MARKER)) {
+      kept.set(0, CARRIED_MARKER); // Nearly all readings are problems.
+    }
+    return withReadings(Scoring.forReport(kept, keptLast));
+  }
+
+  /** Whether a carrier took this report from a machine that had no link of its own. */
   public boolean isCarried() {
     return readings.contains(CARRIED_MARKER);
   }

@@ -86,6 +86,20 @@ public record Peer(
         profile);
   }
 
+  Peer withProfile(Optional<NodeProfile> other) {
+    return new Peer(
+        author,
+        name,
+        publicKey,
+        session,
+        counter,
+        report,
+        lastSeenWallMillis,
+        sentShutdownNotice,
+        version,
+        other);
+  }
+
   /** Returns a copy with a new last-seen time. */
   Peer withLastSeen(long wallMillis) {
     return new Peer(

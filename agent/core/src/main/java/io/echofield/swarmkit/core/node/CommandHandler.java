@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
+import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -38,6 +39,7 @@ final class CommandHandler implements Command.Visitor {
   private final LedgerWriter writer;
   private final PeerTracker peers;
   private final HealthReporter reporter;
+  private final Consumer<Author> reportListener;
   private final Function<Author, String> names;
   private final Consumer<Command.Shutdown> shutdownHandler;
 
@@ -46,12 +48,14 @@ final class CommandHandler implements Command.Visitor {
       LedgerWriter writer,
       PeerTracker peers,
       HealthReporter reporter,
+      Consumer<Author> reportListener,
       Function<Author, String> names,
       Consumer<Command.Shutdown> shutdownHandler) {
     this.node = node;
     this.writer = writer;
     this.peers = peers;
     this.reporter = reporter;
+    this.reportListener = reportListener;
     this.names = names;
     this.shutdownHandler = shutdownHandler;
   }
@@ -428,6 +432,20 @@ final class CommandHandler implements Command.Visitor {
       case FULL -> new Reply.Refused(Reply.Refused.Kind.STORE_FULL, why.reason());
       case FAILED -> new Reply.Refused(Reply.Refused.Kind.STORE_FAILED, why.reason());
     };
+  }
+
+  @Override
+  public Reply.Result importReport(Command.ImportReport report) {
+    if (node.storeMode.readOnly().isPresent()) {
+      return readOnlyRefusal();
+    }
+    Author author = report.station().author();
+    Optional<Member> station = node.roster.member(author).filter(any -> !author.equals(node.self));
+    if (station.isPresent()) {
+      peers.onCarriedReport(station.get(), report.station());
+      reportListener.accept(author);
+    }
+    return new Reply.Accepted(Optional.empty());
   }
 
   @Override

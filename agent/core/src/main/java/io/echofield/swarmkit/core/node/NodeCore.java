@@ -62,7 +62,14 @@ final class NodeCore {
             writer.runner().claims().distances()::mayBeBehindRadio);
     peers.dropRemoved();
     messages = new MessageHandler(node, writer, peers, reporter, gateway, relayedNodes, feeds);
-    commands = new CommandHandler(node, writer, peers, reporter, this::nameOf, this::shutDown);
+    commands =
+        new CommandHandler(
+            node, writer, peers, reporter, this::passOnReport, this::nameOf, this::shutDown);
+  }
+
+  private void passOnReport(Author station) {
+    gateway.onReport(station);
+    relayedNodes.onCarriedReport(station, node.now);
   }
 
   /** Decides whether this node may continue its log. Call before anything is written. */

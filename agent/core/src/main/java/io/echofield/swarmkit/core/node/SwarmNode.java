@@ -429,6 +429,22 @@ public final class SwarmNode {
     return core.reporter.report();
   }
 
+  /** Returns the record that a peer would have of this node if it had just heard everything. */
+  public Peer asPeer() {
+    Message.Stamp stamp = node.engine.stamp();
+    return new Peer(
+        self(),
+        nameOf(self()),
+        Bytes.EMPTY,
+        stamp.session(),
+        stamp.counter(),
+        report(),
+        node.now.wallMillis(),
+        false,
+        version(),
+        profile(self()));
+  }
+
   /** Whether a health cycle has ended since this core was built. */
   public boolean hasChecked() {
     return core.reporter.hasChecked();

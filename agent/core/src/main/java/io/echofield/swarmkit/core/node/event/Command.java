@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node.event;
 
+import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -57,6 +58,8 @@ public sealed interface Command {
     Reply.Result importEntries(ImportEntries importEntries);
 
     Reply.Result importBundle(ImportBundle bundle);
+
+    Reply.Result importReport(ImportReport report);
 
     Reply.Result forgetPeer(ForgetPeer forgetPeer);
 
@@ -327,6 +330,14 @@ public sealed interface Command {
     @Override
     public Reply.Result accept(Visitor visitor) {
       return visitor.importBundle(this);
+    }
+  }
+
+  /** Apply a member's report about itself, which a carrier has brought with a valid signature. */
+  record ImportReport(Peer station) implements Command {
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.importReport(this);
     }
   }
 

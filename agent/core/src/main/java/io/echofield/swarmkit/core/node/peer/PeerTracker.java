@@ -207,6 +207,24 @@ public final class PeerTracker {
     }
   }
 
+  /** Updates a member's record from a report that it has signed for a carrier. */
+  public void onCarriedReport(Member station, Peer signed) {
+    Peer named =
+        new Peer(
+            station.author(),
+            station.name().text(),
+            station.publicKey(),
+            signed.session(),
+            signed.counter(),
+            signed.report(),
+            signed.lastSeenWallMillis(),
+            false,
+            signed.version(),
+            signed.profile());
+    long memberSince = node.roster.memberSinceMillis(station.author());
+    node.board.offerCarried(named, memberSince, node.now.wallMillis()).ifPresent(this::persist);
+  }
+
   /**
    * Whether a relayed report must keep the peer's confidential flag, which earlier releases drop
    * when relaying.

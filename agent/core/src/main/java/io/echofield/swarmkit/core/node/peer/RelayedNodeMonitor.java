@@ -48,6 +48,9 @@ public final class RelayedNodeMonitor {
   // The members whose reports are always relayed; empty until they are first set.
   private Optional<SortedSet<Author>> alwaysRelayed = Optional.empty();
 
+  // The stations whose signed reports a carrier has brought to this node.
+  private final SortedSet<Author> visited = new TreeSet<>();
+
   // State of each link that is up.
   private final SortedMap<LinkName, Audience> audienceByLink = new TreeMap<>();
 
@@ -174,7 +177,16 @@ public final class RelayedNodeMonitor {
   }
 
   public boolean alwaysRelays(Author member) {
-    return alwaysRelayed.filter(members -> members.contains(member)).isPresent();
+    return alwaysRelayed.filter(members -> members.contains(member)).isPresent()
+        || (visited.contains(member)
+            && board.peer(member).filter(Peer::hasCarriedReport).isPresent());
+  }
+
+  /** Passes on a report that only this node knows, because it came in a parcel (N-13). */
+  public void onCarriedReport(Author station, Now now) {
+    visited.add(station);
+    audienceByLink.values().forEach(audience -> audience.reports().remove(station));
+    onChanged(station, now);
   }
 
   /**
@@ -267,7 +279,7 @@ public final class RelayedNodeMonitor {
   /** Returns the reports for a beacon that is sent on this link now. */
   public List<Message.Beacon.RelayedReport> reports(LinkName link, Now now) {
     Audience audience = audienceByLink.get(link);
-    if (audience == null || (links.size() < 2 && alwaysRelayed.isEmpty())) {
+    if (audience == null || (links.size() < 2 && alwaysRelayed.isEmpty() && visited.isEmpty())) {
       return List.of();
     }
     long repeatMillis = settings.healthMaxAgeMillis() / REPEATS_PER_MAX_AGE;
