@@ -24,6 +24,9 @@ public record Parcel(
   public static final String COLLECT = "collect";
   public static final String MESSAGES = "messages";
 
+  /** The kind of a station's health report. */
+  public static final String HEALTH = "health";
+
   public Parcel(
       Author origin,
       Author destination,

@@ -12,7 +12,8 @@ public enum HistoryGap {
   METERED("The route to NODE uses a metered link."),
   RADIO("NODE is reachable only by radio, which never carries a history. It needs another link."),
   UNREACHABLE("NODE is not reachable. Try again when it is back."),
-  NEVER_REACHABLE("NODE was never reachable from here. A USB drive carries no health history."),
+  NEVER_REACHABLE(
+      "NODE has no link to this node. A van or USB drive takes its history to the base."),
   LIMIT("NODE, or a machine on the way, has reached its rate limit for history. Try again later."),
   NOT_KEPT("NODE has no summaries of that time: it was not running, or no longer keeps them."),
   STOPPED(

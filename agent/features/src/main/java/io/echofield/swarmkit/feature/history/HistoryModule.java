@@ -1,8 +1,11 @@
 package io.echofield.swarmkit.feature.history;
 
+import com.google.inject.Provider;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.data.cargo.Cargo;
+import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.data.clock.MachineClocks;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.FrameInterceptor;
@@ -43,6 +46,26 @@ public final class HistoryModule extends FeatureModule {
   @ProvidesIntoSet
   Feature feature(FeatureContext node, HealthHistory history, HistoryExchange exchange) {
     return new HistoryFeature(node, history, exchange);
+  }
+
+  @Provides
+  @Singleton
+  HealthCargo healthCargo(
+      FeatureContext node,
+      HealthHistory history,
+      HistoryExchange exchange,
+      Provider<Carriers> carriers) {
+    return new HealthCargo(node, history, exchange, carriers::get);
+  }
+
+  @ProvidesIntoSet
+  Cargo cargo(HealthCargo cargo) {
+    return cargo;
+  }
+
+  @ProvidesIntoSet
+  AfterCommitHook baseWatch(HealthCargo cargo) {
+    return cargo;
   }
 
   @ProvidesIntoSet

@@ -22,13 +22,13 @@ final class PeerHistoryView {
   private final HistoryExchange exchange;
   private final Author author;
   private final String name;
-  private final boolean everReachable;
+  private final boolean hasLink;
 
-  PeerHistoryView(HistoryExchange exchange, Author author, String name, boolean everReachable) {
+  PeerHistoryView(HistoryExchange exchange, Author author, String name, boolean hasLink) {
     this.exchange = exchange;
     this.author = author;
     this.name = name;
-    this.everReachable = everReachable;
+    this.hasLink = hasLink;
   }
 
   String name() {
@@ -59,10 +59,11 @@ final class PeerHistoryView {
     Author author = new Lookup(node).node(nameOrKey, context.name());
     // Validate the name: it comes from another machine, and goes into a command that users copy.
     String name = NodeId.isLegal(node.nameOf(author)) ? node.nameOf(author) : author.toString();
-    boolean everReachable = node.board().peer(author).isPresent();
+    boolean hasLink =
+        node.board().peer(author).filter(peer -> !peer.hasCarriedReport()).isPresent();
     return author.equals(node.self())
         ? Optional.empty()
-        : Optional.of(new PeerHistoryView(exchange, author, name, everReachable));
+        : Optional.of(new PeerHistoryView(exchange, author, name, hasLink));
   }
 
   /** Fetches the missing parts of a period, and adds the remaining gaps to the document. */
@@ -83,7 +84,7 @@ final class PeerHistoryView {
         .add(
             spanMillis,
             System.currentTimeMillis(),
-            why == HistoryGap.UNREACHABLE && !everReachable ? HistoryGap.NEVER_REACHABLE : why,
+            why == HistoryGap.UNREACHABLE && !hasLink ? HistoryGap.NEVER_REACHABLE : why,
             document);
     return copy;
   }

@@ -19,6 +19,7 @@ import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Carriers;
+import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.data.transport.PacketRoute;
@@ -273,7 +274,11 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     boolean any =
         answer instanceof Overview
             && (partsIfCreated().filter(TransferParts::hasTasks).isPresent()
-                || carriers.get().load().filter(load -> !load.parcels().isEmpty()).isPresent());
+                || carriers
+                    .get()
+                    .load()
+                    .filter(load -> !load.parcels().stream().allMatch(Parcel::isStatus))
+                    .isPresent());
     return any ? Optional.of(new InUse(true)) : Optional.empty();
   }
 

@@ -80,7 +80,7 @@ public record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
     Member to = members.get(destination());
     return (to == null || to.hasAuthority())
         && !(isStatus() && (from == null || from.hasAuthority()))
-        && List.of(Parcel.COLLECT, Parcel.MESSAGES).contains(parcel().kind());
+        && List.of(Parcel.COLLECT, Parcel.MESSAGES, Parcel.HEALTH).contains(parcel().kind());
   }
 
   ShipmentKey shipment() {

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +95,7 @@ class CarryIT {
     await("the van has the put and two receipts", TIMEOUT)
         .until(
             () ->
-                parcels(vanFolder()).size() == 3
+                withoutHealth(parcels(vanFolder())) == 3
                     && bytesOnVan() / 100_000 == 1
                     && status(VAN, second).equals("open"));
 
@@ -105,7 +106,7 @@ class CarryIT {
     await("the van has only the report", TIMEOUT)
         .until(
             () ->
-                parcels(vanFolder()).size() == 1
+                withoutHealth(parcels(vanFolder())) == 1
                     && status(VAN, get).equals("done")
                     && status(VAN, second).equals("done"));
 
@@ -127,7 +128,7 @@ class CarryIT {
         .until(
             () -> {
               insert(STATION);
-              return parcels(folder.resolve("drive")).size() == 2;
+              return parcels(folder.resolve("drive")).size() == 3; // With two reports.
             });
     assertThat(fleet.type("swarm remove van --yes").exit()).isZero();
     String put = put("new.tar", 300_000, "");
@@ -151,6 +152,19 @@ class CarryIT {
     insert(BASE);
     assertThat(status(BASE, get)).isEqualTo("done");
     assertThat(parcels(folder.resolve("drive"))).isEmpty();
+  }
+
+  @Test
+  void aRemovedVanCarriesNothing() throws Exception {
+    fleet.start(VAN);
+    put("new.tar", 300_000, " --via van");
+    await("the base names the van", TIMEOUT)
+        .until(() -> fleet.type("file list").out().contains("on van"));
+    fleet.stop(VAN);
+
+    assertThat(fleet.type("swarm remove van --yes").exit()).isZero();
+
+    assertThat(fleet.type("file list").out()).contains("waits for a link or carrier");
   }
 
   @ParameterizedTest
@@ -258,6 +272,20 @@ class CarryIT {
 
   private long bytesOnVan() throws IOException {
     return parcels(vanFolder()).stream().mapToLong(file -> file.toFile().length()).sum();
+  }
+
+  /** Counts a van's parcels. When the station adds its health depends on how long it has run. */
+  private static int withoutHealth(List<Path> parcels) throws IOException {
+    int count = 0;
+    for (Path parcel : parcels) {
+      try {
+        count +=
+            Files.readString(parcel, StandardCharsets.ISO_8859_1).contains("health/report") ? 0 : 1;
+      } catch (NoSuchFileException e) {
+        // The van has just deleted it.
+      }
+    }
+    return count;
   }
 
   private static List<Path> parcels(Path carrier) throws IOException {

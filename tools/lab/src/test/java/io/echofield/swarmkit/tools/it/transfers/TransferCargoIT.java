@@ -7,11 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ class TransferCargoIT {
     carry(drive, STATION);
     carry(late, STATION);
     assertThat(maps).isEmptyDirectory();
-    assertThat(parcels(late)).isEmpty();
+    assertThat(parcels(late)).as("only the station's health").hasSize(1);
 
     carry(drive, BASE, STATION, BASE);
     assertThat(maps.resolve("maps.tar")).hasSameBinaryContentAs(folder.resolve("maps.tar"));
@@ -82,10 +83,25 @@ class TransferCargoIT {
   }
 
   @Test
+  @Shows("N-13")
+  void aDriveBringsTheStationsReadingsConsentAndHistory() {
+    AnswerFields row =
+        fleet.ask("node.list", Map.of()).docs("nodes").stream()
+            .filter(one -> one.text("node").equals(STATION))
+            .findAny()
+            .orElseThrow();
+
+    assertThat(row.text("reason")).isEqualTo("no news since the last visit");
+    assertThat(fleet.type("node list -o json").out()).contains("files=" + maps);
+    assertThat(fleet.type("health history disk_pct --on station -o json").out())
+        .contains("\"mean\"");
+  }
+
+  @Test
   void aPutArrivesInPartsOverSeveralJourneysAndRestarts() throws Exception {
     String put = put("maps.tar", LARGE_BYTES);
     carry(drive, BASE);
-    dropLastParcel();
+    dropLastParcel(2);
     carry(drive, STATION);
     assertThat(maps.resolve("maps.tar")).doesNotExist();
 
@@ -105,7 +121,7 @@ class TransferCargoIT {
     fleet.type("file get station " + survey + " --to " + fetched);
     String get = fleet.ask("file.list", Map.of()).docs("transfers").get(0).text("id");
     carry(drive, BASE, STATION);
-    dropLastParcel();
+    dropLastParcel(3); // The station's health is the third.
     carry(drive, BASE);
 
     write(survey, 300_000);
@@ -117,11 +133,14 @@ class TransferCargoIT {
     assertThat(parcels(drive)).isEmpty();
   }
 
-  /** Leaves the drive as if it had had room for only the first of two parcels. */
-  private void dropLastParcel() throws IOException {
-    assertThat(parcels(drive)).hasSize(2);
-    Files.delete(
-        Collections.min(parcels(drive), Comparator.comparingLong(file -> file.toFile().length())));
+  /** Leaves the drive as if it had had room for only the first of a file's two parcels. */
+  private void dropLastParcel(int total) throws IOException {
+    List<Path> bySize =
+        parcels(drive).stream()
+            .sorted(Comparator.comparingLong(file -> file.toFile().length()))
+            .toList();
+    assertThat(bySize).hasSize(total);
+    Files.delete(bySize.get(total - 2));
   }
 
   private void restartAll() throws Exception {

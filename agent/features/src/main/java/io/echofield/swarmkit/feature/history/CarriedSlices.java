@@ -1,0 +1,100 @@
+package io.echofield.swarmkit.feature.history;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.time.WallTime;
+import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.wire.carry.CarriedHealth;
+import io.echofield.swarmkit.wire.carry.CarriedHistory;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Packs a station's history for a carrier, and stores it on the base. Each carrier gets all of it,
+ * because the station cannot know which of them arrives.
+ */
+final class CarriedSlices {
+  private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+  /** A smaller error of a clock cannot be told from the age of a report that a van has relayed. */
+  private static final long CLOCK_ERROR_MILLIS_MIN = 3 * HistorySlice.CLOCK_SKEW_MILLIS_MAX;
+
+  private CarriedSlices() {}
+
+  /** Slices begin at midnight, so that a later one replaces an earlier one of its day. */
+  static CarriedHealth.Builder pack(HealthHistory history, long nowMillis) throws IOException {
+    CarriedHealth.Builder packed =
+        CarriedHealth.newBuilder().setPresentClockSince(presentClockSince(history, nowMillis));
+    long oldest = Math.max(0, nowMillis - HistoryExchange.RETENTION_MILLIS);
+    long until = nowMillis;
+    while (until > oldest) {
+      Window day = new Window((until - 1) / DAY_MILLIS * DAY_MILLIS, until);
+      HistorySlice slice =
+          HistorySlice.of(history, day, nowMillis, nowMillis, HistoryMessenger.SUMMARIES_BYTES_MAX);
+      until = slice.window().from();
+      packed.addHistory(
+          CarriedHistory.newBuilder()
+              .setFrom(until)
+              .setUntil(slice.window().until())
+              .setSummaries(ProtoBytes.proto(slice.summaries())));
+    }
+    return packed;
+  }
+
+  private static long presentClockSince(HealthHistory history, long nowMillis) throws IOException {
+    return history.read(
+        () -> {
+          long[] since = {nowMillis};
+          history.forEachSummary(
+              sample ->
+                  since[0] =
+                      history.isByPresentClock(sample)
+                          ? Math.min(since[0], sample.fromMillis())
+                          : nowMillis);
+          return since[0];
+        });
+  }
+
+  /**
+   * Adds the slices that bring something new. Of a station with a wrong clock, only the summaries
+   * that share its present error can be dated.
+   *
+   * @param behindMillis how far the station's clock is behind this node's
+   */
+  static void store(CarriedHealth carried, long behindMillis, HistoryCopy copy, long nowMillis)
+      throws IOException {
+    long latest = nowMillis + CLOCK_ERROR_MILLIS_MIN;
+    copy.clearIfAfter(latest);
+    for (CarriedHistory part : carried.getHistoryList()) {
+      HistorySlice slice =
+          new HistorySlice(
+              new Window(part.getFrom(), part.getUntil()), ProtoBytes.bytes(part.getSummaries()));
+      if (!slice.isValid()) {
+        continue;
+      } else if (Math.abs(behindMillis) >= CLOCK_ERROR_MILLIS_MIN) {
+        slice = shifted(slice, carried.getPresentClockSince(), behindMillis);
+      }
+      Window window = slice.window();
+      if (WallTime.isPlausible(window.from())
+          && window.from() < window.until()
+          && window.until() <= latest
+          && !copy.missing(window).isEmpty()) {
+        copy.add(slice);
+      }
+    }
+  }
+
+  private static HistorySlice shifted(HistorySlice slice, long sinceMillis, long shiftMillis)
+      throws IOException {
+    List<Sample> samples =
+        slice.samples().stream()
+            .filter(sample -> sample.fromMillis() >= sinceMillis)
+            .map(sample -> sample.startingAt(sample.fromMillis() + shiftMillis))
+            .toList();
+    return new HistorySlice(
+        new Window(
+            Math.max(sinceMillis, slice.window().from()) + shiftMillis,
+            slice.window().until() + shiftMillis),
+        Bytes.copyOf(SampleCodec.encode(samples)));
+  }
+}

@@ -1,0 +1,220 @@
+package io.echofield.swarmkit.feature.history;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.OwnLinks;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.data.cargo.Cargo;
+import io.echofield.swarmkit.data.cargo.Carriers;
+import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.cargo.Shipment;
+import io.echofield.swarmkit.data.io.Manifest;
+import io.echofield.swarmkit.data.io.ProtoBytes;
+import io.echofield.swarmkit.driver.AfterCommitHook;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.wire.PeerWire;
+import io.echofield.swarmkit.wire.carry.CarriedHealth;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Lets vans and drives take a station's health report and history to the base (N-13). */
+final class HealthCargo implements Cargo, AfterCommitHook {
+  private static final String SHIPMENT = Parcel.HEALTH + "/report";
+  private static final long LOOK_MILLIS = 1_000;
+
+  /** A larger status is discarded. The base would not keep more of a history anyway. */
+  private static final int STATUS_BYTES_MAX = 2 * HistoryCopy.BYTES_MAX;
+
+  private final FeatureContext node;
+  private final HealthHistory history;
+  private final HistoryExchange exchange;
+  private final Supplier<Carriers> carriers;
+  private volatile Optional<Report> waiting = Optional.empty();
+
+  // Confined to the driver thread.
+  private final ReportDemand demand = new ReportDemand();
+  private long nextLookMillis = Long.MIN_VALUE;
+
+  HealthCargo(
+      FeatureContext node,
+      HealthHistory history,
+      HistoryExchange exchange,
+      Supplier<Carriers> carriers) {
+    this.node = node;
+    this.history = history;
+    this.exchange = exchange;
+    this.carriers = carriers;
+  }
+
+  @Override
+  public long afterCommit(NodeDriver driver, SwarmNode core, Now now) {
+    if (now.monoMillis() >= nextLookMillis) {
+      nextLookMillis = now.monoMillis() + LOOK_MILLIS;
+      boolean soughtVan = demand.seeksVan();
+      look(core);
+      if (demand.seeksVan() && !soughtVan) {
+        carriers.get().wake();
+      }
+      return Long.MAX_VALUE;
+    }
+    // A van may just have arrived.
+    return demand.isNeeded() ? nextLookMillis : Long.MAX_VALUE;
+  }
+
+  private void look(SwarmNode core) {
+    Optional<Author> base = baseOf(core);
+    Now now = core.now();
+    ReportDemand.Contact contact =
+        base.map(author -> contact(author, core)).orElse(ReportDemand.Contact.OWN_LINK);
+    demand.observe(
+        contact,
+        contact == ReportDemand.Contact.OWN_LINK
+            ? 0
+            : core.board().presentPeers(now.wallMillis()).size(),
+        new ReportDemand.Facts(
+            core.report().<Map<String, HealthState>>map(HealthReport::problems).orElse(Map.of()),
+            core.profile(core.self())),
+        now.monoMillis());
+    waiting =
+        base.filter(any -> demand.isNeeded() && core.report().isPresent())
+            .map(
+                author ->
+                    waiting
+                        .filter(one -> one.base.equals(author) && one.revision == demand.revision())
+                        .orElseGet(() -> new Report(author, demand.revision())));
+  }
+
+  private static Optional<Author> baseOf(SwarmNode core) {
+    return core.roster().base().map(Member::author).filter(base -> !base.equals(core.self()));
+  }
+
+  private static ReportDemand.Contact contact(Author base, SwarmNode core) {
+    if (core.board().viewIfReachable(base, core.now().wallMillis()).isEmpty()) {
+      return ReportDemand.Contact.NONE;
+    }
+    return core.links().stream()
+            .anyMatch(link -> !OwnLinks.isFallback(link.name()) && !link.peers().isEmpty())
+        ? ReportDemand.Contact.OWN_LINK
+        : ReportDemand.Contact.NEIGHBOUR;
+  }
+
+  @Override
+  public String kind() {
+    return Parcel.HEALTH;
+  }
+
+  @Override
+  public void refresh() throws IOException {
+    boolean isEarly =
+        node.client()
+            .query(
+                core -> {
+                  demand.onCarrier(core.now().monoMillis());
+                  look(core);
+                  return demand.isNeeded() && core.report().isEmpty();
+                });
+    if (isEarly) {
+      throw new IOException("the first health check is running");
+    }
+  }
+
+  @Override
+  public List<Shipment> shipments() {
+    return waiting.<List<Shipment>>map(List::of).orElse(List.of());
+  }
+
+  @Override
+  public List<Parcel> obsolete(List<Parcel> parcels) {
+    Optional<Author> base = node.client().query(HealthCargo::baseOf);
+    return base.equals(Optional.of(parcels.get(0).destination())) ? List.of() : parcels;
+  }
+
+  @Override
+  public Need need(Parcel parcel) {
+    return parcel.shipment().equals(SHIPMENT)
+            && parcel.isStatus()
+            && parcel.size() <= STATUS_BYTES_MAX
+        ? Need.NOW
+        : Need.NEVER;
+  }
+
+  @Override
+  public boolean unload(Parcel parcel, Manifest.Content content) throws IOException {
+    CarriedHealth carried =
+        ProtoBytes.decode(content.read(0, parcel.size()), CarriedHealth.parser())
+            .orElse(CarriedHealth.getDefaultInstance());
+    if (!(PeerWire.decode(ProtoBytes.bytes(carried.getReport()))
+            instanceof Decoded.Accepted<Peer> read)
+        || !read.value().author().equals(parcel.origin())
+        || read.value().report().isEmpty()) {
+      return true;
+    }
+    Peer report = read.value();
+    try {
+      var unused = node.client().execute(new Command.ImportReport(report));
+    } catch (CallRefusal e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    Optional<Peer> known = node.client().query(core -> core.board().peer(parcel.origin()));
+    if (known.flatMap(Peer::report).isPresent()) {
+      // The error of the clock in an earlier session is unknown.
+      long behind = known.get().session() == report.session() ? known.get().reportLagMillis() : 0;
+      CarriedSlices.store(
+          carried, behind, exchange.copy(parcel.origin()), System.currentTimeMillis());
+    }
+    return true;
+  }
+
+  /** One revision of the shipment. It is packed for the first carrier that asks. */
+  private final class Report implements Shipment {
+    private final Author base;
+    private final long revision;
+
+    @GuardedBy("this")
+    private Optional<Bytes> packed = Optional.empty();
+
+    Report(Author base, long revision) {
+      this.base = base;
+      this.revision = revision;
+    }
+
+    @Override
+    public Heading heading() {
+      return new Heading(base, SHIPMENT, "the health report", Optional.empty(), "");
+    }
+
+    @Override
+    public long revision() {
+      return revision;
+    }
+
+    @Override
+    public synchronized Optional<Bytes> status() {
+      if (packed.isEmpty()) {
+        Peer self = node.client().query(SwarmNode::asPeer);
+        CarriedHealth.Builder health = CarriedHealth.newBuilder();
+        try {
+          health = CarriedSlices.pack(history, self.lastSeenWallMillis());
+        } catch (IOException e) {
+          // A damaged disk must not keep its own report from the base.
+        }
+        health.setReport(ProtoBytes.proto(PeerWire.encode(self)));
+        packed = Optional.of(ProtoBytes.encode(health.build()));
+      }
+      return packed;
+    }
+  }
+}
