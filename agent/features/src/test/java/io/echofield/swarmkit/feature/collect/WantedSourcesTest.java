@@ -28,7 +28,7 @@ class WantedSourcesTest {
           List.of("tank/#"),
           Optional.empty(),
           1_000_000,
-          1,
+          Optional.of(1L),
           Optional.empty(),
           false,
           false);
@@ -40,7 +40,7 @@ class WantedSourcesTest {
           List.of(),
           1,
           Optional.empty(),
-          1,
+          Optional.of(1L),
           Optional.empty(),
           false,
           false);

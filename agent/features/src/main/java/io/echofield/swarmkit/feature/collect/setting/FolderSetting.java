@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param except globs of the file names to leave out
  * @param settleMillis how long a file must stay unchanged before it is sent
  * @param deletion when delivered files are deleted; empty to keep them
- * @param maxWaitMillis how long data may remain undelivered before a problem is reported
+ * @param maxWait how long data may remain undelivered before a problem is reported
  * @param expectMillis how long the folder may go without new data before a problem is reported
  * @param metered whether the data may use metered links
  * @param shared whether the item comes from shared settings, and so needs the owner's consent
@@ -26,7 +26,7 @@ public record FolderSetting(
     List<String> except,
     long settleMillis,
     Optional<Deletion> deletion,
-    long maxWaitMillis,
+    Optional<Long> maxWait,
     Optional<Long> expectMillis,
     boolean metered,
     boolean shared)
@@ -42,16 +42,7 @@ public record FolderSetting(
   @Override
   public FolderSetting asShared() {
     return new FolderSetting(
-        name,
-        folder,
-        only,
-        except,
-        settleMillis,
-        deletion,
-        maxWaitMillis,
-        expectMillis,
-        metered,
-        true);
+        name, folder, only, except, settleMillis, deletion, maxWait, expectMillis, metered, true);
   }
 
   /** Whether the source's folder is this one or lies below it. */
@@ -70,7 +61,7 @@ public record FolderSetting(
     }
     parts.add("settle " + Spans.text(settleMillis));
     deletion.ifPresent(rule -> parts.add("delete " + rule.text()));
-    parts.add("max_wait " + Spans.text(maxWaitMillis));
+    parts.add("max_wait " + Spans.text(maxWaitMillis()));
     expectMillis.ifPresent(millis -> parts.add("expect " + Spans.text(millis)));
     if (metered) {
       parts.add("metered");

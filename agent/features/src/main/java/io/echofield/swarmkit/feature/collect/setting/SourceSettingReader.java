@@ -51,7 +51,7 @@ public final class SourceSettingReader {
             .orElse(SETTLE_MILLIS_DEFAULT);
     Optional<Deletion> delete =
         item.value("delete", SourceSettingReader::deletion).orElse(Optional.empty());
-    long maxWait = maxWait(item);
+    Optional<Long> maxWait = maxWait(item);
     Optional<Long> expect = item.value("expect", SourceSettingReader::expectedPause);
     boolean metered = item.value("metered", ValueReader::flag).orElse(false);
     if (folder.isEmpty() || name.isEmpty()) {
@@ -71,8 +71,8 @@ public final class SourceSettingReader {
             false));
   }
 
-  static long maxWait(SettingItem item) {
-    return item.value("max_wait", SourceSettingReader::duration).orElse(DAY_MILLIS);
+  static Optional<Long> maxWait(SettingItem item) {
+    return item.value("max_wait", SourceSettingReader::duration);
   }
 
   /** Reads the name of a link; empty for {@link #EMBEDDED}. */

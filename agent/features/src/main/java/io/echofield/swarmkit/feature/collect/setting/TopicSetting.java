@@ -20,7 +20,7 @@ public record TopicSetting(
     List<String> topics,
     Optional<BrokerAddress> broker,
     long spoolBytes,
-    long maxWaitMillis,
+    Optional<Long> maxWait,
     Optional<Long> expectMillis,
     boolean metered,
     boolean shared)
@@ -35,8 +35,7 @@ public record TopicSetting(
 
   @Override
   public TopicSetting asShared() {
-    return new TopicSetting(
-        name, topics, broker, spoolBytes, maxWaitMillis, expectMillis, metered, true);
+    return new TopicSetting(name, topics, broker, spoolBytes, maxWait, expectMillis, metered, true);
   }
 
   @Override
@@ -47,7 +46,7 @@ public record TopicSetting(
         + ", spool "
         + ValueReader.sizeText(spoolBytes)
         + ", max_wait "
-        + Spans.text(maxWaitMillis)
+        + Spans.text(maxWaitMillis())
         + expectMillis.map(millis -> ", expect " + Spans.text(millis)).orElse("")
         + (metered ? ", metered" : "");
   }

@@ -48,7 +48,7 @@ final class TopicSettingReader {
     if (spool > SPOOL_BYTES_MAX) {
       item.reportError("spool", "must be at most 2GB; write it like 500MB");
     }
-    long maxWait = SourceSettingReader.maxWait(item);
+    Optional<Long> maxWait = SourceSettingReader.maxWait(item);
     Optional<Long> expect = item.value("expect", SourceSettingReader::duration);
     boolean metered = item.value("metered", ValueReader::flag).orElse(false);
     return topics.stream()

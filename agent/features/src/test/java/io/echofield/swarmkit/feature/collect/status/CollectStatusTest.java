@@ -63,7 +63,7 @@ class CollectStatusTest {
               List.of(),
               1_000,
               Optional.of(Deletion.after(HOUR)),
-              HOUR,
+              Optional.of(HOUR),
               Optional.empty(),
               false,
               false),

@@ -14,7 +14,6 @@ import java.util.Optional;
  */
 public final class SavedTopicSetting {
   private static final int BYTES_MAX = 4_096;
-  private static final long WAIT_MILLIS_DEFAULT = 86_400_000;
 
   private final FileTree state;
   private final SavedFile file;
@@ -58,7 +57,7 @@ public final class SavedTopicSetting {
             List.of(),
             Optional.empty(),
             Long.MAX_VALUE,
-            WAIT_MILLIS_DEFAULT,
+            Optional.empty(),
             Optional.empty(),
             false,
             mayBeShared));
@@ -71,7 +70,7 @@ public final class SavedTopicSetting {
         List.of(),
         BrokerAddress.parse(lines[0]).fold(Optional::of, reason -> Optional.empty()),
         Long.parseLong(lines[1]),
-        Long.parseLong(lines[2]),
+        Optional.of(Long.parseLong(lines[2])),
         Optional.empty(),
         Boolean.parseBoolean(lines[3]),
         !lines[4].equals("own"));

@@ -105,7 +105,7 @@ final class CollectSimulation extends SimulatedPieces {
         List.of(),
         30_000,
         deletion,
-        3_600_000,
+        Optional.of(3_600_000L),
         Optional.of(86_400_000L),
         false,
         false);

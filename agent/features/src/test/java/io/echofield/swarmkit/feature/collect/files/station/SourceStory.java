@@ -28,7 +28,7 @@ abstract class SourceStory {
             List.of(except),
             30_000,
             deletion,
-            Long.MAX_VALUE,
+            Optional.of(Long.MAX_VALUE),
             Optional.of(1_000 * HOUR),
             false,
             false);

@@ -210,7 +210,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
             List.of("sensors/#"),
             Optional.empty(),
             spoolBytes,
-            3_600_000,
+            Optional.of(3_600_000L),
             Optional.of(7_200_000L),
             false,
             false);
