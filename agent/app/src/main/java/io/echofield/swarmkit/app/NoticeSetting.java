@@ -13,7 +13,8 @@ import java.util.Optional;
  *     604,800,000
  * @param alive the heartbeat URL that is called while all is well, or {@code file:PATH} of a file
  *     that contains it
- * @param comesAndGoes whether this machine may go offline without causing an alert
+ * @param comesAndGoes whether this machine may go offline without causing an alert, by its own
+ *     file. A shared {@code presence} never changes it, because it weakens an upgrade's trial
  * @param shutdowns whether to alert when a machine shuts down unexpectedly and stays offline
  * @param rules whether a rule's {@code notify} without an address sends an alert
  * @param repairs whether this node sends an alert for each successful repair

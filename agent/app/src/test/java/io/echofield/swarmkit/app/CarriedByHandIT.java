@@ -68,10 +68,15 @@ class CarriedByHandIT {
           .as("what a file for van-2 would need")
           .isEqualTo(List.of());
       assertThat(names(stick.resolve("echofield")))
-          .allMatch(name -> name.matches("(base|van-2)-[0-9a-f]{8}[.][0-9]+[.]bundle"));
+          .allMatch(
+              name ->
+                  name.matches("(base|van-2)-[0-9a-f]{8}[.][0-9]+[.]bundle|parcels-[0-9a-f]{8}"));
 
-      assertThat(asSeenBy(base).get("reason").toString()).contains("has sent ledger entries");
-      assertThat(problems(base)).noneMatch(what -> what.contains("van-2"));
+      await(TIMEOUT)
+          .until(() -> asSeenBy(base).get("reason").equals("no news since the last visit"));
+      assertThat(problems(base))
+          .filteredOn(what -> what.contains("van-2"))
+          .containsExactly("only-visited [van-2]");
 
       ok(van, "link.remove", Map.of("name", "stick"));
       assertThat(van.node().driver().links()).hasSize(1);

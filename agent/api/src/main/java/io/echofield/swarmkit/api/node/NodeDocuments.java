@@ -260,7 +260,7 @@ final class NodeDocuments {
         Optional.empty(),
         Optional.empty(),
         profile(node.profile(node.self())),
-        new Presence(snapshot.alertIndex(), nowMillis).ofSelf(node.self()),
+        new Presence(snapshot).ofSelf(node.self()),
         true);
   }
 
@@ -278,7 +278,7 @@ final class NodeDocuments {
         view.via().map(node::nameOf),
         snapshot.history().links().of(view).map(LinkName::text),
         profile(peer.map(Peer::author).flatMap(node::profile)),
-        new Presence(snapshot.alertIndex(), nowMillis).of(view),
+        new Presence(snapshot).of(view),
         false);
   }
 

@@ -38,7 +38,7 @@ final class OverviewDocument {
     long nowMillis = snapshot.nowMillis();
     NodeDocuments documents = new NodeDocuments(snapshot);
     Map<String, Long> counts = counts(documents.state(), snapshot.peers());
-    Presence presence = new Presence(snapshot.alertIndex(), nowMillis);
+    Presence presence = new Presence(snapshot);
     List<PeerView> away = snapshot.peers().stream().filter(presence::isAway).toList();
     long needs = problems.stream().filter(Problem::needsAttention).count();
     Reason summary =

@@ -40,7 +40,7 @@ final class MissingProblems {
 
   MissingProblems(NodeSnapshot snapshot) {
     this.snapshot = snapshot;
-    this.presence = new Presence(snapshot.alertIndex(), snapshot.nowMillis());
+    this.presence = new Presence(snapshot);
     // Ignore discovered fallback links: nearby peers come and go, and a shared address may be meant
     // for later use.
     this.links =
@@ -75,6 +75,8 @@ final class MissingProblems {
       if (late.isPresent()) {
         Reason reason = ProblemCode.LATE.reason().withTime("until", late.getAsLong());
         problems.add(problem(reason, List.of(view)).startedAt(late.getAsLong()));
+      } else if (presence.overdueSince(view).isPresent()) {
+        problems.add(overdueProblem(view, presence.overdueSince(view).getAsLong()));
       } else if (view.peer().isEmpty()
           ? view.author().isPresent() && isRecent(view, true)
           : connects && isStartUnobserved(view)) {
@@ -168,6 +170,17 @@ final class MissingProblems {
         .startedAt(views.stream().mapToLong(PeerView::sinceWallMillis).min().orElseThrow());
   }
 
+  private Problem overdueProblem(PeerView view, long sinceMillis) {
+    long longest =
+        snapshot.alertIndex().availability(AlertedMachine.idOf(view)).longestAbsenceMillis();
+    Reason reason =
+        ProblemCode.OVERDUE
+            .reason()
+            .withSpan("span", snapshot.nowMillis() - Presence.lastSeenMillis(view))
+            .withSpan("limit", longest);
+    return problem(reason, List.of(view)).startedAt(sinceMillis);
+  }
+
   private Problem cutOffProblem(LinkStatus link, Absences.Group group) {
     return problem(reason(ProblemCode.CUT_OFF, link), group.machines())
         .startedAt(snapshot.history().sinceMillis(link));
@@ -180,6 +193,10 @@ final class MissingProblems {
     PeerView first = views.get(0);
     if (first.peer().isEmpty()) {
       return problem(ProblemCode.NEVER_HEARD.reason(), views);
+    }
+    if (views.stream().allMatch(PeerView::isCarried)) {
+      long ageMillis = snapshot.nowMillis() - first.sinceWallMillis();
+      return problem(ProblemCode.ONLY_VISITED.reason().withSpan("span", ageMillis), views);
     }
     boolean gone = first.state() == PeerState.OFFLINE;
     Problem problem = problem((gone ? ProblemCode.GONE : ProblemCode.SILENT).reason(), views);

@@ -4,10 +4,13 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.JsonRecords.Inlined;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.alert.AlertIndex;
+import io.echofield.swarmkit.core.alert.AlertedMachine;
 import io.echofield.swarmkit.core.alert.Announcement;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +31,14 @@ public final class Presence {
 
   private final AlertIndex alertIndex;
   private final long nowMillis;
+  private final boolean hearsOfAllVisits;
 
-  public Presence(AlertIndex alertIndex, long nowMillis) {
-    this.alertIndex = alertIndex;
-    this.nowMillis = nowMillis;
+  public Presence(NodeSnapshot snapshot) {
+    SwarmNode node = snapshot.node();
+    this.alertIndex = snapshot.alertIndex();
+    this.nowMillis = snapshot.nowMillis();
+    this.hearsOfAllVisits =
+        node.roster().base().map(Member::author).map(node.self()::equals).orElse(true);
   }
 
   /**
@@ -59,13 +66,30 @@ public final class Presence {
    */
   OptionalLong lateSince(PeerView view) {
     long lastSeenMillis = view.peer().map(Peer::lastSeenWallMillis).orElse(0L);
-    if (view.state().isReachable()) {
+    if (view.state().isReachable() || alertIndex.hasLongestAbsence(AlertedMachine.idOf(view))) {
       return OptionalLong.empty();
     }
     return view.author().flatMap(alertIndex::announcedAbsence).stream()
         .mapToLong(Announcement::untilMillis)
         .filter(until -> until <= nowMillis && until > lastSeenMillis)
         .findFirst();
+  }
+
+  /**
+   * Returns when a missing machine's longest absence ended. Only the base knows that, but other
+   * nodes follow an alert.
+   */
+  OptionalLong overdueSince(PeerView view) {
+    Author machine = AlertedMachine.idOf(view);
+    return !view.state().isReachable()
+            && (hearsOfAllVisits || alertIndex.isReportedMissing(machine))
+        ? alertIndex.overdueSince(machine, lastSeenMillis(view), nowMillis)
+        : OptionalLong.empty();
+  }
+
+  /** Returns when a machine was last seen, or else when it joined. */
+  static long lastSeenMillis(PeerView view) {
+    return view.peer().map(Peer::lastSeenWallMillis).orElse(view.sinceWallMillis());
   }
 
   /** Returns whether a machine is unreachable and its absence is expected. */
@@ -77,11 +101,15 @@ public final class Presence {
         view.author()
             .filter(id -> awayUntil(id).isPresent() || alertIndex.isIntermittent(id))
             .isPresent();
-    return !view.state().isReachable() && lateSince(view).isEmpty() && (longGone || expected);
+    return !view.state().isReachable()
+        && lateSince(view).isEmpty()
+        && overdueSince(view).isEmpty()
+        && (longGone || expected);
   }
 
   public Absence of(PeerView view) {
-    return of(view.author(), lateSince(view));
+    OptionalLong late = lateSince(view);
+    return of(view.author(), late.isPresent() ? late : overdueSince(view));
   }
 
   /** Returns the absence that this node has announced for itself. */

@@ -99,6 +99,8 @@ public enum ProblemCode implements ProblemKind {
   JUST_STARTED(NOBODY),
   MAY_BE_GONE(NOBODY, "suspect"),
   LATE(YOU, "silent"),
+  OVERDUE(ON_SITE, "silent"),
+  ONLY_VISITED(YOU, "offline"),
   LEDGER_DIFFERS(NOBODY),
 
   // Problems of this node

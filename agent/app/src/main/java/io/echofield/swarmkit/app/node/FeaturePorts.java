@@ -17,6 +17,7 @@ import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.app.root.RootFolderRights;
 import io.echofield.swarmkit.app.root.RootLogs;
+import io.echofield.swarmkit.app.settings.EffectivePresence;
 import io.echofield.swarmkit.app.settings.links.LinkSecrets;
 import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.app.settings.stored.StoredInboxes;
@@ -120,7 +121,7 @@ final class FeaturePorts extends AbstractModule {
     return new AlertOptions(
         notices.to(),
         notices.alive(),
-        notices.comesAndGoes(),
+        () -> EffectivePresence.of(node.settings()),
         node.isLive() ? LinkModule.proxies(node.settings().proxy()) : Proxies.NONE,
         (topic, json, deadline) ->
             node.links()

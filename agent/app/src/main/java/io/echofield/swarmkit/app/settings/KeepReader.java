@@ -19,7 +19,7 @@ final class KeepReader {
    */
   private static final Pattern KEY =
       Pattern.compile(
-          "links|collect|health(\\.interval|\\.readings|\\.checks(\\.[a-z][a-z0-9_-]*){0,2})?"
+          "links|collect|presence|health(\\.interval|\\.readings|\\.checks(\\.[a-z][a-z0-9_-]*){0,2})?"
               + "|remediation(\\.mode|\\.verify|\\.(rules|limits)(\\.[a-z0-9-]+)?)?");
 
   private KeepReader() {}

@@ -89,12 +89,14 @@ final class AlertConditionFinder {
    * @param paused machines to leave out
    * @param repairs whether a machine is still trying to repair itself
    * @param stalledTasks the tasks that need manual intervention
+   * @param judgesVisits whether this node reports machines that exceed their longest absence
    */
   List<AlertCondition> find(
       List<PeerView> views,
       List<Author> paused,
       RepairStatus repairs,
       List<StalledTask> stalledTasks,
+      boolean judgesVisits,
       Now now) {
     List<AlertCondition> found = new ArrayList<>();
     for (PeerView view : views) {
@@ -103,7 +105,7 @@ final class AlertConditionFinder {
       if (paused.contains(machine)) {
         continue;
       } else if (!view.state().isReachable()) {
-        absenceCondition(view, now).ifPresent(found::add);
+        absenceCondition(view, judgesVisits, now).ifPresent(found::add);
         if (view.isCarried()) {
           found.addAll(carriedConditions(view, now));
         }
@@ -207,13 +209,19 @@ final class AlertConditionFinder {
     boolean isRepairing(Author machine, String reading);
   }
 
-  private Optional<AlertCondition> absenceCondition(PeerView view, Now now) {
+  private Optional<AlertCondition> absenceCondition(PeerView view, boolean judgesVisits, Now now) {
     Author id = AlertedMachine.idOf(view);
     long lastSeenLocally = view.peer().map(Peer::lastSeenWallMillis).orElse(view.sinceWallMillis());
     // An all-clear shows that another node saw the machine later. Ignore it if its time is in the
     // future.
     long back = alertIndex.lastAllClearMillis(id);
     long lastSeen = back > now.wallMillis() ? lastSeenLocally : Math.max(lastSeenLocally, back);
+    if (alertIndex.hasLongestAbsence(id)) {
+      long timeoutMillis = judgesVisits ? silentAfterMillis : Long.MAX_VALUE;
+      return alertIndex.overdueSince(id, lastSeen, now.wallMillis()).stream()
+          .mapToObj(since -> newAbsence(view, Kind.LATE, since, timeoutMillis, now))
+          .findFirst();
+    }
     // An announced absence no longer applies once the machine has been seen at or after its end
     // time.
     Optional<Announcement> away =

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -377,9 +378,33 @@ public final class AlertIndex {
 
   /** Whether a machine was declared to be only intermittently online. */
   public boolean isIntermittent(Author machine) {
+    return availability(machine).intermittent();
+  }
+
+  /** Whether {@link #overdueSince} alone decides when a machine is missing. */
+  public boolean hasLongestAbsence(Author machine) {
+    return availability(machine).longestAbsenceMillis() > 0;
+  }
+
+  /** Returns what a machine has declared about its presence. */
+  public Availability availability(Author machine) {
     return latestAnnouncement(machine, Announcement.Subject.AVAILABILITY)
         .filter(each -> each.state() == Announcement.State.SOMETIMES)
-        .isPresent();
+        .map(each -> Availability.absentUpTo(each.longestAbsenceMillis()))
+        .orElse(Availability.ALWAYS);
+  }
+
+  /**
+   * Returns when a machine's longest absence ended; empty if it has none, or that time has not
+   * come. An announced absence extends it.
+   */
+  public OptionalLong overdueSince(Author machine, long lastSeenMillis, long nowWallMillis) {
+    long longest = availability(machine).longestAbsenceMillis();
+    long end =
+        Math.max(
+            lastSeenMillis + longest,
+            announcedAbsence(machine).map(Announcement::untilMillis).orElse(0L));
+    return longest > 0 && end <= nowWallMillis ? OptionalLong.of(end) : OptionalLong.empty();
   }
 
   /** Returns a machine's announced absence, if any. */

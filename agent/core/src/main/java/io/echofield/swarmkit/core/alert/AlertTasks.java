@@ -78,6 +78,17 @@ public final class AlertTasks {
         PRESENCE, presenceParameters(machine, state.word(), untilMillis, session));
   }
 
+  /** Returns a machine's declaration. Earlier releases ignore its longest absence. */
+  public static Command availability(Author machine, Availability availability) {
+    Announcement.State state =
+        availability.intermittent() ? Announcement.State.SOMETIMES : Announcement.State.ALWAYS;
+    SortedMap<String, String> parameters = presenceParameters(machine, state.word(), 0, 0);
+    if (availability.longestAbsenceMillis() > 0) {
+      parameters.put("longest", String.valueOf(availability.longestAbsenceMillis() / 1_000));
+    }
+    return new Command.RecordTask(PRESENCE, parameters);
+  }
+
   /** Returns the announcement of a pause; {@code until}: 0 if it has no end. */
   public static Command pause(
       Author machine, Announcement.State state, long untilMillis, String reason) {
@@ -218,6 +229,7 @@ public final class AlertTasks {
                 new Announcement(
                     state,
                     parseNumber(parameters, "until") * 1_000,
+                    parseNumber(parameters, "longest") * 1_000,
                     parseNumber(parameters, "session"),
                     parameters.getOrDefault("reason", ""),
                     task.create().hlc()));

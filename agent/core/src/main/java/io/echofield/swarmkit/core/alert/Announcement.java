@@ -9,11 +9,17 @@ import java.util.stream.Stream;
  * An announcement about a machine's availability, such as a planned absence or a pause.
  *
  * @param untilMillis when the machine is expected back; 0 if no time was given
+ * @param longestAbsenceMillis as in {@link Availability}
  * @param session the machine's session at the time; 0 if another node made the announcement
  * @param reason the user's explanation; may be empty
  */
 public record Announcement(
-    State state, long untilMillis, long session, String reason, HybridTime time) {
+    State state,
+    long untilMillis,
+    long longestAbsenceMillis,
+    long session,
+    String reason,
+    HybridTime time) {
   /** The announced state of a machine. */
   public enum State {
     /** The machine is expected to be always online. */

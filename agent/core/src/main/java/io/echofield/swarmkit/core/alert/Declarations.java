@@ -18,10 +18,9 @@ public final class Declarations {
    * read.
    *
    * @param canSend whether this node can send alerts
-   * @param intermittent whether its silence should raise no alert
    */
   public Optional<List<Command>> findMissing(
-      SwarmNode node, boolean canSend, boolean intermittent) {
+      SwarmNode node, boolean canSend, Availability availability) {
     if (!alertIndex.catchUp(node) || alertIndex.isPartial()) {
       return Optional.empty();
     }
@@ -29,10 +28,8 @@ public final class Declarations {
     if (canSend != alertIndex.canSend(node.self()).orElse(false)) {
       missing.add(AlertTasks.senderDeclaration(canSend));
     }
-    if (intermittent != alertIndex.isIntermittent(node.self())) {
-      Announcement.State state =
-          intermittent ? Announcement.State.SOMETIMES : Announcement.State.ALWAYS;
-      missing.add(AlertTasks.presence(node.self(), state, 0, 0));
+    if (!availability.equals(alertIndex.availability(node.self()))) {
+      missing.add(AlertTasks.availability(node.self(), availability));
     }
     return Optional.of(missing);
   }

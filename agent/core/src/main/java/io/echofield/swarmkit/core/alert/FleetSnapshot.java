@@ -139,7 +139,7 @@ final class FleetSnapshot {
         || isOngoing(machine, kind, subject)
         || (kind == Kind.CRITICAL && Maintenance.hasPausedService(view))) {
       return Optional.empty();
-    } else if (isDecidedByCarrier(machine, kind)) {
+    } else if (isDecidedByCarrier(machine, kind) || (kind == Kind.LATE && view.isCarried())) {
       return Optional.of(view.reportedWallMillis()).filter(reported -> reported > sinceMillis);
     } else if (!view.state().isReachable()) {
       return isStillShutDown(machine, kind)

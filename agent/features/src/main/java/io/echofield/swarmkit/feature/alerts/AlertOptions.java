@@ -1,25 +1,27 @@
 package io.echofield.swarmkit.feature.alerts;
 
+import io.echofield.swarmkit.core.alert.Availability;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.TopicPublisher;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * The configuration and services that alerts need, besides the settings of {@link AlertsModule}.
  *
  * @param destinations {@code notices.to}
  * @param heartbeatUrl {@code notices.alive}
- * @param intermittent whether this machine may be away without notice
+ * @param presence when this machine is expected to be reachable, which shared settings can change
  * @param topics publishes on the node's brokers
  * @param brokerStarting whether the node's own broker is starting
  */
 public record AlertOptions(
     List<Destination> destinations,
     Optional<String> heartbeatUrl,
-    boolean intermittent,
+    Supplier<Availability> presence,
     Proxies proxies,
     TopicPublisher topics,
     BooleanSupplier brokerStarting) {

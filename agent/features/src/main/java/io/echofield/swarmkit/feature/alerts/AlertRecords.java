@@ -12,6 +12,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.RuleNotification;
+import io.echofield.swarmkit.core.time.Spans;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Collection;
@@ -96,7 +97,12 @@ final class AlertRecords {
         AlertTasks.hasExtent(facts.get("about")) ? " was acknowledged" : " needs attention again";
     return switch (facts.get("is")) {
       case "always" -> machine + " is expected to be always on";
-      case "sometimes" -> machine + " comes and goes";
+      case "sometimes" ->
+          machine
+              + " comes and goes"
+              + (facts.get("longest").matches("[0-9]{1,11}")
+                  ? ", for up to " + Spans.text(1_000 * Long.parseLong(facts.get("longest")))
+                  : "");
       case "away" -> machine + " is away" + until;
       case "here" -> machine + " is not away any more";
       case "off" -> machine + " switches itself off" + until;

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.core.alert.AlertPlan;
 import io.echofield.swarmkit.core.alert.AlertWatch;
 import io.echofield.swarmkit.core.alert.AlertedMachine;
+import io.echofield.swarmkit.core.alert.Availability;
 import io.echofield.swarmkit.core.alert.Declarations;
 import io.echofield.swarmkit.core.alert.DueAlert;
 import io.echofield.swarmkit.core.heal.Episode;
@@ -32,6 +33,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +60,7 @@ public final class AlertService implements AutoCloseable {
   private static final Duration SUMMARY_AGE = Duration.ofDays(7);
 
   // Set at construction.
-  private final boolean intermittent;
+  private final Supplier<Availability> presence;
   private final FeatureContext context;
   private final String node;
   private final NodeDriver driver;
@@ -81,6 +83,8 @@ public final class AlertService implements AutoCloseable {
    */
   private Optional<Declarations> declarations = Optional.of(new Declarations());
 
+  private Availability declared = Availability.ALWAYS;
+
   /** The message being sent. No other message is sent until its result is known. */
   private Optional<InFlightMessage> inFlight = Optional.empty();
 
@@ -91,7 +95,7 @@ public final class AlertService implements AutoCloseable {
 
   private AlertService(FeatureContext context, AlertOptions options, AlertDispatcher dispatcher) {
     this.brokerStarting = options.brokerStarting();
-    this.intermittent = options.intermittent();
+    this.presence = options.presence();
     this.context = context;
     this.node = context.name().text();
     this.driver = context.driver();
@@ -129,13 +133,16 @@ public final class AlertService implements AutoCloseable {
   }
 
   private void publishDeclarations() {
+    Availability current = presence.get();
+    if (!current.equals(declared)) {
+      declared = current;
+      declarations = Optional.of(new Declarations());
+    }
     if (declarations.isPresent()) {
       List<Command> missing =
           timedNode.queryUntilReady(
               swarmNode ->
-                  declarations
-                      .get()
-                      .findMissing(swarmNode, dispatcher.hasDestinations(), intermittent));
+                  declarations.get().findMissing(swarmNode, dispatcher.hasDestinations(), current));
       boolean done = true;
       for (Command each : missing) {
         done &= timedNode.write(each);

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.alerts;
 
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.core.alert.Availability;
 import io.echofield.swarmkit.core.alert.IncidentSettings;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
@@ -14,6 +15,7 @@ import jakarta.inject.Singleton;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Guice module for alerts about the swarm, notifications from actions, and the dead man's switch.
@@ -25,9 +27,14 @@ public final class AlertsModule extends FeatureModule {
   public static final Setting<Boolean> RULES = Setting.flag("notices.rules", true);
   public static final Setting<Boolean> REPAIRS = Setting.flag("notices.repairs", false);
 
+  /** Empty unless a file has it. */
+  public static final Setting<Optional<Availability>> PRESENCE =
+      new Setting.Single<>(
+          "presence", Optional.empty(), PresenceSetting::read, PresenceSetting::text);
+
   @Override
   public List<Setting<?>> settings() {
-    return List.of(SILENT_AFTER, SHUTDOWNS, RULES, REPAIRS);
+    return List.of(SILENT_AFTER, SHUTDOWNS, RULES, REPAIRS, PRESENCE);
   }
 
   /** Returns the directory that stores unsent alerts. */

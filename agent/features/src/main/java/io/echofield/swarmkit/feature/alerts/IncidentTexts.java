@@ -95,7 +95,13 @@ final class IncidentTexts {
                   + since
                   + (one ? " and has not come back" : " and have not come back")
                   + battery;
-          case LATE -> names + " should be back since " + since + ", but is still silent";
+          case LATE ->
+              one && first.carriedMillis().isPresent()
+                  ? names
+                      + " needs a visit; the last one was "
+                      + Spans.approximate(now.toEpochMilli() - first.carriedMillis().get())
+                      + " ago"
+                  : names + " should be back since " + since + ", but is still silent";
           case CRITICAL ->
               describeCritical(alert)
                   + describeAge(alert, now)
@@ -262,7 +268,10 @@ final class IncidentTexts {
     if (alert.machines().stream().allMatch(AlertedMachine::isShutDown)) {
       return names + (one ? " was" : " were") + " shut down properly after " + span + others;
     } else if (alert.kind() == Kind.LATE) {
-      return names + are + " back, " + span + " later than expected" + others;
+      boolean visited =
+          alert.machines().stream().allMatch(each -> each.carriedMillis().isPresent());
+      String what = visited ? (one ? " was" : " were") + " visited, " : are + " back, ";
+      return names + what + span + " later than expected" + others;
     } else if (alert.kind() != Kind.CRITICAL) {
       return names + are + " back after " + span + others;
     }

@@ -29,6 +29,7 @@ public final class MaskedKeys {
           NewSetting.key("0.4", "health.checks.mqtt.*.unit"),
           NewSetting.value("0.4", "health.checks.mqtt.*.broker", "mqtts:.*").hidingItem(),
           NewSetting.value("0.4", "collect.broker", "mqtts:.*").hidingItem(),
+          NewSetting.key("0.4", "presence"),
           NewSetting.key("0.4", "collect.except"),
           NewSetting.value("0.4", "collect.delete", "when-full"));
 

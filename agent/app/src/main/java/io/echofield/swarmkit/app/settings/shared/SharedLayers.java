@@ -24,12 +24,14 @@ import io.echofield.swarmkit.check.host.HostThresholds;
 import io.echofield.swarmkit.check.host.MqttSensor;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.Plugin;
+import io.echofield.swarmkit.core.alert.Availability;
 import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.feature.alerts.AlertsModule;
 import io.echofield.swarmkit.feature.collect.CollectModule;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.shared.RolloutRemarks;
@@ -93,6 +95,7 @@ public final class SharedLayers {
   private Optional<List<String>> namedReadings;
   private long intervalMillis;
   private long verifyMillis;
+  private Optional<Availability> presence;
 
   // State of the configuration that is being applied.
   private List<String> currentRemarks = new ArrayList<>();
@@ -119,6 +122,7 @@ public final class SharedLayers {
     namedReadings = local.checks().readings();
     intervalMillis = local.healthIntervalMillis();
     verifyMillis = remediation.repairs().verifyMillis();
+    presence = local.features().get(AlertsModule.PRESENCE);
     scripts = new SharedScripts(local, this.effectiveByKey);
     schedules = new SharedSchedules(local, this.effectiveByKey);
     collect = new SharedSources(local, this.effectiveByKey, this::recordMissingGrant);
@@ -210,6 +214,7 @@ public final class SharedLayers {
             schedules
                 .values()
                 .with(CollectModule.SOURCES, collect.all())
+                .with(AlertsModule.PRESENCE, presence)
                 .with(Consent.MISSING_GRANTS, List.copyOf(missingGrants)));
   }
 
@@ -306,6 +311,7 @@ public final class SharedLayers {
       intervalMillis = mergeValue(SettingKey.HEALTH_INTERVAL, intervalMillis, Spans::text);
     }
     verifyMillis = mergeValue(SettingKey.VERIFY, verifyMillis, Spans::text);
+    presence = mergeValue(SettingKey.PRESENCE, presence, SettingKey.PRESENCE::text);
     ignoredSensors =
         mergeValue(
             SettingKey.CHECK_SENSORS_IGNORED, ignoredSensors, names -> String.join(", ", names));

@@ -52,7 +52,7 @@ public final class SharedReader {
   private static final int CHECKS_MAX = 64;
 
   private static final String NOT_SHARED_MESSAGE =
-      ": is not shared; write it into each machine's own file, and share only checks, limits, rules, scripts, schedules and collect";
+      ": is not shared; write it into each machine's own file, and share only checks, limits, rules, scripts, schedules, collect and presence";
 
   private static final Set<String> ADDRESS_PARAMETERS = Set.of("webhook", "topic", "mail");
   private static final Set<String> PRIVILEGED_PARAMETERS =
@@ -169,10 +169,11 @@ public final class SharedReader {
               checkRuleParameters(remediation);
               finish(remediation, SettingKey.VERIFY.name());
             });
+    value(root, "presence", SettingKey.PRESENCE, read.layer());
     read.scripts().addAll(ScriptList.read(root));
     StructuredReader.read(root, SettingKey.SCHEDULES, read.layer());
     StructuredReader.read(root, SettingKey.COLLECT, read.layer());
-    finish(root, "health", "remediation", "schedules");
+    finish(root, "health", "remediation", "schedules", "presence");
     return read;
   }
 

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.app.features.Features;
 import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
 import io.echofield.swarmkit.check.host.Limit;
 import io.echofield.swarmkit.check.host.NamedCheck;
+import io.echofield.swarmkit.core.alert.Availability;
 import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -130,8 +131,7 @@ public class SettingKey<T> {
   public static final Value<Boolean> NOTICES_REPAIRS = of(AlertsModule.REPAIRS);
   public static final Value<String> NOTICES_ALIVE =
       add("notices.alive", UrlReader::heartbeatUrl, Optional.empty(), UrlReader::displayName);
-  public static final Value<Presence> PRESENCE =
-      keyword("presence", Presence.ALWAYS, each -> each.name().toLowerCase(Locale.ROOT));
+  public static final Value<Optional<Availability>> PRESENCE = of(AlertsModule.PRESENCE);
   public static final Value<String> PROXY = value("proxy", UrlReader::proxy, text -> text);
   public static final Value<Path> PROXY_PASSWORD = path("proxy_password_file");
   public static final Value<LogLevel> LOG_LEVEL =
@@ -207,12 +207,6 @@ public class SettingKey<T> {
   public enum Publishing {
     CHANGES,
     ALWAYS
-  }
-
-  /** Whether a machine is expected to be online at all times. */
-  public enum Presence {
-    ALWAYS,
-    SOMETIMES
   }
 
   private final String name;

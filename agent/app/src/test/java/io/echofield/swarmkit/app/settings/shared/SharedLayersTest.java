@@ -12,10 +12,12 @@ import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.settings.Consent;
+import io.echofield.swarmkit.app.settings.EffectivePresence;
 import io.echofield.swarmkit.app.settings.rules.OwnServices;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.Plugin;
+import io.echofield.swarmkit.core.alert.Availability;
 import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.ActionName;
@@ -76,6 +78,8 @@ class SharedLayersTest {
         "collect: [{topics: [a], broker: 'mqtt://10.0.0.1'}] | 11",
         "collect: [{topics: [a/#, a/b]}] | 20",
         "sync_path: /srv | 1",
+        "presence: 14 | 11",
+        "presence: somtimes | 11",
         "helth: {interval: 1m} | 1",
         "remediation: {mode: auto} | 15",
         "remediation: {hold: [/run/a]} | 15",
@@ -461,6 +465,28 @@ class SharedLayersTest {
             line -> assertThat(line).contains("open swarm"),
             line -> assertThat(line).contains("collect.all may delete files before collect.camera"),
             line -> assertThat(line).contains("collect.camera: there is no folder"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "labels: {a: b} | presence: 14d | 336 | false",
+        "presence: 7d | presence: 14d | 336 | true",
+        "{presence: 7d, keep: [presence]} | presence: 14d | 168 | true",
+        "collect: [{folder: /a, expect: 1h}] | presence: sometimes | 0 | false",
+        "collect: [{folder: /a, max_wait: 24h}] | presence: sometimes | 24 | false",
+        "collect: [{folder: /a, max_wait: 9d}, {topics: [b], max_wait: 2d, expect: 1h}] | presence: sometimes | 49 | false",
+        "collect: [{folder: /a, max_wait: 24h}] | presence: 2d | 48 | false"
+      })
+  void aSharedPresenceSetsTheLongestAbsenceButNotTheTrial(
+      String own, String shared, long hours, boolean weakensTrial) throws IOException {
+    Settings settings = over(own, MaskedKeys.ALL.mask(shared)).settings();
+
+    assertThat(EffectivePresence.of(settings))
+        .isEqualTo(Availability.absentUpTo(hours * 3_600_000));
+    assertThat(settings.notices().comesAndGoes()).isEqualTo(weakensTrial);
+    assertThat(MaskedKeys.ALL.mask(shared)).startsWith("#");
   }
 
   private static List<String> rules(SettingsResult.Loaded loaded) {

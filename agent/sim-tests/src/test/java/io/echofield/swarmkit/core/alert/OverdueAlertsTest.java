@@ -1,0 +1,32 @@
+package io.echofield.swarmkit.core.alert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.testing.Shows;
+import org.junit.jupiter.api.Test;
+
+/** Alerts about a mast that only drives reach. */
+class OverdueAlertsTest extends WatchedSwarm {
+  @Override
+  void start(int huts) {
+    super.start(0);
+  }
+
+  @Test
+  @Shows("N-13")
+  void oneAlertAfterTheLongestAbsenceAndAnAllClearAfterAVisit() {
+    record(
+        "presence", AlertTasks.availability(mast.author(), Availability.absentUpTo(20 * MINUTE)));
+    mast.cut(near);
+    run(25);
+    assertThat(told).isEmpty();
+    run(15);
+    assertThat(told).containsExactly("BEGUN LATE  [mast] []");
+
+    record("visit", new Command.ImportReport(mast.core().asPeer()));
+    run(5);
+
+    assertThat(told).containsExactly("BEGUN LATE  [mast] []", "BACK LATE  [mast] []");
+  }
+}
