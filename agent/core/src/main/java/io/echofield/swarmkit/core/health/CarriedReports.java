@@ -78,8 +78,18 @@ final class CarriedReports {
     HealthReport report =
         uptimeSeconds(relayed) <= full.uptimeSeconds()
             ? full.markedAsCarried()
-            : relayed.report().orElseThrow().completedBy(full);
+            : relayed
+                .report()
+                .orElseThrow()
+                .completedBy(full)
+                .without(one -> isDelivered(one, full));
     return relayed.withReport(Optional.of(report)).withProfile(signed.get().profile());
+  }
+
+  /** A station signs its report without the overdue data that the carrier has taken. */
+  private static boolean isDelivered(Reading reading, HealthReport signed) {
+    return CollectReading.kindOf(reading).equals(Optional.of(CollectReading.LATE))
+        && !signed.readings().contains(reading);
   }
 
   void forget(Author station) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -292,7 +293,10 @@ public record HealthReport(
   public HealthReport plusReading(Reading reading) {
     List<Reading> more = new ArrayList<>(readings);
     more.add(reading);
-    List<Reading> all = Scoring.forReport(more, named);
+    return scored(Scoring.forReport(more, named));
+  }
+
+  private HealthReport scored(List<Reading> all) {
     Scoring scoring = Scoring.of(all);
     return new HealthReport(
         scoring.state(),
@@ -306,6 +310,12 @@ public record HealthReport(
         peers,
         confidential,
         named);
+  }
+
+  /** Returns a copy without some readings, and with state and score computed again. */
+  public HealthReport without(Predicate<Reading> isGone) {
+    List<Reading> rest = readings.stream().filter(isGone.negate()).toList();
+    return rest.size() == readings.size() ? this : scored(rest);
   }
 
   /** Returns a copy with the given readings. */

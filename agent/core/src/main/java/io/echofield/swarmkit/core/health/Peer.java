@@ -72,7 +72,7 @@ public record Peer(
   }
 
   /** Returns a copy with the given report. */
-  Peer withReport(Optional<HealthReport> other) {
+  public Peer withReport(Optional<HealthReport> other) {
     return new Peer(
         author,
         name,

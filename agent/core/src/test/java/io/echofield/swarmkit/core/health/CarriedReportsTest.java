@@ -95,6 +95,19 @@ class CarriedReportsTest {
     assertThat(view(now).sinceWallMillis()).isEqualTo(JOINED + DAY + 2 * MINUTE);
   }
 
+  @ParameterizedTest(name = "left behind: {0}")
+  @ValueSource(booleans = {false, true})
+  void dataIsOverdueOnlyIfTheVanHasLeftItBehind(boolean isLeftBehind) {
+    Reading late = CollectReading.LATE.of("camera");
+    Peer last = signed(1, 180, JOINED + DAY, late);
+    board.offerRelayed(last.withCarriedReport(), VAN, true, false, JOINED + DAY);
+
+    bring(signed(1, 60, JOINED + DAY, isLeftBehind ? late : disk(11)), JOINED + DAY);
+
+    assertThat(view(JOINED + DAY).report().orElseThrow().state())
+        .isEqualTo(isLeftBehind ? HealthState.CRITICAL : HealthState.OK);
+  }
+
   @Test
   void aFullReportKeepsItsLimitWithTheMarker() {
     Reading[] all =

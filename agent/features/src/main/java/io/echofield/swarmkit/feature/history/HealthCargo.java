@@ -2,9 +2,11 @@ package io.echofield.swarmkit.feature.history;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.core.health.CollectReading;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Lets vans and drives take a station's health report and history to the base (N-13). */
 final class HealthCargo implements Cargo, AfterCommitHook {
@@ -184,7 +187,10 @@ final class HealthCargo implements Cargo, AfterCommitHook {
     private final long revision;
 
     @GuardedBy("this")
-    private Optional<Bytes> packed = Optional.empty();
+    private Optional<Peer> self = Optional.empty();
+
+    @GuardedBy("this")
+    private CarriedHealth slices = CarriedHealth.getDefaultInstance();
 
     Report(Author base, long revision) {
       this.base = base;
@@ -203,18 +209,32 @@ final class HealthCargo implements Cargo, AfterCommitHook {
 
     @Override
     public synchronized Optional<Bytes> status() {
-      if (packed.isEmpty()) {
-        Peer self = node.client().query(SwarmNode::asPeer);
-        CarriedHealth.Builder health = CarriedHealth.newBuilder();
+      if (self.isEmpty()) {
+        self = Optional.of(node.client().query(SwarmNode::asPeer));
         try {
-          health = CarriedSlices.pack(history, self.lastSeenWallMillis());
+          slices = CarriedSlices.pack(history, self.get().lastSeenWallMillis()).build();
         } catch (IOException e) {
           // A damaged disk must not keep its own report from the base.
         }
-        health.setReport(ProtoBytes.proto(PeerWire.encode(self)));
-        packed = Optional.of(ProtoBytes.encode(health.build()));
       }
-      return packed;
+      Peer current =
+          self.get().withReport(self.get().report().map(all -> all.without(this::isLoaded)));
+      return Optional.of(
+          ProtoBytes.encode(
+              slices.toBuilder().setReport(ProtoBytes.proto(PeerWire.encode(current))).build()));
+    }
+
+    /** Whether a reading is about overdue data that arrives together with this report. */
+    private boolean isLoaded(Reading reading) {
+      if (!CollectReading.kindOf(reading).equals(Optional.of(CollectReading.LATE))) {
+        return false;
+      }
+      String source = CollectReading.LATE.source(reading);
+      List<Carriers.Loaded> loads =
+          Stream.of(Parcel.COLLECT, Parcel.MESSAGES)
+              .flatMap(kind -> carriers.get().carrying(base, kind + "/" + source).stream())
+              .toList();
+      return !loads.isEmpty() && loads.stream().allMatch(Carriers.Loaded::complete);
     }
   }
 }

@@ -107,8 +107,10 @@ final class Loader {
       record(cursors);
     }
     for (Cursor cursor : cursors) {
-      if (cursor.hasLoaded && cursor.shipment.isContinuous()) {
-        // The destination subtracts the ranges from the report, so that must include them all.
+      // The destination subtracts the ranges from a source's report, so that must include them all.
+      // The health report says whether overdue data has stayed behind.
+      if ((cursor.hasLoaded && cursor.shipment.isContinuous())
+          || cursor.key.name().startsWith(Parcel.HEALTH + "/")) {
         loadStatus(cursor.shipment);
       }
     }
