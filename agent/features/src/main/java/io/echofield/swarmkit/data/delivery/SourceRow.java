@@ -36,6 +36,8 @@ public record SourceRow(
     String text,
     Optional<List<CarrierRow>> carriers,
     Optional<Boolean> carried) {
+  private static final String NOT_REPORTED = "not_reported";
+
   /**
    * Files that are neither on the station nor in the base's folder.
    *
@@ -52,6 +54,27 @@ public record SourceRow(
       Optional<Boolean> estimated,
       Optional<Boolean> provisional) {}
 
+  /** Returns the row of a shared source whose station has not been heard since it was shared. */
+  public static SourceRow notReported(SourceKey key) {
+    return new SourceRow(
+        key.station(),
+        key.source(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(NOT_REPORTED),
+        List.of(),
+        "shared, but has not reported yet",
+        Optional.empty(),
+        Optional.empty());
+  }
+
   /** Returns the number of waiting files or messages, if it is known. */
   public Optional<Long> waiting() {
     return waitingFiles.or(this::waitingMessages);
@@ -62,6 +85,7 @@ public record SourceRow(
     return problems.isEmpty()
         && losses.isEmpty()
         && !waits.equals(Optional.of("out_of_step"))
+        && !waits.equals(Optional.of(NOT_REPORTED))
         && waiting().orElse(0L) == 0;
   }
 }

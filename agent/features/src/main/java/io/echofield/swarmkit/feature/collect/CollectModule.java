@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.collect;
 
+import com.google.inject.Provider;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -8,6 +9,7 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.data.clock.MachineClocks;
+import io.echofield.swarmkit.data.delivery.ExpectedSources;
 import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.SourceKind;
 import io.echofield.swarmkit.data.delivery.carried.SourceCargo;
@@ -115,8 +117,9 @@ public final class CollectModule extends FeatureModule {
       FeatureContext node,
       CollectFeature collect,
       TransferServices transfers,
-      CollectSettings settings) {
-    return new CollectReporter(node, collect, transfers, settings);
+      CollectSettings settings,
+      Provider<ExpectedSources> expected) {
+    return new CollectReporter(node, collect, transfers, settings, () -> expected.get().read());
   }
 
   @ProvidesIntoSet

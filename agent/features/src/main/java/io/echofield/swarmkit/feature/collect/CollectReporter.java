@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.data.delivery.ExpectedSources;
 import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.data.delivery.base.RegistryFile;
 import io.echofield.swarmkit.feature.ExecutionHook;
@@ -37,6 +38,7 @@ final class CollectReporter implements Feature, ExecutionHook {
   private final CollectFeature collect;
   private final TransferServices transfers;
   private final CollectSettings settings;
+  private final ExpectedSources expected;
 
   @GuardedBy("this")
   private Optional<LossNotifier> lossNotifier = Optional.empty();
@@ -48,7 +50,9 @@ final class CollectReporter implements Feature, ExecutionHook {
       FeatureContext node,
       CollectFeature collect,
       TransferServices transfers,
-      CollectSettings settings) {
+      CollectSettings settings,
+      ExpectedSources expected) {
+    this.expected = expected;
     this.node = node;
     this.collect = collect;
     this.transfers = transfers;
@@ -131,10 +135,12 @@ final class CollectReporter implements Feature, ExecutionHook {
     if (!node.isLive()) {
       return SourceList.of(withLedger(savedStatus(isBase)), List.of(), collect::carriersOf);
     }
-    return SourceList.of(
-        withLedger(status()),
-        isBase ? node.client().query(CollectReporter::members) : List.of(),
-        collect::carriersOf);
+    List<SourceRow> reported =
+        SourceList.of(
+            withLedger(status()),
+            isBase ? node.client().query(CollectReporter::members) : List.of(),
+            collect::carriersOf);
+    return isBase ? SourceList.withExpected(reported, expected.read()) : reported;
   }
 
   private static List<PeerView> members(SwarmNode core) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.shared;
 
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.data.delivery.ExpectedSources;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -24,6 +25,11 @@ public final class SharedSettingsModule extends FeatureModule {
   @Provides
   ScriptTexts scripts(FeatureContext node) {
     return new NewestScripts(node);
+  }
+
+  @Provides
+  ExpectedSources expectedSources(FeatureContext node, NodeConfiguration configuration) {
+    return new SharedSourceNames(node, configuration);
   }
 
   @ProvidesIntoSet

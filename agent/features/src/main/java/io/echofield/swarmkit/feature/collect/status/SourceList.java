@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.cargo.CarrierRow;
 import io.echofield.swarmkit.data.cargo.Carriers;
+import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.KnownSource;
@@ -91,6 +92,15 @@ public final class SourceList {
     return rows;
   }
 
+  /** Adds a row for each expected source that has never reported. */
+  public static List<SourceRow> withExpected(List<SourceRow> reported, Set<SourceKey> expected) {
+    Set<SourceKey> missing = new HashSet<>(expected);
+    reported.forEach(row -> missing.remove(new SourceKey(row.node(), row.source())));
+    return Stream.concat(reported.stream(), missing.stream().map(SourceRow::notReported))
+        .sorted(ORDER)
+        .toList();
+  }
+
   private static SourceRow row(
       CollectStatus status,
       KnownSource source,
@@ -142,10 +152,7 @@ public final class SourceList {
         Documents.unlessFalse(source.hasCarried()));
   }
 
-  /**
-   * Also names the files that stay behind: a drive brings no readings, and so no problem that
-   * would.
-   */
+  /** Also names the files that stay behind, which no reading does. */
   private static Optional<String> obstacles(
       KnownSource source, Set<CollectReading> problems, Optional<List<CarrierRow>> carriers) {
     String unsendable =
