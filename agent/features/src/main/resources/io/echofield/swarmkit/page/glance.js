@@ -47,7 +47,7 @@ export function glance(rows, overview) {
   down.sort((a, b) => length(b) - length(a));
   return html`<dl class="glance">
     ${answer('Fullest disk', 'disk', fullest.slice(0, 1), (row) => `${Math.round(disk(row))}%`)}
-    ${answer('Not upgraded', 'build', rows.filter((row) => row.lag), (row) => row.node.version)}
+    ${answer('Not upgraded', 'build', rows.filter((row) => row.lag === 'older'), (row) => row.node.version)}
     ${answer('Tasks wait for', 'waiting', waiting, actions)}
     ${answer('Down in the last 24 h', 'day', down, (row) => during(longest(row), end))}
   </dl>`;
