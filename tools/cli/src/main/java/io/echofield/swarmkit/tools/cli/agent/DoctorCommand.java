@@ -5,6 +5,8 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.node.NodeList;
+import io.echofield.swarmkit.api.node.NodeRow;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.links.AddressFields;
@@ -29,6 +31,7 @@ import io.echofield.swarmkit.tools.doctor.ProxyDiagnosis;
 import io.echofield.swarmkit.tools.doctor.RootCauses;
 import io.echofield.swarmkit.tools.doctor.SecretRemover;
 import io.echofield.swarmkit.tools.doctor.SoleDiagnoses;
+import io.echofield.swarmkit.tools.doctor.StationDiagnoses;
 import io.echofield.swarmkit.tools.doctor.SupportBundle;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.DoctorFormatter;
@@ -215,6 +218,12 @@ public final class DoctorCommand extends Subcommand {
     }
     diagnoses.addAll(AgentDiagnoses.of(answerByCall, System.currentTimeMillis()));
     diagnoses.addAll(sole);
+    for (NodeRow node : answerByCall.get("node.list").as(NodeList.class).nodes()) {
+      if (node.self()) {
+        diagnoses.addAll(
+            StationDiagnoses.of(node.profile(), node.absence().comesAndGoes().orElse(false)));
+      }
+    }
   }
 
   private void diagnoseStopped(Optional<SettingsResult.Loaded> loaded, Optional<Path> folder) {
