@@ -158,7 +158,7 @@ public final class TaskCalls {
     TaskCheck.Result checkResult =
         arguments.flag("unchecked")
             ? TaskCheck.Result.OK
-            : client.query(node -> new TaskCheck(node, actions).check(add));
+            : client.query(node -> new TaskCheck(node, actions, alertIndex).check(add));
     if (checkResult.isError() && (checkResult.exit() == Exit.USAGE || arguments.flag("check"))) {
       throw new CallRefusal(checkResult.exit(), checkResult.error(), checkResult.nextStep());
     }
@@ -184,7 +184,7 @@ public final class TaskCalls {
 
   /** Returns whether a node can run a task, as far as is known. Confined to the driver thread. */
   public TaskCheck.Result check(Command.AddTask task, Author target, SwarmNode node) {
-    return new TaskCheck(node, actions)
+    return new TaskCheck(node, actions, alertIndex)
         .check(new Command.AddTask(task.action(), target, task.spec(), task.exclusive()));
   }
 

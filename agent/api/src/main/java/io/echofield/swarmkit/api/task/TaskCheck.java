@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.alert.AlertIndex;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
@@ -42,8 +43,10 @@ public final class TaskCheck {
 
   private final SwarmNode node;
   private final KnownActions ownActions;
+  private final AlertIndex alertIndex;
 
-  public TaskCheck(SwarmNode node, KnownActions ownActions) {
+  public TaskCheck(SwarmNode node, KnownActions ownActions, AlertIndex alertIndex) {
+    this.alertIndex = alertIndex;
     this.node = node;
     this.ownActions = ownActions;
   }
@@ -85,8 +88,36 @@ public final class TaskCheck {
   }
 
   private Result checkTargeted(Command.AddTask task, Author target) {
-    Result result = checkAgainstProfile(task, target);
-    return !result.equals(Result.OK) && isActionInTransit(task, target) ? Result.OK : result;
+    Optional<AbsentStation> station = AbsentStation.of(target, node, alertIndex);
+    Result found =
+        checkAgainstProfile(task, target, station.isEmpty() && isAway(target) && isOperator());
+    Result result = !found.equals(Result.OK) && isActionInTransit(task, target) ? Result.OK : found;
+    return station.map(absent -> beforeJourney(result, absent, task, target)).orElse(result);
+  }
+
+  /** A station may have changed since its report, so each refusal can be overridden. */
+  private Result beforeJourney(
+      Result result, AbsentStation station, Command.AddTask task, Author target) {
+    if (result.isError()) {
+      boolean wasNotice = checkAgainstProfile(task, target, isOperator()).error().isEmpty();
+      String advice = result.nextStep().contains("--unchecked") ? "" : "; " + UNCHECKED_ADVICE;
+      // Programs that add such a task without the argument "check" get a notice, as released.
+      return new Result(
+          wasNotice ? Exit.DENIED : result.exit(),
+          result.error() + station.asOf(),
+          result.nextStep() + advice,
+          "");
+    }
+    return task.spec().notAfterSeconds() == 0
+        ? result
+        : station
+            .expiryWarning(
+                node.nameOf(target), task.spec().expiresMillis() - node.now().wallMillis())
+            .map(
+                warning ->
+                    Result.notice(
+                        result.notice().isEmpty() ? warning : result.notice() + "\n" + warning))
+            .orElse(result);
   }
 
   private boolean isActionInTransit(Command.AddTask task, Author target) {
@@ -104,7 +135,7 @@ public final class TaskCheck {
     return known.flatMap(actions -> actions.catalog().action(action)).isPresent();
   }
 
-  private Result checkAgainstProfile(Command.AddTask task, Author target) {
+  private Result checkAgainstProfile(Command.AddTask task, Author target, boolean mayWait) {
     String name = node.nameOf(target);
     if (RemoteCommands.isRemoteCommand(task.action(), task.spec().parameters())) {
       if (new PeerAbilities(node, target).isFirstRelease()) {
@@ -135,8 +166,7 @@ public final class TaskCheck {
       return Result.notice(name + " has not reported its actions, so this was not checked");
     }
     KnownActions known = reportedActions(profile.get());
-    return OrderAdvice.forPeer(
-            task, name, known, isAway(target) && isOperator(), profile.get().needs())
+    return OrderAdvice.forPeer(task, name, known, mayWait, profile.get().needs())
         .orElseGet(() -> withModeNotice(checkAction(task, name, known, " " + name), task, target));
   }
 

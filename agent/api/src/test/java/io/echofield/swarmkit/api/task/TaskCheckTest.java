@@ -3,6 +3,7 @@ package io.echofield.swarmkit.api.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.alert.AlertIndex;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.NodeProfile;
@@ -253,6 +254,23 @@ class TaskCheckTest {
         .isEqualTo(!off);
   }
 
+  @Test
+  void whatAStationWouldRefuseIsRefusedBeforeTheJourney() {
+    begin();
+    van.cut(cell);
+    swarm.run(1_000_000);
+    assertThat(check(base, "frobnicate", Map.of(), van.author()).isError()).isFalse();
+
+    base.command(new Command.ImportReport(van.core().asPeer()));
+    swarm.run(120_000);
+
+    TaskCheck.Result result = check(base, "frobnicate", Map.of(), van.author());
+    assertThat(result.exit()).isEqualTo(Exit.DENIED);
+    assertThat(result.error())
+        .endsWith("has no action \"frobnicate\", as of its report from 2 min ago");
+    assertThat(result.nextStep()).endsWith("or add it anyway with --unchecked");
+  }
+
   /** The roster of a virtual swarm has its own names. */
   private String named(String text, VirtualNode node) {
     String name = base.core().nameOf(node.author());
@@ -285,6 +303,6 @@ class TaskCheckTest {
             false,
             false,
             Optional.empty());
-    return new TaskCheck(by.core(), new KnownActions(BUILT_IN, true)).check(task);
+    return new TaskCheck(by.core(), new KnownActions(BUILT_IN, true), new AlertIndex()).check(task);
   }
 }

@@ -72,6 +72,14 @@ record CarryAdvice(
     return journey(Optional.empty(), "No van or USB drive has its data yet.", steps(isPut));
   }
 
+  /** Warns before a transfer is added. Only a put can name a van. */
+  String noCarrier(boolean isPut) {
+    return "No van or USB drive is known to take data to "
+        + machine
+        + ". Next: "
+        + String.join("; or ", steps(isPut));
+  }
+
   /** Describes data that the other machine sends. */
   Journey awaited() {
     return journey(

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.transfer.answers;
 
+import io.echofield.swarmkit.api.task.AbsentStation;
 import io.echofield.swarmkit.core.node.PeerAbilities;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,8 @@ public record FileCheck(
    *     unknown
    * @param acceptsOnly the folders that the machine accepts, if none of them contains the path
    * @param slowLine whether the route is known to include a slow line
+   * @param station present if the machine gets the transfer only at its next visit
+   * @param noCarrier why no van or drive may take a file there, with the next step
    */
   public record Machine(
       String node,
@@ -33,7 +36,9 @@ public record FileCheck(
       Optional<String> version,
       Optional<List<String>> acceptsOnly,
       TransferRoute way,
-      Optional<Boolean> slowLine) {
+      Optional<Boolean> slowLine,
+      Optional<AbsentStation> station,
+      Optional<String> noCarrier) {
     public boolean mayTakeCarriedFiles() {
       return PeerAbilities.mayTakeCarriedFiles(version.orElse(""));
     }

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
+import io.echofield.swarmkit.api.task.AbsentStation;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
@@ -143,13 +144,29 @@ public final class TransferCheck {
         peer.version().isEmpty() ? Optional.empty() : Optional.of(peer.isFirstRelease());
     TransferRoute route = route(machine, core, router);
     boolean hasLine = route == TransferRoute.FREE || route == TransferRoute.METERED;
+    Optional<AbsentStation> station = AbsentStation.of(machine, core, node.api().alertIndex());
     return new FileCheck.Machine(
         core.nameOf(machine),
         isEarlier,
         Documents.unlessEmpty(peer.version()),
         otherFolders(machine, path, core),
         route,
-        Documents.unlessFalse(hasLine && core.isSlowToReach(machine)));
+        Documents.unlessFalse(hasLine && core.isSlowToReach(machine)),
+        station,
+        station
+            .filter(any -> !hasCarrier(machine, core))
+            .map(any -> CarryAdvice.of(machine, "", core).noCarrier(!path.isEmpty())));
+  }
+
+  /** Whether this node fills drives, or the van that last reported the machine carries files. */
+  private boolean hasCarrier(Author machine, SwarmNode core) {
+    return node.driver().links().stream().anyMatch(link -> link.status().kind().equals("inbox"))
+        || core.board()
+            .view(machine, core.now().wallMillis())
+            .flatMap(PeerView::via)
+            .flatMap(van -> CarryAdvice.acceptedWords(van, core))
+            .filter(words -> words.stream().anyMatch(Carriers::isConsent))
+            .isPresent();
   }
 
   static TransferRoute route(Author machine, SwarmNode core, TransferRouter router) {

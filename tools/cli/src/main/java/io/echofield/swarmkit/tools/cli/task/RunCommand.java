@@ -16,6 +16,7 @@ import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DurationArgument;
 import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.transfer.ViaOption;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Table;
 import io.echofield.swarmkit.tools.show.TaskFormatter;
@@ -118,7 +119,7 @@ public final class RunCommand extends AddingCommand {
     }
     try (AgentCalls agent = globals.agent(requirement(!detached || passesInput))) {
       input.ifPresent(
-          one -> parameters.put(CommandInput.PARAMETER, one.upload(agent, meteredMachines(agent))));
+          one -> parameters.put(CommandInput.PARAMETER, one.upload(agent, checkRoutes(agent))));
       boolean isInputSettled = passesInput || RunInput.warnIfIgnored(globals);
       ApiAnswer answer = taskRequest("task.add", action, parameters, false).send(agent);
       AnswerFields added = AnswerPrinter.check(answer);
@@ -138,16 +139,17 @@ public final class RunCommand extends AddingCommand {
   }
 
   /**
-   * Returns the selected machines that use a metered link. Errors are reported later, when the task
-   * is validated.
+   * Warns if the input has no carrier, and returns the selected machines that use a metered link.
+   * Errors are reported later, when the task is validated.
    */
-  private List<String> meteredMachines(AgentCalls agent) {
+  private List<String> checkRoutes(AgentCalls agent) {
     AgentRequest check = request("file.check").with("action", RemoteCommands.ACTION.text());
-    return machines.hasNames()
-        ? AnswerFields.of(machines.addTo(check).send(agent))
-            .as(FileCheck.class)
-            .names(TransferRoute.METERED)
-        : List.of();
+    if (!machines.hasNames()) {
+      return List.of();
+    }
+    FileCheck checked = AnswerFields.of(machines.addTo(check).send(agent)).as(FileCheck.class);
+    ViaOption.warnOfMissingCarriers(globals, checked);
+    return checked.names(TransferRoute.METERED);
   }
 
   private String commandLine() {

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.AbsentStation;
 import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskShow;
@@ -105,6 +106,11 @@ public final class FilePutCommand extends Subcommand {
   @Option(names = "--as", paramLabel = "NAME", description = "store a single file under this name")
   private String name;
 
+  @Option(
+      names = "--unchecked",
+      description = "send it even to a station that has reported that it refuses the folder")
+  private boolean unchecked;
+
   @Mixin private MachineOptions machines;
   @Mixin private ViaOption via;
   @Mixin private TransferOptions options;
@@ -139,6 +145,7 @@ public final class FilePutCommand extends Subcommand {
               via);
       List<String> names = checked.names();
       warnOfEarlierReleases(checked);
+      checked.machines().forEach(this::checkJourney);
       warnOfMissingConsent(checked);
       explainTarget(checked);
       if (globals.isDryRun()) {
@@ -152,7 +159,7 @@ public final class FilePutCommand extends Subcommand {
       explainNarrowLinks(checked);
       List<Put> added =
           files.stream().map(file -> add(agent, checked, file, costAccepted)).toList();
-      return options.shouldWait() ? await(agent, added) : print(added, names);
+      return options.shouldWait() ? await(agent, added) : print(added, checked);
     }
   }
 
@@ -275,6 +282,28 @@ public final class FilePutCommand extends Subcommand {
           "A private file may not stay private on %s. Version 0.1.0 lets all users read what it stores (mode 644), and creates no folders."
               .formatted(MessageCatalog.joinNames(names)));
     }
+  }
+
+  /** Refuses a put that a station would refuse, and warns of one that may arrive too late. */
+  private void checkJourney(FileCheck.Machine machine) {
+    if (machine.station().isEmpty()) {
+      return;
+    }
+    AbsentStation station = machine.station().get();
+    if (machine.acceptsOnly().isPresent() && !unchecked && !machines.isSeveral()) {
+      List<String> folders = machine.acceptsOnly().get();
+      throw new Failure(
+          Exit.DENIED,
+          machine.node() + " does not accept that folder" + station.asOf(),
+          (folders.isEmpty()
+                  ? "on " + machine.node() + ", run sudo echofield config accept files=FOLDER"
+                  : "choose a folder in " + MessageCatalog.joinNames(folders))
+              + "; or send it anyway with --unchecked");
+    }
+    options
+        .expiry(TransferKind.PUT)
+        .flatMap(lifetime -> station.expiryWarning(machine.node(), lifetime.toMillis()))
+        .ifPresent(warning -> hint("Note: " + warning + "."));
   }
 
   /**
@@ -403,7 +432,8 @@ public final class FilePutCommand extends Subcommand {
     ApiAnswer unused = agent.call("ack", ack); // Ignore errors: at worst an alert is sent.
   }
 
-  private int print(List<Put> added, List<String> names) {
+  private int print(List<Put> added, FileCheck checked) {
+    List<String> names = checked.names();
     Row document = Documents.of("file.put", new Report(added, names));
     int exit =
         print(
@@ -414,7 +444,9 @@ public final class FilePutCommand extends Subcommand {
                     .map(one -> Table.printable(one.id().substring(0, 8) + "  " + one.path()))
                     .toList());
     hint(
-        "Sending to "
+        (checked.machines().stream().allMatch(one -> one.station().isPresent())
+                ? "Waiting for the next visit to "
+                : "Sending to ")
             + MessageCatalog.joinNames(names)
             + ". See the progress: echofield file list");
     return exit;

@@ -44,18 +44,21 @@ public final class TransferOptions {
     return expires == null && prerequisiteId == null;
   }
 
+  /** Returns after how long a transfer expires; empty for never. */
+  Optional<Duration> expiry(TransferKind kind) {
+    boolean isFile = kind == TransferKind.GET || kind == TransferKind.PUT;
+    return expires == null && isFile && WallTime.isPlausible(System.currentTimeMillis())
+        ? Optional.of(DEFAULT_FILE_EXPIRY)
+        : Optional.ofNullable(expires);
+  }
+
   /** Returns the arguments for {@code task.add}. */
   public Row taskArguments(TransferKind kind, String targets, Map<String, String> parameters) {
-    boolean isFile = kind == TransferKind.GET || kind == TransferKind.PUT;
-    Optional<Duration> expiry = Optional.ofNullable(expires);
-    if (expiry.isEmpty() && isFile && WallTime.isPlausible(System.currentTimeMillis())) {
-      expiry = Optional.of(DEFAULT_FILE_EXPIRY);
-    }
     return new Row()
         .with("action", kind.action().text())
         .with("on", targets)
         .with("params", parameters)
-        .with("expires_s", expiry.map(DurationArgument::seconds))
+        .with("expires_s", expiry(kind).map(DurationArgument::seconds))
         .with("after", Optional.ofNullable(prerequisiteId))
         .with("unchecked", true);
   }

@@ -39,11 +39,20 @@ public final class ViaOption {
     return van == null || globals.isYes() ? metered : List.of();
   }
 
+  /** Warns of the first station to which no carrier is known to go. */
+  public static void warnOfMissingCarriers(Globals globals, FileCheck checked) {
+    checked.machines().stream()
+        .flatMap(one -> one.noCarrier().stream())
+        .findFirst()
+        .ifPresent(warning -> HintPrinter.print(globals, Paragraph.lines(warning)));
+  }
+
   /**
    * Warns if the van or a receiver is known to be unable. Either may change before the van leaves.
    */
   void warnOfObstacles(Globals globals, FileCheck checked) {
     if (van == null) {
+      warnOfMissingCarriers(globals, checked);
       return;
     }
     FileCheck.Via via =

@@ -6,8 +6,10 @@ import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
+import io.echofield.swarmkit.tools.it.harness.Lab;
 import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
@@ -95,6 +97,33 @@ class TransferCargoIT {
     assertThat(fleet.type("node list -o json").out()).contains("files=" + maps);
     assertThat(fleet.type("health history disk_pct --on station -o json").out())
         .contains("\"mean\"");
+  }
+
+  @Test
+  void theBaseRefusesOrWarnsBeforeAJourneyIsWasted() throws IOException {
+    String put = "file put " + write(folder.resolve("a.tar"), 10) + " --on station --to ";
+
+    Lab.Result refused = fleet.type(put + "/srv/other");
+    assertThat(refused.exit()).isEqualTo(Exit.DENIED);
+    assertThat(refused.err()).contains("as of its report from", "--unchecked");
+    assertThat(fleet.type(put + "/srv/other --unchecked").exit()).isZero();
+    assertThat(fleet.type(put + maps).err()).startsWith("Waiting for the next visit to station.");
+    assertThat(fleet.type(put + maps + " --expires 1h").err()).contains("this expires in 1 h");
+    assertThat(fleet.type("task add collect-diagnostics --on station --expires 1h").err())
+        .contains("the next visit to station");
+
+    assertThat(fleet.type("link remove usb").exit()).isZero();
+    assertThat(fleet.type(put + maps).err()).contains("No van or USB drive is known");
+  }
+
+  @Test
+  void aSharedSourceHasItsRowBeforeItsFirstDelivery() throws IOException {
+    Path file =
+        Files.writeString(folder.resolve("camera.yaml"), "collect: [{folder: '" + maps + "'}]");
+    assertThat(fleet.type("config share " + file + " --on station").exit()).isZero();
+
+    assertThat(fleet.type("file list").out())
+        .containsPattern("station/maps .* has not reported yet");
   }
 
   @Test

@@ -1,0 +1,63 @@
+package io.echofield.swarmkit.api.task;
+
+import io.echofield.swarmkit.core.alert.AlertIndex;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.time.Spans;
+import java.util.Optional;
+
+/**
+ * A machine that gets its tasks only at its next visit, so that a mistake costs a journey.
+ *
+ * @param reportAgeMillis the age of what this node knows about it; empty if it never reported
+ * @param waitMillis how long the next visit may take, as far as this node can guess
+ */
+public record AbsentStation(Optional<Long> reportAgeMillis, long waitMillis) {
+  /** The guess for a station that has no longest absence, and was visited lately. */
+  private static final long WAIT_MILLIS_MIN = 86_400_000;
+
+  /** Returns empty for a machine that is reachable, or has merely failed. */
+  public static Optional<AbsentStation> of(Author machine, SwarmNode node, AlertIndex alertIndex) {
+    long now = node.now().wallMillis();
+    Optional<PeerView> absent =
+        node.board().view(machine, now).filter(view -> !view.state().isReachable());
+    if (absent.isPresent()) {
+      boolean unused = alertIndex.catchUp(node); // An index that is behind costs only a warning.
+    }
+    return absent
+        .filter(view -> view.isCarried() || alertIndex.isIntermittent(machine))
+        .map(view -> of(view, alertIndex.availability(machine).longestAbsenceMillis(), now));
+  }
+
+  private static AbsentStation of(PeerView view, long longestMillis, long nowMillis) {
+    Optional<Long> age =
+        view.peer().map(peer -> Math.max(0, nowMillis - peer.lastSeenWallMillis()));
+    long absent = age.orElse(0L);
+    if (longestMillis == 0) {
+      return new AbsentStation(age, Math.max(WAIT_MILLIS_MIN, absent));
+    }
+    return new AbsentStation(age, absent < longestMillis ? longestMillis - absent : longestMillis);
+  }
+
+  /** Returns the words that follow a fact from its report; empty if there is none. */
+  public String asOf() {
+    return reportAgeMillis
+        .map(age -> ", as of its report from " + Spans.approximate(age) + " ago")
+        .orElse("");
+  }
+
+  /** Returns a warning if a task will probably expire before the next visit. */
+  public Optional<String> expiryWarning(String name, long lifetimeMillis) {
+    return lifetimeMillis >= waitMillis
+        ? Optional.empty()
+        : Optional.of(
+            "this expires in "
+                + Spans.approximate(lifetimeMillis)
+                + ", but the next visit to "
+                + name
+                + " may be "
+                + Spans.approximate(waitMillis)
+                + " away; give a longer --expires");
+  }
+}
