@@ -49,7 +49,7 @@ public final class SourceExchange<T> {
   private boolean mayBeOvertaken;
 
   /** Until then, a report of the previous run may follow, which the base cannot recognise. */
-  private OptionalLong formerRunEndMillis = OptionalLong.empty();
+  private OptionalLong formerRunEndMillis;
 
   /** A report that awaits its receipt. */
   private final class OpenReport {
@@ -91,6 +91,8 @@ public final class SourceExchange<T> {
     this.notes = notes;
     this.clock = clock;
     this.lastSerial = random.nextLong() | 1;
+    // The clock sums the time of all runs, so at 0 there has been none before.
+    this.formerRunEndMillis = clock.getAsLong() == 0 ? OptionalLong.of(0) : OptionalLong.empty();
   }
 
   /** Serials rise from a random start, so that the base can tell a delayed report. */

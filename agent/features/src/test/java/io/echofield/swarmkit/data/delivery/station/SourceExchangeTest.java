@@ -26,7 +26,7 @@ class SourceExchangeTest implements PieceTransport {
 
   private final List<CollectNote> sent = new ArrayList<>();
   private final List<Manifest.Content> served = new ArrayList<>();
-  private long now;
+  private long now = 60_000; // The source has run before.
   private final SourceExchange<String> exchange =
       new SourceExchange<>(
           new Options(SourceKind.MESSAGES, "sensors", 0, Optional.empty(), false),
