@@ -165,6 +165,7 @@ remediation:
 #  alive: "https://uptime.example.org/api/push/KEY"
 
 # Whether this machine is always online. Use "sometimes" for a mobile machine: its absence then raises no alert.
+# A duration such as 14d also allows that, but only for so long.
 #presence: always
 
 # The local interface that the echofield command uses; loopback only. Port 0: any free port, which the command finds.

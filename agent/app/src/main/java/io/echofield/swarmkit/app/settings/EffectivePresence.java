@@ -14,12 +14,7 @@ public final class EffectivePresence {
    * {@code max_wait} limits the absence: by then its next data is overdue.
    */
   public static Availability of(Settings settings) {
-    Availability written =
-        settings
-            .features()
-            .get(AlertsModule.PRESENCE)
-            .orElse(
-                settings.notices().comesAndGoes() ? Availability.SOMETIMES : Availability.ALWAYS);
+    Availability written = isSetInCode(settings) ? Availability.SOMETIMES : presenceIn(settings);
     if (!written.equals(Availability.SOMETIMES)) {
       return written;
     }
@@ -30,5 +25,17 @@ public final class EffectivePresence {
         .min(Long::compare)
         .map(Availability::absentUpTo)
         .orElse(written);
+  }
+
+  /** A program that embeds a node may set only the flag of its notices. */
+  private static boolean isSetInCode(Settings settings) {
+    Settings own = settings.remediation().sharing().own().orElse(settings);
+    return settings.notices().comesAndGoes()
+        && !presenceIn(own).intermittent()
+        && !presenceIn(settings).intermittent();
+  }
+
+  private static Availability presenceIn(Settings settings) {
+    return settings.features().get(AlertsModule.PRESENCE);
   }
 }

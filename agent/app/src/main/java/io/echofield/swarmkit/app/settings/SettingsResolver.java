@@ -22,7 +22,6 @@ import io.echofield.swarmkit.check.host.HostChecks;
 import io.echofield.swarmkit.check.host.HostThresholds;
 import io.echofield.swarmkit.check.host.Limit;
 import io.echofield.swarmkit.check.host.NamedCheck;
-import io.echofield.swarmkit.core.alert.Availability;
 import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -231,7 +230,7 @@ public final class SettingsResolver {
         to,
         choices.choose(SettingKey.SILENT_AFTER),
         choices.chooseOptional(SettingKey.NOTICES_ALIVE),
-        choices.choose(SettingKey.PRESENCE).filter(Availability::intermittent).isPresent(),
+        choices.choose(SettingKey.PRESENCE).intermittent(),
         choices.choose(SettingKey.NOTICES_SHUTDOWNS),
         choices.choose(SettingKey.NOTICES_RULES),
         choices.choose(SettingKey.NOTICES_REPAIRS));

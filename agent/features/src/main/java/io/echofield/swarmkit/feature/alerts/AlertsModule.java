@@ -15,7 +15,6 @@ import jakarta.inject.Singleton;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Guice module for alerts about the swarm, notifications from actions, and the dead man's switch.
@@ -26,11 +25,9 @@ public final class AlertsModule extends FeatureModule {
   public static final Setting<Boolean> SHUTDOWNS = Setting.flag("notices.shutdowns", true);
   public static final Setting<Boolean> RULES = Setting.flag("notices.rules", true);
   public static final Setting<Boolean> REPAIRS = Setting.flag("notices.repairs", false);
-
-  /** Empty unless a file has it. */
-  public static final Setting<Optional<Availability>> PRESENCE =
+  public static final Setting<Availability> PRESENCE =
       new Setting.Single<>(
-          "presence", Optional.empty(), PresenceSetting::read, PresenceSetting::text);
+          "presence", Availability.ALWAYS, PresenceSetting::read, PresenceSetting::text);
 
   @Override
   public List<Setting<?>> settings() {

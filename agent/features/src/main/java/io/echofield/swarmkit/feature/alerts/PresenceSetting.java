@@ -7,7 +7,6 @@ import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.Map;
-import java.util.Optional;
 
 /** Reads and prints the setting {@code presence}. */
 final class PresenceSetting {
@@ -18,14 +17,14 @@ final class PresenceSetting {
 
   private PresenceSetting() {}
 
-  static Decoded<Optional<Availability>> read(String text) {
+  static Decoded<Availability> read(String text) {
     if (WORDS.containsKey(text)) {
-      return new Decoded.Accepted<>(Optional.of(WORDS.get(text)));
+      return new Decoded.Accepted<>(WORDS.get(text));
     } else if (text.matches("[0-9.]+[^0-9.].*")) {
       // A bare number is refused: elsewhere it means seconds, but here people mean days.
       return Decoding.map(
           ValueReader.duration(text, ABSENCE_MILLIS_MIN, ABSENCE_MILLIS_MAX),
-          millis -> Optional.of(Availability.absentUpTo(millis)));
+          Availability::absentUpTo);
     }
     return ValueReader.refused(
         "always, sometimes or the longest absence, not " + Wording.quote(text),
@@ -34,8 +33,7 @@ final class PresenceSetting {
             .orElse("write it like 14d"));
   }
 
-  static String text(Optional<Availability> value) {
-    Availability presence = value.orElse(Availability.ALWAYS);
+  static String text(Availability presence) {
     if (presence.longestAbsenceMillis() > 0) {
       return Spans.text(presence.longestAbsenceMillis());
     }

@@ -95,7 +95,7 @@ public final class SharedLayers {
   private Optional<List<String>> namedReadings;
   private long intervalMillis;
   private long verifyMillis;
-  private Optional<Availability> presence;
+  private Availability presence;
 
   // State of the configuration that is being applied.
   private List<String> currentRemarks = new ArrayList<>();

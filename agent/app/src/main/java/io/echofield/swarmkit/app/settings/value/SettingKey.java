@@ -131,7 +131,7 @@ public class SettingKey<T> {
   public static final Value<Boolean> NOTICES_REPAIRS = of(AlertsModule.REPAIRS);
   public static final Value<String> NOTICES_ALIVE =
       add("notices.alive", UrlReader::heartbeatUrl, Optional.empty(), UrlReader::displayName);
-  public static final Value<Optional<Availability>> PRESENCE = of(AlertsModule.PRESENCE);
+  public static final Value<Availability> PRESENCE = of(AlertsModule.PRESENCE);
   public static final Value<String> PROXY = value("proxy", UrlReader::proxy, text -> text);
   public static final Value<Path> PROXY_PASSWORD = path("proxy_password_file");
   public static final Value<LogLevel> LOG_LEVEL =
