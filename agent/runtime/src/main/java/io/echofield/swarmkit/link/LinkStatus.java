@@ -147,15 +147,16 @@ public record LinkStatus(
 
   /**
    * Whether the link is failing. A link that has only just started connecting is not considered
-   * broken.
+   * broken. Neither is a drive that is being filled, however long that takes.
    */
   public boolean isBroken(long nowWallMillis) {
     return switch (state) {
       case UP, AWAY -> false;
       case DOWN -> true;
       case CONNECTING ->
-          nowWallMillis - sinceWallMillis
-              > (isSlow() ? LineSpeed.LOGIN_MILLIS_MAX : CONNECT_MILLIS);
+          !kind.equals("inbox")
+              && nowWallMillis - sinceWallMillis
+                  > (isSlow() ? LineSpeed.LOGIN_MILLIS_MAX : CONNECT_MILLIS);
     };
   }
 }

@@ -51,6 +51,7 @@ final class MissingProblems {
       // A link that was down, even before a restart, is still down while it tries to reconnect.
       boolean stillDown =
           link.state() == LinkStatus.State.CONNECTING
+              && !isDrive(link)
               && snapshot.nowMillis() - snapshot.history().sinceMillis(link)
                   > CONNECT_TIMEOUT_MILLIS;
       if (link.isBroken(snapshot.nowMillis()) || stillDown) {
@@ -219,12 +220,17 @@ final class MissingProblems {
   }
 
   private Problem linkDownProblem(LinkStatus link) {
-    boolean alone = brokenLinks.size() == links.size();
+    // No other link replaces a drive, and a drive does not recover without a person.
+    boolean needed = brokenLinks.size() == links.size() || isDrive(link);
     return new Problem(
-            reason(alone ? ProblemCode.LINK_DOWN : ProblemCode.SPARE_LINK_DOWN, link),
+            reason(needed ? ProblemCode.LINK_DOWN : ProblemCode.SPARE_LINK_DOWN, link),
             List.of(snapshot.self()))
         .subject("link-" + link.name(), HealthState.DEGRADED)
         .startedAt(snapshot.history().sinceMillis(link));
+  }
+
+  private static boolean isDrive(LinkStatus link) {
+    return link.kind().equals("inbox");
   }
 
   private static Reason reason(ProblemCode code, LinkStatus link) {
