@@ -1,7 +1,9 @@
 package io.echofield.swarmkit.feature.carry.bundle;
 
+import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.mount.MountTable;
 import java.io.IOException;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -20,6 +22,9 @@ public final class MediumFinder {
 
   /** Maximum number of media used under one path. */
   static final int MEDIA_MAX = 16;
+
+  /** Maximum number of symbolic links that are followed; it ends a loop of them. */
+  private static final int LINKS_MAX = 8;
 
   private final Path mountPoint;
   private final Path proc;
@@ -40,9 +45,18 @@ public final class MediumFinder {
     }
 
     /** Returns an identity that is the same for each path to the medium. */
-    public Object identity() throws IOException {
-      Object key = Files.readAttributes(mountPoint, BasicFileAttributes.class).fileKey();
-      return key == null ? mountPoint : key;
+    public Object identity() {
+      try {
+        Object key = Files.readAttributes(mountPoint, BasicFileAttributes.class).fileKey();
+        return key == null ? mountPoint : key;
+      } catch (IOException e) {
+        return mountPoint; // requireAccess reports the error, for this medium only.
+      }
+    }
+
+    /** Throws unless this user may enter the medium, which would otherwise look empty. */
+    public void requireAccess() throws IOException {
+      mountPoint.getFileSystem().provider().checkAccess(mountPoint, AccessMode.EXECUTE);
     }
 
     /**
@@ -56,27 +70,53 @@ public final class MediumFinder {
 
   /**
    * Returns the medium that is mounted at the configured path, or otherwise those mounted directly
-   * below, where desktops mount them by label; at most {@value #MEDIA_MAX}.
+   * below, where desktops mount them by label; at most {@value #MEDIA_MAX}. They include the media
+   * that this user cannot reach.
    */
   public List<Medium> findMedia() throws IOException {
-    if (!Files.isDirectory(mountPoint)) {
+    if (!mayBeFolder(mountPoint)) {
       return List.of();
     }
-    Path real = mountPoint.toRealPath();
+    Path real = resolveLinks(mountPoint, LINKS_MAX);
     Optional<Medium> here = mediumAt(real);
     if (here.isPresent()) {
       return List.of(here.get());
     }
     List<Medium> below = new ArrayList<>();
     for (Path point : MountTable.current(proc).mountPointsIn(real)) {
-      if (below.size() < MEDIA_MAX && Files.isDirectory(point)) {
+      if (below.size() < MEDIA_MAX && mayBeFolder(point)) {
         mediumAt(point).ifPresent(below::add);
       }
     }
     return below;
   }
 
+  private static boolean mayBeFolder(Path path) {
+    return Files.isDirectory(path) || ThisUser.isExistenceUnknown(path);
+  }
+
+  /** Resolves the symbolic links in a path, as far as this user can see them. */
+  private static Path resolveLinks(Path path, int linksLeft) throws IOException {
+    try {
+      return path.toRealPath();
+    } catch (IOException e) {
+      if (path.getParent() == null || linksLeft == 0) {
+        throw e;
+      }
+      Path seen = resolveLinks(path.getParent(), linksLeft).resolve(path.getFileName());
+      return Files.isSymbolicLink(seen)
+          ? resolveLinks(seen.resolveSibling(Files.readSymbolicLink(seen)), linksLeft - 1)
+          : seen.normalize();
+    }
+  }
+
   private Optional<Medium> mediumAt(Path real) throws IOException {
+    if (ThisUser.isExistenceUnknown(real)) {
+      return MountTable.current(proc)
+          .mountOf(real)
+          .filter(at -> at.point().equals(real) && !at.automatic())
+          .map(at -> new Medium(real, at.readOnly(), Optional.empty()));
+    }
     Optional<Object> device = device(real);
     Optional<MountTable.Mount> mount = MountTable.current(proc).mountOf(real);
     if (mount.filter(MountTable.Mount::automatic).isPresent()) {
