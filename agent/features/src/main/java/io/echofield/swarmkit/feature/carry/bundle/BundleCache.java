@@ -22,7 +22,9 @@ public final class BundleCache {
     /** Part of the file is unreadable; its author can write it again. */
     DAMAGED,
     /** The file is from another swarm, or its author is not a member. */
-    REFUSED
+    REFUSED,
+    /** Its author was removed from the swarm, as a former base is. Nobody needs to act on that. */
+    OBSOLETE
   }
 
   /**

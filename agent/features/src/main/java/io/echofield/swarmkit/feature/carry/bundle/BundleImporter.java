@@ -38,6 +38,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class BundleImporter {
   private static final int BUFFER_BYTES = 1 << 16;
+  private static final String EXPORT_ADVICE = "export it on a member: echofield swarm members";
 
   private final AgentCalls node;
   private final Optional<LinkName> link;
@@ -47,6 +48,18 @@ public final class BundleImporter {
     this.node = node;
     this.link = link;
     this.progress = progress;
+  }
+
+  /** Refuses a file whose author was removed from the swarm. */
+  static final class RemovedAuthorException extends CallRefusal {
+    private static final long serialVersionUID = 1L;
+
+    RemovedAuthorException(Path file, String author) {
+      super(
+          Exit.DENIED,
+          "%s was written by %s, which was removed from the swarm".formatted(file, author),
+          EXPORT_ADVICE);
+    }
   }
 
   /**
@@ -99,14 +112,14 @@ public final class BundleImporter {
     }
     String name = maker.text("node");
     String state = maker.text("state");
-    if (state.equals("unknown") || state.equals("removed")) {
+    if (state.equals("removed")) {
+      throw new RemovedAuthorException(file, name);
+    } else if (state.equals("unknown")) {
       throw new CallRefusal(
           Exit.DENIED,
-          state.equals("removed")
-              ? "%s was written by %s, which was removed from the swarm".formatted(file, name)
-              : "%s was written by a machine with the key %s, which is not a member"
-                  .formatted(file, name),
-          "export it on a member: echofield swarm members");
+          "%s was written by a machine with the key %s, which is not a member"
+              .formatted(file, name),
+          EXPORT_ADVICE);
     }
     if (!isReadable(maker)) {
       throw new CallRefusal(

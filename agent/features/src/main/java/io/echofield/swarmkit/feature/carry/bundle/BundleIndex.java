@@ -109,7 +109,7 @@ public final class BundleIndex {
     files.forEach(
         (fileName, known) -> {
           Content content = known.content();
-          if (!content.hasQuality(Quality.GOOD)) {
+          if (content.hasQuality(Quality.DAMAGED) || content.hasQuality(Quality.REFUSED)) {
             faults.add(new FileError(fileName.name(), content.quality(), content.error()));
           }
         });
@@ -180,7 +180,8 @@ public final class BundleIndex {
       content = cached.get();
     } else {
       content = read(file);
-      bytes = content.hasQuality(Quality.REFUSED) ? 0 : attributes.size();
+      boolean ignored = content.hasQuality(Quality.REFUSED) || content.hasQuality(Quality.OBSOLETE);
+      bytes = ignored ? 0 : attributes.size();
       if (content.hasQuality(Quality.GOOD)) {
         cache.put(tail, content);
       }
@@ -211,6 +212,9 @@ public final class BundleIndex {
               () ->
                   Content.valid(
                       taken.arrivals(), Bytes.EMPTY, taken.checked().head().keyId().isPresent()));
+    } catch (BundleImporter.RemovedAuthorException e) {
+      LOG.info("file={} ignored=\"{}\"", file, e.getMessage());
+      return Content.invalid(SeqRanges.NONE, Quality.OBSOLETE, e.getMessage());
     } catch (CallRefusal e) {
       LOG.debug("file={} refused=\"{}\"", file, e.getMessage());
       return switch (e.exit()) {
