@@ -175,6 +175,25 @@ class CarriedByHandIT {
     }
   }
 
+  @Test
+  void filesOfARemovedMemberCauseNoWarning() throws Exception {
+    Path stick = Files.createDirectories(folder.resolve("stick/echofield"));
+    try (Agent base = start("base");
+        Agent van = start("van-2")) {
+      ok(base, "swarm.create", Map.of("title", "North Sea"));
+      String membership =
+          ok(base, "swarm.invite", Map.of("node", "van-2", "offline", true)).text("membership");
+      ok(van, "join", Map.of("membership", membership));
+      export(van, stick.resolve("van-2-0123abcd.1.bundle"));
+      ok(base, "swarm.remove", Map.of("node", "van-2"));
+      ok(base, "sync.inbox", Map.of("folder", stick.getParent().toString()));
+
+      await(TIMEOUT).until(() -> inbox(base).get("state").equals("up"));
+      assertThat(inbox(base)).containsEntry("full", false);
+      assertThat(inbox(base).getOrDefault("reason", "")).isEqualTo("");
+    }
+  }
+
   /** Asks whether the stick can be pulled out. */
   private static Map<String, Object> inbox(Agent agent) {
     return ok(agent, "sync.inboxes", Map.of()).rows("links").get(0);

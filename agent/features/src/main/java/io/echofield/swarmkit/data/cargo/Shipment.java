@@ -85,6 +85,11 @@ public interface Shipment {
     return Optional.empty();
   }
 
+  /** Begins a wait for the data that is settling now, or continues an earlier wait. */
+  default Settling settling(Optional<Settling> earlier) throws IOException {
+    return Settling.NONE;
+  }
+
   /** Returns where the unconfirmed data begins. */
   default long start() throws IOException {
     return 0;

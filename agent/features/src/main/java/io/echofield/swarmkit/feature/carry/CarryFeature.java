@@ -40,7 +40,9 @@ final class CarryFeature implements Feature {
         Call.of(
             CallSignature.of("sync.inbox", Argument.text("folder")).mutating("watch the folder"),
             sync::addInbox),
-        Call.of(CallSignature.of("sync.inboxes", Argument.flag("continued")), sync::inboxes),
+        Call.of(
+            CallSignature.of("sync.inboxes", Argument.flag("continued"), Argument.flag("settle")),
+            sync::inboxes),
         bundleCall(
             CallSignature.of(
                 "sync.maker",

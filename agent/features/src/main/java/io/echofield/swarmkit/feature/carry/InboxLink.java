@@ -74,16 +74,19 @@ public final class InboxLink extends RecordingLink {
   private final Semaphore wakeSignal = new Semaphore(0);
   private final CountDownLatch started = new CountDownLatch(1);
   private final CountDownLatch stopped = new CountDownLatch(1);
-  private final Queue<CompletableFuture<Void>> pollRequests = new ConcurrentLinkedQueue<>();
+  private final Queue<PollRequest> pollRequests = new ConcurrentLinkedQueue<>();
 
   // Lifecycle state, shared between threads.
   private volatile Thread thread;
   private volatile boolean stopping;
   private volatile boolean finishing;
   private volatile long finishEndMillis;
+  private volatile boolean full;
 
   // Confined to the link's thread.
   private final Map<Path, CarriedMedium> media = new TreeMap<>();
+
+  private record PollRequest(CompletableFuture<Void> answered, long settleMillisMax) {}
 
   /**
    * Creates a link. {@code mountPoint} must be absolute and is never created by this class. {@code
@@ -159,14 +162,20 @@ public final class InboxLink extends RecordingLink {
   /**
    * Polls the mount point now, even during a backoff. Thread-safe.
    *
+   * @param settleMillisMax the longest wait for files that are settling now; 0 for none
    * @return a future that completes once the link state reflects whether the medium has all of this
    *     node's entries
    */
-  public CompletableFuture<Void> pollNow() {
+  public CompletableFuture<Void> pollNow(long settleMillisMax) {
     CompletableFuture<Void> answered = new CompletableFuture<>();
-    pollRequests.add(answered);
+    pollRequests.add(new PollRequest(answered, settleMillisMax));
     wakeSignal.release();
     return answered;
+  }
+
+  /** Whether some files did not fit onto a medium at the last poll. Thread-safe. */
+  boolean isFull() {
+    return full;
   }
 
   /** Marks the state as unknown: the medium may lack entries. Thread-safe. */
@@ -213,18 +222,20 @@ public final class InboxLink extends RecordingLink {
         boolean userWaiting =
             wakeSignal.tryAcquire(pauseMillis, TimeUnit.MILLISECONDS) || !waiting.isEmpty();
         wakeSignal.drainPermits();
+        long settleMillisMax = 0;
         for (var each = pollRequests.poll(); each != null; each = pollRequests.poll()) {
-          waiting.add(each);
+          waiting.add(each.answered());
+          settleMillisMax = Math.max(settleMillisMax, each.settleMillisMax());
           media.values().forEach(CarriedMedium::checkAgain);
         }
-        if (!stopping && pollMedia(userWaiting) != State.CONNECTING) {
+        if (!stopping && pollMedia(userWaiting, settleMillisMax) != State.CONNECTING) {
           waiting.forEach(each -> each.complete(null));
           waiting.clear();
         }
       }
       // The node signs its last entries a moment later.
       for (int attempt = 0; finishing && attempt < FINAL_POLLS_MAX; attempt++) {
-        finishing = pollMedia(true) == State.CONNECTING;
+        finishing = pollMedia(true, 0) == State.CONNECTING;
         TimeUnit.MILLISECONDS.sleep(finishing ? CarriedMedium.SETTLED_MILLIS : 0);
       }
     } catch (InterruptedException e) {
@@ -243,7 +254,7 @@ public final class InboxLink extends RecordingLink {
   }
 
   /** Polls all mounted media once. {@code userWaiting} is true if a user is waiting. */
-  private State pollMedia(boolean userWaiting) {
+  private State pollMedia(boolean userWaiting, long settleMillisMax) {
     stallTimer.begin();
     try {
       List<MediumFinder.Medium> mounted = reserveMedia(mounts.findMedia());
@@ -251,6 +262,9 @@ public final class InboxLink extends RecordingLink {
       Optional<CarriedMedium.Status> worst = Optional.empty();
       for (MediumFinder.Medium each : mounted) {
         CarriedMedium medium = media.computeIfAbsent(each.mountPoint(), mediumFactory);
+        if (settleMillisMax > 0) {
+          medium.awaitSettling(settleMillisMax);
+        }
         CarriedMedium.Status status = medium.poll(each, userWaiting);
         if (worst.filter(other -> severity(other) >= severity(status)).isEmpty()) {
           worst = Optional.of(status);
@@ -268,16 +282,15 @@ public final class InboxLink extends RecordingLink {
   /** Returns the severity of a status. With several media, the link shows the most severe one. */
   private static int severity(CarriedMedium.Status status) {
     return switch (status.state()) {
-      case DOWN -> 3;
-      case CONNECTING -> 2;
-      case UP -> status.reason().isEmpty() ? 0 : 1;
+      case DOWN -> 4;
+      case CONNECTING -> 3;
+      case UP -> (status.reason().isEmpty() ? 0 : 1) + (status.full() ? 1 : 0);
       case AWAY -> 0;
     };
   }
 
   /** Reserves and returns the media that no other inbox is using. */
-  private List<MediumFinder.Medium> reserveMedia(List<MediumFinder.Medium> mounted)
-      throws IOException {
+  private List<MediumFinder.Medium> reserveMedia(List<MediumFinder.Medium> mounted) {
     Map<Object, MediumFinder.Medium> found = new LinkedHashMap<>();
     for (MediumFinder.Medium each : mounted) {
       found.put(each.identity(), each);
@@ -318,6 +331,7 @@ public final class InboxLink extends RecordingLink {
       String state = status.state().name().toLowerCase(Locale.ROOT);
       LOG.info("link={} state={} place={} reason=\"{}\"", name, state, mountPoint, status.reason());
     }
+    full = status.full();
     status.reportTo(recorder);
   }
 }

@@ -41,10 +41,12 @@ public final class Inboxes {
   /**
    * Polls all media and waits until each link's state shows whether its medium is up to date. Links
    * that time out are marked as unknown.
+   *
+   * @param settle whether a medium also needs the files that are settling now
    */
-  public void poll() {
+  public void poll(boolean settle) {
     Map<InboxLink, CompletableFuture<Void>> polls = new LinkedHashMap<>();
-    links.forEach(link -> polls.put(link, link.pollNow()));
+    links.forEach(link -> polls.put(link, link.pollNow(settle ? Long.MAX_VALUE : 0)));
     latestPolls = polls;
     await(polls);
   }
@@ -71,10 +73,15 @@ public final class Inboxes {
         });
   }
 
+  /** Whether some files did not fit onto a medium of the link with this name. */
+  boolean isFull(String name) {
+    return links.stream().anyMatch(link -> link.name().text().equals(name) && link.isFull());
+  }
+
   /** As {@link #poll}, without waiting. */
   public void pollAsync() {
     for (InboxLink link : links) {
-      CompletableFuture<Void> unused = link.pollNow();
+      CompletableFuture<Void> unused = link.pollNow(0);
     }
   }
 

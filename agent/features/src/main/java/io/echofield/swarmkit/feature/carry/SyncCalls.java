@@ -107,7 +107,7 @@ final class SyncCalls {
     if (arguments.flag("continued")) {
       inboxes.awaitLatestPoll();
     } else {
-      inboxes.poll();
+      inboxes.poll(arguments.flag("settle"));
     }
     ApiAnswer links = node.api().call("link.list", Map.of());
     if (links.isError()) {
@@ -119,8 +119,15 @@ final class SyncCalls {
             node.isLive()
                 ? links.rows("links").stream()
                     .filter(link -> "inbox".equals(link.get("kind")))
+                    .map(this::withFull)
                     .toList()
                 : stoppedRows(store.all(), links.rows("links"))));
+  }
+
+  private Map<String, Object> withFull(Map<String, Object> link) {
+    Row row = new Row();
+    row.putAll(link);
+    return row.with("full", inboxes.isFull(String.valueOf(link.get("name"))));
   }
 
   /**

@@ -99,6 +99,16 @@ public final class SyncFormatter {
         .toList();
   }
 
+  private static String describeFilled(AnswerFields inbox) {
+    if (inbox.text("reason").isEmpty()) {
+      return "the drive has everything from this node";
+    }
+    // An agent of 0.3.0 does not say whether its remark is about room.
+    return inbox.has("full") && !inbox.flag("full")
+        ? "everything fitted onto the drive"
+        : "the drive has all that fits";
+  }
+
   /** Lists the folders for removable disks, and whether each disk can be unplugged. */
   public static List<String> inboxes(AnswerFields answer, Colours colours, Instant now) {
     List<AnswerFields> inboxes = answer.docs("links");
@@ -116,12 +126,8 @@ public final class SyncFormatter {
           inbox.has("owed") ? inbox.number("owed") : "-",
           inbox.text("address"));
       String name = inbox.text("name") + ": ";
-      String done =
-          inbox.text("reason").isEmpty()
-              ? "the drive has everything from this node; you can unmount it"
-              : "the drive has all that fits; you can unmount it";
       below
-          .addIf(state.equals("up"), name + done)
+          .addIf(state.equals("up"), name + describeFilled(inbox) + "; you can unmount it")
           .addIf(!inbox.text("reason").isEmpty(), name + inbox.join("; ", "reason", "next"));
     }
     below.addIf(

@@ -199,6 +199,18 @@ class PagesTest {
   }
 
   @Test
+  void onlyAFullDriveHasAllThatFits() throws IOException {
+    String inbox =
+        """
+        {"links":[{"name":"usb","state":"up","since":"2026-11-23T07:59:30Z","reason":"x","full":%s}]}
+        """;
+    assertThat(SyncFormatter.inboxes(doc(inbox.formatted(true)), PLAIN, NOW))
+        .contains("usb: the drive has all that fits; you can unmount it");
+    assertThat(SyncFormatter.inboxes(doc(inbox.formatted(false)), PLAIN, NOW))
+        .contains("usb: everything fitted onto the drive; you can unmount it");
+  }
+
+  @Test
   void anIncompleteDiskMustStayMounted() throws IOException {
     String inbox =
         """

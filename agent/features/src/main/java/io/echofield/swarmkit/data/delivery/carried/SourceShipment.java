@@ -2,6 +2,7 @@ package io.echofield.swarmkit.data.delivery.carried;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.cargo.Settling;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.delivery.station.RunningSource;
 import io.echofield.swarmkit.data.delivery.station.Source;
@@ -45,6 +46,11 @@ final class SourceShipment implements Shipment {
   @Override
   public Optional<Bytes> status() throws IOException {
     return Optional.of(ProtoBytes.encode(runner.call(source -> source.carriedReport(base))));
+  }
+
+  @Override
+  public Settling settling(Optional<Settling> earlier) throws IOException {
+    return runner.call(source -> source.settling(earlier));
   }
 
   @Override

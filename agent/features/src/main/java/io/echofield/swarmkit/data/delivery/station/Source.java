@@ -2,6 +2,7 @@ package io.echofield.swarmkit.data.delivery.station;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.cargo.Settling;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
@@ -39,6 +40,11 @@ public interface Source {
   CollectNote carriedReport(Author base) throws IOException;
 
   Range unconfirmed(Author base) throws IOException;
+
+  /** See {@link Shipment#settling}. */
+  default Settling settling(Optional<Settling> earlier) throws IOException {
+    return Settling.NONE;
+  }
 
   /** See {@link Shipment#pack}. */
   Optional<Shipment.Packed> pack(Author base, long start, int bytesMax) throws IOException;

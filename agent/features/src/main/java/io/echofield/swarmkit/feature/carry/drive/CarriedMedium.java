@@ -15,12 +15,15 @@ import io.echofield.swarmkit.feature.carry.parcel.StopResult;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.LinkStatusRecorder;
 import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.machine.mount.MountTable;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
@@ -57,6 +60,7 @@ public final class CarriedMedium {
   // State kept between polls.
   private Status status;
   private Optional<CarrierStop> stop = Optional.empty();
+  private OptionalLong settleMillisMax = OptionalLong.empty();
   private Bytes previousHeads = Bytes.EMPTY;
   private long unchangedSinceMono;
   private long outdatedSinceMono = Long.MAX_VALUE;
@@ -81,8 +85,14 @@ public final class CarriedMedium {
   /**
    * The status shown to users. {@link State#UP} means that the medium had all entries of this node
    * at the last poll.
+   *
+   * @param full whether some files did not fit
    */
-  public record Status(State state, String reason, String next) {
+  public record Status(State state, String reason, String next, boolean full) {
+    public Status(State state, String reason, String next) {
+      this(state, reason, next, false);
+    }
+
     public void reportTo(LinkStatusRecorder recorder) {
       recorder.setState(state, reason, next);
     }
@@ -118,6 +128,11 @@ public final class CarriedMedium {
     stop.ifPresent(CarrierStop::checkAgain);
   }
 
+  /** See {@link CarrierStop#awaitSettling}. */
+  public void awaitSettling(long millisMax) {
+    settleMillisMax = OptionalLong.of(millisMax);
+  }
+
   /**
    * Entries are read before parcels, which need their keys and tasks, and written before them,
    * because they matter more.
@@ -126,6 +141,7 @@ public final class CarriedMedium {
     if (status.state() != State.UP) {
       status.reportTo(recorder);
     }
+    medium.requireAccess();
     long read = bundles.files().importFrom(medium.folder());
     if (read > 0) {
       recorder.recordReceived(read);
@@ -138,11 +154,26 @@ public final class CarriedMedium {
     if (read > 0) {
       stop.get().checkAgain();
     }
+    settleMillisMax.ifPresent(stop.get()::awaitSettling);
+    settleMillisMax = OptionalLong.empty();
     StopResult unloaded = stop.get().unload();
     Status entries = writeEntries(medium, delayMillisMax);
-    return entries.state() == State.UP
-        ? ParcelStatus.of(unloaded, stop.get().load()).orElse(entries)
-        : entries;
+    if (entries.state() != State.UP) {
+      return entries;
+    }
+    StopResult loaded = stop.get().load();
+    return medium.readOnly() && !loaded.notFitting().isEmpty()
+        ? readOnlyStatus()
+        : ParcelStatus.of(unloaded, loaded, stop.get().settling()).orElse(entries);
+  }
+
+  private Status readOnlyStatus() {
+    return new Status(
+        State.DOWN,
+        "the medium at "
+            + mountPoint
+            + " is read-only: its entries were read, but this node cannot write to it",
+        "mount it writable");
   }
 
   private Status writeEntries(MediumFinder.Medium medium, long unsettledMillisMax)
@@ -154,12 +185,7 @@ public final class CarriedMedium {
       outdatedSinceMono = Long.MAX_VALUE;
       return upToDateStatus();
     } else if (medium.readOnly()) {
-      return new Status(
-          State.DOWN,
-          "the medium at "
-              + mountPoint
-              + " is read-only: its entries were read, but this node cannot write to it",
-          "mount it writable");
+      return readOnlyStatus();
     }
     Status writing = new Status(State.CONNECTING, "writing to " + mountPoint, KEEP_INSERTED_ADVICE);
     writing.reportTo(recorder);
@@ -207,7 +233,9 @@ public final class CarriedMedium {
   /** Returns the state of a medium that cannot be used, with the reason and what to do. */
   public static Status failureStatus(Path mountPoint, Exception e) {
     return new Status(
-        State.DOWN, "cannot use the medium at " + mountPoint + ": " + reason(e), next(e));
+        State.DOWN,
+        "cannot use the medium at " + mountPoint + ": " + reason(e),
+        next(mountPoint, e));
   }
 
   private static String reason(Exception e) {
@@ -219,12 +247,12 @@ public final class CarriedMedium {
     return e.getMessage() == null ? e.toString() : e.getMessage();
   }
 
-  private static String next(Exception e) {
+  private static String next(Path mountPoint, Exception e) {
     if (e instanceof CallRefusal carry && !carry.next().isEmpty()) {
       return carry.next();
     }
     return e instanceof AccessDeniedException
-        ? "allow the user of this agent to write there"
+        ? AccessAdvice.of(mountPoint, MountTable.current(Path.of("/proc")), ThisUser.name())
         : "check whether it is full or read-only, or insert it again; the node retries"
             + " automatically";
   }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.carry.drive;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.feature.carry.parcel.SettlingWait;
 import io.echofield.swarmkit.feature.carry.parcel.StopResult;
 import io.echofield.swarmkit.link.LinkStatus;
 import java.util.ArrayList;
@@ -16,8 +17,17 @@ final class ParcelStatus {
   private ParcelStatus() {}
 
   /** Returns the drive's status; empty if all is done. */
-  static Optional<CarriedMedium.Status> of(StopResult unloaded, StopResult loaded) {
-    Optional<String> delay = unloaded.delay().or(loaded::delay);
+  static Optional<CarriedMedium.Status> of(
+      StopResult unloaded, StopResult loaded, Optional<SettlingWait> settling) {
+    Optional<String> delay =
+        unloaded
+            .delay()
+            .or(loaded::delay)
+            .or(
+                () ->
+                    settling
+                        .filter(SettlingWait::isPending)
+                        .map(wait -> "waiting for new files to settle"));
     if (delay.isPresent()) {
       return Optional.of(
           new CarriedMedium.Status(
@@ -39,12 +49,20 @@ final class ParcelStatus {
           "some data on the drive was damaged, and will be sent again",
           "replace the drive if that happens again");
     }
+    List<String> changing = settling.map(SettlingWait::unsettled).orElse(List.of());
+    if (!changing.isEmpty()) {
+      adviceByRemark.put(
+          "still changing: " + String.join(", ", changing), "the next drive takes the rest");
+    }
     return adviceByRemark.values().stream()
         .findFirst()
         .map(
             advice ->
                 new CarriedMedium.Status(
-                    LinkStatus.State.UP, String.join("; ", adviceByRemark.keySet()), advice));
+                    LinkStatus.State.UP,
+                    String.join("; ", adviceByRemark.keySet()),
+                    advice,
+                    !loaded.notFitting().isEmpty()));
   }
 
   private static String names(List<StopResult.Remainder> all) {

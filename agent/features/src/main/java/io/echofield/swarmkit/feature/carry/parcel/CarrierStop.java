@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -34,6 +35,7 @@ public final class CarrierStop {
   private StopResult unloaded = new StopResult();
   private StopResult loaded = new StopResult();
   private Map<ShipmentKey, Long> revisions = Map.of();
+  private Optional<SettlingWait> settling = Optional.empty();
   private long newsMillis;
   private long unloadMillis;
   private long loadMillis;
@@ -52,6 +54,21 @@ public final class CarrierStop {
     newsMillis = clock.getAsLong();
     unloadMillis = newsMillis;
     loadMillis = newsMillis;
+    settling = settling.filter(SettlingWait::isPending);
+  }
+
+  /**
+   * Begins to wait for the files that are settling now, and loads them when they have settled. Each
+   * source limits the wait too.
+   */
+  public void awaitSettling(long millisMax) {
+    checkAgain();
+    settling = Optional.of(new SettlingWait(clock.getAsLong(), millisMax));
+  }
+
+  /** Returns the latest wait; empty once it has ended and the carrier is checked again. */
+  public Optional<SettlingWait> settling() {
+    return settling;
   }
 
   /**
@@ -74,6 +91,20 @@ public final class CarrierStop {
   /** Like {@link #unload}, which must come first. */
   @CanIgnoreReturnValue
   public StopResult load() throws IOException {
+    Optional<SettlingWait> wait = settling.filter(SettlingWait::isPending);
+    wait.ifPresent(one -> one.begin(depot.waiting()));
+    loadIfDue();
+    // A delayed pass may not have seen all sources yet.
+    if (wait.isPresent()
+        && loaded.delay().isEmpty()
+        && wait.get().pollEnd(depot.waiting(), !loaded.notFitting().isEmpty(), clock.getAsLong())) {
+      loadMillis = clock.getAsLong();
+      loadIfDue();
+    }
+    return loaded;
+  }
+
+  private void loadIfDue() throws IOException {
     long now = clock.getAsLong();
     StopResult refreshed = new StopResult();
     if (now >= loadMillis) {
@@ -105,7 +136,6 @@ public final class CarrierStop {
             loaded.notFitting().isEmpty() ? Long.MAX_VALUE : topUpMillis + RETRY_MILLIS_MAX;
       }
     }
-    return loaded;
   }
 
   /** Whether nothing is left to unload, and this node has nothing to send. */

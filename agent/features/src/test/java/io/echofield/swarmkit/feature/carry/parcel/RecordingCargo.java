@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.carry.parcel;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.cargo.Settling;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.io.Manifest;
 import java.io.IOException;
@@ -18,6 +19,7 @@ public final class RecordingCargo implements Cargo {
   private final List<Shipment> shipments = new ArrayList<>();
   public int damaged;
   String kind = "test";
+  Settling settling = Settling.NONE;
   public Function<Parcel, Need> needs = parcel -> Need.NOW;
 
   /** Runs before a parcel is stored, and may refuse it. */
@@ -57,6 +59,11 @@ public final class RecordingCargo implements Cargo {
           @Override
           public long revision() {
             return 0;
+          }
+
+          @Override
+          public Settling settling(Optional<Settling> earlier) {
+            return settling;
           }
 
           @Override

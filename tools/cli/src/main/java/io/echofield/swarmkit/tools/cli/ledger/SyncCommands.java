@@ -50,7 +50,8 @@ public final class SyncCommands {
       footerHeading =
           "%nThe node keeps using the folder after a restart."
               + "%nThe list exits with 0 if every mounted disk can be unplugged, and with 2 if one"
-              + "%nis still needed or unusable, or if no agent runs.%n%nExamples%n",
+              + "%nis still needed or unusable, or if no agent runs. With --wait, it also exits with"
+              + "%n2 if no disk is mounted.%n%nExamples%n",
       footer = {
         "  echofield sync inbox /media/usb",
         "  echofield sync inbox --wait && umount /media/usb",
@@ -65,7 +66,10 @@ public final class SyncCommands {
         description = "the folder where disks are mounted")
     private Path folder;
 
-    @Option(names = "--wait", description = "wait until the mounted disks are read and written")
+    @Option(
+        names = "--wait",
+        description =
+            "wait until the mounted disks are read and written, and have the collected files that are settling now")
     private boolean waits;
 
     @Override
@@ -74,7 +78,11 @@ public final class SyncCommands {
         try (AgentCalls agent = globals.agent()) {
           ApiAnswer answer = waits ? awaitDrives(agent) : agent.call("sync.inboxes", Map.of());
           int exit = print(answer, "links", SyncFormatter::inboxes);
-          return exit == Exit.OK && !canUnplugAll(answer) ? Exit.DEGRADED : exit;
+          if (exit != Exit.OK) {
+            return exit;
+          }
+          boolean isMissing = waits && linksIn("up", answer).isEmpty();
+          return canUnplugAll(answer) && !isMissing ? Exit.OK : Exit.DEGRADED;
         }
       }
       if (waits) {
@@ -106,7 +114,11 @@ public final class SyncCommands {
 
     private ApiAnswer awaitDrives(AgentCalls agent) {
       long startNanos = System.nanoTime();
-      ApiAnswer answer = agent.call("sync.inboxes", Map.of());
+      ApiAnswer answer = agent.call("sync.inboxes", Map.of("settle", true));
+      if (answer.exit() == Exit.USAGE) {
+        // An agent of 0.3.0 runs until its restart, and does not know the argument.
+        answer = agent.call("sync.inboxes", Map.of());
+      }
       try (ProgressLine line = ProgressDisplay.line(globals)) {
         for (List<String> busy = linksIn("connecting", answer);
             !busy.isEmpty();

@@ -165,6 +165,13 @@ class CarryCommandsTest {
     assertThat(agent.run("sync", "inbox", "--wait")).isEqualTo(exit);
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', 2", "away, 2", "away away, 2", "away up, 0", "down up, 2"})
+  void waitingSucceedsOnlyWithADrive(String states, int exit) {
+    inboxes = states.isEmpty() ? List.of() : List.of(states.split(" "));
+    assertThat(agent.run("sync", "inbox", "--wait")).isEqualTo(exit);
+  }
+
   @Test
   void aReadOnlyDiskIsNotReportedAsFull() {
     SyncExportCommand.requireWritable(stick);

@@ -29,6 +29,11 @@ final class DueQueue {
     return Math.max(earliestDueMillis, earliestSweepMillis);
   }
 
+  /** Ends the pause after the last sweep. */
+  void allowSweep() {
+    earliestSweepMillis = 0;
+  }
+
   boolean hasOverflowed() {
     return queue.hasOverflowed();
   }

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.cargo.Settling;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.delivery.NoteSender;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
@@ -266,6 +267,11 @@ public final class FileSource implements Source, AutoCloseable {
   public Range unconfirmed(Author base) throws IOException {
     prepare(base);
     return new Range(chain.confirmed().getNumber(), Long.MAX_VALUE);
+  }
+
+  @Override
+  public Settling settling(Optional<Settling> earlier) throws IOException {
+    return folderFault.isPresent() ? Settling.NONE : stream.settling(earlier);
   }
 
   private void prepare(Author base) throws IOException {

@@ -1,7 +1,9 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.time.Backoff;
+import io.echofield.swarmkit.data.cargo.Settling;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.io.FileTree.Stat;
 import io.echofield.swarmkit.data.io.ProtoBytes;
@@ -20,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -57,6 +61,9 @@ final class FileTracker implements FileDeleter.Changes {
   /** Longest backoff of a file that could not be sent. Each attempt costs its traffic again. */
   private static final long RESEND_MILLIS_MAX = 6 * 3_600_000;
 
+  /** Maximum number of changing files that are remembered by name. The oldest are forgotten. */
+  private static final int CHANGING_NAMES_MAX = 16;
+
   private static final int CHANGES_TOLERATED = 2;
   private static final int MOVED_PIECES_MAX = 8;
   private static final String REFUSED = "the base cannot store it: ";
@@ -70,6 +77,9 @@ final class FileTracker implements FileDeleter.Changes {
 
   /** The last piece of each hash whose file had left its path when the receipt came. */
   private final Map<Bytes, Long> pieceByMovedHash = new HashMap<>();
+
+  /** The files that became ready while they were still changing. Only the keys matter. */
+  private final Map<String, Boolean> changing = BoundedMap.fifo(CHANGING_NAMES_MAX);
 
   private long readyCount;
   private String readError = "";
@@ -270,9 +280,11 @@ final class FileTracker implements FileDeleter.Changes {
         // Open the file to detect missing permissions even while the receiver is unreachable.
         files.folder().openToRead(path).close();
       }
-      return Optional.of(
-          new Candidate(
-              path, stat.get(), file, now >= file.changedMillis() + source.settleMillis()));
+      boolean settled = now >= file.changedMillis() + source.settleMillis();
+      if (!settled) {
+        changing.put(path, true);
+      }
+      return Optional.of(new Candidate(path, stat.get(), file, settled));
     } catch (IOException e) {
       markUnreadable(path, e, known.isInDoubt() ? known.seen().size() : 0);
       return Optional.empty();
@@ -492,6 +504,39 @@ final class FileTracker implements FileDeleter.Changes {
     }
     long pause = Backoff.delayMillis(file.failures(), source.settleMillis() / 2, RESEND_MILLIS_MAX);
     settling.add(path, clock.getAsLong() + pause);
+  }
+
+  /**
+   * Returns the state of a wait for the files that were settling at some time. Later files do not
+   * prolong it, and it ends when even a file that keeps changing is sent.
+   */
+  Settling settlingSince(long sinceMillis) {
+    long now = clock.getAsLong();
+    long endMillis = sinceMillis + GROWING_SETTLE_TIMES * source.settleMillis();
+    boolean hasEnded = now >= endMillis;
+    if (hasEnded) {
+      // The pause between two sweeps must not leave behind a file that is due by now.
+      settling.allowSweep();
+      settle();
+    }
+    changing.keySet().removeIf(path -> !isUnsettled(index.get(path), now));
+    SortedSet<String> unsettled = new TreeSet<>(changing.keySet());
+    settling.retain(
+        path -> {
+          if (unsettled.size() < CHANGING_NAMES_MAX) {
+            TrackedFile file = index.get(path);
+            if (file.queue() == Stage.SETTLING && file.waitingSinceMillis() <= sinceMillis) {
+              unsettled.add(path);
+            }
+          }
+          return true;
+        });
+    return new Settling(sinceMillis, !unsettled.isEmpty() && !hasEnded, List.copyOf(unsettled));
+  }
+
+  private boolean isUnsettled(TrackedFile file, long nowMillis) {
+    return file.queue() == Stage.SETTLING
+        || (file.isQueued() && nowMillis < file.changedMillis() + source.settleMillis());
   }
 
   long nextSettleMillis() {

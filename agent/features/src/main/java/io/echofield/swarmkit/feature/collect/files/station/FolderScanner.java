@@ -75,6 +75,12 @@ final class FolderScanner {
     requested = true;
   }
 
+  /** Makes a scan due if no watcher reports new files, unless the last scan has only just ended. */
+  void catchUp() {
+    requested |=
+        unwatched && clock.getAsLong() >= endedMillis + REQUEST_PAUSE_FACTOR * durationMillis;
+  }
+
   /** Asks for a scan that examines each file anew, because a card may have been exchanged. */
   void onMounted() {
     requested = true;

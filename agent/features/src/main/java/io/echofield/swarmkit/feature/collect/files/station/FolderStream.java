@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.data.cargo.Settling;
 import io.echofield.swarmkit.data.clock.MachineClocks;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.station.SourceClock;
@@ -99,6 +100,15 @@ final class FolderStream implements Closeable {
     if (clock.pollSave()) {
       saveClock();
     }
+  }
+
+  /** Begins a wait for the files that are settling now, or continues an earlier wait. */
+  Settling settling(Optional<Settling> earlier) throws IOException {
+    if (earlier.isEmpty()) {
+      scanner.catchUp();
+    }
+    advance();
+    return tracker.settlingSince(earlier.map(Settling::sinceMillis).orElseGet(this::now));
   }
 
   long nextAdvanceMillis() {

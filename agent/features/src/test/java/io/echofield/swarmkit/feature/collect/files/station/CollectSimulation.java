@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.data.cargo.Settling;
 import io.echofield.swarmkit.data.delivery.base.SinkExchange;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
@@ -21,6 +22,7 @@ import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -160,6 +162,10 @@ final class CollectSimulation extends SimulatedPieces {
   void replaceBase() {
     restoreBase(collected::erase);
     baseKey = new Author(randomBytes(6));
+  }
+
+  Settling settling(Optional<Settling> earlier) throws IOException {
+    return sender.settling(earlier);
   }
 
   SourceSummary summary() {
