@@ -58,7 +58,7 @@ public record Consent(SortedSet<String> grants) {
    * revoked.
    */
   private static final String MANAGE_GRANTS =
-      "orders,scripts,nearby,carry,repairs=*,logs=*,files=/srv/echofield";
+      "orders,scripts,nearby,drives,carry,repairs=*,logs=*,files=/srv/echofield";
 
   /**
    * Maximum number of missing grants in a node's profile, which must leave room for its actions.
@@ -68,7 +68,7 @@ public record Consent(SortedSet<String> grants) {
   private static final int TOLD_NEED_CHARACTERS_MAX = 140;
 
   /** The grants that take no value. */
-  private static final List<String> FLAGS = List.of("orders", "scripts", "nearby");
+  private static final List<String> FLAGS = List.of("orders", "scripts", "nearby", "drives");
 
   /** The kinds of consent that take a list of values. */
   public enum ListKind {
@@ -123,7 +123,9 @@ public record Consent(SortedSet<String> grants) {
                     "scripts",
                     own.sharing().scripts(),
                     "nearby",
-                    settings.features().get(ACCEPTS_NEARBY))
+                    settings.features().get(ACCEPTS_NEARBY),
+                    "drives",
+                    settings.features().get(CarryModule.DRIVES))
                 ::get,
             kind ->
                 switch (kind) {
@@ -216,7 +218,7 @@ public record Consent(SortedSet<String> grants) {
           throw new IllegalArgumentException(
               "cannot accept "
                   + Wording.quote(word)
-                  + "; write manage, orders, scripts, nearby, carry, repairs=SERVICE, logs=SERVICE, files=FOLDER or upgrades=KEY");
+                  + "; write manage, orders, scripts, nearby, drives, carry, repairs=SERVICE, logs=SERVICE, files=FOLDER or upgrades=KEY");
         }
       }
     }

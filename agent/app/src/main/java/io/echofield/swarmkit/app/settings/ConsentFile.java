@@ -51,7 +51,11 @@ import java.util.stream.Stream;
 public record ConsentFile(Path path, boolean rootOwned) {
   private static final String NAME = "accept.yaml";
   private static final List<SettingKey<Boolean>> FLAGS =
-      List.of(SettingKey.ACCEPT_ORDERS, SettingKey.ACCEPT_SCRIPTS, SettingKey.ACCEPT_NEARBY);
+      List.of(
+          SettingKey.ACCEPT_ORDERS,
+          SettingKey.ACCEPT_SCRIPTS,
+          SettingKey.ACCEPT_NEARBY,
+          SettingKey.ACCEPT_DRIVES);
 
   /** The consent and labels stored in the file. */
   public record Content(Consent consent, SortedMap<String, String> labels) {
@@ -232,13 +236,14 @@ public record ConsentFile(Path path, boolean rootOwned) {
         accept:
           orders: %s
           scripts: %s
-        %s%s%slabels: {%s}
+        %s%s%s%slabels: {%s}
         """
         .formatted(
             consent.grants().contains("orders"),
             consent.grants().contains("scripts"),
             // Write these only if accepted, because earlier releases warn about unknown keys.
             consent.grants().contains("nearby") ? "  nearby: true\n" : "",
+            consent.grants().contains("drives") ? "  drives: true\n" : "",
             consent.carry().map(value -> "  carry: " + value + "\n").orElse(""),
             Stream.of(Consent.ListKind.values())
                 .filter(kind -> !consent.items(kind).isEmpty())

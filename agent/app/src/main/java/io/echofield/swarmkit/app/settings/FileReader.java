@@ -67,6 +67,7 @@ final class FileReader {
     reader.readValue(SettingKey.ACCEPT_ORDERS);
     reader.readValue(SettingKey.ACCEPT_SCRIPTS);
     reader.readValue(SettingKey.ACCEPT_NEARBY);
+    reader.readValue(SettingKey.ACCEPT_DRIVES);
     reader.readValue(SettingKey.ACCEPT_CARRY);
     reader.readAcceptedLists();
     reader.readLabels();

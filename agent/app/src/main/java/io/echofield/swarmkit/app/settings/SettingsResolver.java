@@ -130,6 +130,7 @@ public final class SettingsResolver {
         level,
         withTransfers(features(), config)
             .with(Consent.ACCEPTS_NEARBY, choices.choose(SettingKey.ACCEPT_NEARBY))
+            .with(CarryModule.DRIVES, choices.choose(SettingKey.ACCEPT_DRIVES))
             .with(CarryModule.LIMIT, choices.choose(SettingKey.ACCEPT_CARRY).stream().toList()));
   }
 

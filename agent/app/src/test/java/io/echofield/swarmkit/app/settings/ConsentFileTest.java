@@ -47,10 +47,17 @@ class ConsentFileTest {
     Consent stored = ConsentFile.inDataDir(folder).read(new ArrayList<>()).consent();
     assertThat(stored.words())
         .containsExactly(
-            "orders", "scripts", "nearby", "carry", "repairs=*", "logs=*", "files=/srv/echofield");
+            "orders",
+            "scripts",
+            "nearby",
+            "drives",
+            "carry",
+            "repairs=*",
+            "logs=*",
+            "files=/srv/echofield");
     assertThat(Consent.of(load("").settings())).isEqualTo(stored);
     assertThat(stored.minus(List.of("scripts", "repairs")).words())
-        .containsExactly("orders", "nearby", "carry", "logs=*", "files=/srv/echofield");
+        .containsExactly("orders", "nearby", "drives", "carry", "logs=*", "files=/srv/echofield");
     assertThat(stored.minus(List.of("manage"))).isEqualTo(Consent.NONE);
     assertThat(stored.notGranted(List.of("scripts", "repairs=gpsd", "logs", "upgrades")))
         .containsExactly("repairs=gpsd", "upgrades");

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.carry;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.List;
@@ -15,12 +16,14 @@ final class CarryFeature implements Feature {
   private final InboxStore store;
   private final CarryCalls bundleCalls;
   private final Inboxes inboxes;
+  private final DriveVisits visits;
 
   CarryFeature(FeatureContext node, InboxStore store, CarryKeys keys, ParcelFeature parcels) {
     this.node = node;
     this.store = store;
     this.bundleCalls = new CarryCalls(node, keys);
     this.inboxes = new Inboxes(node, keys, bundleCalls, parcels);
+    this.visits = new DriveVisits(node, at -> new DriveVisit(node, keys, bundleCalls, inboxes, at));
   }
 
   @Override
@@ -43,6 +46,10 @@ final class CarryFeature implements Feature {
         Call.of(
             CallSignature.of("sync.inboxes", Argument.flag("continued"), Argument.flag("settle")),
             sync::inboxes),
+        Call.of(
+            CallSignature.of("sync.visit", Argument.text("folder"), Argument.text("id"))
+                .mutatingIdempotently("fill the drive"),
+            visits::visit),
         bundleCall(
             CallSignature.of(
                 "sync.maker",
@@ -66,6 +73,11 @@ final class CarryFeature implements Feature {
                 .mutatingIdempotently("import the entries")));
   }
 
+  @Override
+  public List<Reason> problems() {
+    return visits.problems();
+  }
+
   private Call bundleCall(CallSignature signature) {
     return Call.withExitCode(
         signature, given -> bundleCalls.call(signature.name(), given.values()));
@@ -77,6 +89,7 @@ final class CarryFeature implements Feature {
    */
   @Override
   public void stop() {
+    visits.stop();
     inboxes.finish(STOP_GRACE_MILLIS);
   }
 }

@@ -24,6 +24,11 @@ public final class CarryModule extends FeatureModule {
    */
   public static final Setting<List<CarryLimit>> LIMIT = new Setting.Derived<>("accept.carry");
 
+  /**
+   * Whether the machine accepts {@code drives}. It is parsed with the other {@code accept} keys.
+   */
+  public static final Setting<Boolean> DRIVES = Setting.flag("accept.drives", false);
+
   @Provides
   @Singleton
   ParcelFeature parcels(

@@ -81,7 +81,10 @@ public final class InboxLink extends RecordingLink {
   private volatile boolean stopping;
   private volatile boolean finishing;
   private volatile long finishEndMillis;
-  private volatile boolean full;
+  private volatile boolean stalled;
+  private volatile long delayMillis;
+  private volatile CarriedMedium.Status latest = new CarriedMedium.Status(State.AWAY, "", "");
+  private volatile CarriedMedium.Status answered = latest;
 
   // Confined to the link's thread.
   private final Map<Path, CarriedMedium> media = new TreeMap<>();
@@ -167,15 +170,30 @@ public final class InboxLink extends RecordingLink {
    *     node's entries
    */
   public CompletableFuture<Void> pollNow(long settleMillisMax) {
-    CompletableFuture<Void> answered = new CompletableFuture<>();
-    pollRequests.add(new PollRequest(answered, settleMillisMax));
+    PollRequest request = new PollRequest(new CompletableFuture<>(), settleMillisMax);
+    pollRequests.add(request);
     wakeSignal.release();
-    return answered;
+    return request.answered();
   }
 
   /** Whether some files did not fit onto a medium at the last poll. Thread-safe. */
   boolean isFull() {
-    return full;
+    return latest.full();
+  }
+
+  /** Returns the status with which {@link #pollNow} was last answered. Thread-safe. */
+  CarriedMedium.Status answeredStatus() {
+    return answered;
+  }
+
+  /** Whether a medium has stopped answering. Thread-safe. */
+  boolean isStalled() {
+    return stalled;
+  }
+
+  /** Returns how long {@link #pollNow} has been kept waiting between polls. Thread-safe. */
+  long delayMillis() {
+    return delayMillis;
   }
 
   /** Marks the state as unknown: the medium may lack entries. Thread-safe. */
@@ -216,6 +234,7 @@ public final class InboxLink extends RecordingLink {
 
   private void run() {
     List<CompletableFuture<Void>> waiting = new ArrayList<>();
+    long delayed = 0;
     try {
       while (!stopping) {
         long pauseMillis = waiting.isEmpty() ? POLL_MILLIS : CarriedMedium.SETTLED_MILLIS;
@@ -229,9 +248,12 @@ public final class InboxLink extends RecordingLink {
           media.values().forEach(CarriedMedium::checkAgain);
         }
         if (!stopping && pollMedia(userWaiting, settleMillisMax) != State.CONNECTING) {
+          answered = waiting.isEmpty() ? answered : latest;
           waiting.forEach(each -> each.complete(null));
           waiting.clear();
         }
+        delayed = waiting.isEmpty() ? 0 : delayed + pauseMillis;
+        delayMillis = delayed;
       }
       // The node signs its last entries a moment later.
       for (int attempt = 0; finishing && attempt < FINAL_POLLS_MAX; attempt++) {
@@ -251,6 +273,7 @@ public final class InboxLink extends RecordingLink {
           mountPoint + " has not answered for " + silentMillis / 1_000 + " s",
           "remove the drive and insert it again; the node keeps working meanwhile");
     }
+    stalled = silentMillis >= StallTimer.STALL_MILLIS_MAX;
   }
 
   /** Polls all mounted media once. {@code userWaiting} is true if a user is waiting. */
@@ -331,7 +354,7 @@ public final class InboxLink extends RecordingLink {
       String state = status.state().name().toLowerCase(Locale.ROOT);
       LOG.info("link={} state={} place={} reason=\"{}\"", name, state, mountPoint, status.reason());
     }
-    full = status.full();
+    latest = status;
     status.reportTo(recorder);
   }
 }

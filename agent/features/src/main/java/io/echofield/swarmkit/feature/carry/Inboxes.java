@@ -15,6 +15,8 @@ public final class Inboxes {
   /** Longest wait for media in {@link #poll}; commands wait 10 s for their answer. */
   private static final long POLL_TIMEOUT_MILLIS = 4_000;
 
+  private static final long REMOVE_GRACE_MILLIS = 30_000;
+
   private final FeatureContext node;
   private final CarryKeys keys;
   private final CarryCalls carryCalls;
@@ -33,9 +35,36 @@ public final class Inboxes {
 
   /** Starts to read and write media that are mounted at the given path. */
   public void add(LinkName name, Path mountPoint) {
+    node.driver().addLink(create(name, mountPoint));
+  }
+
+  /**
+   * Like {@link #add}, until {@link #remove}. What other links have delivered is not pending on it.
+   */
+  InboxLink addTemporary(LinkName name, Path mountPoint) {
+    InboxLink link = create(name, mountPoint);
+    node.driver().addLink(link, true);
+    return link;
+  }
+
+  private InboxLink create(LinkName name, Path mountPoint) {
     InboxLink link = new InboxLink(name, mountPoint, node, keys, carryCalls, mediaInUse, parcels);
     links.add(link);
-    node.driver().addLink(link);
+    return link;
+  }
+
+  /** Stops a link, and waits until it has left its media. */
+  void remove(InboxLink link) {
+    links.remove(link);
+    try {
+      link.stop(REMOVE_GRACE_MILLIS);
+      node.driver()
+          .removeLink(link.name())
+          .completeOnTimeout(null, REMOVE_GRACE_MILLIS, TimeUnit.MILLISECONDS)
+          .join();
+    } finally {
+      mediaInUse.keepOnly(link.name(), List.of());
+    }
   }
 
   /**

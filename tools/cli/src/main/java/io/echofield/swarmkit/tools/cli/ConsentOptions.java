@@ -19,7 +19,7 @@ public final class ConsentOptions {
       paramLabel = "WHAT",
       description =
           "what operators may do on the machine: manage, or orders, scripts, nearby,"
-              + " carry, repairs=SERVICE, logs=SERVICE, files=FOLDER, upgrades=KEY")
+              + " drives, carry, repairs=SERVICE, logs=SERVICE, files=FOLDER, upgrades=KEY")
   private List<String> acceptValues = new ArrayList<>();
 
   @Option(

@@ -99,6 +99,20 @@ public final class SyncFormatter {
         .toList();
   }
 
+  /** Reports how the filling of one drive has ended. */
+  public static List<String> visit(AnswerFields answer) {
+    String result =
+        switch (answer.text("state")) {
+          case "done" -> "Everything fitted onto the drive.";
+          case "full" -> "The drive has all that fits.";
+          default -> "The drive was not filled.";
+        };
+    return new Lines()
+        .add(result)
+        .addIf(!answer.text("reason").isEmpty(), answer.join("; ", "reason", "next"))
+        .toList();
+  }
+
   private static String describeFilled(AnswerFields inbox) {
     if (inbox.text("reason").isEmpty()) {
       return "the drive has everything from this node";

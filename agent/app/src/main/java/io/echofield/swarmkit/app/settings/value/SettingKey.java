@@ -106,6 +106,7 @@ public class SettingKey<T> {
   public static final Value<Boolean> ACCEPT_ORDERS = bool(Orders.SETTING, false);
   public static final Value<Boolean> ACCEPT_SCRIPTS = bool("accept.scripts", false);
   public static final Value<Boolean> ACCEPT_NEARBY = bool("accept.nearby", false);
+  public static final Value<Boolean> ACCEPT_DRIVES = bool("accept.drives", false);
   public static final Value<Optional<CarryLimit>> ACCEPT_CARRY =
       withDefault(
           CarryModule.LIMIT.name(), Optional.empty(), CarrySetting::read, CarrySetting::text);

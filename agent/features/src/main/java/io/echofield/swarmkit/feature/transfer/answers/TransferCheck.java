@@ -161,12 +161,22 @@ public final class TransferCheck {
   /** Whether this node fills drives, or the van that last reported the machine carries files. */
   private boolean hasCarrier(Author machine, SwarmNode core) {
     return node.driver().links().stream().anyMatch(link -> link.status().kind().equals("inbox"))
-        || core.board()
-            .view(machine, core.now().wallMillis())
-            .flatMap(PeerView::via)
+        || (acceptsDrives(core.self(), core) && via(machine, core).isEmpty())
+        || via(machine, core)
             .flatMap(van -> CarryAdvice.acceptedWords(van, core))
             .filter(words -> words.stream().anyMatch(Carriers::isConsent))
             .isPresent();
+  }
+
+  /**
+   * Returns the member that last reported a machine; empty if a drive or the machine itself did.
+   */
+  private static Optional<Author> via(Author machine, SwarmNode core) {
+    return core.board().view(machine, core.now().wallMillis()).flatMap(PeerView::via);
+  }
+
+  private static boolean acceptsDrives(Author member, SwarmNode core) {
+    return CarryAdvice.acceptedWords(member, core).orElse(List.of()).contains("drives");
   }
 
   static TransferRoute route(Author machine, SwarmNode core, TransferRouter router) {

@@ -41,11 +41,12 @@ import picocli.CommandLine.Parameters;
       "Shows or changes what this machine lets operators do, and its labels.",
       "A change applies without a restart. For the installed service it needs sudo.",
       "",
-      "  manage              orders, scripts, nearby, carry, 'repairs=*', 'logs=*' and",
-      "                      files=/srv/echofield",
+      "  manage              orders, scripts, nearby, drives, carry, 'repairs=*',",
+      "                      'logs=*' and files=/srv/echofield",
       "  orders              reboot it, and restart the services that it names",
       "  scripts             share scripts and schedules, which never run as root",
       "  nearby              sync with members on its network when the base is down",
+      "  drives              mount and fill USB drives with the label ECHOFIELD",
       "  carry               take files to and from members that have no uplink",
       "  carry=20GB          the same with this much disk space (default: a tenth of",
       "                      the free space, at most 2GB)",
@@ -66,7 +67,7 @@ import picocli.CommandLine.Parameters;
 public final class ConfigAcceptCommand extends Subcommand {
   private static final Pattern RELEVANT_SETTINGS =
       Pattern.compile(
-          "accept\\.(orders|scripts|nearby|carry|repairs|logs|files|upgrades)=|labels\\.|keep=|remediation\\.mode=(off|approve)");
+          "accept\\.(orders|scripts|nearby|drives|carry|repairs|logs|files|upgrades)=|labels\\.|keep=|remediation\\.mode=(off|approve)");
 
   @Parameters(paramLabel = "WHAT", description = "permission to grant")
   private List<String> consentToAdd = new ArrayList<>();
@@ -188,6 +189,7 @@ public final class ConfigAcceptCommand extends Subcommand {
     table.row("orders", flag.apply("orders"), "reboot, and restart named services");
     table.row("scripts", flag.apply("scripts"), "share scripts and schedules");
     table.row("nearby", flag.apply("nearby"), "reach it through its neighbours");
+    table.row("drives", flag.apply("drives"), "have a USB drive filled by plugging it in");
     table.row(
         "carry",
         consent.carry().map(value -> value.equals("true") ? "yes" : value).orElse("no"),

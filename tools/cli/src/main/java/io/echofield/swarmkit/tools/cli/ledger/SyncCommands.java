@@ -3,7 +3,9 @@ package io.echofield.swarmkit.tools.cli.ledger;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.feature.carry.CarryModule;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.ProgressDisplay;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -39,7 +42,7 @@ public final class SyncCommands {
   }
 
   @Command(
-      customSynopsis = "echofield sync inbox [DIR | --wait] [-o json|jsonl]",
+      customSynopsis = "echofield sync inbox [DIR [--once] | --wait] [-o json|jsonl]",
       description = {
         "Syncs through removable disks that are mounted at a folder.",
         "While one is mounted, the agent imports what other nodes left there and adds the entries",
@@ -51,7 +54,8 @@ public final class SyncCommands {
           "%nThe node keeps using the folder after a restart."
               + "%nThe list exits with 0 if every mounted disk can be unplugged, and with 2 if one"
               + "%nis still needed or unusable, or if no agent runs. With --wait, it also exits with"
-              + "%n2 if no disk is mounted.%n%nExamples%n",
+              + "%n2 if no disk is mounted. With --once, it exits with 0 if everything fitted,"
+              + "%nwith 2 if not, and with 1 if the disk could not be filled.%n%nExamples%n",
       footer = {
         "  echofield sync inbox /media/usb",
         "  echofield sync inbox --wait && umount /media/usb",
@@ -59,6 +63,7 @@ public final class SyncCommands {
       })
   public static final class Inbox extends Subcommand {
     private static final long POLL_MILLIS = 200;
+    private static final String COPYING = "copying; do not remove the drive";
 
     @Parameters(
         paramLabel = "DIR",
@@ -72,8 +77,21 @@ public final class SyncCommands {
             "wait until the mounted disks are read and written, and have the collected files that are settling now")
     private boolean waits;
 
+    @Option(
+        names = "--once",
+        description =
+            "fill the disk at DIR as if it had been plugged in, and do not keep the folder; needs"
+                + " the consent drives")
+    private boolean once;
+
     @Override
     public Integer call() {
+      if (once) {
+        if (folder == null) {
+          throw new Failure(Exit.USAGE, "--once needs a folder", "echofield sync inbox DIR --once");
+        }
+        return fillOnce(folder.toAbsolutePath().normalize());
+      }
       if (folder == null) {
         try (AgentCalls agent = globals.agent()) {
           ApiAnswer answer = waits ? awaitDrives(agent) : agent.call("sync.inboxes", Map.of());
@@ -102,6 +120,37 @@ public final class SyncCommands {
       }
     }
 
+    private int fillOnce(Path mountPoint) {
+      if (globals.isDryRun()) {
+        // Root asks this before it mounts a drive, so the files answer and not the agent.
+        if (!AgentChoice.selectedSettings(globals).settings().features().get(CarryModule.DRIVES)) {
+          throw new Failure(
+              Exit.DENIED, "this machine does not accept drives", "echofield config accept drives");
+        }
+        return DryRun.print(globals, "fill the drive at " + mountPoint);
+      }
+      Map<String, Object> visit =
+          Map.of("folder", mountPoint.toString(), "id", UUID.randomUUID().toString());
+      long startNanos = System.nanoTime();
+      ApiAnswer answer;
+      try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING);
+          ProgressLine line = ProgressDisplay.line(globals)) {
+        do {
+          line.showElapsed(COPYING, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
+          answer = agent.call("sync.visit", visit);
+        } while (!answer.isError() && answer.text("state").equals("copying"));
+      }
+      int exit = print(answer, (doc, colours, now) -> SyncFormatter.visit(doc));
+      if (exit != Exit.OK) {
+        return exit;
+      }
+      return switch (answer.text("state")) {
+        case "done" -> Exit.OK;
+        case "full" -> Exit.DEGRADED;
+        default -> Exit.FAILED;
+      };
+    }
+
     /**
      * Returns whether every disk can be unplugged, so that a script can unmount them after this
      * command.
@@ -123,9 +172,7 @@ public final class SyncCommands {
         for (List<String> busy = linksIn("connecting", answer);
             !busy.isEmpty();
             busy = linksIn("connecting", answer)) {
-          line.showElapsed(
-              "copying; do not remove the drive",
-              TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
+          line.showElapsed(COPYING, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
           Thread.sleep(POLL_MILLIS);
           answer = agent.call("sync.inboxes", Map.of("continued", true));
           if (linksIn("away", answer).stream().anyMatch(busy::contains)) {

@@ -119,6 +119,7 @@ class GoldenAnswersIT {
         notices: {to: 'http://127.0.0.1:%s/'}
         remediation: {rules: []}
         collected: {folder: '%s'}
+        accept: {drives: true}
         """
         .formatted(broker.port(), folder.resolve("collected"));
   }
@@ -246,6 +247,7 @@ class GoldenAnswersIT {
     await(TIMEOUT).until(() -> fleet.type("sync inbox").exit() == 0);
     ask("sync.inboxes");
     ask("sync.now");
+    ask("sync.visit", "folder", folder.resolve("no-drive").toString(), "id", "1");
     type(VAN, "sync import " + FolderListing.of(usb.resolve("echofield"), "*.bundle").get(0));
   }
 
