@@ -41,8 +41,10 @@ provide() {
         need logrotate logrotate
         need man man-db
         need mkfs.btrfs btrfs-progs
+        need mkfs.exfat exfatprogs
         need mkfs.ext4 e2fsprogs
         need mksquashfs squashfs-tools
+        need mount.exfat-fuse exfat-fuse
         need ntfs-3g ntfs-3g
         need openssl openssl
         need ping iputils-ping

@@ -23,6 +23,12 @@ class DebianPackagesIT extends WithPackages {
     allStepsWork("package/debian.sh", "--systemd");
   }
 
+  /** The copy has no udev, so the script starts the unit that the rule names. */
+  @Test
+  void aDriveIsFilledWithoutAKeyboard() throws Exception {
+    allStepsWork("package/drives.sh", "--systemd");
+  }
+
   /** Broken packages, power cuts, a full disk and held locks. */
   @Test
   @LongOnly

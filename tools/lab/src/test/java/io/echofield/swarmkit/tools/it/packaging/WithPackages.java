@@ -28,6 +28,7 @@ abstract class WithPackages extends InLab {
         "package/steps.sh",
         "package/offers.sh",
         "package/debian.sh",
+        "package/drives.sh",
         "package/rollback.sh",
         "package/archive.sh",
         "fleet/steps.sh");
