@@ -158,6 +158,11 @@ public final class PieceFormat {
         .build();
   }
 
+  /** Whether a parcel has the piece or, if it is a skip, those of its files that were left. */
+  public static boolean hasContent(PieceOffer offer, Parcel parcel) {
+    return offer.getSize() == parcel.size();
+  }
+
   /** Returns the offer that describes a parcel; empty if it is malformed. */
   public static Optional<PieceOffer> offerOf(Parcel parcel) {
     return ProtoBytes.decode(parcel.details(), PieceOffer.parser())
@@ -165,6 +170,6 @@ public final class PieceFormat {
             offer ->
                 NoteCodec.isValid(offer, BYTES_MAX)
                     && offer.getFixed()
-                    && (offer.getSkip() || offer.getSize() == parcel.size()));
+                    && (offer.getSkip() || hasContent(offer, parcel)));
   }
 }

@@ -109,7 +109,7 @@ final class CarriedPieces {
     Optional<PieceRecord> stored =
         store.findStored(key, offer).or(() -> store.findSalvaged(key, offer));
     backlog.count(offer, parcel, stored.orElse(PieceLog.missed(offer)));
-    if (stored.isPresent() || offer.getSkip()) {
+    if (stored.isPresent() || !PieceFormat.hasContent(offer, parcel)) {
       return Cargo.Need.NEVER;
     }
     if (offer.getContinues() && keptById.containsKey(offer.getAfter().getPiece())) {
@@ -156,9 +156,8 @@ final class CarriedPieces {
       keptById.remove(offer.getId());
       if (!offer.getSkip() && content.isPresent()) {
         storeOrSalvage(offer, parcel, content.get());
-      } else if (store.follows(key, offer)) {
-        store.skip(key, offer);
-        backlog.count(offer, parcel, PieceLog.missed(offer));
+      } else {
+        skip(offer, parcel, content.filter(any -> PieceFormat.hasContent(offer, parcel)));
       }
       noRoom = noRoom.filter(cause -> !keptById.isEmpty());
       noRoom.ifPresentOrElse(
@@ -168,6 +167,25 @@ final class CarriedPieces {
     } catch (IOException e) {
       onError(e);
       return false;
+    }
+  }
+
+  /** Moves past a piece, and stores the files that have come with its skip. */
+  private void skip(PieceOffer offer, Parcel parcel, Optional<Manifest.Content> rest)
+      throws IOException {
+    if (store.follows(key, offer)) {
+      store.skip(key, offer);
+      backlog.count(offer, parcel, PieceLog.missed(offer));
+    }
+    Optional<PieceHeader> header =
+        rest.isPresent() ? PieceStore.headerOf(offer, rest.get()) : Optional.empty();
+    if (header.isPresent()) {
+      PieceStore.Salvage salvage = store.salvage(key, offer, header.get(), rest.get());
+      backlog.count(offer, parcel, salvage.record());
+      if (salvage.noRoom().isPresent() && mayBeOnlyCopy(offer, salvage.missing())) {
+        keptById.put(offer.getId(), attempt(offer));
+        noRoom = salvage.noRoom();
+      }
     }
   }
 

@@ -17,6 +17,7 @@ import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
@@ -213,7 +214,16 @@ public final class FileSource implements Source, AutoCloseable {
   /** Returns the bytes of a piece, which any thread may read. */
   private Manifest.Content contentOf(PlannedPiece piece) {
     FileTree folder = folderForServing.get();
-    PieceContent content = new PieceContent(folder, piece.getHeader());
+    return serving(folder, new PieceContent(folder, piece.getHeader()));
+  }
+
+  private Manifest.Content restOf(PlannedPiece piece) throws IOException {
+    try (FileTree folder = folderForServing.get()) {
+      return serving(folder, new PieceContent(folder, piece.getHeader()).keeping(chain::hasFileOf));
+    }
+  }
+
+  private static Manifest.Content serving(FileTree folder, Manifest.Content content) {
     return (offset, length) -> {
       synchronized (content) {
         try (folder) {
@@ -307,18 +317,34 @@ public final class FileSource implements Source, AutoCloseable {
   }
 
   /**
-   * Returns the parcel that lets the receiver skip a piece. The source checks for itself, because a
-   * van may lie.
+   * Returns the parcel that lets the receiver skip a piece, with those of its files that are left.
+   * The source checks for itself, because a van may lie.
    */
   @Override
   public Optional<Shipment.Packed> substitute(Shipment.Packed lost) throws IOException {
     if (folderFault.isPresent() || isIntact(lost)) {
       return Optional.empty();
     }
-    PieceOffer skip =
-        PieceOffer.parseFrom(lost.details().toArray()).toBuilder().setSkip(true).build();
+    PieceOffer offer = PieceOffer.parseFrom(lost.details().toArray());
+    Bytes skip = ProtoBytes.encode(offer.toBuilder().setSkip(true).build());
+    Optional<PlannedPiece> piece =
+        chain.findFixed(PieceFormat.positionOf(offer)).filter(this::hasOtherFiles);
+    // A piece is superseded if the receiver has no room for it.
+    if (piece.isEmpty() || offers.isSuperseded(offer)) {
+      return Optional.of(Shipment.Packed.of(lost.start(), lost.end(), skip, Bytes.EMPTY));
+    }
+    Manifest.Content rest = restOf(piece.get());
     return Optional.of(
-        Shipment.Packed.of(lost.start(), lost.end(), ProtoBytes.encode(skip), Bytes.EMPTY));
+        new Shipment.Packed(
+            lost.start(), lost.end(), skip, Manifest.of(offer.getSize(), rest), rest));
+  }
+
+  /** Whether a piece that cannot be read has files which need not wait for the next journey. */
+  private boolean hasOtherFiles(PlannedPiece piece) {
+    List<FileSegment> segments = piece.getHeader().getSegmentsList();
+    return segments.size() > 1
+        && segments.stream().noneMatch(PieceFormat::isSplit)
+        && segments.stream().anyMatch(chain::hasFileOf);
   }
 
   private static boolean isIntact(Shipment.Packed packed) {
@@ -331,7 +357,10 @@ public final class FileSource implements Source, AutoCloseable {
 
   @Override
   public boolean isObsolete(Parcel parcel) throws IOException {
-    Optional<PieceOffer> offer = PieceFormat.offerOf(parcel);
+    // A skip with files may be their only copy, like the piece itself.
+    Optional<PieceOffer> offer =
+        PieceFormat.offerOf(parcel)
+            .map(one -> one.toBuilder().setSkip(!PieceFormat.hasContent(one, parcel)).build());
     // While the folder is unusable, nothing shows which files it still has.
     return offer.isEmpty() || (folderFault.isEmpty() && !offers.isWorthCarrying(offer.get()));
   }

@@ -144,7 +144,18 @@ final class PieceChain {
 
   /** Whether the folder still seems to have the content of a piece. */
   boolean hasFilesOf(PlannedPiece piece) {
-    return piece.getHeader().getSegmentsList().stream().allMatch(planner::mayContinue);
+    return piece.getHeader().getSegmentsList().stream().allMatch(this::hasFileOf);
+  }
+
+  boolean hasFileOf(FileSegment segment) {
+    return planner.mayContinue(segment);
+  }
+
+  /** Returns a fixed piece, unless it is confirmed or was given up. */
+  Optional<PlannedPiece> findFixed(StreamPosition position) throws IOException {
+    return fixed.contains(position)
+        ? Optional.of(fixed.get(position.getNumber()))
+        : Optional.empty();
   }
 
   void setReceiverSession(long session) {

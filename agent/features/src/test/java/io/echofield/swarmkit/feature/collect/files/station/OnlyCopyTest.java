@@ -88,6 +88,27 @@ class OnlyCopyTest {
     assertThat(row().getHold()).isEqualTo(CollectHold.NOT_HELD);
   }
 
+  @ParameterizedTest
+  @CsvSource({"removed, 1", "overwritten, 1", "renamed, 1", "removed, 3"})
+  void aChangedFileKeepsNoOtherOffTheNextCarrier(String change, int carrier) throws IOException {
+    write("a", "b", "c");
+    sim.drive(drive, station);
+    switch (change) {
+      case "removed" -> station.remove("b");
+      case "overwritten" -> write("b");
+      default -> {
+        station.folder.move("b", "b.1");
+        station.announce("b");
+        station.announce("b.1");
+      }
+    }
+
+    sim.drive(sim.carriers.get(carrier), station, sim.base);
+
+    assertThat(atHome()).contains("a", "c");
+    assertThat(atHome()).hasSize(change.equals("removed") ? 2 : 3);
+  }
+
   @Test
   void theStationLeavesTheOnlyCopyOnADriveThatReturnsFirst() throws IOException {
     write("a", "b");
