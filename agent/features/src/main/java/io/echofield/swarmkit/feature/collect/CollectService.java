@@ -13,6 +13,7 @@ import io.echofield.swarmkit.data.delivery.station.RetiredSources;
 import io.echofield.swarmkit.data.delivery.station.RunningSource;
 import io.echofield.swarmkit.data.delivery.station.SourceRunner;
 import io.echofield.swarmkit.driver.Worker;
+import io.echofield.swarmkit.feature.collect.files.station.FolderInput;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.collect.status.SourceLog;
 import io.echofield.swarmkit.setting.SettingValues;
@@ -74,7 +75,8 @@ final class CollectService implements AutoCloseable {
     this.carriers = carriers;
     this.environment = environment;
     this.removedStations = new RemovedStations(environment.settings());
-    this.retired = new RetiredSources(environment::stateOf, environment);
+    this.retired =
+        new RetiredSources(environment::stateOf, environment, FolderInput::lossesOfRemoved);
   }
 
   /** Schedules an update of the sources and sinks if the node state has changed. Never blocks. */

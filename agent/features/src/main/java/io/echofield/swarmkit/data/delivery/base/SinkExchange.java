@@ -19,7 +19,6 @@ import io.echofield.swarmkit.wire.collect.SourceReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +49,7 @@ public final class SinkExchange implements AutoCloseable {
   private final Map<SourceKey, Arrival> arrivals = new LinkedHashMap<>();
 
   /** Removed sources whose last parcels may still need what has arrived before. */
-  private final Set<SourceKey> retiring = new HashSet<>();
+  private final Map<SourceKey, SourceReport> retiring = new HashMap<>();
 
   /**
    * A download. It stays open after completion, so that the next one inherits its request window.
@@ -83,7 +82,7 @@ public final class SinkExchange implements AutoCloseable {
     SourceReport report = note.getReport();
     Request request = new Request(author, key, note.getSerial(), report);
     if (report.getRetired()) {
-      forget(key);
+      retire(key, report);
       request.answer(CollectNote.newBuilder().setReceipt(PieceReceipt.getDefaultInstance()));
     } else if (!isOvertaken(request)
         && sink.isValid(report)
@@ -113,7 +112,7 @@ public final class SinkExchange implements AutoCloseable {
 
   public void onCarriedReport(SourceKey key, Parcel parcel, CollectNote note) {
     if (note.getReport().getRetired()) {
-      retiring.add(key);
+      retiring.put(key, note.getReport());
       return;
     }
     retiring.remove(key);
@@ -127,9 +126,7 @@ public final class SinkExchange implements AutoCloseable {
 
   /** Called when a carrier has no parcel of a source left. */
   public void onUnloadedAll(SourceKey key) {
-    if (retiring.remove(key)) {
-      forget(key);
-    }
+    Optional.ofNullable(retiring.remove(key)).ifPresent(last -> retire(key, last));
     registry.saveIfUrgent();
   }
 
@@ -186,10 +183,10 @@ public final class SinkExchange implements AutoCloseable {
     }
   }
 
-  private void forget(SourceKey key) {
+  private void retire(SourceKey key, SourceReport last) {
     stopDownload(key);
     lastRequests.remove(key);
-    registry.remove(key);
+    registry.retire(key, last);
     sink.forget(key);
   }
 

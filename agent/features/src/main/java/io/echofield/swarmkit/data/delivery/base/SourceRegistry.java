@@ -13,10 +13,12 @@ import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
+import io.echofield.swarmkit.wire.collect.MessageCounts;
 import io.echofield.swarmkit.wire.collect.ReportOrder;
 import io.echofield.swarmkit.wire.collect.RowStatus;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -89,6 +91,7 @@ public final class SourceRegistry {
     KnownSource.Builder known =
         edit(key)
             .clearCarried()
+            .clearRetired()
             .setSummary(ReportedSummaries.sanitised(report.getSummary()))
             .setReported(wallClock.getAsLong());
     FoundFiles.setListed(known, report.getLostHashesList());
@@ -96,12 +99,39 @@ public final class SourceRegistry {
     return true;
   }
 
+  /** Keeps only the losses of a source that its station has removed, and its rows to watch. */
+  synchronized void retire(SourceKey key, SourceReport last) {
+    KnownSource before = get(key);
+    SourceSummary told = ReportedSummaries.sanitised(last.getSummary()).build();
+    SourceSummary.Builder summary =
+        SourceSummary.newBuilder()
+            .addAllLosses((told.getLossesCount() > 0 ? told : before.getSummary()).getLossesList());
+    if (before.getSummary().hasMessages()) {
+      summary.setMessages(MessageCounts.getDefaultInstance());
+    } else if (summary.getLossesCount() == 0 || !hasRoomFor(key)) {
+      remove(key);
+      return;
+    }
+    KnownSource.Builder known = edit(key).clearCarried().clearHold().clearHoldDetail();
+    FoundFiles.setListed(known, last.getLostHashesList());
+    put(known.setSummary(summary).setRetired(true).build());
+  }
+
+  /**
+   * If the station has too many sources, first forgets the retired one that reported longest ago.
+   */
   private synchronized boolean hasRoomFor(SourceKey key) {
-    return sourceByKey.containsKey(key)
-        || sourceByKey
-                .subMap(new SourceKey(key.station(), ""), new SourceKey(key.station(), "~"))
-                .size()
-            < SOURCES_PER_STATION_MAX;
+    Collection<KnownSource> others =
+        sourceByKey
+            .subMap(new SourceKey(key.station(), ""), new SourceKey(key.station(), "~"))
+            .values();
+    if (!sourceByKey.containsKey(key) && others.size() >= SOURCES_PER_STATION_MAX) {
+      others.stream()
+          .filter(KnownSource::getRetired)
+          .min(Comparator.comparingLong(KnownSource::getReported))
+          .ifPresent(others::remove);
+    }
+    return sourceByKey.containsKey(key) || others.size() < SOURCES_PER_STATION_MAX;
   }
 
   /**

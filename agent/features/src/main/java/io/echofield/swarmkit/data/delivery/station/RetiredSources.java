@@ -13,8 +13,8 @@ import io.echofield.swarmkit.wire.collect.SourceReport;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -32,13 +32,20 @@ public final class RetiredSources {
 
   private final Function<String, FileTree> stateOf;
   private final NoteSender notes;
-  private final Set<String> pending = ConcurrentHashMap.newKeySet();
+  private final LossReader losses;
+  private final Map<String, SourceReport> pending = new ConcurrentHashMap<>();
   private final long serial = new SecureRandom().nextLong();
   private long startMillis;
   private long dueMillis;
 
+  /** Reads what a source that no longer runs has lost. The base may not have heard of it yet. */
+  public interface LossReader {
+    SourceReport.Builder read(FileTree state) throws IOException;
+  }
+
   /** {@code stateOf} returns the folder of a source's own files. */
-  public RetiredSources(Function<String, FileTree> stateOf, NoteSender notes) {
+  public RetiredSources(Function<String, FileTree> stateOf, NoteSender notes, LossReader losses) {
+    this.losses = losses;
     this.stateOf = stateOf;
     this.notes = notes;
   }
@@ -49,7 +56,7 @@ public final class RetiredSources {
     for (String name : names) {
       try (FileTree state = stateOf.apply(name)) {
         if (state.stat(MARKER).isEmpty()) {
-          pending.add(name);
+          pending.put(name, losses.read(state).setRetired(true).build());
         }
         if (state.stat(DISK_FILE).isPresent()) {
           state.delete(DISK_FILE);
@@ -68,33 +75,28 @@ public final class RetiredSources {
     long now = LinkThread.monoMillis();
     if (now >= dueMillis) {
       dueMillis = now + base.retryPauseMillis(now - startMillis, CollectHold.NOT_HELD);
-      for (String name : pending) {
-        notes.send(base.author(), note(name));
-      }
+      pending.forEach((name, report) -> notes.send(base.author(), note(name, report)));
     }
     return pending.isEmpty() ? OptionalLong.empty() : OptionalLong.of(dueMillis - now);
   }
 
-  private CollectNote note(String name) {
-    return CollectNote.newBuilder()
-        .setSource(name)
-        .setSerial(serial)
-        .setReport(SourceReport.newBuilder().setRetired(true))
-        .build();
+  private CollectNote note(String name, SourceReport report) {
+    return CollectNote.newBuilder().setSource(name).setSerial(serial).setReport(report).build();
   }
 
   /** Returns the same reports for carriers. They get no receipt, so each carrier takes them. */
   public List<Shipment> shipments(Author base) {
-    return pending.stream()
+    return pending.entrySet().stream()
         .map(
-            name ->
+            one ->
                 Shipment.ofStatus(
-                    SourceKind.FILES.heading(base, name), ProtoBytes.encode(note(name))))
+                    SourceKind.FILES.heading(base, one.getKey()),
+                    ProtoBytes.encode(note(one.getKey(), one.getValue()))))
         .toList();
   }
 
   public void onReceipt(CollectNote note) throws IOException {
-    if (note.getSerial() == serial && pending.remove(note.getSource())) {
+    if (note.getSerial() == serial && pending.remove(note.getSource()) != null) {
       try (FileTree state = stateOf.apply(note.getSource())) {
         state.openToWrite(MARKER, FileTree.PRIVATE).close();
       }

@@ -90,7 +90,9 @@ public record CollectStatus(
   /** Returns each source once, although a base may also report to itself. */
   public List<KnownSource> sources() {
     Map<List<String>, KnownSource> all = new LinkedHashMap<>();
-    received.forEach(source -> all.put(List.of(source.getStation(), source.getSource()), source));
+    received.stream()
+        .filter(source -> !source.getRetired() || !SourceLoss.of(source).isEmpty())
+        .forEach(source -> all.put(List.of(source.getStation(), source.getSource()), source));
     for (KnownSource source : own.values()) {
       all.merge(
           List.of(self, source.getSource()),
@@ -120,6 +122,9 @@ public record CollectStatus(
   private Map<CollectReading, String> receiverProblems() {
     Map<CollectReading, String> found = new EnumMap<>(CollectReading.class);
     for (KnownSource source : received) {
+      if (source.getRetired()) {
+        continue;
+      }
       if (RECEIVER_READINGS.containsKey(source.getHold())
           && Math.abs(nowMillis - source.getReported()) < REFUSAL_VALID_MILLIS) {
         found.put(RECEIVER_READINGS.get(source.getHold()), SourceProblems.holdDetail(source));

@@ -56,6 +56,9 @@ public final class SourceList {
     Map<List<String>, KnownSource> sources = new HashMap<>();
     Map<List<String>, Set<CollectReading>> problems = new HashMap<>();
     for (KnownSource source : status.sources()) {
+      if (source.getRetired() && SourceLoss.of(source).stream().noneMatch(status::isOpen)) {
+        continue;
+      }
       List<String> key = List.of(source.getStation(), source.getSource());
       sources.put(key, source);
       problems.put(key, new TreeSet<>(status.problemsOf(source).keySet()));
@@ -115,10 +118,14 @@ public final class SourceList {
             || (source.getSummary().getWaitingFiles() > 0
                 && status.nowMillis() - source.getReported() > FRESH_MILLIS);
     List<SourceLoss> losses = SourceLoss.of(source);
-    String state =
-        status.removed().contains(source.getStation())
-            ? "removed from the swarm"
-            : obstacles(source, problems, carriers).orElseGet(() -> progress(source, present));
+    String state;
+    if (status.removed().contains(source.getStation())) {
+      state = "removed from the swarm";
+    } else if (source.getRetired()) {
+      state = "the source was removed or renamed";
+    } else {
+      state = obstacles(source, problems, carriers).orElseGet(() -> progress(source, present));
+    }
     Stream<Reason.Code> codes =
         Stream.concat(
             problems.stream()

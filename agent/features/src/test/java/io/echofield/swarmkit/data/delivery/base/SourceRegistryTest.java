@@ -138,6 +138,25 @@ class SourceRegistryTest {
     assertThat(carry(lost(0), 10).getCarried().getOrder()).isEqualTo(order(2, 7));
   }
 
+  @Test
+  void aRemovedSourceKeepsItsLossesEvenIfOnlyItsLastReportHasThem() {
+    registry.retire(KEY, lost(2).build());
+    registry.retire(KEY, SourceReport.getDefaultInstance());
+    assertThat(registry.get(KEY).getRetired()).isTrue();
+    assertThat(registry.get(KEY).getSummary().getLosses(0).getFiles()).isEqualTo(2);
+
+    assertThat(carry(lost(2), 1).getRetired()).as("it is added again").isFalse();
+  }
+
+  @Test
+  void removedSourcesLeaveRoomForANewOne() {
+    for (int i = 0; i < 4 * SourceKey.PER_STATION_MAX; i++) {
+      registry.retire(new SourceKey("station", "old-" + i), lost(1).build());
+    }
+
+    assertThat(registry.recordReport(KEY, SourceReport.getDefaultInstance())).isTrue();
+  }
+
   private static ReportOrder order(long number, long... runs) {
     return ReportOrder.newBuilder()
         .addAllRuns(LongStream.of(runs).boxed().toList())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.data.delivery.station.RetiredSources;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
+import io.echofield.swarmkit.wire.collect.SourceReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,10 @@ class RememberedDiskTest {
   @Test
   void removingTheSourceGivesItsDiskUpWithoutAReceipt() throws IOException {
     RetiredSources retired =
-        new RetiredSources(name -> RealFileTree.creating(root), (to, note) -> {});
+        new RetiredSources(
+            name -> RealFileTree.creating(root),
+            (to, note) -> {},
+            state -> SourceReport.newBuilder());
     assertThat(start(card).check()).isEmpty();
     mount("");
     retired.setInactive(List.of());

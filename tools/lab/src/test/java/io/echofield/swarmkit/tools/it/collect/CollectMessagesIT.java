@@ -254,6 +254,11 @@ class CollectMessagesIT {
                 assertThat(ask(BASE, "file.list").as(FileList.class).sources())
                     .extracting(SourceRow::source)
                     .containsExactly("other"));
+
+    fleet.stop(BASE);
+    Files.move(folder.resolve("collected"), folder.resolve("former"));
+    fleet.start(BASE);
+    awaitRow(BASE, row -> row.source().equals("sensors") && row.text().contains("3 messages"));
   }
 
   @Test

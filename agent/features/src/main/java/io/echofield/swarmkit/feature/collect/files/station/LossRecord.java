@@ -5,6 +5,7 @@ import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.wire.collect.DeliveredRange;
 import io.echofield.swarmkit.wire.collect.DepartedFiles;
 import io.echofield.swarmkit.wire.collect.FileLoss;
+import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.StreamFork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,6 +48,16 @@ final class LossRecord {
     this.ranges = new DeliveredRanges(state.getDeliveredList());
     this.losses = addUp();
     this.unsaved = !allocate();
+  }
+
+  /** Returns a report with the losses of a source that does not run. */
+  static SourceReport.Builder report(FileTree tree) throws IOException {
+    SourceReport.Builder report = SourceReport.newBuilder();
+    if (tree.stat(FILE).isPresent()) {
+      LossRecord saved = new LossRecord(tree);
+      report.addAllLostHashes(saved.lostHashes()).getSummaryBuilder().addAllLosses(saved.losses());
+    }
+    return report;
   }
 
   /** Whether the source's records are of this folder. Those of another one show no loss. */
