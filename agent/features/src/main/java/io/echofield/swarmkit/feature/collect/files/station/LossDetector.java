@@ -108,7 +108,8 @@ final class LossDetector {
   void flush() {
     if (!concluded.isEmpty()) {
       for (FileIndex.Key key : List.copyOf(concluded.keySet())) {
-        if (isSecondRecord(concluded.get(key))) {
+        TrackedFile file = concluded.get(key);
+        if (isSecondRecord(file) || missing.isMissingAlready(key, file)) {
           concluded.remove(key);
           index.remove(key);
         }

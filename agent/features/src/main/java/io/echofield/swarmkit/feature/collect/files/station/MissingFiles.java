@@ -50,7 +50,7 @@ final class MissingFiles {
     if (known.is(Mark.MISSING) || known.equals(TrackedFile.UNKNOWN)) {
       return;
     }
-    if (matters(known) && !isMissingAlready(key, known)) {
+    if (matters(known) && !(known.isQueued() && isMissingAlready(key, known))) {
       index.put(
           key,
           known
@@ -65,13 +65,12 @@ final class MissingFiles {
   }
 
   /** Whether a waiting file was renamed without an event, and deleted before a scan showed that. */
-  private boolean isMissingAlready(FileIndex.Key key, TrackedFile file) {
-    return file.isQueued()
-        && file.homePiece() == 0
+  boolean isMissingAlready(FileIndex.Key key, TrackedFile file) {
+    return file.homePiece() == 0
         && !offered.contains(key)
         && renames
             .findDouble(file, scanBeforeLastMillis)
-            .filter(other -> index.get(other.key()).is(Mark.MISSING))
+            .filter(other -> !other.key().equals(key) && index.get(other.key()).is(Mark.MISSING))
             .isPresent();
   }
 

@@ -197,6 +197,11 @@ class CarryCrashTest {
     allDataArrivesOnceAndAllCarriersEndEmpty(1_270_359);
   }
 
+  @Test
+  void aFileThatGoesBeforeAScanShowsItsRenameIsNoLoss() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(1_320_684);
+  }
+
   /** A large file needs several pieces on a small carrier. */
   private int fileSize() {
     return random.nextInt(3_000) + (random.nextInt(50) == 0 ? 270_000 : 0);
