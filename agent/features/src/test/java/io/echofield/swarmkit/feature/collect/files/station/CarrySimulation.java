@@ -101,7 +101,11 @@ final class CarrySimulation {
   void pass(long seconds) {
     machines().forEach(CarryMachine::start);
     stations.forEach(CarryStation::step);
-    now += 1_000 * seconds;
+    // A real agent does not sleep through the moment at which it compares a file that is in doubt.
+    long first = Math.min(seconds, 5);
+    now += 1_000 * first;
+    stations.forEach(CarryStation::step);
+    now += 1_000 * (seconds - first);
     stations.forEach(CarryStation::step);
   }
 
