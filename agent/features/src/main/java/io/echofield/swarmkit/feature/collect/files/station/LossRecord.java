@@ -191,6 +191,10 @@ final class LossRecord {
    * @param isGuess whether the receiver may have some of them nevertheless
    */
   void fork(StreamFork fork, FileLoss.Cause cause, boolean isGuess) {
+    if (cause == FileLoss.Cause.FORMER_DISK && state.hasMissingAtStart()) {
+      // Only the former receiver could have shown that this station was not restored.
+      state.getMissingAtStartBuilder().setEstimated(true);
+    }
     state.addForks(fork);
     ranges.cutAfter(branch -> lastPiece(branch, branch()));
     ranges.replaceAll(
