@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** Finds what would keep {@code collect} from working on this machine. */
 public final class CollectPreflight {
@@ -109,7 +110,22 @@ public final class CollectPreflight {
     return source.except().stream()
         .filter(glob -> glob.matches("[0-9]+[smhd]"))
         .findFirst()
-        .map(glob -> "except takes file names; did you mean expect: " + glob + "?");
+        .map(glob -> "except takes file names; did you mean expect: " + glob + "?")
+        .or(
+            () ->
+                Stream.concat(source.only().stream(), source.except().stream())
+                    .flatMap(glob -> patternFault(glob).stream())
+                    .findFirst());
+  }
+
+  private static Optional<String> patternFault(String glob) {
+    if (glob.matches("\\.\\w+")) {
+      return Optional.of(glob + " matches no file; write '*" + glob + "'");
+    } else if (glob.matches("[^{\\[]*, ?\\*.*")) {
+      return Optional.of(
+          glob + " is one pattern; write several as a list, like ['*.jpg', '*.png']");
+    }
+    return Optional.empty();
   }
 
   private static Optional<String> folderFault(FolderSetting source) {

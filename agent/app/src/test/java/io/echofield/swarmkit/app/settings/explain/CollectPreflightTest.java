@@ -24,9 +24,12 @@ class CollectPreflightTest {
         "except: '*.jpg' | may delete files before | false",
         "except: '*.jpg' | leaves out all | false",
         "except: '*.db', only: '*.db' | leaves out all | true",
-        "except: 2d | did you mean expect | true"
+        "except: 2d | did you mean expect | true",
+        "only: .jpg | matches no file | true",
+        "only: '*.jpg,*.png' | as a list | true",
+        "only: '{*.jpg,*.png}' | as a list | false"
       })
-  void warningsConsiderExcept(String keys, String warning, boolean expected) {
+  void warningsConsiderTheFilters(String keys, String warning, boolean expected) {
     String yaml =
         "collect: [{folder: /a, delete: when-full, %s}, {folder: /a/b, only: '*.jpg'}]"
             .formatted(keys);
