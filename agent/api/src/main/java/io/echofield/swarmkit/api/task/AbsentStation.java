@@ -53,11 +53,11 @@ public record AbsentStation(Optional<Long> reportAgeMillis, long waitMillis) {
         ? Optional.empty()
         : Optional.of(
             "this expires in "
-                + Spans.approximate(lifetimeMillis)
+                + Spans.nearest(Math.max(60_000, lifetimeMillis))
                 + ", but the next visit to "
                 + name
                 + " may be "
-                + Spans.approximate(waitMillis)
+                + Spans.nearest(waitMillis)
                 + " away; give a longer --expires");
   }
 }
