@@ -67,7 +67,7 @@ final class PieceContent implements Manifest.Content {
 
   private boolean isReadable(long start, FileSegment segment) {
     try {
-      return read(start, (int) segment.getLength()).size() == segment.getLength();
+      return read(start, segment.getLength()).size() == segment.getLength();
     } catch (IOException e) {
       return false;
     }
