@@ -95,6 +95,8 @@ accept:
   scripts: false
   # true: while no operator is reachable, sync with the members on this machine's network. It uses UDP and TCP port 8480.
   nearby: false
+  # true: the installed service mounts and fills a USB drive with the label ECHOFIELD when it is plugged in.
+  drives: false
   # true, or a size like 20GB: take files to and from members that have no uplink. They meet through "nearby".
   carry: false
   # Services that shared rules restart even in dry-run mode, like [nginx, gpsd].
