@@ -93,7 +93,9 @@ public final class HealthBoard {
       if (peer.isTombstone()) {
         tombstones.put(peer.author(), peer);
       } else {
-        put(KnownPeer.of(peer));
+        KnownPeer known = KnownPeer.of(peer);
+        // Even a recent visit is no sign that a station can be reached.
+        put(peer.hasCarriedReport() ? known.asSuspect(peer.lastSeenWallMillis()) : known);
         restoredPeers.add(peer.author());
       }
     }

@@ -44,6 +44,16 @@ class CarriedReportsTest {
     assertThat(view.peer().orElseThrow().profile()).contains(NodeProfile.BLANK);
   }
 
+  @Test
+  void aRestartJustAfterAVisitDoesNotMakeTheStationReachable() {
+    long now = JOINED + DAY + 1_000;
+    bring(signed(1, 60, JOINED + DAY, disk(11)), now);
+    HealthBoard restarted = new HealthBoard(15 * MINUTE, 10_000);
+    restarted.restore(List.of(board.peer(STATION).orElseThrow()));
+
+    assertThat(restarted.view(STATION, now).orElseThrow().isCarried()).isTrue();
+  }
+
   @ParameterizedTest(name = "clock off by {0} days")
   @ValueSource(longs = {-20_000, -2, 30})
   @Shows("N-13")
