@@ -2,10 +2,11 @@ package io.echofield.swarmkit.broker.embed;
 
 import com.google.common.util.concurrent.Futures;
 import com.hivemq.bootstrap.ClientConnection;
-import com.hivemq.bootstrap.netty.ChannelHandlerNames;
 import com.hivemq.extension.sdk.api.ExtensionMain;
 import com.hivemq.extension.sdk.api.client.ClientContext;
+import com.hivemq.extension.sdk.api.packets.general.MqttVersion;
 import com.hivemq.extension.sdk.api.packets.general.Qos;
+import com.hivemq.extension.sdk.api.packets.publish.PublishPacket;
 import com.hivemq.extension.sdk.api.parameter.ExtensionStartInput;
 import com.hivemq.extension.sdk.api.parameter.ExtensionStartOutput;
 import com.hivemq.extension.sdk.api.parameter.ExtensionStopInput;
@@ -14,6 +15,7 @@ import com.hivemq.extension.sdk.api.services.Services;
 import com.hivemq.extension.sdk.api.services.admin.AdminService;
 import com.hivemq.extension.sdk.api.services.publish.RetainedMessageStore;
 import io.echofield.swarmkit.broker.MissedMessages;
+import io.echofield.swarmkit.broker.embed.HeldPayloads.Held;
 import io.echofield.swarmkit.link.LinkThread;
 import io.netty.channel.Channel;
 import java.util.Optional;
@@ -108,7 +110,7 @@ final class AccessExtension implements ExtensionMain {
             policy, new ToolMessagePacer(backlogs, expected, internals::join, store, misses));
     ToolMessageFilter filter =
         new ToolMessageFilter(policy, internals::join, retained, drops, misses);
-    Services.eventRegistry().setClientLifecycleEventListener(provider -> filter);
+
     ClientIdMarker clientIds = new ClientIdMarker(policy, probe);
     Services.interceptorRegistry()
         .setConnectInboundInterceptorProvider(
@@ -124,7 +126,8 @@ final class AccessExtension implements ExtensionMain {
             (client, context) -> {
               String clientId = client.getClientInformation().getClientId();
               if (ClientIds.isTool(clientId)) {
-                initialiseTool(clientId, context, filter);
+                initialiseTool(
+                    clientId, client.getConnectionInformation().getMqttVersion(), context, filter);
               } else {
                 context.addPublishInboundInterceptor(relay);
               }
@@ -149,7 +152,8 @@ final class AccessExtension implements ExtensionMain {
   /**
    * Installs the handlers of a tool's connection. During startup, this waits for {@link #attach}.
    */
-  private void initialiseTool(String clientId, ClientContext context, ToolMessageFilter filter) {
+  private void initialiseTool(
+      String clientId, MqttVersion version, ClientContext context, ToolMessageFilter filter) {
     ClientConnection connection =
         internals
             .copy()
@@ -161,13 +165,18 @@ final class AccessExtension implements ExtensionMain {
       return;
     }
     Channel channel = connection.getChannel();
-    PublishBackpressure backpressure = new PublishBackpressure(channel);
+    HeldPayloads payloads = new HeldPayloads();
+    PublishBackpressure backpressure = new PublishBackpressure(channel, payloads);
     context.addPublishInboundInterceptor(
         (input, output) -> {
-          if (input.getPublishPacket().getQos() == Qos.AT_MOST_ONCE) {
-            backpressure.onIntercepted(AccessAuthorizer.payloadBytes(input.getPublishPacket()));
+          PublishPacket packet = input.getPublishPacket();
+          Optional<Held> held = packet.getPayload().flatMap(payloads::redeem);
+          held.flatMap(Held::content).ifPresent(output.getPublishPacket()::setPayload);
+          if (packet.getQos() == Qos.AT_MOST_ONCE) {
+            backpressure.onIntercepted(
+                held.map(Held::bytes).orElse(AccessAuthorizer.payloadBytes(packet)));
           }
-          filter.onInboundPublish(input, output);
+          filter.filter(input, output, held.isPresent() && held.get().content().isEmpty());
         });
     if (ClientIds.isAgent(clientId)) {
       backlogs.onLogin(clientId);
@@ -191,9 +200,7 @@ final class AccessExtension implements ExtensionMain {
                 return;
               }
               backpressure.install();
-              channel
-                  .pipeline()
-                  .addAfter(ChannelHandlerNames.MQTT_MESSAGE_ENCODER, null, new ToolPacketLimit());
+              new ToolPackets(payloads, version == MqttVersion.V_5).install(channel.pipeline());
               // The node's other own account shows the full disk in Home Assistant, so it must not
               // stall.
               if (ClientIds.isAgent(clientId) || !ClientIds.ownerOf(clientId).startsWith("-")) {

@@ -6,6 +6,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import com.hivemq.logging.EventLog;
 import io.echofield.swarmkit.core.text.Texts;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +55,13 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
     listen(
         EventLog.EVENT_CLIENT_DISCONNECTED,
         new DisconnectLog(output, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
+  }
+
+  /** Reports a connection that was closed without HiveMQ. */
+  static void report(String clientId, SocketAddress address, String reason) {
+    String host = address instanceof InetSocketAddress remote ? remote.getHostString() : "UNKNOWN";
+    LoggerFactory.getLogger(EventLog.EVENT_CLIENT_DISCONNECTED)
+        .debug(CLOSED_BY_BROKER, clientId, host, reason);
   }
 
   /** Sends one kind of HiveMQ's events only to this appender. */

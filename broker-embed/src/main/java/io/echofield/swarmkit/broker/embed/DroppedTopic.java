@@ -7,7 +7,7 @@ record DroppedTopic(String account, Cause cause, String topic) {
     DENIED("the account may not write this topic"),
     DENIED_WILL("the account may not use this topic for its will"),
     LONG_TOPIC("the topic is too long"),
-    TOO_LARGE("the broker has closed the connection"),
+    TOO_LARGE("the message has more than 1 MiB"),
     QUEUES_FULL("too many large messages are queued for slow or absent subscribers"),
     HEAP_FULL("the broker's RAM is full"),
     NOT_RETAINED("too much is retained; it went only to current subscribers");

@@ -2,9 +2,7 @@ package io.echofield.swarmkit.broker.embed;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import com.hivemq.bootstrap.ClientConnection;
 import com.hivemq.bootstrap.ClientConnectionContext;
-import com.hivemq.logging.EventLog;
 import io.echofield.swarmkit.link.LinkThread;
 import io.netty.channel.Channel;
 import java.util.Collection;
@@ -46,7 +44,10 @@ final class HeapLimit {
     }
     List<Channel> behind = connections.stream().filter(HeapLimit::holdsMessages).toList();
     for (Channel connection : behind) {
-      new EventLog().clientWasDisconnected(connection, "Is behind while the broker's RAM is full");
+      DisconnectLog.report(
+          clientId(connection),
+          connection.remoteAddress(),
+          "Is behind while the broker's RAM is full");
       // The extension API would first send a DISCONNECT, which a stalled client never takes.
       connection.close().awaitUninterruptibly(CLOSE_MILLIS_MAX);
     }
@@ -71,8 +72,13 @@ final class HeapLimit {
   }
 
   private static boolean holdsMessages(Channel connection) {
-    return ClientConnectionContext.of(connection) instanceof ClientConnection client
-        && !ClientIds.isAgent(client.getClientId())
-        && client.inFlightMessageCount() > 0;
+    PublishBackpressure tool = connection.pipeline().get(PublishBackpressure.class);
+    return connection.isActive()
+        && !ClientIds.isAgent(clientId(connection))
+        && (!connection.isWritable() || (tool != null && tool.awaitsAcknowledgements()));
+  }
+
+  private static String clientId(Channel connection) {
+    return String.valueOf(ClientConnectionContext.of(connection).getClientId());
   }
 }

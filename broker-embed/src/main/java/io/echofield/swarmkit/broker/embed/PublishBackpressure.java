@@ -1,18 +1,18 @@
 package io.echofield.swarmkit.broker.embed;
 
 import com.hivemq.bootstrap.netty.ChannelHandlerNames;
-import com.hivemq.mqtt.message.MessageWithID;
 import com.hivemq.mqtt.message.QoS;
 import com.hivemq.mqtt.message.puback.PUBACK;
 import com.hivemq.mqtt.message.publish.PUBLISH;
 import com.hivemq.mqtt.message.pubrec.PUBREC;
-import com.hivemq.mqtt.message.pubrel.PUBREL;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Stops reading from a tool until the broker has caught up with its messages.
@@ -30,13 +30,23 @@ final class PublishBackpressure extends ChannelDuplexHandler {
   private static final int MESSAGE_BYTES_MIN = PENDING_BYTES_MAX / BrokerLimits.RECEIVE_MAXIMUM;
 
   private final Channel channel;
-  private final Map<Integer, PUBLISH> unacknowledgedById = new HashMap<>();
+  private final HeldPayloads payloads;
+
+  /** The sizes of the tool's unacknowledged messages. */
+  private final Map<Integer, Integer> bytesById = new HashMap<>();
+
+  private final AtomicInteger unconfirmedDeliveries = new AtomicInteger();
   private int pendingBytes;
   private boolean paused;
-  private boolean releasing;
 
-  PublishBackpressure(Channel channel) {
+  PublishBackpressure(Channel channel, HeldPayloads payloads) {
     this.channel = channel;
+    this.payloads = payloads;
+  }
+
+  /** Whether HiveMQ keeps messages in RAM that the tool has not acknowledged. Thread-safe. */
+  boolean awaitsAcknowledgements() {
+    return unconfirmedDeliveries.get() > 0;
   }
 
   /** Takes the place of HiveMQ's flow control handler, which only MQTT 5 connections have. */
@@ -58,14 +68,14 @@ final class PublishBackpressure extends ChannelDuplexHandler {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
-    if (message instanceof PUBLISH publish
-        && (publish.getQoS() == QoS.AT_MOST_ONCE
-            || unacknowledgedById.putIfAbsent(publish.getPacketIdentifier(), publish) == null)) {
-      pendingBytes += Math.max(MESSAGE_BYTES_MIN, publish.getPayload().length);
-      if (pendingBytes >= PENDING_BYTES_MAX) {
-        paused = true;
-        channel.config().setAutoRead(false);
+    if (message instanceof PUBLISH publish) {
+      int bytes = payloads.sizeOf(publish.getPayload());
+      if (publish.getQoS() == QoS.AT_MOST_ONCE
+          || bytesById.putIfAbsent(publish.getPacketIdentifier(), bytes) == null) {
+        begin(bytes);
       }
+    } else if (message instanceof PUBACK || message instanceof PUBREC) {
+      unconfirmedDeliveries.updateAndGet(count -> Math.max(0, count - 1));
     }
     super.channelRead(context, message);
   }
@@ -73,28 +83,28 @@ final class PublishBackpressure extends ChannelDuplexHandler {
   @Override
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise)
       throws Exception {
-    if (releasing) {
-      promise.trySuccess(); // The answer to the PUBREL below.
-      return;
-    }
-    if (message instanceof PUBREC refusal && refusal.getReasonCode().isError()) {
-      // No PUBREL follows a refusal (MQTT 5 section 4.3.3), so HiveMQ would discard the next
-      // message with this packet ID as a duplicate.
-      releasing = true;
-      context.fireChannelRead(new PUBREL(refusal.getPacketIdentifier()));
-      releasing = false;
-    }
     // Count PUBREC rather than PUBCOMP, which answers a PUBREL that a paused connection would never
     // read.
-    if (message instanceof PUBACK || message instanceof PUBREC) {
-      PUBLISH publish = unacknowledgedById.remove(((MessageWithID) message).getPacketIdentifier());
-      if (publish != null) {
-        finish(publish.getPayload().length);
-        // At QoS 2, HiveMQ keeps this object until the PUBREL, only to recognise a duplicate.
-        publish.setPayload(null);
-      }
+    if (message instanceof PUBACK answer) {
+      onAnswered(answer.getPacketIdentifier());
+    } else if (message instanceof PUBREC answer) {
+      onAnswered(answer.getPacketIdentifier());
+    } else if (message instanceof PUBLISH delivery && delivery.getQoS() != QoS.AT_MOST_ONCE) {
+      unconfirmedDeliveries.incrementAndGet();
     }
     super.write(context, message, promise);
+  }
+
+  private void onAnswered(int packetId) {
+    Optional.ofNullable(bytesById.remove(packetId)).ifPresent(this::finish);
+  }
+
+  private void begin(int payloadBytes) {
+    pendingBytes += Math.max(MESSAGE_BYTES_MIN, payloadBytes);
+    if (pendingBytes >= PENDING_BYTES_MAX) {
+      paused = true;
+      channel.config().setAutoRead(false);
+    }
   }
 
   private void finish(int payloadBytes) {

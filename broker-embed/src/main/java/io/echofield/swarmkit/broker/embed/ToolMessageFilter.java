@@ -1,14 +1,7 @@
 package io.echofield.swarmkit.broker.embed;
 
-import com.hivemq.extension.sdk.api.events.client.ClientLifecycleEventListener;
-import com.hivemq.extension.sdk.api.events.client.parameters.AuthenticationSuccessfulInput;
-import com.hivemq.extension.sdk.api.events.client.parameters.ConnectionStartInput;
-import com.hivemq.extension.sdk.api.events.client.parameters.DisconnectEventInput;
-import com.hivemq.extension.sdk.api.events.client.parameters.ServerInitiatedDisconnectInput;
-import com.hivemq.extension.sdk.api.interceptor.publish.PublishInboundInterceptor;
 import com.hivemq.extension.sdk.api.interceptor.publish.parameter.PublishInboundInput;
 import com.hivemq.extension.sdk.api.interceptor.publish.parameter.PublishInboundOutput;
-import com.hivemq.extension.sdk.api.packets.general.DisconnectedReasonCode;
 import com.hivemq.extension.sdk.api.packets.general.MqttVersion;
 import com.hivemq.extension.sdk.api.packets.general.Qos;
 import com.hivemq.extension.sdk.api.packets.publish.AckReasonCode;
@@ -26,9 +19,7 @@ import java.util.function.Supplier;
  * disconnect it. Firmware repeats them at each connection, and would never deliver anything else.
  * Thread-safe.
  */
-final class ToolMessageFilter implements PublishInboundInterceptor, ClientLifecycleEventListener {
-  /** Stands for the topic of a packet that HiveMQ refuses as soon as it has read the length. */
-  static final String UNREAD_TOPIC = "an unknown topic (more than 1 MiB)";
+final class ToolMessageFilter {
 
   private final AccessPolicy policy;
   private final Supplier<BrokerInternals> internals;
@@ -67,14 +58,14 @@ final class ToolMessageFilter implements PublishInboundInterceptor, ClientLifecy
     }
   }
 
-  @Override
-  public void onInboundPublish(PublishInboundInput input, PublishInboundOutput output) {
+  /** Drops a message if necessary. The payload of one that is {@code tooLarge} was skipped. */
+  void filter(PublishInboundInput input, PublishInboundOutput output, boolean tooLarge) {
     Optional<Account> tool =
         AccessAuthenticator.accountOf(input.getConnectionInformation()).filter(policy::isValid);
     if (tool.isEmpty()) {
       return; // The authorizer disconnects a removed account.
     }
-    PublishPacket packet = input.getPublishPacket();
+    PublishPacket packet = output.getPublishPacket();
     String topic = packet.getTopic();
     BiConsumer<Cause, AckReasonCode> drop =
         (cause, code) -> {
@@ -87,6 +78,9 @@ final class ToolMessageFilter implements PublishInboundInterceptor, ClientLifecy
     boolean large = bytes > BrokerLimits.PACKET_BYTES_MAX;
     if (!policy.mayPublish(tool.get(), topic)) {
       drop.accept(Cause.DENIED, AckReasonCode.NOT_AUTHORIZED);
+    } else if (tooLarge) {
+      drop.accept(Cause.TOO_LARGE, AckReasonCode.QUOTA_EXCEEDED);
+      count(new MissedMessages(0, 1, topic));
     } else if (isTooLong(topic)) {
       drop.accept(Cause.LONG_TOPIC, AckReasonCode.TOPIC_NAME_INVALID);
       count(new MissedMessages(1, 0, topic));
@@ -107,24 +101,6 @@ final class ToolMessageFilter implements PublishInboundInterceptor, ClientLifecy
   private void count(MissedMessages missed) {
     internals.get().agentSubscribers(missed.topic()).forEach(id -> misses.accept(id, missed));
   }
-
-  @Override
-  public void onServerInitiatedDisconnect(ServerInitiatedDisconnectInput input) {
-    if (input.getReasonCode().equals(Optional.of(DisconnectedReasonCode.PACKET_TOO_LARGE))) {
-      AccessAuthenticator.accountOf(input.getConnectionInformation())
-          .filter(account -> account.kind() == Account.Kind.TOOL)
-          .ifPresent(tool -> log.report(tool, Cause.TOO_LARGE, UNREAD_TOPIC));
-    }
-  }
-
-  @Override
-  public void onMqttConnectionStart(ConnectionStartInput input) {}
-
-  @Override
-  public void onAuthenticationSuccessful(AuthenticationSuccessfulInput input) {}
-
-  @Override
-  public void onDisconnect(DisconnectEventInput input) {}
 
   private static boolean isTooLong(String topic) {
     return topic.length() > BrokerLimits.TOPIC_CHARACTERS_MAX;

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the broker drops of a device's messages is counted for the agent, or shown. */
 @Needs.Time
@@ -99,17 +101,29 @@ class MissedMessagesIT {
   }
 
   @Test
-  void aToolIsToldItsPacketLimitAndALargerPacketIsShown() throws Exception {
+  void aToolIsToldItsPacketLimit() throws Exception {
     try (Client tool =
         Client.connect(
             port, "v5", "device", BrokerClients.toolPassword("device"), Optional.empty())) {
       assertThat(tool.told().getMaximumPacketSize()).isEqualTo(BrokerLimits.TOOL_PACKET_BYTES_MAX);
     }
-    try (BareClient device = device()) {
-      // A PUBLISH that announces 2,097,151 bytes.
-      device.write(new byte[] {0x30, (byte) 0xff, (byte) 0xff, 0x7f});
-      await().until(() -> broker.droppedTopics("device").contains(ToolMessageFilter.UNREAD_TOPIC));
+  }
+
+  @ParameterizedTest(name = "protocol level {0}, QoS {1}")
+  @CsvSource({"4,0,0", "4,1,0", "4,2,0", "5,1,151", "5,2,151"})
+  void aMessageAboveTheLimitIsCountedAndShownAndTheNextOneArrives(int level, int qos, int code)
+      throws Exception {
+    String source = "huge" + level + qos;
+    String topic = source + "/allowed";
+    try (BareClient agent = agent(source);
+        BareClient device = new BareClient(port, level, "device", source, "")) {
+      assertThat(device.publish(topic, 3 << 20, qos, true)).isEqualTo(code);
+      assertThat(device.publish(topic, 0, qos, false)).isZero();
+      assertThat(agent.receive().bytes()).isZero();
     }
+    assertThat(await().until(() -> broker.takeMissed(source), Optional::isPresent))
+        .contains(new MissedMessages(0, 1, topic));
+    assertThat(broker.droppedTopics("device")).contains(topic);
   }
 
   private static BareClient agent(String source) throws IOException {
