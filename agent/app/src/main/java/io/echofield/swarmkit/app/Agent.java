@@ -501,6 +501,7 @@ public final class Agent implements NodeHost, AutoCloseable {
       // calls.
       jobs.hold().begin();
       jobs.scripts().stopAll();
+      brokerSlot.disconnectDevices();
       if (node != null) {
         node.close(stopRequested);
       }

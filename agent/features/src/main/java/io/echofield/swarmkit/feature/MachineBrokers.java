@@ -42,6 +42,12 @@ public interface MachineBrokers {
   Optional<MissedMessages> takeMissed(String clientId);
 
   /**
+   * Tells the embedded broker that this client is about to disconnect. Returns how many messages at
+   * QoS 0 it must have received by then on its connection; 0 if that is unknown. May block briefly.
+   */
+  long beginLeave(String clientId);
+
+  /**
    * Returns the address and login for a separate connection. On the embedded broker, it may read
    * all topics.
    *

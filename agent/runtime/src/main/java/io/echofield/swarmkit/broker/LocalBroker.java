@@ -50,6 +50,20 @@ public interface LocalBroker {
   }
 
   /**
+   * Holds back further messages at QoS 0 for a client of the agent that is about to disconnect.
+   * Returns how many its connection gets in all, including those under way; 0 if that is unknown.
+   */
+  default long beginLeave(String clientId) {
+    return 0;
+  }
+
+  /**
+   * Disconnects the devices until the next start, and passes their last messages to the agent's
+   * subscribers. May take seconds.
+   */
+  default void disconnectDevices() {}
+
+  /**
    * Stops the broker and returns when its listeners are closed. May be called again; never throws.
    */
   void stop();

@@ -32,8 +32,11 @@ final class AccessAuthenticator implements SimpleAuthenticator {
   private final AccessPolicy policy;
   private final Logins logins;
   private final StoreSyncPeriod syncPeriod;
+  private final Devices devices;
 
-  AccessAuthenticator(AccessPolicy policy, Logins logins, StoreSyncPeriod syncPeriod) {
+  AccessAuthenticator(
+      AccessPolicy policy, Logins logins, StoreSyncPeriod syncPeriod, Devices devices) {
+    this.devices = devices;
     this.policy = policy;
     this.logins = logins;
     this.syncPeriod = syncPeriod;
@@ -51,7 +54,9 @@ final class AccessAuthenticator implements SimpleAuthenticator {
   public void onConnect(SimpleAuthInput input, SimpleAuthOutput output) {
     ConnectionInformation connection = input.getConnectionInformation();
     Admission admission = policy.admit(toConnectingClient(input.getConnectPacket(), connection));
-    if (admission instanceof Admitted admitted) {
+    if (admission instanceof Admitted device && devices.refuses(device.account())) {
+      output.failAuthentication(ConnackReasonCode.SERVER_UNAVAILABLE, "the broker is stopping");
+    } else if (admission instanceof Admitted admitted) {
       ConnectionAttributeStore attributes = connection.getConnectionAttributeStore();
       attributes.putAsString(ACCOUNT_ATTRIBUTE, admitted.account().text());
       logins.put(input.getConnectPacket().getClientId(), admitted.account());

@@ -6,6 +6,7 @@ import com.hivemq.extension.sdk.api.auth.parameter.PublishAuthorizerInput;
 import com.hivemq.extension.sdk.api.auth.parameter.PublishAuthorizerOutput;
 import com.hivemq.extension.sdk.api.auth.parameter.SubscriptionAuthorizerInput;
 import com.hivemq.extension.sdk.api.auth.parameter.SubscriptionAuthorizerOutput;
+import com.hivemq.extension.sdk.api.packets.connect.WillPublishPacket;
 import com.hivemq.extension.sdk.api.packets.publish.AckReasonCode;
 import com.hivemq.extension.sdk.api.packets.publish.PublishPacket;
 import com.hivemq.extension.sdk.api.packets.subscribe.SubackReasonCode;
@@ -35,8 +36,10 @@ final class AccessAuthorizer implements PublishAuthorizer, SubscriptionAuthorize
             .orElse(false);
     if (allowed) {
       output.authorizeSuccessfully();
-      if (ClientIds.isTool(input.getClientInformation().getClientId())) {
-        pacer.pace(publish, output);
+      String clientId = input.getClientInformation().getClientId();
+      // A will is authorised at the login, and may never be sent.
+      if (ClientIds.isTool(clientId) && !(publish instanceof WillPublishPacket)) {
+        pacer.pace(clientId, publish, output);
       }
     } else {
       output.failAuthorization(AckReasonCode.NOT_AUTHORIZED, "not your topic");

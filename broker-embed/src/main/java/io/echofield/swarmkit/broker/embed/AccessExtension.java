@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.Futures;
 import com.hivemq.bootstrap.ClientConnection;
 import com.hivemq.extension.sdk.api.ExtensionMain;
 import com.hivemq.extension.sdk.api.client.ClientContext;
+import com.hivemq.extension.sdk.api.client.parameter.ConnectionInformation;
 import com.hivemq.extension.sdk.api.packets.general.MqttVersion;
 import com.hivemq.extension.sdk.api.packets.general.Qos;
 import com.hivemq.extension.sdk.api.packets.publish.PublishPacket;
@@ -14,6 +15,7 @@ import com.hivemq.extension.sdk.api.parameter.ExtensionStopOutput;
 import com.hivemq.extension.sdk.api.services.Services;
 import com.hivemq.extension.sdk.api.services.admin.AdminService;
 import com.hivemq.extension.sdk.api.services.publish.RetainedMessageStore;
+import com.hivemq.extension.sdk.api.services.session.ClientService;
 import io.echofield.swarmkit.broker.MissedMessages;
 import io.echofield.swarmkit.broker.embed.HeldPayloads.Held;
 import io.echofield.swarmkit.link.LinkThread;
@@ -37,6 +39,8 @@ final class AccessExtension implements ExtensionMain {
   private final PacketRelay relay;
   private final DropLog drops;
   private final ExpectedSubscribers expected;
+  private final Qos0Deliveries deliveries;
+  private final Devices devices;
   private final BiConsumer<String, MissedMessages> misses;
   private final UnstoredAcknowledgements acknowledgements;
   private final CompletableFuture<BrokerInternals> internals = new CompletableFuture<>();
@@ -48,6 +52,7 @@ final class AccessExtension implements ExtensionMain {
   // These fields are set in extensionStart, with admin last. They are cached because Services is a
   // process-wide static that a second broker overwrites.
   private volatile Eviction eviction;
+  private volatile ClientService clients;
   private volatile LargeRetainedMessages retained;
   private volatile AdminService admin;
 
@@ -56,10 +61,13 @@ final class AccessExtension implements ExtensionMain {
       UnstoredAcknowledgements acknowledgements,
       DropLog drops,
       ExpectedSubscribers expected,
+      Qos0Deliveries deliveries,
       BiConsumer<String, MissedMessages> misses) {
     this.misses = misses;
     this.drops = drops;
     this.expected = expected;
+    this.deliveries = deliveries;
+    this.devices = new Devices(policy);
     this.acknowledgements = acknowledgements;
     this.policy = policy;
     this.relay = new PacketRelay(policy);
@@ -91,13 +99,20 @@ final class AccessExtension implements ExtensionMain {
     eviction.run(this::retainedTopics);
   }
 
+  void disconnectDevices() {
+    if (expected.hasAny()) {
+      devices.disconnect(clients);
+    }
+  }
+
   private Future<Set<String>> retainedTopics() {
     return internals.join().retainedMessages().getWithWildcards("#");
   }
 
   @Override
   public void extensionStart(ExtensionStartInput input, ExtensionStartOutput output) {
-    AccessAuthenticator authenticator = new AccessAuthenticator(policy, logins, syncPeriod);
+    AccessAuthenticator authenticator =
+        new AccessAuthenticator(policy, logins, syncPeriod, devices);
     RetainedMessageStore store = Services.retainedMessageStore();
     retained =
         new LargeRetainedMessages(
@@ -107,7 +122,9 @@ final class AccessExtension implements ExtensionMain {
             acknowledgements.isInMemory());
     AccessAuthorizer authorizer =
         new AccessAuthorizer(
-            policy, new ToolMessagePacer(backlogs, expected, internals::join, store, misses));
+            policy,
+            new ToolMessagePacer(
+                backlogs, expected, deliveries, devices, internals::join, store, misses));
     ToolMessageFilter filter =
         new ToolMessageFilter(policy, internals::join, retained, drops, misses);
 
@@ -126,8 +143,7 @@ final class AccessExtension implements ExtensionMain {
             (client, context) -> {
               String clientId = client.getClientInformation().getClientId();
               if (ClientIds.isTool(clientId)) {
-                initialiseTool(
-                    clientId, client.getConnectionInformation().getMqttVersion(), context, filter);
+                initialiseTool(clientId, client.getConnectionInformation(), context, filter);
               } else {
                 context.addPublishInboundInterceptor(relay);
               }
@@ -138,12 +154,13 @@ final class AccessExtension implements ExtensionMain {
                     (message, changed) -> changed.getPublishPacket().setQos(Qos.AT_MOST_ONCE));
               }
             });
+    clients = Services.clientService();
     long startNanos = System.nanoTime();
     eviction =
         new Eviction(
             policy,
             logins,
-            Services.clientService(),
+            clients,
             store,
             () -> TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
     admin = Services.adminService();
@@ -153,7 +170,10 @@ final class AccessExtension implements ExtensionMain {
    * Installs the handlers of a tool's connection. During startup, this waits for {@link #attach}.
    */
   private void initialiseTool(
-      String clientId, MqttVersion version, ClientContext context, ToolMessageFilter filter) {
+      String clientId,
+      ConnectionInformation login,
+      ClientContext context,
+      ToolMessageFilter filter) {
     ClientConnection connection =
         internals
             .copy()
@@ -178,18 +198,10 @@ final class AccessExtension implements ExtensionMain {
           }
           filter.filter(input, output, held.isPresent() && held.get().content().isEmpty());
         });
+    AccessAuthenticator.accountOf(login)
+        .ifPresent(tool -> devices.onLogin(tool, clientId, channel, backpressure));
     if (ClientIds.isAgent(clientId)) {
-      backlogs.onLogin(clientId);
-      expected.onLogin(clientId);
-      context.addSubackOutboundInterceptor(
-          (input, output) ->
-              expected.onSubscribed(clientId, id -> internals.join().loggedIn(id).isPresent()));
-      context.addPublishOutboundInterceptor(
-          (input, output) ->
-              backlogs.onSent(
-                  clientId,
-                  AccessAuthorizer.payloadBytes(input.getPublishPacket()),
-                  LinkThread.monoMillis()));
+      initialiseAgent(clientId, context);
     }
     // This runs before HiveMQ sends the CONNACK.
     channel
@@ -200,13 +212,31 @@ final class AccessExtension implements ExtensionMain {
                 return;
               }
               backpressure.install();
-              new ToolPackets(payloads, version == MqttVersion.V_5).install(channel.pipeline());
+              new ToolPackets(payloads, login.getMqttVersion() == MqttVersion.V_5)
+                  .install(channel.pipeline());
               // The node's other own account shows the full disk in Home Assistant, so it must not
               // stall.
               if (ClientIds.isAgent(clientId) || !ClientIds.ownerOf(clientId).startsWith("-")) {
                 acknowledgements.install(channel);
               }
             });
+  }
+
+  private void initialiseAgent(String clientId, ClientContext context) {
+    backlogs.onLogin(clientId);
+    deliveries.onLogin(clientId);
+    expected.onLogin(clientId);
+    context.addSubackOutboundInterceptor(
+        (input, output) ->
+            expected.onSubscribed(clientId, id -> internals.join().loggedIn(id).isPresent()));
+    context.addPublishOutboundInterceptor(
+        (input, output) -> {
+          PublishPacket packet = input.getPublishPacket();
+          backlogs.onSent(clientId, AccessAuthorizer.payloadBytes(packet), LinkThread.monoMillis());
+          if (packet.getQos() == Qos.AT_MOST_ONCE) {
+            deliveries.onSent(clientId, !policy.isSwarmTopic(packet.getTopic()));
+          }
+        });
   }
 
   @Override

@@ -135,6 +135,11 @@ final class AccessPolicy {
         };
   }
 
+  /** Whether a tool may write, but not watch the health of the swarm. */
+  boolean isDevice(Account tool) {
+    return table.isWritingTool(tool.name()) && !maySubscribe(tool, topics.allHealth());
+  }
+
   /** Whether an account that was admitted earlier still exists. */
   boolean isValid(Account account) {
     return table.isValid(account);

@@ -162,6 +162,10 @@ final class AccessTable {
     return hasTool(name) && TopicFilters.coversAny(toolByName.get(name).rights().write(), topic);
   }
 
+  boolean isWritingTool(String name) {
+    return hasTool(name) && !toolByName.get(name).rights().write().isEmpty();
+  }
+
   boolean mayAnyToolWrite(String topic) {
     return toolByName.keySet().stream().anyMatch(name -> mayToolWrite(name, topic));
   }

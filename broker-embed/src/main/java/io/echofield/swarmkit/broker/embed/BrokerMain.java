@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -57,7 +58,13 @@ final class BrokerMain {
             step -> report(agent, ChildProtocol.encodeAwaits(step)),
             dropped -> report(agent, ChildProtocol.encodeDropped(dropped)),
             misses::count);
-    Daemons.start("agent-watch", () -> processCommands(commands, broker));
+    misses.onQos0Dropped(broker.deliveries()::onDropped);
+    LongConsumer answer =
+        number -> {
+          misses.flush();
+          report(agent, ChildProtocol.encodeAnswer(number));
+        };
+    Daemons.start("agent-watch", () -> processCommands(commands, broker, answer));
     try {
       agent.write(ChildProtocol.encodeReady(broker.start(state -> {})));
     } catch (BrokerException e) {
@@ -85,7 +92,8 @@ final class BrokerMain {
    * <p>Without an agent, the process halts immediately, as if it had been killed. Its files survive
    * that, and a restarted agent finds the port and folder free.
    */
-  private static void processCommands(InputStream commands, InProcessBroker broker) {
+  private static void processCommands(
+      InputStream commands, InProcessBroker broker, LongConsumer answer) {
     // Evictions block on broker startup and client disconnects. Run them on a separate thread, so
     // that new accounts take effect immediately.
     ScheduledExecutorService evictions = Daemons.timer("evictions");
@@ -95,14 +103,22 @@ final class BrokerMain {
         evictions.schedule(
             broker::evict, BrokerLimits.SESSION_EXPIRY_SECONDS_MAX + 60L, TimeUnit.SECONDS);
     try {
-      int command = commands.read();
-      while (command == ChildProtocol.ADMIT) {
-        broker.updateAccounts(ChildProtocol.decodeAccess(commands));
-        evictions.execute(broker::evict);
-        command = commands.read();
-      }
-      if (command != ChildProtocol.STOP) {
-        halt(EXIT_ORPHANED);
+      for (int command = commands.read();
+          command != ChildProtocol.STOP;
+          command = commands.read()) {
+        switch (command) {
+          case ChildProtocol.ADMIT -> {
+            broker.updateAccounts(ChildProtocol.decodeAccess(commands));
+            evictions.execute(broker::evict);
+          }
+          case ChildProtocol.LEAVE ->
+              answer.accept(broker.beginLeave(ChildProtocol.decodeClientId(commands)));
+          case ChildProtocol.DISCONNECT_DEVICES -> {
+            broker.disconnectDevices();
+            answer.accept(0);
+          }
+          default -> halt(EXIT_ORPHANED);
+        }
       }
     } catch (IOException e) {
       halt(EXIT_ORPHANED);

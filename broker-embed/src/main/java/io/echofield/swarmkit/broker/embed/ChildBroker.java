@@ -138,6 +138,20 @@ public final class ChildBroker implements LocalBroker {
   }
 
   @Override
+  public long beginLeave(String clientId) {
+    return child().map(child -> child.beginLeave(clientId)).orElse(0L);
+  }
+
+  @Override
+  public void disconnectDevices() {
+    child().ifPresent(ChildProcess::disconnectDevices);
+  }
+
+  private synchronized Optional<ChildProcess> child() {
+    return Optional.ofNullable(supervisor).map(ChildSupervisor::currentChild);
+  }
+
+  @Override
   public void stop() {
     ChildSupervisor ending;
     synchronized (this) {

@@ -19,8 +19,10 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -37,6 +39,8 @@ import org.slf4j.LoggerFactory;
  */
 final class ChildProcess {
   private static final long DRAIN_TIMEOUT_MILLIS = 500;
+  private static final long LEAVE_TIMEOUT_MILLIS = 1_000;
+  private static final long DEVICES_TIMEOUT_MILLIS = 6_000;
   private static final Logger LOG = LoggerFactory.getLogger(ChildBroker.class);
 
   private final Process process;
@@ -44,6 +48,7 @@ final class ChildProcess {
   private final LastLines lastLines = new LastLines();
   private final Map<String, List<String>> droppedTopicsByAccount = new ConcurrentHashMap<>();
   private final CompletableFuture<BrokerEndpoints> ready = new CompletableFuture<>();
+  private final Queue<CompletableFuture<Long>> answers = new ConcurrentLinkedQueue<>();
 
   /** A description of the startup step that the child is waiting for. */
   private volatile String startupStep = "its process";
@@ -136,6 +141,31 @@ final class ChildProcess {
     } catch (IOException e) {
       lastLines.add("cannot send accounts: " + e.getMessage());
     }
+  }
+
+  long beginLeave(String clientId) {
+    return ask(LEAVE_TIMEOUT_MILLIS, ChildProtocol.encodeLeave(clientId));
+  }
+
+  void disconnectDevices() {
+    long unused = ask(DEVICES_TIMEOUT_MILLIS, (byte) ChildProtocol.DISCONNECT_DEVICES);
+  }
+
+  /** Returns the answer to a command; 0 if the child is starting, has ended or takes too long. */
+  private long ask(long timeoutMillis, byte... command) {
+    if (!ready.isDone()) {
+      return 0;
+    }
+    CompletableFuture<Long> answer = new CompletableFuture<>();
+    try {
+      synchronized (answers) {
+        answers.add(answer);
+        send(command);
+      }
+    } catch (IOException e) {
+      return 0;
+    }
+    return answer.completeOnTimeout(0L, timeoutMillis, TimeUnit.MILLISECONDS).join();
   }
 
   /** Blocks until the child has ended and returns its exit code (128 + signal if it was killed). */
@@ -264,7 +294,10 @@ final class ChildProcess {
     dropped.ifPresent(this::onDropped);
     var missed = ChildProtocol.parseMissed(line);
     missed.ifPresent(entry -> onMissed.accept(entry.getKey(), entry.getValue()));
+    Optional<Long> answer = ChildProtocol.parseAnswer(line);
+    answer.ifPresent(number -> answers.remove().complete(number));
     if (listening.isEmpty()
+        && answer.isEmpty()
         && failed.isEmpty()
         && step.isEmpty()
         && closed.isEmpty()

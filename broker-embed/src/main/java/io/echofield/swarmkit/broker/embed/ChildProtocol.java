@@ -33,6 +33,11 @@ final class ChildProtocol {
   static final int STOP = 'S';
   static final int ADMIT = 'A';
 
+  // The child answers each of these with a line `answer NUMBER`, in their order.
+  static final int LEAVE = 'L';
+  static final int DISCONNECT_DEVICES = 'D';
+
+  private static final String ANSWER_PREFIX = "swarmkit-broker answer ";
   private static final String AWAITS_PREFIX = "swarmkit-broker awaits ";
   private static final String CLOSED_PREFIX = "swarmkit-broker closed ";
   private static final String DROPPED_PREFIX = "swarmkit-broker dropped ";
@@ -94,6 +99,30 @@ final class ChildProtocol {
           out.writeByte(ADMIT);
           AccessCodec.write(out, access);
         });
+  }
+
+  static byte[] encodeLeave(String clientId) {
+    return toBytes(
+        out -> {
+          out.writeByte(LEAVE);
+          out.writeUTF(clientId);
+        });
+  }
+
+  /** Reads the client ID that follows {@link #LEAVE}. */
+  static String decodeClientId(InputStream stream) throws IOException {
+    return new DataInputStream(stream).readUTF();
+  }
+
+  static byte[] encodeAnswer(long number) {
+    return line(ANSWER_PREFIX + number);
+  }
+
+  /** Returns the number of an {@code answer} line; empty for any other line. */
+  static Optional<Long> parseAnswer(String line) {
+    return line.startsWith(ANSWER_PREFIX)
+        ? Optional.of(Long.valueOf(line.substring(ANSWER_PREFIX.length())))
+        : Optional.empty();
   }
 
   /** Reads the table that follows {@link #ADMIT}. */

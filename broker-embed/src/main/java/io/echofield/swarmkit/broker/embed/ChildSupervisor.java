@@ -319,7 +319,7 @@ final class ChildSupervisor {
     return stopSignal.getCount() == 0;
   }
 
-  private synchronized ChildProcess currentChild() {
+  synchronized ChildProcess currentChild() {
     return child;
   }
 }

@@ -49,6 +49,10 @@ final class ExpectedSubscribers {
     }
   }
 
+  synchronized boolean hasAny() {
+    return expected > 0 || !subscribed.isEmpty();
+  }
+
   synchronized void onLogin(String clientId) {
     absentSinceByClient.remove(clientId);
   }

@@ -47,6 +47,7 @@ public final class InProcessBroker implements LocalBroker {
   private final Consumer<String> stepListener;
   private final Consumer<DroppedTopic> dropListener;
   private final BiConsumer<String, MissedMessages> missListener;
+  private final Qos0Deliveries deliveries = new Qos0Deliveries();
 
   /**
    * Lock for the account table. It is held only briefly, even while the broker starts or removes
@@ -125,6 +126,7 @@ public final class InProcessBroker implements LocalBroker {
             new UnstoredAcknowledgements(folders, inMemory),
             new DropLog(dropListener, LinkThread::monoMillis),
             new ExpectedSubscribers(folders.subscribersFile()),
+            deliveries,
             missListener);
     folders.prepare();
     requested.requireFree();
@@ -188,11 +190,28 @@ public final class InProcessBroker implements LocalBroker {
     }
   }
 
+  Qos0Deliveries deliveries() {
+    return deliveries;
+  }
+
+  @Override
+  public long beginLeave(String clientId) {
+    return deliveries.beginLeave(ClientIds.ofTool(BrokerAccess.AGENT_ACCOUNT, clientId));
+  }
+
+  @Override
+  public synchronized void disconnectDevices() {
+    if (runningBroker != null) {
+      runningBroker.extension().disconnectDevices();
+    }
+  }
+
   @Override
   public synchronized void stop() {
     if (runningBroker == null) {
       return;
     }
+    disconnectDevices();
     EmbeddedHiveMQ broker = runningBroker.broker();
     runningBroker.loginTimer().shutdownNow();
     runningBroker = null;

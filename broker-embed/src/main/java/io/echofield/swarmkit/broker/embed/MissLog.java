@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Reports the messages that the agent's own subscribers have missed. It reads HiveMQ's event log,
@@ -28,6 +29,8 @@ final class MissLog extends AppenderBase<ILoggingEvent> {
   private final BiConsumer<String, MissedMessages> output;
   private final Map<String, MissedMessages> unreportedByClient = new ConcurrentHashMap<>();
 
+  private volatile Consumer<String> qos0Listener = clientId -> {};
+
   private MissLog(BiConsumer<String, MissedMessages> output) {
     this.output = output;
   }
@@ -43,6 +46,11 @@ final class MissLog extends AppenderBase<ILoggingEvent> {
     return log;
   }
 
+  /** Sets who gets the client's ID whenever HiveMQ drops a message at QoS 0 for the agent. */
+  void onQos0Dropped(Consumer<String> listener) {
+    qos0Listener = listener;
+  }
+
   @Override
   protected void append(ILoggingEvent event) {
     Object[] values = event.getArgumentArray();
@@ -51,17 +59,23 @@ final class MissLog extends AppenderBase<ILoggingEvent> {
         && ClientIds.isAgent(clientId)
         && !PREVENTED.equals(values[3])) {
       count(clientId, new MissedMessages(1, 0, String.valueOf(values[1])));
+      if (values[2].equals(0)) {
+        qos0Listener.accept(clientId);
+      }
     }
   }
 
   /** Adds to the next report. {@code clientId} includes the prefix of {@link ClientIds}. */
   void count(String clientId, MissedMessages missed) {
     if (unreportedByClient.merge(clientId, missed, MissedMessages::plus).equals(missed)) {
-      CompletableFuture.delayedExecutor(REPORT_MILLIS, TimeUnit.MILLISECONDS)
-          .execute(
-              () ->
-                  output.accept(
-                      ClientIds.withoutPrefix(clientId), unreportedByClient.remove(clientId)));
+      CompletableFuture.delayedExecutor(REPORT_MILLIS, TimeUnit.MILLISECONDS).execute(this::flush);
+    }
+  }
+
+  /** Reports what has been counted. */
+  synchronized void flush() {
+    for (String clientId : unreportedByClient.keySet()) {
+      output.accept(ClientIds.withoutPrefix(clientId), unreportedByClient.remove(clientId));
     }
   }
 }

@@ -54,6 +54,11 @@ record NodeTopics(String root) {
     return kind.equals(LEDGER) ? Optional.of(levels.get(3)) : Optional.empty();
   }
 
+  /** Returns the filter that matches the health of all nodes. */
+  String allHealth() {
+    return root + "/" + HEALTH + "/+";
+  }
+
   private static List<String> levels(String topic) {
     return List.of(topic.split("/", -1));
   }

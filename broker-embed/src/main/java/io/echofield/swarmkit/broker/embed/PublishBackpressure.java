@@ -5,6 +5,7 @@ import com.hivemq.mqtt.message.QoS;
 import com.hivemq.mqtt.message.puback.PUBACK;
 import com.hivemq.mqtt.message.publish.PUBLISH;
 import com.hivemq.mqtt.message.pubrec.PUBREC;
+import io.echofield.swarmkit.link.LinkThread;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -36,6 +37,8 @@ final class PublishBackpressure extends ChannelDuplexHandler {
   private final Map<Integer, Integer> bytesById = new HashMap<>();
 
   private final AtomicInteger unconfirmedDeliveries = new AtomicInteger();
+  private volatile long resumedMillis = Long.MIN_VALUE;
+  private volatile boolean idle = true;
   private int pendingBytes;
   private boolean paused;
 
@@ -47,6 +50,11 @@ final class PublishBackpressure extends ChannelDuplexHandler {
   /** Whether HiveMQ keeps messages in RAM that the tool has not acknowledged. Thread-safe. */
   boolean awaitsAcknowledgements() {
     return unconfirmedDeliveries.get() > 0;
+  }
+
+  /** Whether no message is unfinished, and reading has not stopped since then. Thread-safe. */
+  boolean isIdleSince(long monoMillis) {
+    return idle && resumedMillis < monoMillis;
   }
 
   /** Takes the place of HiveMQ's flow control handler, which only MQTT 5 connections have. */
@@ -100,6 +108,7 @@ final class PublishBackpressure extends ChannelDuplexHandler {
   }
 
   private void begin(int payloadBytes) {
+    idle = false;
     pendingBytes += Math.max(MESSAGE_BYTES_MIN, payloadBytes);
     if (pendingBytes >= PENDING_BYTES_MAX) {
       paused = true;
@@ -112,7 +121,9 @@ final class PublishBackpressure extends ChannelDuplexHandler {
     pendingBytes = Math.max(0, pendingBytes - Math.max(MESSAGE_BYTES_MIN, payloadBytes));
     if (paused && pendingBytes < PENDING_BYTES_MAX) {
       paused = false;
+      resumedMillis = LinkThread.monoMillis();
       channel.config().setAutoRead(true);
     }
+    idle = pendingBytes == 0;
   }
 }

@@ -31,6 +31,8 @@ final class ToolMessagePacer {
 
   private final AgentBacklogs backlogs;
   private final ExpectedSubscribers expected;
+  private final Qos0Deliveries deliveries;
+  private final Devices devices;
   private final Supplier<BrokerInternals> internals;
   private final RetainedMessageStore retained;
   private final BiConsumer<String, MissedMessages> misses;
@@ -41,18 +43,22 @@ final class ToolMessagePacer {
   ToolMessagePacer(
       AgentBacklogs backlogs,
       ExpectedSubscribers expected,
+      Qos0Deliveries deliveries,
+      Devices devices,
       Supplier<BrokerInternals> internals,
       RetainedMessageStore retained,
       BiConsumer<String, MissedMessages> misses) {
     this.backlogs = backlogs;
     this.expected = expected;
+    this.deliveries = deliveries;
+    this.devices = devices;
     this.internals = internals;
     this.retained = retained;
     this.misses = misses;
   }
 
-  void pace(PublishPacket message, PublishAuthorizerOutput output) {
-    BooleanSupplier mayPass = () -> tryPass(message);
+  void pace(String sender, PublishPacket message, PublishAuthorizerOutput output) {
+    BooleanSupplier mayPass = () -> tryPass(sender, message);
     if (message.getRetain() && message.getQos() == Qos.AT_MOST_ONCE) {
       // No acknowledgement shows how far the store is, but it answers a read after earlier writes.
       Async<?> held = output.async(TIMEOUT);
@@ -65,22 +71,34 @@ final class ToolMessagePacer {
     }
   }
 
-  private boolean tryPass(PublishPacket message) {
+  private boolean tryPass(String sender, PublishPacket message) {
     BrokerInternals broker = internals.get();
     long now = LinkThread.monoMillis();
-    if (expected.areMissing(now)) {
-      return false;
-    }
+    boolean starting = !devices.isStopping() && expected.areMissing(now);
     List<String> subscribers = broker.agentSubscribers(message.getTopic());
+    if (!subscribers.isEmpty()) {
+      devices.onMessage(sender, now);
+    }
+
+    // No subscriber may begin to leave between the check and the count.
+    synchronized (deliveries) {
+      return !starting && tryQueue(message, subscribers, now);
+    }
+  }
+
+  private boolean tryQueue(PublishPacket message, List<String> subscribers, long now) {
+    List<String> atQos0 = message.getQos() == Qos.AT_MOST_ONCE ? subscribers : List.of();
     // HiveMQ queues nothing at QoS 0 for a session whose client is away, and does not report that.
     List<String> absent =
-        message.getQos() == Qos.AT_MOST_ONCE
-            ? subscribers.stream().filter(id -> broker.loggedIn(id).isEmpty()).toList()
-            : List.of();
-    if (absent.stream().anyMatch(id -> expected.isAwaited(id, now))
-        || !backlogs.tryAdd(subscribers, AccessAuthorizer.payloadBytes(message), now)) {
+        atQos0.stream()
+            .filter(id -> deliveries.isLeaving(id) || internals.get().loggedIn(id).isEmpty())
+            .toList();
+    List<String> present = subscribers.stream().filter(id -> !absent.contains(id)).toList();
+    if ((!devices.isStopping() && absent.stream().anyMatch(id -> expected.isAwaited(id, now)))
+        || !backlogs.tryAdd(present, AccessAuthorizer.payloadBytes(message), now)) {
       return false;
     }
+    atQos0.stream().filter(present::contains).forEach(deliveries::onQueued);
     absent.forEach(id -> misses.accept(id, new MissedMessages(1, 0, message.getTopic())));
     return true;
   }

@@ -89,6 +89,27 @@ class MissedMessagesIT {
   }
 
   @Test
+  void aLeavingAgentLearnsWhatIsUnderWayAndGetsTheRestAfterItsReturn() throws Exception {
+    BareClient agent = agent("leaving");
+    try (BareClient device = device()) {
+      for (int i = 0; i < 1_000; i++) {
+        device.publish("leaving/allowed", i, 0, false);
+      }
+      long underWay = broker.beginLeave("leaving");
+      for (int i = 0; i < 1_000; i++) {
+        if (i == underWay) {
+          leave(agent);
+          agent = new BareClient(port, BrokerAccess.AGENT_ACCOUNT, "leaving");
+        }
+        assertThat(agent.receive().bytes()).isEqualTo(i);
+      }
+    } finally {
+      agent.close();
+    }
+    assertThat(broker.takeMissed("leaving")).isEmpty();
+  }
+
+  @Test
   void aLongTopicIsCountedButNotADeniedOne() throws Exception {
     String topic = "long/allowed/" + "x".repeat(128);
     agent("long").close();

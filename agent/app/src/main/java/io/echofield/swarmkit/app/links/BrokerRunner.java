@@ -127,6 +127,14 @@ final class BrokerRunner implements AutoCloseable {
     return broker.takeMissed(clientId);
   }
 
+  long beginLeave(String clientId) {
+    return broker.beginLeave(clientId);
+  }
+
+  void disconnectDevices() {
+    broker.disconnectDevices();
+  }
+
   /** Returns a human-readable status, such as {@code 127.0.0.1:1883 running}. */
   String statusText() {
     return statusText;

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.broker.MissedMessages;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Holds an agent's broker while its node restarts, so that members keep their links. Thread-safe.
@@ -16,6 +17,9 @@ public final class BrokerSlot {
 
   /** Written under this object's monitor, which is held for seconds while a broker stops. */
   private volatile Optional<BrokerRunner> runner = Optional.empty();
+
+  /** The last broker that was stopped, which has counted the messages that it still held. */
+  private volatile Optional<BrokerRunner> former = Optional.empty();
 
   @GuardedBy("this")
   private String agentPassword = "";
@@ -44,12 +48,26 @@ public final class BrokerSlot {
   }
 
   Optional<MissedMessages> takeMissed(String clientId) {
-    return runner.flatMap(held -> held.takeMissed(clientId));
+    return Stream.concat(former.stream(), runner.stream())
+        .flatMap(held -> held.takeMissed(clientId).stream())
+        .reduce(MissedMessages::plus);
+  }
+
+  long beginLeave(String clientId) {
+    return runner.map(held -> held.beginLeave(clientId)).orElse(0L);
+  }
+
+  /**
+   * Ends the intake from devices. Call it before a stop, while the node still reads their messages.
+   */
+  public void disconnectDevices() {
+    runner.ifPresent(BrokerRunner::disconnectDevices);
   }
 
   /** Stops the broker, if there is one, and returns when its ports and its folder are free. */
   public synchronized void stop() {
     runner.ifPresent(BrokerRunner::close);
+    former = runner.or(() -> former);
     runner = Optional.empty();
   }
 }

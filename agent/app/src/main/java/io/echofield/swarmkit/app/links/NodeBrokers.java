@@ -70,6 +70,11 @@ public final class NodeBrokers implements MachineBrokers {
   }
 
   @Override
+  public long beginLeave(String clientId) {
+    return slot.beginLeave(clientId);
+  }
+
+  @Override
   public List<String> ownTopicPrefixes() {
     return Stream.concat(
             Stream.of(""),

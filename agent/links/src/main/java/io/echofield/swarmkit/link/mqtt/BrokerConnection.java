@@ -193,8 +193,8 @@ interface BrokerConnection {
     void onMessage(String topic, byte[] payload, boolean retained);
 
     /**
-     * Receives a message with the action that acknowledges it, which only a persistent session
-     * needs.
+     * Receives a message above QoS 0 with the action that acknowledges it, which only a persistent
+     * session needs.
      */
     default void onMessage(String topic, byte[] payload, boolean retained, Runnable acknowledge) {
       onMessage(topic, payload, retained);

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Subscribes at QoS 1 with a persistent session, so that the broker keeps each message until the
@@ -42,6 +43,7 @@ public final class DurableSubscriber implements AutoCloseable {
   private final Semaphore freeBytes = new Semaphore(QUEUE_BYTES_MAX);
   private final Semaphore wakeUps = new Semaphore(0);
 
+  private final AtomicLong qos0Count = new AtomicLong();
   private volatile boolean connected;
   private volatile List<String> subscribed;
   private volatile Optional<String> failure = Optional.of("not connected yet");
@@ -93,6 +95,16 @@ public final class DurableSubscriber implements AutoCloseable {
     Optional<Received> next = Optional.ofNullable(queue.poll());
     next.ifPresent(received -> freeBytes.release(received.message().packetBytes()));
     return next;
+  }
+
+  /** Returns how many messages at QoS 0 have arrived for {@link #poll} on the latest connection. */
+  public long qos0Count() {
+    return qos0Count.get();
+  }
+
+  /** Returns how many messages wait for {@link #poll}. */
+  public int waitingCount() {
+    return queue.size();
   }
 
   /** Returns why the subscription is not active; empty if it is. */
@@ -209,12 +221,14 @@ public final class DurableSubscriber implements AutoCloseable {
     private volatile Optional<String> endReason = Optional.empty();
 
     Inbox(BrokerConnection connection) {
+      qos0Count.set(0);
       skipsRetained = connection instanceof Mqtt3Connection && subscribed.containsAll(filters);
     }
 
     @Override
     public void onMessage(String topic, byte[] payload, boolean retained) {
       onMessage(topic, payload, retained, () -> {});
+      qos0Count.incrementAndGet();
     }
 
     @Override

@@ -336,9 +336,14 @@ final class Mqtt5Connection implements BrokerConnection {
 
     @Override
     public void messageArrived(String topic, MqttMessage message) {
+      byte[] payload = socket.restore(message.getPayload());
+      if (message.getQos() == 0) {
+        listener.onMessage(topic, payload, message.isRetained());
+        return;
+      }
       listener.onMessage(
           topic,
-          socket.restore(message.getPayload()),
+          payload,
           message.isRetained(),
           () ->
               Paho.acknowledge(

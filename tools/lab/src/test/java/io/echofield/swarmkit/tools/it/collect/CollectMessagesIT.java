@@ -276,6 +276,32 @@ class CollectMessagesIT {
     assertThat(reader.poll()).isEmpty();
   }
 
+  @Test
+  void aStopLosesNothingOfABurstAtQos0() throws Exception {
+    int port = FreePort.find();
+    fleet.join(STATION, "collect: [{topics: ['sensors/#']}]\n", hubLink());
+    editStation("collect:", "broker: {enabled: true, port: " + port + "}\ncollect:");
+    fleet.stop(BASE);
+    fleet.start(STATION);
+    String password =
+        fleet
+            .agent(STATION)
+            .api()
+            .call("broker.account.add", Map.of("name", "tank", "write", List.of("sensors/#")))
+            .orRefuse()
+            .text("password");
+    awaitRow(STATION, row -> row.text().equals("up to date"));
+
+    String command = "mosquitto_pub -h 127.0.0.1 -t sensors/tank -m 1 --repeat 1000 -u tank -P ";
+    Process sensor =
+        new ProcessBuilder((command + password + " -p " + port).split(" ", -1)).start();
+    assertThat(Waits.awaitExit(sensor, TIMEOUT)).isTrue();
+    fleet.stop(STATION);
+    fleet.start(STATION);
+
+    awaitWaiting(1_000);
+  }
+
   private void spoolOneAndStop() throws Exception {
     fleet.awaitAll();
     awaitMessages("door open retained");

@@ -240,9 +240,14 @@ final class MessageSpool implements Closeable {
     syncSoon();
   }
 
-  private void beginSegment() throws IOException {
+  /** Syncs and closes the current segment. The next message begins a new one. */
+  void endSegment() throws IOException {
     sync();
     close();
+  }
+
+  private void beginSegment() throws IOException {
+    endSegment();
     deleteReleased();
     measureCapacity();
     while (!segments.isEmpty() && diskBytes() + SpoolSegment.FULL_BYTES > capacityBytes) {

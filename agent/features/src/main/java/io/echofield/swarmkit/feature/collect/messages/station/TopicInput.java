@@ -134,8 +134,10 @@ public final class TopicInput implements SourceInput {
       ended.source().close();
       try (TopicSubscription subscription = ended.subscription();
           MessageSpool spool = ended.spool()) {
-        spool.sync();
+        // The interrupt of a stop may have closed the open segment, so the rest gets a new one.
+        spool.endSegment();
         subscription.finish();
+        spool.sync();
       }
     }
   }

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.feature.collect.messages.station;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.echofield.swarmkit.broker.MissedMessages;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.io.FileTree;
@@ -10,6 +12,7 @@ import io.echofield.swarmkit.link.mqtt.DurableSubscriber;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +38,11 @@ final class TopicSubscription implements AutoCloseable {
 
   private static final long WRITE_RETRY_MILLIS = 30_000;
 
+  /** Time for the messages under way at a stop, which waits 2 s for a source. */
+  private static final long FINISH_MILLIS_MAX = 1_200;
+
+  private static final Duration FINISH_POLL = Duration.ofMillis(5);
+
   private final TopicSetting source;
   private final MachineBrokers brokers;
   private final String clientId;
@@ -46,6 +54,7 @@ final class TopicSubscription implements AutoCloseable {
   private final CompletableFuture<MqttLinkSettings> broker;
 
   private Optional<DurableSubscriber> subscriber = Optional.empty();
+  private Optional<DurableSubscriber.Received> unspooled = Optional.empty();
   private OptionalLong downMillis = OptionalLong.empty();
   private Optional<IOException> writeError = Optional.empty();
   private long retryMillis = Long.MIN_VALUE;
@@ -111,6 +120,9 @@ final class TopicSubscription implements AutoCloseable {
         drain(subscriber.get());
       }
     } catch (IOException e) {
+      if (Thread.currentThread().isInterrupted()) {
+        return Optional.empty(); // The source is stopping, and finish() writes the message again.
+      }
       // The broker keeps the messages meanwhile, and the backlog can still leave.
       writeError = Optional.of(e);
       retryMillis = now + WRITE_RETRY_MILLIS;
@@ -128,23 +140,59 @@ final class TopicSubscription implements AutoCloseable {
     long now = LinkThread.monoMillis();
     filters.setSubscribed(from.failure().isEmpty(), now);
     for (int i = 0; i < STEP_MESSAGES_MAX; i++) {
-      Optional<DurableSubscriber.Received> next = from.poll();
-      if (next.isEmpty()) {
+      if (!spoolNext(from)) {
         filters.onDrained(now);
         return;
       }
-      intake.accept(next.get().message(), wallClock.getAsLong());
-      filters.onSpooled(next.get().message().retained());
-      next.get().acknowledge().run();
       activeMillis = now;
       writeError = Optional.empty();
     }
     wake.run();
   }
 
-  /** Saves what an interrupted step has left unsaved. */
+  /** Returns false if no message has arrived. */
+  private boolean spoolNext(DurableSubscriber from) throws IOException {
+    unspooled = unspooled.or(from::poll);
+    if (unspooled.isEmpty()) {
+      return false;
+    }
+    DurableSubscriber.Received next = unspooled.get();
+    intake.accept(next.message(), wallClock.getAsLong());
+    unspooled = Optional.empty();
+    filters.onSpooled(next.message().retained());
+    next.acknowledge().run();
+    return true;
+  }
+
+  /**
+   * Spools or counts the messages under way, and saves what an interrupted step has left unsaved.
+   */
   void finish() throws IOException {
+    if (subscriber.isPresent()) {
+      spoolRest(subscriber.get());
+    }
+    brokers.takeMissed(clientId).ifPresent(intake::count);
     filters.finish();
+  }
+
+  /** No broker sends a message at QoS 0 again. Only the embedded one says how many are to come. */
+  private void spoolRest(DurableSubscriber from) throws IOException {
+    long endMillis = LinkThread.monoMillis() + FINISH_MILLIS_MAX;
+    long total =
+        source.broker().isEmpty() && from.failure().isEmpty() ? brokers.beginLeave(clientId) : 0;
+    while (from.qos0Count() < total && LinkThread.monoMillis() < endMillis) {
+      if (!spoolNext(from)) {
+        Uninterruptibles.sleepUninterruptibly(FINISH_POLL);
+      }
+    }
+    long missing = total - from.qos0Count();
+    int left = from.waitingCount() + (unspooled.isPresent() ? 1 : 0);
+    while (left > 0 && spoolNext(from)) {
+      left--;
+    }
+    if (missing > 0) {
+      intake.count(new MissedMessages(missing, 0, String.join(" ", source.topics())));
+    }
   }
 
   private Optional<String> brokerFailure(long now) {
@@ -162,6 +210,7 @@ final class TopicSubscription implements AutoCloseable {
   @Override
   public void close() {
     subscriber.ifPresent(DurableSubscriber::close);
+    unspooled = Optional.empty();
     subscriber = Optional.empty();
   }
 }
