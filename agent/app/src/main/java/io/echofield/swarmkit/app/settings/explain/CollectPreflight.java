@@ -37,9 +37,10 @@ public final class CollectPreflight {
       if (source instanceof FolderSetting folder) {
         filterFault(folder).ifPresent(fault -> warn.accept(key, key + ": " + fault));
         folderFault(folder).ifPresent(fault -> warn.accept(key, key + ": " + fault));
-      } else if (source instanceof TopicSetting topics
-          && topics.broker().isEmpty()
-          && !settings.broker().enabled()) {
+      } else if (source instanceof TopicSetting topics && topics.broker().isPresent()) {
+        Preflight.checkBrokerFiles(topics.broker().get())
+            .forEach(fault -> warn.accept(key, key + ": " + fault));
+      } else if (!settings.broker().enabled()) {
         warn.accept(
             key,
             key

@@ -22,6 +22,7 @@ import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
 import io.echofield.swarmkit.remedy.host.CleanableFolder;
 import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import io.echofield.swarmkit.security.UnixPermissions;
+import io.echofield.swarmkit.setting.BrokerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -220,8 +221,22 @@ public final class Preflight {
   private static Optional<String> checkClientFiles(LinkSetting link) {
     Client client = LinkSecrets.client(link);
     return Stream.concat(client.certificate().stream(), client.key().stream())
-        .filter(file -> !Files.isReadable(file))
-        .findFirst()
+        .flatMap(file -> checkReadable(file).stream())
+        .findFirst();
+  }
+
+  /** Returns why the files in the address of a sensor's broker are unusable. */
+  static List<String> checkBrokerFiles(BrokerAddress broker) {
+    return Stream.of(
+            broker.passwordFile().flatMap(Preflight::checkPasswordFile),
+            broker.caFile().flatMap(Preflight::checkReadable))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Optional<String> checkReadable(Path path) {
+    return Optional.of(path)
+        .filter(file -> !Files.isReadable(file) || Files.isDirectory(file))
         .map(
             file ->
                 Files.exists(file)

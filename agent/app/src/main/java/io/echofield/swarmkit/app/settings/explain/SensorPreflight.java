@@ -29,7 +29,7 @@ final class SensorPreflight {
     for (NamedCheck check : checks.named()) {
       if (check.subject() instanceof MqttSensor sensor) {
         String key = HostChecks.keyOf(check);
-        brokerError(sensor, settings).ifPresent(why -> warn.accept(key, check.name() + ": " + why));
+        brokerErrors(sensor, settings).forEach(why -> warn.accept(key, check.name() + ": " + why));
         if (checks.readings().isEmpty() && !checks.namedReadings().contains(check.name())) {
           warn.accept(
               key,
@@ -53,16 +53,16 @@ final class SensorPreflight {
     }
   }
 
-  private static Optional<String> brokerError(MqttSensor sensor, Settings settings) {
+  private static List<String> brokerErrors(MqttSensor sensor, Settings settings) {
     Optional<BrokerAddress> broker = sensor.source().broker();
     if (broker.isPresent()) {
-      return broker.get().passwordFile().flatMap(Preflight::checkPasswordFile);
+      return Preflight.checkBrokerFiles(broker.get());
     }
     try {
       Settings inForce = StoredSettings.read(new NodeFolders(settings.dataDir())).applyTo(settings);
-      return inForce.broker().enabled() ? Optional.empty() : Optional.of(MqttSensor.NO_BROKER);
+      return inForce.broker().enabled() ? List.of() : List.of(MqttSensor.NO_BROKER);
     } catch (AgentException e) {
-      return Optional.empty(); // The stored settings, which this user cannot read, may enable it.
+      return List.of(); // The stored settings, which this user cannot read, may enable it.
     }
   }
 

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a right configuration lacks on this machine. */
 @AlsoAsRoot
@@ -37,6 +39,23 @@ class PreflightTest {
             "echo_config.yaml:2:5: there is no password file "
                 + machine.work.resolve("missing")
                 + " on this machine; the link mast stays down until this is fixed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "collect: [{topics: [a], broker: '%s'}]",
+        "health: {checks: {mqtt: {tank: {topic: a, broker: '%s'}}}}"
+      })
+  void theMissingFilesOfASensorsBrokerAreReported(String config) {
+    String broker = "mqtts://me@mast?password_file=/ef-none/secret&ca_file=/ef-none/ca.pem";
+    assertThat(
+            new SettingsFixture(folder)
+                .file(config.formatted(broker))
+                .loaded(AgentFlags.none())
+                .obstacles())
+        .anyMatch(line -> line.contains("no password file /ef-none/secret"))
+        .anyMatch(line -> line.contains("no file /ef-none/ca.pem"));
   }
 
   @Test
