@@ -34,6 +34,15 @@ public enum SourceKind {
         : SourceSummary.getDefaultInstance();
   }
 
+  /** Returns the summary of a source that has not run yet. */
+  public SourceSummary startingSummary() {
+    return this == MESSAGES
+        ? SourceSummary.newBuilder()
+            .setMessages(MessageCounts.newBuilder().setNotSubscribed("starting"))
+            .build()
+        : emptySummary();
+  }
+
   /** Returns the word with which the names of its shipments begin. */
   public String cargo() {
     return cargo;

@@ -36,6 +36,9 @@ public record SourceRow(
     String text,
     Optional<List<CarrierRow>> carriers,
     Optional<Boolean> carried) {
+  /** The value of {@code waits} while a source gets no messages from its broker. */
+  public static final String NOT_SUBSCRIBED = "not_subscribed";
+
   private static final String NOT_REPORTED = "not_reported";
 
   /**
@@ -86,6 +89,7 @@ public record SourceRow(
         && losses.isEmpty()
         && !waits.equals(Optional.of("out_of_step"))
         && !waits.equals(Optional.of(NOT_REPORTED))
+        && !waits.equals(Optional.of(NOT_SUBSCRIBED))
         && waiting().orElse(0L) == 0;
   }
 }

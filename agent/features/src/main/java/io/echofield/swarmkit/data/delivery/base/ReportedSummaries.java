@@ -31,7 +31,8 @@ public final class ReportedSummaries {
     if (summary.hasMessages()) {
       shown
           .getMessagesBuilder()
-          .setTooLargeTopic(SourceFaults.printable(summary.getMessages().getTooLargeTopic()));
+          .setTooLargeTopic(SourceFaults.printable(summary.getMessages().getTooLargeTopic()))
+          .setNotSubscribed(SourceFaults.printable(summary.getMessages().getNotSubscribed()));
     }
     for (SourceFault fault : summary.getFaultsList()) {
       shown.addFaults(fault.toBuilder().setDetail(SourceFaults.printable(fault.getDetail())));

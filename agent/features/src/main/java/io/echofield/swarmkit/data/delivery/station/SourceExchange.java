@@ -28,7 +28,7 @@ public final class SourceExchange<T> {
   /** Interval at which an idle source checks the sink's position. */
   private static final long IDLE_REPORT_MILLIS = 6 * 3_600_000;
 
-  // Intervals at which a growing loss is reported.
+  // Intervals at which a growing loss, or a new reason for an interruption, is reported.
   private static final long LOSS_MILLIS = 5_000;
   private static final long COSTLY_LOSS_MILLIS = 3_600_000;
 
@@ -229,6 +229,12 @@ public final class SourceExchange<T> {
             != reported.getMessages().getTooLargeTopic().isEmpty()
         || !SourceFaults.kinds(summary).equals(SourceFaults.kinds(reported))) {
       return reportedMillis;
+    }
+    String interruption = summary.getMessages().getNotSubscribed();
+    // On a costly route, the beginning of an interruption waits until it is a fault.
+    if (!interruption.equals(reported.getMessages().getNotSubscribed())
+        && (interruption.isEmpty() || !base.orElseThrow().isCostly())) {
+      return reportedMillis + (interruption.isEmpty() ? 0 : LOSS_MILLIS);
     }
     if (!summary.getLossesList().equals(reported.getLossesList())) {
       return reportedMillis + (base.orElseThrow().isCostly() ? COSTLY_LOSS_MILLIS : LOSS_MILLIS);

@@ -61,7 +61,7 @@ public final class SourceRunner implements RunningSource {
     this.options = options;
     this.state = state;
     this.base = base;
-    this.summary = options.kind().emptySummary();
+    this.summary = options.kind().startingSummary();
     this.worker = new Worker("collect-" + options.name(), this::step, this::closeInput);
     this.input = inputs.apply(worker);
   }

@@ -112,7 +112,6 @@ public final class SourceList {
       Optional<List<CarrierRow>> carriers) {
     Optional<SourceSummary> summary =
         source.hasSummary() ? Optional.of(source.getSummary()) : Optional.empty();
-    CollectHold hold = SourceProblems.hold(source);
     boolean outdated =
         !present
             || (source.getSummary().getWaitingFiles() > 0
@@ -148,15 +147,27 @@ public final class SourceList {
         status.oldestAgeSeconds(source),
         Documents.knownTime(source.getLastArrival()),
         outdated ? Documents.knownTime(source.getReported()) : Optional.empty(),
-        hold == CollectHold.NOT_HELD
-            ? Optional.empty()
-            : Optional.of(hold.name().toLowerCase(Locale.ROOT)),
+        waits(source),
         codes.map(Reason.Code::word).toList(),
         losses.stream().map(loss -> loss.text() + "; ").collect(Collectors.joining())
             + state
             + tooLargeText(source),
         carriers,
         Documents.unlessFalse(source.hasCarried()));
+  }
+
+  private static Optional<String> waits(KnownSource source) {
+    CollectHold hold = SourceProblems.hold(source);
+    if (hold != CollectHold.NOT_HELD) {
+      return Optional.of(hold.name().toLowerCase(Locale.ROOT));
+    }
+    return interruption(source).isEmpty()
+        ? Optional.empty()
+        : Optional.of(SourceRow.NOT_SUBSCRIBED);
+  }
+
+  private static String interruption(KnownSource source) {
+    return source.getSummary().getMessages().getNotSubscribed();
   }
 
   /** Also names the files that stay behind, which no reading does. */
@@ -201,6 +212,8 @@ public final class SourceList {
   private static String progress(KnownSource source, boolean present) {
     if (!source.hasSummary()) {
       return "stopped";
+    } else if (!interruption(source).isEmpty()) {
+      return "not subscribed: " + interruption(source);
     } else if (source.getSummary().getWaitingFiles() == 0) {
       return SourceLoss.of(source).isEmpty() ? "up to date" : "nothing waits";
     } else if (source.hasCarried()) {

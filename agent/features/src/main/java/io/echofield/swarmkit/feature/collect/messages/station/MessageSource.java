@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.delivery.NoteSender;
+import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
 import io.echofield.swarmkit.data.delivery.station.Source;
 import io.echofield.swarmkit.data.delivery.station.SourceExchange;
@@ -53,6 +54,7 @@ final class MessageSource implements Source, AutoCloseable {
   private final SourceExchange<OfferedBatch> exchange;
 
   private Optional<SourceFault> intakeFault = Optional.empty();
+  private String interruption = "";
   private long nextBatchMillis;
   private long publishedEnd;
   private boolean arrived;
@@ -85,6 +87,11 @@ final class MessageSource implements Source, AutoCloseable {
     }
     exchange.setBase(contact);
     intakeFault = fault;
+  }
+
+  /** Sets why the source is not subscribed; empty if it is. */
+  void setInterruption(Optional<String> reason) {
+    interruption = SourceFaults.printable(reason.orElse(""));
   }
 
   /** Withdraws the offered batch, so that the next one has the corrected times. */
@@ -197,12 +204,13 @@ final class MessageSource implements Source, AutoCloseable {
     SourceSummary.Builder summary =
         summaries.from(first).setHold(first < spool.end() ? hold : CollectHold.NOT_HELD);
     intakeFault.ifPresent(summary::addFaults);
+    summary.getMessagesBuilder().setNotSubscribed(interruption);
     return summary.build();
   }
 
   @Override
   public long revision() {
-    return Objects.hash(spool.end(), spool.droppedCount());
+    return Objects.hash(spool.end(), spool.droppedCount(), interruption.isEmpty());
   }
 
   @Override

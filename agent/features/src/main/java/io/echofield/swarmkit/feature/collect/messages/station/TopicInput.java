@@ -78,6 +78,7 @@ public final class TopicInput implements SourceInput {
     MessageSpool spool = open.spool();
     open.corrections().observe(spool.stream(), spool.end());
     open.source().update(base, open.subscription().step());
+    open.source().setInterruption(open.subscription().interruption());
     if (open.corrections().pollChange()) {
       open.source().onClockSet();
     }

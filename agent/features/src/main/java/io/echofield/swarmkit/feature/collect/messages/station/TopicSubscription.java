@@ -195,16 +195,28 @@ final class TopicSubscription implements AutoCloseable {
     }
   }
 
-  private Optional<String> brokerFailure(long now) {
-    if (source.broker().isEmpty() && !brokers.hasEmbedded()) {
-      return Optional.of("it has no embedded broker");
+  /** Returns why the source is not subscribed, even if that is no fault yet. */
+  Optional<String> interruption() {
+    if (ended || writeError.isPresent()) {
+      return Optional.empty();
     }
-    Optional<String> failure =
-        subscriber
+    return lacksBroker()
+        ? Optional.of("it has no embedded broker")
+        : subscriber
             .map(DurableSubscriber::failure)
             .orElse(Optional.of("the embedded broker has not started"));
+  }
+
+  private boolean lacksBroker() {
+    return source.broker().isEmpty() && !brokers.hasEmbedded();
+  }
+
+  private Optional<String> brokerFailure(long now) {
+    Optional<String> failure = interruption();
     downMillis = failure.isEmpty() ? OptionalLong.empty() : OptionalLong.of(downMillis.orElse(now));
-    return now - downMillis.orElse(now) < GRACE_MILLIS ? Optional.empty() : failure;
+    return now - downMillis.orElse(now) < GRACE_MILLIS && !lacksBroker()
+        ? Optional.empty()
+        : failure;
   }
 
   @Override

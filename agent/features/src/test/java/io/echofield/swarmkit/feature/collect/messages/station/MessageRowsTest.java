@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.feature.collect.setting.RowLimit;
 import io.echofield.swarmkit.feature.collect.status.CollectStatus;
+import io.echofield.swarmkit.feature.collect.status.SourceList;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
@@ -58,6 +60,10 @@ class MessageRowsTest {
     return new CollectStatus("base", false, Map.of(), world.registry.all(), 0);
   }
 
+  private SourceRow row() {
+    return SourceList.of(status(), List.of(), source -> List.of()).get(0);
+  }
+
   private List<String> problems() {
     return status().problems("/collected").stream().map(reason -> reason.code().word()).toList();
   }
@@ -85,6 +91,20 @@ class MessageRowsTest {
     assertThat(world.rows()).isEqualTo(ids(0, 8));
     assertThat(unconfirmed()).isZero();
     assertThat(problems()).isEmpty();
+  }
+
+  @Test
+  void aSourceThatIsNotSubscribedIsNotUpToDate() {
+    send(1);
+    world.sender.setInterruption(Optional.of("wrong password"));
+    world.run(1_000);
+    assertThat(row().text()).isEqualTo("not subscribed: wrong password");
+    assertThat(row().isIdle()).isFalse();
+    assertThat(problems()).isEmpty();
+
+    world.sender.setInterruption(Optional.empty());
+    world.run(1_000);
+    assertThat(row().text()).isEqualTo("up to date");
   }
 
   @Test
