@@ -23,6 +23,11 @@ import java.util.zip.InflaterInputStream;
 public record MessageBatch(BatchOffer offer, Bytes content) {
   public static final int MESSAGES_MAX = 2_000;
 
+  /**
+   * Maximum number of overflows in a report. Earlier ones count as dropped, even if they arrived.
+   */
+  public static final int OVERFLOWS_MAX = 32;
+
   /** Maximum size, compressed or not. It exceeds that of a segment of the spool. */
   public static final int BYTES_MAX = 384 * 1_024;
 

@@ -138,7 +138,7 @@ public final class SourceList {
         source.getSource(),
         summary.filter(known -> !known.hasMessages()).map(SourceSummary::getWaitingFiles),
         ofMessages.map(SourceSummary::getWaitingFiles),
-        ofMessages.map(known -> known.getMessages().getDropped() + source.getRefusedMessages()),
+        ofMessages.map(known -> SourceProblems.droppedMessages(source)),
         summary.filter(known -> !known.hasMessages()).map(known -> SourceLoss.total(source)),
         losses.isEmpty()
             ? Optional.empty()

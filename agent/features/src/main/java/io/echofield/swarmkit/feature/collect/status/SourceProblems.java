@@ -68,6 +68,12 @@ public final class SourceProblems {
     return source.getSummary().hasMessages() ? source.getRows() : RowStatus.getDefaultInstance();
   }
 
+  /** Returns how many messages were refused, or dropped and not brought by a carrier after all. */
+  static long droppedMessages(KnownSource source) {
+    long dropped = source.getSummary().getMessages().getDropped();
+    return Math.max(0, dropped - source.getRows().getRecovered()) + source.getRefusedMessages();
+  }
+
   private static Optional<CollectReading> kind(SourceFault fault) {
     return switch (fault.getKind()) {
       case NOT_MOUNTED -> Optional.of(CollectReading.NOT_MOUNTED);

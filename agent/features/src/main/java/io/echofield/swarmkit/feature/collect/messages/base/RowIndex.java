@@ -2,11 +2,13 @@ package io.echofield.swarmkit.feature.collect.messages.base;
 
 import io.echofield.swarmkit.core.text.Tails;
 import io.echofield.swarmkit.data.delivery.FileLosses;
+import io.echofield.swarmkit.feature.collect.messages.MessageBatch;
 import io.echofield.swarmkit.wire.collect.BatchOffer;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.MessageCounts;
 import io.echofield.swarmkit.wire.collect.MessagePosition;
+import io.echofield.swarmkit.wire.collect.Overflow;
 import io.echofield.swarmkit.wire.collect.RowRange;
 import io.echofield.swarmkit.wire.collect.StoredRows;
 import java.util.ArrayList;
@@ -49,6 +51,19 @@ final class RowIndex {
 
   boolean hasRows(BatchOffer offer) {
     return missing(range(offer.getStream(), offer.getFirst(), offer.getEnd())).isEmpty();
+  }
+
+  /** Returns how many of the messages that a source has dropped certainly have rows. */
+  long recovered(MessageCounts counts) {
+    long total = 0;
+    for (Overflow overflow : Tails.last(counts.getOverflowsList(), MessageBatch.OVERFLOWS_MAX)) {
+      long absent =
+          missing(range(overflow.getStream(), overflow.getFirst(), overflow.getEnd())).stream()
+              .mapToLong(gap -> gap.getEnd() - gap.getFirst())
+              .sum();
+      total += Math.max(0, overflow.getCount() - absent);
+    }
+    return total;
   }
 
   private static boolean overlaps(RowRange range, RowRange stored) {

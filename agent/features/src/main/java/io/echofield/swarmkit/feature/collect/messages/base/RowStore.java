@@ -89,7 +89,10 @@ public final class RowStore {
       }
       index.loseBefore(source.getSummary().getMessages().getOldest(), publishedEnd, source);
       commit();
-      RowStatus.Builder status = RowStatus.newBuilder().addAllLosses(index.losses());
+      RowStatus.Builder status =
+          RowStatus.newBuilder()
+              .addAllLosses(index.losses())
+              .setRecovered(index.recovered(source.getSummary().getMessages()));
       try {
         files.requireWritable();
         quota.requireRoom();

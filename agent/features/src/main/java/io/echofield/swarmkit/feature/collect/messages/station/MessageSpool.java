@@ -13,6 +13,7 @@ import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.wire.collect.BatchOffer;
 import io.echofield.swarmkit.wire.collect.CollectedMessage;
 import io.echofield.swarmkit.wire.collect.MessagePosition;
+import io.echofield.swarmkit.wire.collect.Overflow;
 import io.echofield.swarmkit.wire.collect.SpoolCheckpoint;
 import java.io.Closeable;
 import java.io.IOException;
@@ -64,6 +65,7 @@ final class MessageSpool implements Closeable {
   // Durable. A segment ends where the next begins.
   private final NavigableMap<Long, SpoolSegment> segments = new TreeMap<>();
   private final SpoolCheckpoint.Builder state;
+  private final SpoolOverflows overflows;
   private long end = 1;
   private long bytes;
 
@@ -95,6 +97,7 @@ final class MessageSpool implements Closeable {
               .orElse(SpoolCheckpoint.getDefaultInstance())
               .toBuilder();
     }
+    overflows = new SpoolOverflows(tree, state.getDropped());
     long savedProduced = state.getProduced();
     tree.list("", path -> SpoolSegment.at(tree, path).ifPresent(this::add));
     if (!segments.isEmpty()) {
@@ -251,10 +254,13 @@ final class MessageSpool implements Closeable {
     deleteReleased();
     measureCapacity();
     while (!segments.isEmpty() && diskBytes() + SpoolSegment.FULL_BYTES > capacityBytes) {
-      long next = endOf(segments.firstEntry().getValue());
-      countDropped(next - oldest(), limitText());
+      SpoolSegment dropped = segments.firstEntry().getValue();
+      long first = oldest();
+      long next = endOf(dropped);
+      countDropped(next - first, limitText());
       state.setOldest(next);
       deleteReleased();
+      overflows.add(dropped.stream(), first, next);
     }
     SpoolSegment segment = new SpoolSegment(end, stream, 0);
     appending = Optional.of(tree.openToWrite(segment.path(), FileTree.PRIVATE));
@@ -275,6 +281,10 @@ final class MessageSpool implements Closeable {
         .setTooLarge(state.getTooLarge() + 1)
         .setTooLargeTopic(Utf8.clip(SourceFaults.printable(topic), NAMED_TOPIC_BYTES_MAX));
     syncSoon();
+  }
+
+  List<Overflow> overflows() {
+    return overflows.all();
   }
 
   long droppedCount() {

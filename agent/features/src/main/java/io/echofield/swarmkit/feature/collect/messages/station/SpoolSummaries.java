@@ -45,6 +45,7 @@ final class SpoolSummaries {
                     .setEnd(spool.end())
                     .setOldest(spool.oldest())
                     .setDropped(spool.droppedCount())
+                    .addAllOverflows(spool.overflows())
                     .setTooLargeTopic(state.getTooLargeTopic()));
     if (state.getDropped() > 0 && now - state.getLastDrop() < DROP_SHOWN_MILLIS) {
       summary.addFaults(

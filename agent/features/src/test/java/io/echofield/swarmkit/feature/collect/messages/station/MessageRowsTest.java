@@ -297,9 +297,25 @@ class MessageRowsTest {
     drive.visitStation(100);
     send(30, 50_000);
     assertThat(world.rows()).doesNotContain(1, 2);
+    assertThat(row().droppedMessages()).contains(33L - world.rows().size());
     drive.visitBase(100);
     assertThat(world.rows()).contains(1, 2);
+    assertThat(row().droppedMessages()).contains(33L - world.rows().size());
     assertThat(losses()).isEmpty();
+  }
+
+  @Test
+  void messagesThatWereDroppedBeforeTheirReceiptCameBackAreNotCounted() {
+    world.linkUp = false;
+    for (int trip = 0; trip < 3; trip++) {
+      world.produce(10, 50_000);
+      world.station.stop(false);
+      world.run(1);
+      carry();
+    }
+
+    assertThat(world.spool.droppedCount()).isPositive();
+    assertThat(row().droppedMessages()).contains(0L);
   }
 
   private void deliverOnlyTheSecondOfTwoBatches() {
