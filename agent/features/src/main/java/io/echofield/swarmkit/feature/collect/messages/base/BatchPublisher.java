@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
@@ -34,22 +35,35 @@ final class BatchPublisher {
   /** The position is written after this many messages, so a killed base repeats no more. */
   private static final int GROUP_MESSAGES_MAX = 250;
 
+  // A broker that denies messages is tried again after as long as it has failed, within these
+  // limits.
+  private static final long RETRY_MILLIS_MIN = 1_000;
+  private static final long RETRY_MILLIS_MAX = 300_000;
+
   private final SourceKey key;
   private final FileTree tree;
   private final MessageOutlet outlet;
   private final SourceRegistry registry;
   private final LongSupplier clock;
   private final PublishedPositions positions;
+  private final boolean hasRows;
+  private Optional<Failure> failure = Optional.empty();
   private long offeredStream;
   private long nextSyncMillis = Long.MIN_VALUE;
 
+  /** A failure of the broker, when it began, and until when it is taken to last. */
+  private record Failure(String reason, long sinceMillis, long retryMillis) {}
+
+  /** With {@code hasRows}, a failed broker causes no exception; see {@link #failure}. */
   BatchPublisher(
       SourceKey key,
       FileTree tree,
       MessageOutlet outlet,
       SourceRegistry registry,
-      LongSupplier clock)
+      LongSupplier clock,
+      boolean hasRows)
       throws IOException {
+    this.hasRows = hasRows;
     this.key = key;
     this.tree = tree;
     this.outlet = outlet;
@@ -70,37 +84,56 @@ final class BatchPublisher {
     return positions.covers(offer);
   }
 
-  /**
-   * Takes note of an offer, and returns whether its content is needed. Throws if it is, but the
-   * broker is away.
-   */
-  boolean consider(BatchOffer offer) throws IOException {
-    offeredStream = offer.getStream();
-
-    if (!positions.needs(offer)) {
-      return false;
-    }
-    outlet.requireConnection();
-    return true;
+  /** Returns why nothing can be published now; empty if it is worth trying. */
+  Optional<String> failure() throws IOException {
+    boolean lasts =
+        failure.isPresent() && (clock.getAsLong() < failure.get().retryMillis() || !isConnected());
+    return lasts ? failure.map(Failure::reason) : Optional.empty();
   }
 
-  /** Publishes the new messages of a batch if it is their turn, and returns whether it was. */
+  private boolean isConnected() throws IOException {
+    try {
+      outlet.requireConnection();
+      return true;
+    } catch (IOException e) {
+      if (!hasRows || outlet.isStarting()) {
+        throw e;
+      }
+      failure = Optional.of(new Failure(FileErrors.of(e), clock.getAsLong(), clock.getAsLong()));
+      return false;
+    }
+  }
+
+  private void onPublishFailed(String reason) throws IOException {
+    long now = clock.getAsLong();
+    if (!hasRows) {
+      throw new IOException(reason);
+    }
+    long since = failure.map(Failure::sinceMillis).orElse(now);
+    long pause = Math.max(RETRY_MILLIS_MIN, Math.min(RETRY_MILLIS_MAX, now - since));
+    failure = Optional.of(new Failure(reason, since, now + pause));
+  }
+
+  /** Takes note of an offer, and returns whether its content can be published now. */
+  boolean consider(BatchOffer offer) throws IOException {
+    offeredStream = offer.getStream();
+    return positions.needs(offer) && isConnected();
+  }
+
+  /** Publishes the new messages of a batch if it is their turn, and returns whether it did. */
   @CanIgnoreReturnValue
   boolean publish(MessageBatch batch) throws IOException {
-    boolean needed = consider(batch.offer());
-    if (needed) {
-      send(batch, positions, batch.offer().getStream(), /* inTurn= */ true);
-    }
-    return needed;
+    return consider(batch.offer())
+        && send(batch, positions, batch.offer().getStream(), /* inTurn= */ true);
   }
 
   /** Like {@link #consider}, for a batch that its source may never send again. */
   boolean considerOrphan(BatchOffer offer) throws IOException {
-    if (orphanPositions().endOf(slotOf(offer)) >= offer.getEnd()) {
-      return false;
-    }
-    outlet.requireConnection();
-    return true;
+    return !hasPublishedOrphan(offer) && isConnected();
+  }
+
+  boolean hasPublishedOrphan(BatchOffer offer) throws IOException {
+    return orphanPositions().endOf(slotOf(offer)) >= offer.getEnd();
   }
 
   /**
@@ -110,13 +143,14 @@ final class BatchPublisher {
   void publishOrphan(MessageBatch batch) throws IOException {
     BatchOffer offer = batch.offer();
     PublishedPositions orphans = orphanPositions();
-    if (positions.needs(offer)) {
-      publish(batch);
-      positions.sync();
-    } else {
-      send(batch, orphans, slotOf(offer), /* inTurn= */ false);
+    boolean complete =
+        positions.needs(offer)
+            ? publish(batch)
+            : send(batch, orphans, slotOf(offer), /* inTurn= */ false);
+    positions.sync();
+    if (complete) {
+      orphans.advance(slotOf(offer), offer.getEnd());
     }
-    orphans.advance(slotOf(offer), offer.getEnd());
     orphans.sync();
   }
 
@@ -129,7 +163,8 @@ final class BatchPublisher {
     return orphan.getStream() + orphan.getFirst();
   }
 
-  private void send(MessageBatch batch, PublishedPositions sent, long slot, boolean inTurn)
+  /** Returns false if the broker has failed. */
+  private boolean send(MessageBatch batch, PublishedPositions sent, long slot, boolean inTurn)
       throws IOException {
     BatchOffer offer = batch.offer();
     List<CollectedMessage> messages =
@@ -158,12 +193,15 @@ final class BatchPublisher {
       next += progress.count();
       sent.advance(slot, next);
       if (progress.failure().isPresent()) {
-        throw new IOException(progress.failure().get());
+        onPublishFailed(progress.failure().get());
+        return false;
       }
+      failure = Optional.empty();
     }
     if (next < offer.getEnd()) {
       sent.advance(slot, offer.getEnd());
     }
+    return true;
   }
 
   /** A message out of turn is not retained, because it might replace a newer one. */

@@ -17,8 +17,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Passes the batches of one source to the broker and to the rows, and signs for what both have. A
- * base may lack either. A failed broker holds up both, but failed rows do not hold up publishing.
- * Not thread-safe.
+ * base may lack either. If one fails, the other still gets the messages. Not thread-safe.
  */
 final class BatchReceiver {
   private final SourceKey key;
@@ -44,13 +43,11 @@ final class BatchReceiver {
     this.clock = clock;
   }
 
-  /** Whether the content of a link's offer is needed. Throws if the broker needs it but is away. */
+  /** Whether the content of a link's offer is needed. */
   boolean wants(BatchOffer offer) throws IOException {
     return (publishes && publisher.consider(offer))
         || (store(offer, Optional.empty(), Optional.empty())
-                .filter(
-                    index ->
-                        PublishedPositions.isNext(offer, index::endOf) && !index.hasRows(offer))
+                .filter(index -> index.isContinuedBy(offer) && !index.hasRows(offer))
                 .isPresent()
             && canStore());
   }
@@ -63,6 +60,9 @@ final class BatchReceiver {
             && publisher.publish(new MessageBatch(offer, content.get()));
     boolean passed = !awaitsBroker(offer);
     enqueue(offer, content, Optional.empty());
+    if (!passed && isBrokerDown()) {
+      return takeWithoutBroker(offer);
+    }
     BatchReceipt.Builder receipt = BatchReceipt.newBuilder();
     if (rows.isEmpty()) {
       receipt = publisher.receipt(offer.hasDownload());
@@ -85,14 +85,43 @@ final class BatchReceiver {
         .setHold(publishes || canStore() ? CollectHold.NOT_HELD : CollectHold.RECEIVER_FAILED);
   }
 
+  /** Lets the source continue if the rows take its batch. It offers all again for the broker. */
+  private BatchReceipt.Builder takeWithoutBroker(BatchOffer offer) throws IOException {
+    RowQueue queue = rows.orElseThrow();
+    boolean gathers = !offer.hasDownload() && clock.getAsLong() < queue.dueMillis();
+    boolean taken =
+        (gathers || queue.flush().filter(index -> index.hasRows(offer)).isPresent()) && canStore();
+    return BatchReceipt.newBuilder()
+        .setPublished(taken)
+        .setCannotPublish(true)
+        .setHold(taken ? CollectHold.NOT_HELD : CollectHold.NOT_PUBLISHED);
+  }
+
+  /** Also records the reason. */
+  private boolean isBrokerDown() throws IOException {
+    Optional<String> failure = publisher.failure();
+    failure.ifPresent(reason -> registry.recordHold(key, CollectHold.NOT_PUBLISHED, reason));
+    return failure.isPresent();
+  }
+
+  /** Whether a carrier must keep a stored batch until the broker is back. */
+  private boolean staysForBroker(Parcel parcel, BatchOffer offer) throws IOException {
+    boolean down = isBrokerDown();
+    if (publishes && isOrphan(parcel, offer)) {
+      return !publisher.hasPublishedOrphan(offer);
+    }
+    return awaitsBroker(offer) && (!publisher.isBehindGap(offer) || down);
+  }
+
   Cargo.Need need(Parcel parcel, BatchOffer offer) throws IOException {
     if (publishes
+        && !isBrokerDown()
         && (isOrphan(parcel, offer)
             ? publisher.considerOrphan(offer)
             : publisher.consider(offer))) {
       return Cargo.Need.NOW;
     } else if (settle(parcel, offer, Optional.empty())) {
-      return Cargo.Need.NEVER;
+      return staysForBroker(parcel, offer) ? Cargo.Need.KEEP : Cargo.Need.NEVER;
     }
     return rows.isPresent() && canStore() ? Cargo.Need.NOW : Cargo.Need.KEEP;
   }
@@ -105,10 +134,11 @@ final class BatchReceiver {
       publisher.publishOrphan(batch);
     }
     publisher.sync();
-    return settle(parcel, batch.offer(), Optional.of(batch.content()));
+    return settle(parcel, batch.offer(), Optional.of(batch.content()))
+        && !staysForBroker(parcel, batch.offer());
   }
 
-  /** Stores a carried batch, and returns whether the base no longer needs the carrier's copy. */
+  /** Stores a carried batch, and returns whether the rows no longer need the carrier's copy. */
   private boolean settle(Parcel parcel, BatchOffer offer, Optional<Bytes> content) {
 
     Optional<RowIndex> index = store(offer, content, Optional.of(parcel));
@@ -173,7 +203,9 @@ final class BatchReceiver {
 
   /** Syncs all that has arrived, and returns the receipt for it. */
   BatchReceipt.Builder receipt() throws IOException {
-    return rows.isEmpty() ? publisher.receipt(true) : receipt(rows.get().flush());
+    return rows.isEmpty()
+        ? publisher.receipt(true)
+        : receipt(rows.get().flush()).setCannotPublish(isBrokerDown());
   }
 
   private BatchReceipt.Builder receipt(Optional<RowIndex> index) throws IOException {

@@ -41,7 +41,7 @@ public final class MessageSink implements Sink {
   private final Runnable onClose;
   private final Map<SourceKey, BatchReceiver> open = BoundedMap.lru(OPEN_MAX);
 
-  /** Unlike a receiver, a queue outlives a failure of the broker. */
+  /** Unlike a receiver, a queue outlives a failure. */
   private final Map<SourceKey, RowQueue> queues = BoundedMap.lru(OPEN_MAX);
 
   private boolean started;
@@ -221,7 +221,8 @@ public final class MessageSink implements Sink {
   }
 
   private BatchReceiver newReceiver(SourceKey key) throws IOException {
-    BatchPublisher publisher = new BatchPublisher(key, tree, outlet, registry, clock);
+    BatchPublisher publisher =
+        new BatchPublisher(key, tree, outlet, registry, clock, store.isPresent());
     Optional<RowQueue> rows =
         store.map(
             present ->

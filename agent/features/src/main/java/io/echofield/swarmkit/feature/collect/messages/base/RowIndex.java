@@ -66,6 +66,14 @@ final class RowIndex {
     return total;
   }
 
+  /** Whether a batch continues the positions, or rows that still wait for the broker. */
+  boolean isContinuedBy(BatchOffer offer) {
+    return PublishedPositions.isNext(offer, this::endOf)
+        || (endOf(offer.getStream()) < offer.getEnd()
+            && missing(range(offer.getPreviousStream(), offer.getFirst() - 1, offer.getFirst()))
+                .isEmpty());
+  }
+
   private static boolean overlaps(RowRange range, RowRange stored) {
     return (range.getStream() == 0 || range.getStream() == stored.getStream())
         && range.getFirst() < stored.getEnd()

@@ -110,7 +110,8 @@ public final class RowStore {
         index.loseBefore(offer.getFirst(), publishedEnd, source);
       }
       boolean inTurn = PublishedPositions.isNext(offer, index::endOf);
-      if (batch.content().isPresent() && (inTurn || batch.parcel().isPresent())) {
+      if (batch.content().isPresent()
+          && (index.isContinuedBy(offer) || batch.parcel().isPresent())) {
         addRows(offer, batch.content().get());
       }
       if (inTurn

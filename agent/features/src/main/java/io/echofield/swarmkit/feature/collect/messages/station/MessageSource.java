@@ -43,7 +43,7 @@ final class MessageSource implements Source, AutoCloseable {
 
   private static final long COSTLY_GATHER_MILLIS = 60_000;
 
-  /** Pause between two requests for a receipt over a costly route, while the base cannot store. */
+  /** Pause between two requests for a receipt over a costly route, while the base cannot sign. */
   private static final long COSTLY_RETRY_MILLIS = 600_000;
 
   private static final int SLOW_BATCH_BYTES = 32 * 1_024;
@@ -58,7 +58,9 @@ final class MessageSource implements Source, AutoCloseable {
   private long nextBatchMillis;
   private long publishedEnd;
   private boolean arrived;
-  private boolean baseCannotStore;
+
+  /** Why the base takes messages but does not sign for them. */
+  private CollectHold baseHold = CollectHold.NOT_HELD;
 
   /** A batch that awaits its receipt; {@code hasMore} if it could not hold all waiting messages. */
   private record OfferedBatch(BatchOffer offer, boolean hasMore) {}
@@ -129,14 +131,22 @@ final class MessageSource implements Source, AutoCloseable {
   private void conclude(BatchReceipt receipt) {
     Optional<OfferedBatch> answered = exchange.offered();
     exchange.end();
-    baseCannotStore = receipt.getCannotStore();
+    if (receipt.getCannotPublish()) {
+      baseHold = CollectHold.NOT_PUBLISHED;
+    } else {
+      baseHold = receipt.getCannotStore() ? CollectHold.RECEIVER_FAILED : CollectHold.NOT_HELD;
+    }
     if (receipt.getPublished() && answered.isPresent()) {
       publishedEnd = answered.get().offer().getEnd();
       nextBatchMillis = answered.get().hasMore() ? 0 : nextBatchMillis;
-    } else if (answered.isPresent() || !baseCannotStore) {
+    } else if (answered.isPresent() || !baseCannotSign()) {
       // The base has forgotten whatever it has not confirmed by now.
       publishedEnd = 0;
     }
+  }
+
+  private boolean baseCannotSign() {
+    return baseHold != CollectHold.NOT_HELD;
   }
 
   @Override
@@ -162,7 +172,7 @@ final class MessageSource implements Source, AutoCloseable {
     SourceReport.Builder report = SourceReport.newBuilder().setSummary(summary());
     exchange.offered().map(OfferedBatch::offer).ifPresent(report::setBatch);
     long pauseMillis =
-        baseCannotStore && exchange.base().filter(BaseContact::near).isEmpty()
+        baseCannotSign() && exchange.base().filter(BaseContact::near).isEmpty()
             ? COSTLY_RETRY_MILLIS
             : MessageBatch.SYNC_MILLIS;
     // Published messages stay in the spool until the base has synced its position.
@@ -196,11 +206,8 @@ final class MessageSource implements Source, AutoCloseable {
 
   @Override
   public SourceSummary summary() throws IOException {
-    long first = baseCannotStore ? spool.oldest() : next();
-    CollectHold hold =
-        baseCannotStore && exchange.hold() == CollectHold.NOT_HELD
-            ? CollectHold.RECEIVER_FAILED
-            : exchange.hold();
+    long first = baseCannotSign() ? spool.oldest() : next();
+    CollectHold hold = exchange.hold() == CollectHold.NOT_HELD ? baseHold : exchange.hold();
     SourceSummary.Builder summary =
         summaries.from(first).setHold(first < spool.end() ? hold : CollectHold.NOT_HELD);
     intakeFault.ifPresent(summary::addFaults);

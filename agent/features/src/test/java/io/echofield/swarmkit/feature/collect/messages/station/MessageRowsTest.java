@@ -153,6 +153,44 @@ class MessageRowsTest {
     assertThat(problems()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false"})
+  void aBaseThatCannotPublishStoresAtOnceAndPublishesLater(boolean denies, boolean oldStation) {
+    world.oldStation = oldStation;
+    send(1);
+    world.brokerUp = denies;
+    world.brokerDenies = denies;
+    for (int i = 1; i < 5; i++) {
+      send(1, i % 2 == 0 ? 20 : 5_000);
+      assertThat(world.rows()).isEqualTo(ids(0, i + 1));
+      assertThat(problems()).containsExactly("collect-not-published");
+    }
+    assertThat(unconfirmed()).isEqualTo(4);
+
+    world.brokerUp = true;
+    world.brokerDenies = false;
+    world.run(denies ? 300_000 : 30_000);
+    assertThat(world.rows()).isEqualTo(ids(0, 5)).isEqualTo(world.published);
+    assertThat(unconfirmed()).isZero();
+    assertThat(problems()).isEmpty();
+  }
+
+  @Test
+  void aCarrierKeepsWhatIsOnlyStored() {
+    world.brokerUp = false;
+    world.produce(2, 20);
+    drive.visitStation(100);
+    world.produce(2, 20);
+    carry();
+    assertThat(world.rows()).isEqualTo(ids(0, 4));
+    assertThat(problems()).containsExactly("collect-not-published");
+
+    world.brokerUp = true;
+    drive.visitBase(100);
+    assertThat(world.rows()).isEqualTo(world.published);
+    assertThat(drive.parcels).isEmpty();
+  }
+
   @Test
   void aCarrierKeepsWhatIsOnlyPublished() {
     world.linkUp = false;

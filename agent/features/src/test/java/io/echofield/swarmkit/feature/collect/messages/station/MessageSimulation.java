@@ -70,6 +70,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
 
   boolean linkUp = true;
   boolean brokerUp = true;
+  boolean brokerDenies;
   boolean hasBroker = true;
   boolean diskHangs;
 
@@ -327,7 +328,7 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
     if (oldStation && note.hasReport()) {
       known.getReportBuilder().getSummaryBuilder().getMessagesBuilder().clearOldest();
     } else if (oldStation) {
-      known.getBatchReceiptBuilder().clearCannotStore();
+      known.getBatchReceiptBuilder().clearCannotStore().clearCannotPublish();
     }
     return known.build();
   }
@@ -412,6 +413,9 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
 
   @Override
   public OrderedPublisher.Progress publish(List<BrokerMessage> messages) {
+    if (brokerDenies) {
+      return new OrderedPublisher.Progress(0, List.of(), Optional.of("not authorised"));
+    }
     boolean breaks = lossy && random.nextInt(5) == 0;
     int count = breaks ? random.nextInt(messages.size()) : messages.size();
     for (BrokerMessage message : messages.subList(0, count)) {
