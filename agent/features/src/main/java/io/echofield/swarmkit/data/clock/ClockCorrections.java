@@ -7,6 +7,7 @@ import io.echofield.swarmkit.store.state.SavedFile;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
  *
  * <p>The wall clock minus the uptime is the date of the boot, which changes only when the clock is
  * set. Within one boot, a later date corrects an earlier one, unless another machine's clock has
- * confirmed the earlier one.
+ * confirmed the earlier one, or the later one would put this boot before the previous one.
  */
 public final class ClockCorrections {
   /** Clocks agree if they differ by less, because the report of a time may be this old. */
@@ -49,7 +50,8 @@ public final class ClockCorrections {
   private enum State {
     OPEN,
     /**
-     * Its clock was set back between two runs. It corrects no earlier span until it is confirmed.
+     * Its clock was set back between two runs, or to before the previous boot. It corrects no
+     * earlier span until it is confirmed.
      */
     DOUBTED,
     CONFIRMED,
@@ -132,6 +134,7 @@ public final class ClockCorrections {
       if (wallMinusMono.isEmpty()) {
         beginRun(span);
       } else if (isStep(span.bootMillis - spans.element().bootMillis)) {
+        span.state = isImpossible(span) ? State.DOUBTED : State.OPEN;
         add(span);
       }
       wallMinusMono = OptionalLong.of(wall - mono);
@@ -147,6 +150,21 @@ public final class ClockCorrections {
 
   private static boolean isStep(long millis) {
     return Math.abs(millis) >= ClockStep.STEP_MILLIS_MIN;
+  }
+
+  /**
+   * Whether a step dates this boot before the previous one, which an earlier clock of it did not.
+   */
+  private boolean isImpossible(Span span) {
+    long earliest =
+        previous().map(last -> last.bootMillis + last.correctionMillis).orElse(Long.MIN_VALUE);
+    return span.bootMillis < earliest
+        && spans.stream()
+            .anyMatch(other -> other.state != State.CLOSED && other.bootMillis >= earliest);
+  }
+
+  private Optional<Span> previous() {
+    return spans.stream().filter(span -> span.state == State.CLOSED).findFirst();
   }
 
   private void beginRun(Span first) {
@@ -166,7 +184,8 @@ public final class ClockCorrections {
         spans.stream()
             .filter(span -> span.state != State.CLOSED || span.correctionMillis != 0)
             .map(span -> span.run)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
+    previous().ifPresent(span -> neededRuns.add(span.run));
     spans.removeIf(span -> !neededRuns.contains(span.run));
     add(first);
   }
