@@ -4,6 +4,7 @@ import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.KnownSourceOrBuilder;
+import io.echofield.swarmkit.wire.collect.MessageCounts;
 import io.echofield.swarmkit.wire.collect.RemainingAge;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
@@ -57,6 +58,23 @@ public final class ReportedSummaries {
         .setEarliest(earliest)
         .setLatest(Math.max(earliest, Math.min(EPOCH_SECONDS_MAX, loss.getLatest())))
         .build();
+  }
+
+  /**
+   * Keeps a late report from taking back dropped messages. Its numbers show that without a clock.
+   */
+  static void keepDrops(SourceSummary.Builder summary, SourceSummary before, boolean outdated) {
+    MessageCounts known = before.getMessages();
+    if (summary.hasMessages()
+        && summary.getMessages().getDropped() < known.getDropped()
+        && (outdated || summary.getMessages().getEnd() <= known.getEnd())) {
+      summary
+          .getMessagesBuilder()
+          .setDropped(known.getDropped())
+          .setTooLargeTopic(known.getTooLargeTopic())
+          .clearOverflows()
+          .addAllOverflows(known.getOverflowsList());
+    }
   }
 
   /** The summary keeps this hold until the next report, while the receiver's own may change. */

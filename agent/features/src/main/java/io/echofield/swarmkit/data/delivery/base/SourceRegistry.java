@@ -169,6 +169,7 @@ public final class SourceRegistry {
         report.clearLostHashes();
       }
     }
+    ReportedSummaries.keepDrops(report.getSummaryBuilder(), before.getSummary(), outdated);
     if (!recordReport(key, report.build())) {
       return false;
     }

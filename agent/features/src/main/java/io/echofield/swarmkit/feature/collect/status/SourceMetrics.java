@@ -35,7 +35,7 @@ public final class SourceMetrics {
             "dropped_messages",
             "Messages that a source has dropped, or the base's broker has refused.",
             byHasMessages.get(true),
-            source -> source.getSummary().getMessages().getDropped() + source.getRefusedMessages())
+            SourceProblems::droppedMessages)
         + family(
             "waiting_bytes",
             "Bytes of a source that have not arrived.",
