@@ -101,8 +101,13 @@ final class AccessExtension implements ExtensionMain {
 
   void disconnectDevices() {
     if (expected.hasAny()) {
+      expected.onStop(this::isConnected);
       devices.disconnect(clients);
     }
+  }
+
+  private boolean isConnected(String clientId) {
+    return internals.join().loggedIn(clientId).isPresent();
   }
 
   private Future<Set<String>> retainedTopics() {
@@ -227,8 +232,7 @@ final class AccessExtension implements ExtensionMain {
     deliveries.onLogin(clientId);
     expected.onLogin(clientId);
     context.addSubackOutboundInterceptor(
-        (input, output) ->
-            expected.onSubscribed(clientId, id -> internals.join().loggedIn(id).isPresent()));
+        (input, output) -> expected.onSubscribed(clientId, this::isConnected));
     context.addPublishOutboundInterceptor(
         (input, output) -> {
           PublishPacket packet = input.getPublishPacket();

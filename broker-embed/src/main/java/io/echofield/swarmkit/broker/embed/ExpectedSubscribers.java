@@ -49,6 +49,16 @@ final class ExpectedSubscribers {
     }
   }
 
+  /** Keeps the next start from waiting for a source that has been removed or renamed. */
+  synchronized void onStop(Predicate<String> isConnected) {
+    // If all are gone, the node has closed them for a reload.
+    if (expected == 0
+        && subscribed.stream().anyMatch(isConnected)
+        && subscribed.removeIf(isConnected.negate())) {
+      endWait();
+    }
+  }
+
   synchronized boolean hasAny() {
     return expected > 0 || !subscribed.isEmpty();
   }

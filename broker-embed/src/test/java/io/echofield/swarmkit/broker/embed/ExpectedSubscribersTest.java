@@ -46,4 +46,16 @@ class ExpectedSubscribersTest {
     assertThat(second.areMissing(WAIT_MILLIS_MAX)).isFalse();
     assertThat(start("source").areMissing(0)).isFalse();
   }
+
+  @Test
+  void aSubscriberThatLeftBeforeTheStopIsNotAwaited(@TempDir Path other) {
+    ExpectedSubscribers first = new ExpectedSubscribers(other.resolve("subscribers"));
+    first.onSubscribed("old", id -> true);
+    first.onSubscribed("new", id -> true);
+    first.onStop("new"::equals);
+
+    ExpectedSubscribers second = new ExpectedSubscribers(other.resolve("subscribers"));
+    second.onSubscribed("new", id -> true);
+    assertThat(second.areMissing(0)).isFalse();
+  }
 }
