@@ -99,6 +99,11 @@ final class AccessExtension implements ExtensionMain {
     eviction.run(this::retainedTopics);
   }
 
+  long beginLeave(String clientId) {
+    expected.onLeave(clientId, LinkThread.monoMillis());
+    return deliveries.beginLeave(clientId);
+  }
+
   void disconnectDevices() {
     if (expected.hasAny()) {
       expected.onStop(this::isConnected);

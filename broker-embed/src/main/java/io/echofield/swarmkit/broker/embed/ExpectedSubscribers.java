@@ -19,6 +19,9 @@ final class ExpectedSubscribers {
   /** Longest wait, as for a subscriber that has been removed from the settings. */
   static final long WAIT_MILLIS_MAX = 15_000;
 
+  /** Longest wait for the successor of a source, which has another ID after a rename. */
+  static final long SUCCESSOR_MILLIS_MAX = 5_000;
+
   private static final int FILE_BYTES_MAX = 16;
 
   /** Has the number of subscribers, whose IDs may change. */
@@ -34,7 +37,7 @@ final class ExpectedSubscribers {
   private int expected;
 
   @GuardedBy("this")
-  private OptionalLong firstWaitMillis = OptionalLong.empty();
+  private OptionalLong waitEndMillis = OptionalLong.empty();
 
   ExpectedSubscribers(Path file) {
     this.file = SavedFile.at(file, FILE_BYTES_MAX, SavedFile.Trait.CACHE);
@@ -49,12 +52,18 @@ final class ExpectedSubscribers {
     }
   }
 
+  synchronized void onLeave(String clientId, long monoMillis) {
+    if (subscribed.remove(clientId) && expected == 0) {
+      expected = subscribed.size() + 1;
+      waitEndMillis = OptionalLong.of(monoMillis + SUCCESSOR_MILLIS_MAX);
+    }
+  }
+
   /** Keeps the next start from waiting for a source that has been removed or renamed. */
   synchronized void onStop(Predicate<String> isConnected) {
     // If all are gone, the node has closed them for a reload.
-    if (expected == 0
-        && subscribed.stream().anyMatch(isConnected)
-        && subscribed.removeIf(isConnected.negate())) {
+    if (expected == 0 && subscribed.stream().anyMatch(isConnected)) {
+      subscribed.removeIf(isConnected.negate());
       endWait();
     }
   }
@@ -65,6 +74,7 @@ final class ExpectedSubscribers {
 
   synchronized void onLogin(String clientId) {
     absentSinceByClient.remove(clientId);
+    subscribed.remove(clientId); // A removed source logs in, but does not subscribe.
   }
 
   /** Returns whether a message should still wait for a session whose client is not connected. */
@@ -73,11 +83,11 @@ final class ExpectedSubscribers {
         < WAIT_MILLIS_MAX;
   }
 
-  /** Returns whether all messages should still wait, because the broker has just started. */
+  /** Returns whether all messages should still wait, after a start or during a reload. */
   synchronized boolean areMissing(long monoMillis) {
     if (expected > 0) {
-      firstWaitMillis = OptionalLong.of(firstWaitMillis.orElse(monoMillis));
-      if (monoMillis - firstWaitMillis.getAsLong() >= WAIT_MILLIS_MAX) {
+      waitEndMillis = OptionalLong.of(waitEndMillis.orElse(monoMillis + WAIT_MILLIS_MAX));
+      if (monoMillis >= waitEndMillis.getAsLong()) {
         endWait();
       }
     }

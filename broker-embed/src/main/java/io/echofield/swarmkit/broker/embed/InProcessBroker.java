@@ -195,8 +195,12 @@ public final class InProcessBroker implements LocalBroker {
   }
 
   @Override
-  public long beginLeave(String clientId) {
-    return deliveries.beginLeave(ClientIds.ofTool(BrokerAccess.AGENT_ACCOUNT, clientId));
+  public synchronized long beginLeave(String clientId) {
+    return runningBroker == null
+        ? 0
+        : runningBroker
+            .extension()
+            .beginLeave(ClientIds.ofTool(BrokerAccess.AGENT_ACCOUNT, clientId));
   }
 
   @Override

@@ -58,4 +58,18 @@ class ExpectedSubscribersTest {
     second.onSubscribed("new", id -> true);
     assertThat(second.areMissing(0)).isFalse();
   }
+
+  @Test
+  void messagesWaitAWhileForTheSuccessorOfASource(@TempDir Path other) {
+    ExpectedSubscribers subscribers = new ExpectedSubscribers(other.resolve("subscribers"));
+    subscribers.onSubscribed("old", id -> true);
+    subscribers.onLeave("old", 0);
+    subscribers.onLogin("old");
+    assertThat(subscribers.areMissing(1)).isTrue();
+    subscribers.onSubscribed("new", id -> true);
+    assertThat(subscribers.areMissing(1)).isFalse();
+
+    subscribers.onLeave("new", 0);
+    assertThat(subscribers.areMissing(ExpectedSubscribers.SUCCESSOR_MILLIS_MAX)).isFalse();
+  }
 }
