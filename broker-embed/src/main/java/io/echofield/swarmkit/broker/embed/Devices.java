@@ -66,7 +66,7 @@ final class Devices {
     stopping = true;
     long start = LinkThread.monoMillis();
     for (long now = start; now - start < TOTAL_MILLIS_MAX; now = LinkThread.monoMillis()) {
-      for (Connection device : connections) {
+      for (Connection device : Set.copyOf(connections)) {
         if (refuses(device.account())) {
           quietMillis = now + QUIET_MILLIS;
           if (device.flow().isIdleSince(now - QUIET_MILLIS) || now - start >= BURST_MILLIS_MAX) {
