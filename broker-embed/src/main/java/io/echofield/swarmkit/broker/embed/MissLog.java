@@ -5,6 +5,7 @@ import ch.qos.logback.core.AppenderBase;
 import com.hivemq.logging.EventLog;
 import io.echofield.swarmkit.broker.MissedMessages;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -74,7 +75,7 @@ final class MissLog extends AppenderBase<ILoggingEvent> {
 
   /** Reports what has been counted. */
   synchronized void flush() {
-    for (String clientId : unreportedByClient.keySet()) {
+    for (String clientId : Set.copyOf(unreportedByClient.keySet())) {
       output.accept(ClientIds.withoutPrefix(clientId), unreportedByClient.remove(clientId));
     }
   }
