@@ -22,6 +22,9 @@ final class ExpectedSubscribers {
   /** Longest wait for the successor of a source, which has another ID after a rename. */
   static final long SUCCESSOR_MILLIS_MAX = 5_000;
 
+  /** Longest wait for a stored session whose client has not logged in, although others have. */
+  static final long FORMER_MILLIS_MAX = 3_000;
+
   private static final int FILE_BYTES_MAX = 16;
 
   /** Has the number of subscribers, whose IDs may change. */
@@ -32,6 +35,9 @@ final class ExpectedSubscribers {
 
   @GuardedBy("this")
   private final Map<String, Long> absentSinceByClient = new HashMap<>();
+
+  @GuardedBy("this")
+  private final Set<String> loggedInOnce = new HashSet<>();
 
   @GuardedBy("this")
   private int expected;
@@ -74,13 +80,16 @@ final class ExpectedSubscribers {
 
   synchronized void onLogin(String clientId) {
     absentSinceByClient.remove(clientId);
+    loggedInOnce.add(clientId);
     subscribed.remove(clientId); // A removed source logs in, but does not subscribe.
   }
 
   /** Returns whether a message should still wait for a session whose client is not connected. */
   synchronized boolean isAwaited(String clientId, long monoMillis) {
+    // The agent's clients start together, so one that stays away belongs to a former source.
+    boolean isFormer = !subscribed.isEmpty() && !loggedInOnce.contains(clientId);
     return monoMillis - absentSinceByClient.computeIfAbsent(clientId, id -> monoMillis)
-        < WAIT_MILLIS_MAX;
+        < (isFormer ? FORMER_MILLIS_MAX : WAIT_MILLIS_MAX);
   }
 
   /** Returns whether all messages should still wait, after a start or during a reload. */

@@ -48,7 +48,7 @@ class ExpectedSubscribersTest {
   }
 
   @Test
-  void aSubscriberThatLeftBeforeTheStopIsNotAwaited(@TempDir Path other) {
+  void aSubscriberThatLeftBeforeTheStopIsHardlyAwaited(@TempDir Path other) {
     ExpectedSubscribers first = new ExpectedSubscribers(other.resolve("subscribers"));
     first.onSubscribed("old", id -> true);
     first.onSubscribed("new", id -> true);
@@ -57,6 +57,8 @@ class ExpectedSubscribersTest {
     ExpectedSubscribers second = new ExpectedSubscribers(other.resolve("subscribers"));
     second.onSubscribed("new", id -> true);
     assertThat(second.areMissing(0)).isFalse();
+    assertThat(second.isAwaited("old", 0)).isTrue();
+    assertThat(second.isAwaited("old", ExpectedSubscribers.FORMER_MILLIS_MAX)).isFalse();
   }
 
   @Test
