@@ -81,6 +81,9 @@ final class FileTracker implements FileDeleter.Changes {
   /** The files that became ready while they were still changing. Only the keys matter. */
   private final Map<String, Boolean> changing = BoundedMap.fifo(CHANGING_NAMES_MAX);
 
+  /** When the record of a ready file that was rewritten must be synced. */
+  private long rewriteSyncMillis = Long.MAX_VALUE;
+
   private long readyCount;
   private String readError = "";
   private String sendError = "";
@@ -179,6 +182,10 @@ final class FileTracker implements FileDeleter.Changes {
     }
     if (known.queue().hasUndeliveredData()) {
       index.queue(path, file, known.stage());
+      if (known.stage() != Stage.SETTLING && !file.is(Mark.GROWN)) {
+        // It does not settle again, and its old record would not recognise it under a new name.
+        rewriteSyncMillis = Math.min(rewriteSyncMillis, clock.getAsLong() + source.settleMillis());
+      }
     } else {
       enqueue(path, file);
     }
@@ -235,8 +242,9 @@ final class FileTracker implements FileDeleter.Changes {
   void settle() {
     long readyBefore = readyCount;
     settling.sweep(clock.getAsLong(), this::settle);
-    if (readyCount > readyBefore) {
+    if (readyCount > readyBefore || clock.getAsLong() >= rewriteSyncMillis) {
       index.sync();
+      rewriteSyncMillis = Long.MAX_VALUE;
     }
   }
 
@@ -540,7 +548,7 @@ final class FileTracker implements FileDeleter.Changes {
   }
 
   long nextSettleMillis() {
-    return settling.nextSweepMillis();
+    return Math.min(settling.nextSweepMillis(), rewriteSyncMillis);
   }
 
   /** Returns when a file last appeared or changed; 0 if none has since this tracker was created. */
