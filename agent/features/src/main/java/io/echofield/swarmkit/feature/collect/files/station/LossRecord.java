@@ -136,6 +136,16 @@ final class LossRecord {
     save();
   }
 
+  /**
+   * Takes note of a receiver with another disk. If files are missing before the first receipt, only
+   * the former one could have shown that the station was not restored.
+   */
+  void onOtherDisk(boolean seeksFiles, long nowMillis) {
+    if (state.hasMissingAtStart() || (seeksFiles && !hasReceipt)) {
+      onStationRestored(nowMillis);
+    }
+  }
+
   /** {@code foundFiles} is how many of the deleted files the receiver has nevertheless. */
   void onReceipt(long foundFiles) {
     hasReceipt = true;
@@ -191,10 +201,6 @@ final class LossRecord {
    * @param isGuess whether the receiver may have some of them nevertheless
    */
   void fork(StreamFork fork, FileLoss.Cause cause, boolean isGuess) {
-    if (cause == FileLoss.Cause.FORMER_DISK && state.hasMissingAtStart()) {
-      // Only the former receiver could have shown that this station was not restored.
-      state.getMissingAtStartBuilder().setEstimated(true);
-    }
     state.addForks(fork);
     ranges.cutAfter(branch -> lastPiece(branch, branch()));
     ranges.replaceAll(

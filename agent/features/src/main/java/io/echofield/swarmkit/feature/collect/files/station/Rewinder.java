@@ -80,6 +80,9 @@ final class Rewinder {
         fixedSinceMillis);
     history.endBranch(losses.branch());
     boolean isSameDisk = position.getNumber() > 0 && isSameReceiver;
+    if (!isSameDisk) {
+      losses.onOtherDisk(files.index().tally().missingFiles() > 0, files.clock().getAsLong());
+    }
     // A late carrier may bring confirmed pieces once more, and no receipt tells of that.
     boolean isGuess = fixed.wasUsed() || (branch.isEmpty() && position.getNumber() > 0);
     losses.fork(fork, isSameDisk ? FileLoss.Cause.RESTORED : FileLoss.Cause.FORMER_DISK, isGuess);
