@@ -109,7 +109,7 @@ final class LossDetector {
     if (!concluded.isEmpty()) {
       for (FileIndex.Key key : List.copyOf(concluded.keySet())) {
         TrackedFile file = concluded.get(key);
-        if (isSecondRecord(file) || missing.isMissingAlready(key, file)) {
+        if (isSecondRecord(key, file) || missing.isMissingAlready(key, file)) {
           concluded.remove(key);
           index.remove(key);
         }
@@ -122,13 +122,14 @@ final class LossDetector {
     }
   }
 
-  /** A crash within a rename leaves a waiting file under both names, the new one in no queue. */
-  private boolean isSecondRecord(TrackedFile file) {
-    return file.stage() == Stage.IDLE
+  /** A crash within a rename leaves a waiting file under both names. */
+  private boolean isSecondRecord(FileIndex.Key key, TrackedFile file) {
+    return file.delivered().renamed()
         && file.homePiece() == 0
-        && concluded.values().stream()
-            .filter(other -> other.stage() != Stage.IDLE)
-            .map(TrackedFile::seen)
+        && concluded.entrySet().stream()
+            .filter(other -> !other.getKey().equals(key))
+            .map(other -> other.getValue().seen())
+            .filter(seen -> seen.disk() == file.seen().disk())
             .anyMatch(seen -> seen.inode() == file.seen().inode() && seen.looksLike(file.seen()));
   }
 
