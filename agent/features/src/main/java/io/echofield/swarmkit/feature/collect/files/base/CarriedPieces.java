@@ -157,7 +157,7 @@ final class CarriedPieces {
       if (!offer.getSkip() && content.isPresent()) {
         storeOrSalvage(offer, parcel, content.get());
       } else {
-        skip(offer, parcel, content.filter(any -> PieceFormat.hasContent(offer, parcel)));
+        skip(offer, parcel, PieceFormat.hasContent(offer, parcel) ? content : Optional.empty());
       }
       noRoom = noRoom.filter(cause -> !keptById.isEmpty());
       noRoom.ifPresentOrElse(
@@ -180,12 +180,7 @@ final class CarriedPieces {
     Optional<PieceHeader> header =
         rest.isPresent() ? PieceStore.headerOf(offer, rest.get()) : Optional.empty();
     if (header.isPresent()) {
-      PieceStore.Salvage salvage = store.salvage(key, offer, header.get(), rest.get());
-      backlog.count(offer, parcel, salvage.record());
-      if (salvage.noRoom().isPresent() && mayBeOnlyCopy(offer, salvage.missing())) {
-        keptById.put(offer.getId(), attempt(offer));
-        noRoom = salvage.noRoom();
-      }
+      salvage(offer, parcel, header.get(), rest.get());
     }
   }
 
@@ -207,12 +202,21 @@ final class CarriedPieces {
       backlog.count(offer, parcel, stored.get());
       return;
     }
-    PieceStore.Salvage salvage = store.salvage(key, offer, header.get(), content);
+    salvage(offer, parcel, header.get(), content);
+  }
+
+  private void salvage(
+      PieceOffer offer, Parcel parcel, PieceHeader header, Manifest.Content content)
+      throws IOException {
+    PieceStore.Salvage salvage = store.salvage(key, offer, header, content);
     backlog.count(offer, parcel, salvage.record());
-    // The rest of a file is useless without its beginning, unless both only wait for room.
+    // Unless it only waits for room, the rest of a file is useless without its beginning, and a
+    // skipped piece does not contain what is missing.
     List<FileSegment> storable =
         salvage.missing().stream()
-            .filter(segment -> salvage.noRoom().isPresent() || segment.getOffset() == 0)
+            .filter(
+                segment ->
+                    salvage.noRoom().isPresent() || (segment.getOffset() == 0 && !offer.getSkip()))
             .toList();
     if (!storable.isEmpty() && mayBeOnlyCopy(offer, storable)) {
       keptById.put(offer.getId(), attempt(offer));
