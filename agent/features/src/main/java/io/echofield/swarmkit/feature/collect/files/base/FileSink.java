@@ -24,6 +24,7 @@ import io.echofield.swarmkit.wire.collect.SourceReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -106,17 +107,25 @@ public final class FileSink implements Sink {
 
   private void takeNoteOf(SourceKey key, SourceReport report) throws IOException {
     SourceInbox inbox = store.inbox(key);
+    new UnpackJournal(tree, inbox, store.quota(key)).recover();
 
     if (store.hasPassed(key, report.getConfirmed())) {
       inbox.failures().joinThrough(report.getConfirmed().getNumber(), KnownFailures.of(report));
     }
     if (report.getLostHashesCount() > 0) {
-      registry.recordFound(key, inbox.catalogue().arrived(FoundFiles.missing(registry.get(key))));
+      findLostFiles(key);
     }
     if (report.getSummary().getWaitingFiles() == 0
         && report.getSummary().getLossesCount() == 0
         && report.getConfirmed().equals(inbox.position())) {
       inbox.deleteLatePartials();
+    }
+  }
+
+  private void findLostFiles(SourceKey key) {
+    List<Long> missing = FoundFiles.missing(registry.get(key));
+    if (!missing.isEmpty()) {
+      registry.recordFound(key, store.inbox(key).catalogue().arrived(missing));
     }
   }
 
@@ -245,6 +254,8 @@ public final class FileSink implements Sink {
   public void forget(SourceKey key) {
     try {
       carriedBySource.remove(key);
+      // The catalogue goes with the source, whose last report may list further files.
+      findLostFiles(key);
       store.forget(key);
     } catch (IOException e) {
       // The partial data stays, and still counts towards the station's quota.

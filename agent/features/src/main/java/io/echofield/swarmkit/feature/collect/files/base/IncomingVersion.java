@@ -68,7 +68,17 @@ record IncomingVersion(
     }
     try (FileTree.Handle stored = tree.openToRead(file)) {
       return ByteRanges.equal(stored, newBytes, segment.getOffset(), PieceFormat.end(segment))
-          && ByteRanges.hash(stored, size()).equals(ProtoBytes.bytes(segment.getHash()));
+          && hasHashOf(tree, file, segment);
+    }
+  }
+
+  /** Like {@link #isIn}, for a version whose bytes are not at hand. */
+  static boolean hasHashOf(FileTree tree, String file, FileSegment version) throws IOException {
+    if (!hasAtLeast(tree, file, version.getSize())) {
+      return false;
+    }
+    try (FileTree.Handle stored = tree.openToRead(file)) {
+      return ByteRanges.hash(stored, version.getSize()).equals(ProtoBytes.bytes(version.getHash()));
     }
   }
 

@@ -48,6 +48,8 @@ final class PieceSalvager {
    * Unpacks a piece with a valid header, and returns when that is durable. The inbox must exist.
    */
   Result salvage(PieceHeader header, Manifest.Content piece, PieceOffer offer) throws IOException {
+    UnpackJournal journal = new UnpackJournal(tree, inbox, quota);
+    journal.begin(header);
     StoredNames names = new StoredNames(tree, inbox);
     PieceSegments segments = new PieceSegments(header, piece, offer.getSize(), names);
     VersionStore store = new VersionStore(tree, inbox, quota, names, segments.versions());
@@ -57,9 +59,7 @@ final class PieceSalvager {
         (version, cause) -> noRoom = Optional.of(cause));
     tree.delete(inbox.draftPath());
     store.finish();
-    inbox
-        .catalogue()
-        .add(Stream.concat(found.stream(), stored.stream()).toList(), quota.limitBytes());
+    journal.end(Stream.concat(found.stream(), stored.stream()).toList());
     return new Result(List.copyOf(stored), segments.failed().isEmpty(), noRoom);
   }
 

@@ -21,6 +21,7 @@ final class PieceUnpacker {
   private final SourceInbox inbox;
   private final StationQuota quota;
   private final SplitFile file;
+  private final UnpackJournal journal;
   private final List<FileSegment> arrived = new ArrayList<>();
 
   PieceUnpacker(FileTree tree, SourceInbox inbox, StationQuota quota) {
@@ -28,6 +29,7 @@ final class PieceUnpacker {
     this.inbox = inbox;
     this.quota = quota;
     this.file = new SplitFile(tree, quota, inbox.partialPath());
+    this.journal = new UnpackJournal(tree, inbox, quota);
   }
 
   /**
@@ -38,6 +40,7 @@ final class PieceUnpacker {
    */
   PieceReceipt.Builder unpack(PieceHeader header, Manifest.Content piece, PieceOffer offer)
       throws IOException {
+    journal.begin(header);
     StoredNames names = new StoredNames(tree, inbox);
     PieceSegments segments = new PieceSegments(header, piece, offer.getSize(), names);
     VersionStore store = new VersionStore(tree, inbox, quota, names, segments.versions());
@@ -112,6 +115,6 @@ final class PieceUnpacker {
 
   private void finish(VersionStore store) throws IOException {
     store.finish();
-    inbox.catalogue().add(arrived, quota.limitBytes());
+    journal.end(arrived);
   }
 }
