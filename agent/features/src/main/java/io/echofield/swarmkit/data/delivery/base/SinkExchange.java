@@ -8,6 +8,7 @@ import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.delivery.NoteSender;
 import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.SourceKind;
+import io.echofield.swarmkit.data.delivery.base.SourceRegistry.Recency;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.transport.PieceTransport;
@@ -116,9 +117,9 @@ public final class SinkExchange implements AutoCloseable {
       return;
     }
     retiring.remove(key);
-    boolean outdated = registry.isOutdated(key, parcel, note.getReport());
-    if (registry.recordCarriedReport(key, parcel, note)
-        && sink.onCarriedReport(key, note.getReport(), parcel, outdated)) {
+    Recency recency = registry.recordCarriedReport(key, parcel, note);
+    if (recency != Recency.IGNORED
+        && sink.onCarriedReport(key, note.getReport(), parcel, recency == Recency.OUTDATED)) {
       registry.oweReceipt(key, parcel.origin());
     }
     registry.saveIfUrgent();

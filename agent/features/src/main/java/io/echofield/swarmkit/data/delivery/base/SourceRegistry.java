@@ -52,6 +52,14 @@ public final class SourceRegistry {
   private volatile Runnable saver = () -> {};
   private final AtomicBoolean hasUrgentChange = new AtomicBoolean();
 
+  /** How a carried report compares with the recorded one. */
+  enum Recency {
+    LATEST,
+    /** It is older, but recorded, because it may await a receipt. */
+    OUTDATED,
+    IGNORED
+  }
+
   public SourceRegistry(KnownSources saved, LongSupplier wallClock) {
     this.wallClock = wallClock;
     saved.getSourcesList().forEach(this::put);
@@ -113,12 +121,13 @@ public final class SourceRegistry {
       return;
     }
     KnownSource.Builder known = edit(key).clearCarried().clearHold().clearHoldDetail();
-    FoundFiles.setListed(known, last.getLostHashesList());
-    put(known.setSummary(summary).setRetired(true).build());
+    FoundFiles.setListed(known.setSummary(summary), last.getLostHashesList());
+    put(known.setRetired(true).build());
   }
 
   /**
-   * If the station has too many sources, first forgets the retired one that reported longest ago.
+   * If the station has too many sources, first forgets the retired one that reported longest ago,
+   * if possible one without a loss.
    */
   private synchronized boolean hasRoomFor(SourceKey key) {
     Collection<KnownSource> others =
@@ -128,17 +137,23 @@ public final class SourceRegistry {
     if (!sourceByKey.containsKey(key) && others.size() >= SOURCES_PER_STATION_MAX) {
       others.stream()
           .filter(KnownSource::getRetired)
-          .min(Comparator.comparingLong(KnownSource::getReported))
+          .min(
+              Comparator.comparing(SourceRegistry::hasLosses)
+                  .thenComparingLong(KnownSource::getReported))
           .ifPresent(others::remove);
     }
     return sourceByKey.containsKey(key) || others.size() < SOURCES_PER_STATION_MAX;
+  }
+
+  private static boolean hasLosses(KnownSource known) {
+    return known.getSummary().getLossesCount() + known.getRows().getLossesCount() > 0;
   }
 
   /**
    * Whether a carried report is older than the recorded one. If their source has not ordered them,
    * the clocks decide, which may be wrong.
    */
-  synchronized boolean isOutdated(SourceKey key, Parcel parcel, SourceReport report) {
+  private boolean isOutdated(SourceKey key, Parcel parcel, SourceReport report) {
     ReportOrder recorded = get(key).getCarried().getOrder();
     return ReportOrders.precedes(report.getOrder(), recorded)
         || (!ReportOrders.precedes(recorded, report.getOrder())
@@ -153,16 +168,16 @@ public final class SourceRegistry {
 
   /**
    * Like {@link #recordReport}, with the time at which the carrier got the report. An outdated one
-   * takes back neither a loss nor the hold OUT_OF_STEP. Returns false if it is ignored.
+   * takes back neither a loss nor the hold OUT_OF_STEP.
    */
-  synchronized boolean recordCarriedReport(SourceKey key, Parcel parcel, CollectNote note) {
+  synchronized Recency recordCarriedReport(SourceKey key, Parcel parcel, CollectNote note) {
     SourceReport.Builder report = note.getReport().toBuilder();
     KnownSource before = get(key);
     ReportOrder newest = before.getCarried().getOrder();
     boolean outdated = isOutdated(key, parcel, note.getReport());
     boolean precedes = ReportOrders.precedes(report.getOrder(), newest);
     if (precedes && !report.getAwaitsReceipt()) {
-      return false;
+      return Recency.IGNORED;
     } else if (outdated) {
       report.getSummaryBuilder().addAllLosses(before.getSummary().getLossesList());
       if (report.getLostHashesCount() < before.getLostHashesCount()) {
@@ -171,7 +186,7 @@ public final class SourceRegistry {
     }
     ReportedSummaries.keepDrops(report.getSummaryBuilder(), before.getSummary(), outdated);
     if (!recordReport(key, report.build())) {
-      return false;
+      return Recency.IGNORED;
     }
     if (outdated && ReportedSummaries.isOutOfStep(before)) {
       recordOutOfStep(key);
@@ -191,7 +206,7 @@ public final class SourceRegistry {
                     .setAwaitsReceipt(report.getAwaitsReceipt())
                     .setCounted(report.getConfirmed().getNumber()))
             .build());
-    return true;
+    return outdated ? Recency.OUTDATED : Recency.LATEST;
   }
 
   /**

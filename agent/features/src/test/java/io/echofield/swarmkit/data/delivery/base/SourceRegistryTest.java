@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.SourceKey;
+import io.echofield.swarmkit.data.delivery.base.SourceRegistry.Recency;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.FileLoss;
@@ -50,7 +51,7 @@ class SourceRegistryTest {
                 KEY,
                 loadedAt(loadedMillis),
                 CollectNote.newBuilder().setSerial(loadedMillis).setReport(report).build()))
-        .isTrue();
+        .isNotEqualTo(Recency.IGNORED);
     return registry.get(KEY);
   }
 
@@ -143,6 +144,7 @@ class SourceRegistryTest {
     registry.retire(KEY, lost(2).build());
     registry.retire(KEY, SourceReport.getDefaultInstance());
     assertThat(registry.get(KEY).getRetired()).isTrue();
+    assertThat(registry.get(KEY).getLostHashesCount()).isEqualTo(2);
     assertThat(registry.get(KEY).getSummary().getLosses(0).getFiles()).isEqualTo(2);
 
     assertThat(carry(lost(2), 1).getRetired()).as("it is added again").isFalse();
@@ -155,6 +157,20 @@ class SourceRegistryTest {
     }
 
     assertThat(registry.recordReport(KEY, SourceReport.getDefaultInstance())).isTrue();
+  }
+
+  @Test
+  void aRemovedSourceWithALossOutlastsThoseWithout() {
+    registry.retire(KEY, lost(1).build());
+    SourceReport.Builder ofMessages = SourceReport.newBuilder();
+    ofMessages.getSummaryBuilder().getMessagesBuilder().setEnd(1);
+    for (int i = 0; i < 4 * SourceKey.PER_STATION_MAX; i++) {
+      SourceKey other = new SourceKey("station", "old-" + i);
+      assertThat(registry.recordReport(other, ofMessages.build())).isTrue();
+      registry.retire(other, SourceReport.getDefaultInstance());
+    }
+
+    assertThat(registry.get(KEY).getSummary().getLossesCount()).isOne();
   }
 
   private static ReportOrder order(long number, long... runs) {
@@ -179,8 +195,8 @@ class SourceRegistryTest {
     late.getSummaryBuilder().setWaitingFiles(1);
     CollectNote note = CollectNote.newBuilder().setSerial(20).setReport(late).build();
 
-    assertThat(registry.recordCarriedReport(KEY, loadedAt(10), note)).isFalse();
-    assertThat(registry.recordCarriedReport(KEY, loadedAt(5_000), note)).isFalse();
+    assertThat(registry.recordCarriedReport(KEY, loadedAt(10), note)).isEqualTo(Recency.IGNORED);
+    assertThat(registry.recordCarriedReport(KEY, loadedAt(5_000), note)).isEqualTo(Recency.IGNORED);
 
     assertThat(registry.get(KEY)).isEqualTo(latest);
   }
