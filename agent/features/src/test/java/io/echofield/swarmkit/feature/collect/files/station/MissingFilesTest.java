@@ -46,6 +46,78 @@ class MissingFilesTest extends SourceStory {
   }
 
   @Test
+  void aWaitingFileThatWasRewrittenIsRecognisedAfterAPowerCut() {
+    for (int round = 0; round < 6; round++) {
+      letWait("a");
+      take("a");
+      sim.run(31);
+      sim.station.stop(true);
+      sim.folder.move("a", "renamed-" + round);
+      sim.run(120);
+    }
+    reconnect();
+
+    assertThat(losses()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFileThatArrivedJustAsTheBaseCrashedIsNoLoss(boolean powerCut) {
+    for (int changes = 0; changes < 20; changes++) {
+      String path = "file-" + changes;
+      take(path);
+      sim.base.crashAfter(changes, powerCut);
+      sim.beforeDownload = () -> sim.linkUp = false;
+      sim.run(40);
+      sim.base.crashAfter(-1, false);
+      sim.beforeDownload = () -> {};
+      sim.remove(path);
+      reconnect();
+    }
+
+    long arrived =
+        sim.collected.files().keySet().stream()
+            .filter(path -> path.startsWith(CollectSimulation.HOME))
+            .count();
+    assertThat(arrived).isBetween(1L, 19L);
+    assertThat(sim.summary().getLosses(0).getFiles() - sim.receivedSources().get(0).getFoundFiles())
+        .isEqualTo(20 - arrived);
+  }
+
+  @Test
+  void aNewBaseGetsAnUpperBoundForFilesThatARestoredStationStillSeeks() {
+    take("first");
+    sim.run(60);
+    letWait("a");
+    Runnable backup = sim.state.backUp();
+    reconnect();
+    sim.station.stop(false);
+    sim.remove("a");
+    backup.run();
+    sim.replaceBase();
+    reconnect();
+
+    assertThat(sim.summary().getLossesList()).singleElement().matches(loss -> loss.getEstimated());
+  }
+
+  @Test
+  void aFileThatIsLostAfterACrashWithinAnUnannouncedRenameCountsOnce() {
+    for (int changes = 0; changes < 12; changes++) {
+      letWait("a");
+      sim.folder.move("a", "b");
+      sim.station.crashAfter(changes, false);
+      for (int second = 0; second < 120 && sim.station.running; second++) {
+        sim.run(1);
+      }
+      sim.station.crashAfter(-1, false);
+      sim.remove("b");
+      sim.run(200);
+    }
+
+    assertThat(losses()).containsExactly("DELETED 12 1..12");
+  }
+
+  @Test
   void aMissingFileWaitsUntilItIsCounted() {
     letWait("a");
     sim.remove("a");
