@@ -173,6 +173,17 @@ class SourceRegistryTest {
     assertThat(registry.get(KEY).getSummary().getLossesCount()).isOne();
   }
 
+  @Test
+  void aReinstalledStationTakesNoLossBack() {
+    carry(lost(3), 1);
+    registry.recordFound(KEY, Set.of(0L));
+
+    KnownSource known = carry(SourceReport.newBuilder(), 2);
+
+    assertThat(known.getSummary().getLosses(0).getFiles()).isEqualTo(3);
+    assertThat(known.getFoundFiles()).isOne();
+  }
+
   private static ReportOrder order(long number, long... runs) {
     return ReportOrder.newBuilder()
         .addAllRuns(LongStream.of(runs).boxed().toList())
