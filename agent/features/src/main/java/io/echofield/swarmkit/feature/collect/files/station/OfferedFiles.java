@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Follows the files of the piece that is on offer, so that its receipt finds them even if they are
@@ -36,6 +37,25 @@ final class OfferedFiles {
     if (!segments.isEmpty()) {
       renamedOffers.clear();
     }
+  }
+
+  /** Finds the files of the offer that were renamed before the source started. */
+  void findRenamed() {
+    Map<Long, List<FileSegment>> segmentsByTime =
+        offered.values().stream()
+            .distinct()
+            .collect(Collectors.groupingBy(FileSegment::getModified));
+    index.forEach(
+        (key, file) -> {
+          if (file.delivered().renamed() && file.homePiece() == 0) {
+            segmentsByTime.getOrDefault(file.seen().modifiedNanos(), List.of()).stream()
+                .filter(file.seen()::fits)
+                .filter(
+                    one ->
+                        one.getSightingHash() == file.sightingHash(FileIndex.Key.of(one.getPath())))
+                .forEach(one -> renamedOffers.put(ProtoBytes.bytes(one.getHash()), key));
+          }
+        });
   }
 
   boolean contains(FileIndex.Key key) {

@@ -88,6 +88,7 @@ final class PieceChain {
     } else if (saved.hasPiece()) {
       setOutstanding(Optional.of(saved.getPiece()));
       saved.getPiece().getHeader().getSegmentsList().forEach(tracker::markPacked);
+      files.offered().findRenamed();
     }
   }
 

@@ -560,8 +560,9 @@ class MissingFilesTest extends SourceStory {
     assertThat(sim.receivedSources().get(0).getFoundFiles()).isZero();
   }
 
-  @Test
-  void aReceiptReachesAFileThatWasRenamedMeanwhile() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReceiptReachesAFileThatWasRenamedMeanwhile(boolean restarts) {
     take("a");
     sim.run(60);
     take("a");
@@ -571,6 +572,9 @@ class MissingFilesTest extends SourceStory {
 
     sim.folder.move("a", "b");
     sim.run(120);
+    if (restarts) {
+      sim.station.stop(false);
+    }
     sim.remove("b");
     reconnect();
 
