@@ -35,22 +35,19 @@ final class FileExaminer {
   private final FileTree folder;
   private final SourceDisks disks;
   private final MissingFiles missing;
+  private final OfferedFiles offered;
   private final Consumer<String> onNewFile;
   private final LongSupplier clock;
 
   private long producedMillis;
 
-  FileExaminer(
-      FileTree folder,
-      SourceDisks disks,
-      MissingFiles missing,
-      Consumer<String> onNewFile,
-      LongSupplier clock) {
-    this.folder = folder;
-    this.disks = disks;
-    this.missing = missing;
+  FileExaminer(SourceFiles files, Consumer<String> onNewFile) {
+    this.folder = files.folder();
+    this.disks = files.disks();
+    this.missing = files.missing();
+    this.offered = files.offered();
     this.onNewFile = onNewFile;
-    this.clock = clock;
+    this.clock = files.clock();
   }
 
   /** Returns the record for the present attributes of a file. The caller must store it. */
@@ -81,11 +78,28 @@ final class FileExaminer {
       onNewFile.accept(path);
       return withNewContent(file);
     } else if (!seen.endsLike(before) || !(hasSameAttributes || seen.looksLike(before))) {
-      return afterWrite(path, known, file);
+      return afterWrite(path, known, withOfferedHash(path, known, file));
     }
     return disk.hasWeakTimes() && (seen.disk() != before.disk() || !hasPlausibleDate(seen))
         ? inDoubt(file)
         : file;
+  }
+
+  /**
+   * If a file was only touched while its update is on offer, replaces the hash of the delivered
+   * version with that of the update. Its receipt would no longer recognise it by its time.
+   */
+  private TrackedFile withOfferedHash(String path, TrackedFile known, TrackedFile file) {
+    if (file.homePiece() > 0
+        || file.packedHash().isPresent()
+        || !file.seen().endsLike(known.seen())) {
+      return file;
+    }
+    return offered
+        .hashOnOffer(FileIndex.Key.of(path), known)
+        .map(file.withDelivered(Delivered.NOTHING, 0)::packedAs)
+        .filter(packed -> hasPackedContent(folder, path, packed))
+        .orElse(file);
   }
 
   private TrackedFile inDoubt(TrackedFile file) {

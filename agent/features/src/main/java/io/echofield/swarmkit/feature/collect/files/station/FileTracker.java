@@ -118,8 +118,7 @@ final class FileTracker implements FileDeleter.Changes {
     this.clock = files.clock();
     Consumer<String> onNewFile =
         source.deletion().isPresent() ? files.keepRules()::onNewFile : path -> {};
-    this.examiner =
-        new FileExaminer(files.folder(), files.disks(), files.missing(), onNewFile, clock);
+    this.examiner = new FileExaminer(files, onNewFile);
   }
 
   /** Empties all queues. A scan of the folder must follow. */

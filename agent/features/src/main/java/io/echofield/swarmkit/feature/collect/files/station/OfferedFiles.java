@@ -75,7 +75,7 @@ final class OfferedFiles {
     hashOnOffer(from, earlier).ifPresent(hash -> renamedOffers.put(hash, to));
   }
 
-  private Optional<Bytes> hashOnOffer(FileIndex.Key key, TrackedFile file) {
+  Optional<Bytes> hashOnOffer(FileIndex.Key key, TrackedFile file) {
     return Optional.ofNullable(offered.get(key))
         .filter(file.seen()::fits)
         .map(segment -> ProtoBytes.bytes(segment.getHash()));

@@ -118,6 +118,22 @@ class MissingFilesTest extends SourceStory {
   }
 
   @Test
+  void anUpdateThatIsTouchedAndRemovedBeforeItsReceiptIsNoLoss() {
+    take("log");
+    sim.run(60);
+    append("log", 100);
+    sim.beforeDownload = () -> sim.linkUp = false;
+    sim.run(60);
+    sim.beforeDownload = () -> {};
+    write("log", content("log"));
+    sim.run(60);
+    sim.remove("log");
+    reconnect();
+
+    assertThat(losses()).isEmpty();
+  }
+
+  @Test
   void aMissingFileWaitsUntilItIsCounted() {
     letWait("a");
     sim.remove("a");
