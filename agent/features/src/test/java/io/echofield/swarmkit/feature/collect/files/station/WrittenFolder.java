@@ -60,6 +60,16 @@ final class WrittenFolder {
   private void onReturned(String path, Bytes content) {
     station.log(path + " is back");
     returnListener.accept(path, content);
+    // The power cut may also have undone a write through a mapping.
+    gone().stream()
+        .filter(old -> old.path().equals(path))
+        .reduce((earlier, later) -> later)
+        .filter(old -> old.mapped && !old.content.equals(content))
+        .ifPresent(
+            old -> {
+              returnListener.accept(path, old.content);
+              old.content = content;
+            });
 
     gone().stream()
         .filter(old -> old.content.equals(content))
