@@ -79,6 +79,9 @@ final class PieceChain {
     long last = saved.getPosition().getNumber();
     tracker.resendAfter(last, piece -> piece <= last, clock.now());
     index.setConfirmedPiece(confirmed().getNumber());
+    if (last == 0) {
+      history.add(saved.getPosition());
+    }
     if (saved.hasConfirmed() && !fixed.load(saved.getConfirmed(), saved.getPosition())) {
       continueFrom(
           saved.getReceiver(), PieceReceipt.newBuilder().setPosition(saved.getConfirmed()).build());

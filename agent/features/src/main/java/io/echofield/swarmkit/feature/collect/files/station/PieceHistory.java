@@ -33,14 +33,14 @@ final class PieceHistory {
     this.tree = tree;
   }
 
+  /** Records a piece, and takes room for the next ones. The first position has no piece. */
   void add(StreamPosition position) {
-    if (position.getPiece().size() < ID_BYTES) {
-      return;
-    }
     try (FileTree.Handle file = tree.openToWrite(FILE, FileTree.PRIVATE)) {
       boolean isNew = file.size() == 0;
-      file.write(offset(position), ProtoBytes.bytes(position.getPiece()).slice(0, ID_BYTES));
-      file.sync();
+      if (position.getPiece().size() >= ID_BYTES) {
+        file.write(offset(position), ProtoBytes.bytes(position.getPiece()).slice(0, ID_BYTES));
+        file.sync();
+      }
       if (isNew) {
         tree.syncFolder("");
       }
