@@ -185,6 +185,9 @@ final class FileTracker implements FileDeleter.Changes {
         // It does not settle again, and its old record would not recognise it under a new name.
         rewriteSyncMillis = Math.min(rewriteSyncMillis, clock.getAsLong() + source.settleMillis());
       }
+      if (known.stage() == Stage.READY && known.is(Mark.LASTING) && !file.is(Mark.LASTING)) {
+        settleInPlace(path, index.get(key));
+      }
     } else {
       enqueue(path, file);
     }
@@ -257,6 +260,19 @@ final class FileTracker implements FileDeleter.Changes {
                 readyCount++;
                 deleter.ifPresent(running -> running.onFileReady(file.record()));
               });
+    } else if (known.queue() == Stage.READY && !known.is(Mark.LASTING)) {
+      settleInPlace(path, known);
+    }
+  }
+
+  /** Lets a file settle that has replaced a ready one, and keeps its place in the queue. */
+  private void settleInPlace(String path, TrackedFile file) {
+    long settledMillis = file.begunMillis() + source.settleMillis();
+    if (clock.getAsLong() < settledMillis) {
+      settling.add(path, settledMillis);
+    } else {
+      index.queue(path, file.with(Mark.LASTING, true), Stage.READY);
+      rewriteSyncMillis = clock.getAsLong();
     }
   }
 

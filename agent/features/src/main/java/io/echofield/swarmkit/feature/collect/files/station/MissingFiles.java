@@ -61,6 +61,10 @@ final class MissingFiles {
       seek(key, known);
     } else {
       index.remove(key);
+      if (!matters(known)) {
+        // It may be a waiting file that seemed overwritten, but was renamed.
+        renames.findDouble(known, scanBeforeLastMillis).ifPresent(this::addUnlessMissing);
+      }
     }
   }
 
@@ -75,11 +79,10 @@ final class MissingFiles {
   }
 
   private boolean matters(TrackedFile file) {
-    // A file that replaced a waiting one has its place in the queue, and is not examined when it
-    // settles.
-    long sinceMillis = file.is(Mark.GROWN) ? file.waitingSinceMillis() : file.changedMillis();
+    // A file that replaced a waiting one has its place in the queue, and may be marked late.
     boolean hasSettled =
-        file.stage() != Stage.SETTLING && clock.getAsLong() >= sinceMillis + source.settleMillis();
+        file.stage() != Stage.SETTLING
+            && clock.getAsLong() >= file.begunMillis() + source.settleMillis();
     return file.seen().hasDisk()
         && !file.is(Mark.COMPANION)
         && (file.is(Mark.LASTING) || file.homePiece() > 0 || hasSettled);
@@ -133,14 +136,15 @@ final class MissingFiles {
         TrackedFile.UNKNOWN
             .withSighting(Sighting.of(stat, 0, 0))
             .with(Mark.COMPRESSED, NameConventions.isCompressed(path));
-    renames
-        .find(path, file)
-        .filter(
-            sought ->
-                sought.file().homePiece() == 0
-                    && sought.file().seen().size() > 0
-                    && !index.get(sought.key()).is(Mark.MISSING))
-        .ifPresent(sought -> add(sought.key(), sought.file()));
+    renames.find(path, file).ifPresent(this::addUnlessMissing);
+  }
+
+  private void addUnlessMissing(RenameDetector.Sought sought) {
+    if (sought.file().homePiece() == 0
+        && sought.file().seen().size() > 0
+        && !index.get(sought.key()).is(Mark.MISSING)) {
+      add(sought.key(), sought.file());
+    }
   }
 
   /** Takes note that a missing file's path has a file again. */

@@ -242,6 +242,11 @@ record TrackedFile(
     return Bytes.copyOf(SwarmHash.sha256().digest(facts.array())).longAt(0);
   }
 
+  /** Returns since when the file has had its present beginning. */
+  long begunMillis() {
+    return is(Mark.GROWN) ? waitingSinceMillis : changedMillis;
+  }
+
   boolean isQueued() {
     return is(Mark.HANDLED) && !is(Mark.MISSING);
   }

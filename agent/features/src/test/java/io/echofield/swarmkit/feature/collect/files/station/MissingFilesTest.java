@@ -134,6 +134,47 @@ class MissingFilesTest extends SourceStory {
   }
 
   @Test
+  void aFileThatReplacedAWaitingOneIsMissedAfterAPowerCut() {
+    letWait("a");
+    sim.folder.remove("a");
+    take("a");
+    sim.run(35);
+    sim.station.stop(true);
+    sim.remove("a");
+    reconnect();
+
+    assertThat(losses()).containsExactly("DELETED 1 2..2");
+  }
+
+  @Test
+  void aRenamedFileIsMissedAlthoughItsOldNameIsTakenAgain() {
+    letWait("a");
+    sim.folder.move("a", "b");
+    sim.announce("b");
+    take("a");
+    sim.remove("b");
+    reconnect();
+
+    assertThat(losses()).containsExactly("DELETED 1 1..1");
+  }
+
+  @Test
+  void aDiskThatFillsBeforeTheFirstDeliveryKeepsTheCountExact() {
+    delete(Deletion.after(1_000));
+    sim.state.full = true;
+    take("a");
+    sim.run(60);
+    Runnable backup = sim.collected.backUp();
+    sim.replaceBase();
+    take("b");
+    sim.run(60);
+    sim.restoreBase(backup);
+    reconnect();
+
+    assertThat(losses()).singleElement().asString().endsWith(" 1 2..2");
+  }
+
+  @Test
   void aMissingFileWaitsUntilItIsCounted() {
     letWait("a");
     sim.remove("a");
@@ -600,6 +641,7 @@ class MissingFilesTest extends SourceStory {
   @Test
   void aBackupThatTheHistoryLacksHidesNoLoss() {
     delete(Deletion.after(1_000));
+    sim.state.remove("history");
     sim.state.full = true;
     take("a");
     sim.run(60);
