@@ -8,6 +8,7 @@ import io.echofield.swarmkit.wire.collect.KnownSourceOrBuilder;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Counts the files that a source reports as deleted, but that have arrived nevertheless. */
@@ -34,6 +35,28 @@ public final class FoundFiles {
         || known.getLostHashesCount() >= FileLosses.HASHES_MAX;
   }
 
+  /**
+   * Relates a new summary to the one before it. A station that was restored, reinstalled or
+   * downgraded forgets its deleted files. They stay until it counts others, of which none is found
+   * yet.
+   */
+  static void follow(KnownSource.Builder known, SourceSummary before) {
+    Optional<FileLoss> earlier = deletedLoss(before);
+    Optional<FileLoss> reported = deletedLoss(known.getSummary());
+    if (earlier.isPresent() && reported.isEmpty()) {
+      known.setLossForgotten(true).getSummaryBuilder().addLosses(earlier.get());
+    } else if (earlier.isPresent()
+        && (known.getLossForgotten() || !includes(reported.get(), earlier.get()))) {
+      known.clearLossForgotten().clearLostHashes().clearFoundFiles();
+    }
+  }
+
+  private static boolean includes(FileLoss later, FileLoss earlier) {
+    return later.getFiles() >= earlier.getFiles()
+        && later.getEarliest() <= earlier.getEarliest()
+        && later.getLatest() >= earlier.getLatest();
+  }
+
   /** Takes over a reported list. An empty one says nothing while the summary has such losses. */
   static void setListed(KnownSource.Builder known, List<Long> hashes) {
     if (deleted(known.getSummary()) == 0) {
@@ -56,9 +79,12 @@ public final class FoundFiles {
   }
 
   static long deleted(SourceSummary summary) {
+    return deletedLoss(summary).map(FileLoss::getFiles).orElse(0L);
+  }
+
+  private static Optional<FileLoss> deletedLoss(SourceSummary summary) {
     return summary.getLossesList().stream()
         .filter(loss -> loss.getCause() == FileLoss.Cause.DELETED)
-        .mapToLong(FileLoss::getFiles)
-        .sum();
+        .findAny();
   }
 }

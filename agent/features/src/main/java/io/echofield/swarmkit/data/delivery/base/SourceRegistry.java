@@ -11,7 +11,6 @@ import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.CarriedContact;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
-import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
 import io.echofield.swarmkit.wire.collect.MessageCounts;
@@ -103,12 +102,7 @@ public final class SourceRegistry {
             .clearRetired()
             .setSummary(ReportedSummaries.sanitised(report.getSummary()))
             .setReported(wallClock.getAsLong());
-    if (FoundFiles.deleted(known.getSummary()) == 0) {
-      // A station that was restored, reinstalled or downgraded has only forgotten them.
-      get(key).getSummary().getLossesList().stream()
-          .filter(loss -> loss.getCause() == FileLoss.Cause.DELETED)
-          .forEach(known.getSummaryBuilder()::addLosses);
-    }
+    FoundFiles.follow(known, get(key).getSummary());
     FoundFiles.setListed(known, report.getLostHashesList());
     put((known.getHold() == CollectHold.OUT_OF_STEP ? known.clearHold() : known).build());
     return true;
@@ -188,7 +182,7 @@ public final class SourceRegistry {
     } else if (outdated) {
       report.getSummaryBuilder().addAllLosses(before.getSummary().getLossesList());
       if (report.getLostHashesCount() < before.getLostHashesCount()) {
-        report.clearLostHashes();
+        report.clearLostHashes().addAllLostHashes(before.getLostHashesList());
       }
     }
     ReportedSummaries.keepDrops(report.getSummaryBuilder(), before.getSummary(), outdated);

@@ -182,6 +182,7 @@ class SourceRegistryTest {
 
     assertThat(known.getSummary().getLosses(0).getFiles()).isEqualTo(3);
     assertThat(known.getFoundFiles()).isOne();
+    assertThat(carry(lost(3).clearLostHashes(), 3).getFoundFiles()).as("of new losses").isZero();
   }
 
   private static ReportOrder order(long number, long... runs) {
