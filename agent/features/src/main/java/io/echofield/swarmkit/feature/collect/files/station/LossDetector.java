@@ -122,13 +122,14 @@ final class LossDetector {
     }
   }
 
-  /** A crash within a rename leaves a waiting file under both names. */
+  /** A crash within a rename leaves a file under both names. */
   private boolean isSecondRecord(FileIndex.Key key, TrackedFile file) {
     return file.delivered().renamed()
-        && file.homePiece() == 0
         && concluded.entrySet().stream()
             .filter(other -> !other.getKey().equals(key))
-            .map(other -> other.getValue().seen())
+            .map(Map.Entry::getValue)
+            .filter(other -> file.homePiece() == 0 || file.homePiece() == other.homePiece())
+            .map(TrackedFile::seen)
             .filter(seen -> seen.disk() == file.seen().disk())
             .anyMatch(seen -> seen.inode() == file.seen().inode() && seen.looksLike(file.seen()));
   }

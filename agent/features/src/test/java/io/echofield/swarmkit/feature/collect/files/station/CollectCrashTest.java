@@ -103,6 +103,11 @@ class CollectCrashTest {
     eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_174_239);
   }
 
+  @Test
+  void aDeliveredLogCountsOnceAfterACrashWithinItsRotation() {
+    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_454_050);
+  }
+
   private void afterStep() {
     if (sim.base.session != baseSession) {
       beforeLastPiece.ifPresent(copies::onCrash);
