@@ -89,8 +89,7 @@ public final class TaskCheck {
 
   private Result checkTargeted(Command.AddTask task, Author target) {
     Optional<AbsentStation> station = AbsentStation.of(target, node, alertIndex);
-    Result found =
-        checkAgainstProfile(task, target, station.isEmpty() && isAway(target) && isOperator());
+    Result found = checkAgainstProfile(task, target, station.isPresent());
     Result result = !found.equals(Result.OK) && isActionInTransit(task, target) ? Result.OK : found;
     return station.map(absent -> beforeJourney(result, absent, task, target)).orElse(result);
   }
@@ -99,14 +98,10 @@ public final class TaskCheck {
   private Result beforeJourney(
       Result result, AbsentStation station, Command.AddTask task, Author target) {
     if (result.isError()) {
-      boolean wasNotice = checkAgainstProfile(task, target, isOperator()).error().isEmpty();
-      String advice = result.nextStep().contains("--unchecked") ? "" : "; " + UNCHECKED_ADVICE;
-      // Programs that add such a task without the argument "check" get a notice, as released.
-      return new Result(
-          wasNotice ? Exit.DENIED : result.exit(),
-          result.error() + station.asOf(),
-          result.nextStep() + advice,
-          "");
+      String error = result.error() + station.asOf();
+      return result.exit() == Exit.DENIED
+          ? new Result(Exit.DENIED, error, result.nextStep(), "")
+          : Result.invalid(error, result.nextStep() + "; " + UNCHECKED_ADVICE);
     }
     return task.spec().notAfterSeconds() == 0
         ? result
@@ -135,7 +130,7 @@ public final class TaskCheck {
     return known.flatMap(actions -> actions.catalog().action(action)).isPresent();
   }
 
-  private Result checkAgainstProfile(Command.AddTask task, Author target, boolean mayWait) {
+  private Result checkAgainstProfile(Command.AddTask task, Author target, boolean isStation) {
     String name = node.nameOf(target);
     if (RemoteCommands.isRemoteCommand(task.action(), task.spec().parameters())) {
       if (new PeerAbilities(node, target).isFirstRelease()) {
@@ -166,7 +161,10 @@ public final class TaskCheck {
       return Result.notice(name + " has not reported its actions, so this was not checked");
     }
     KnownActions known = reportedActions(profile.get());
-    return OrderAdvice.forPeer(task, name, known, mayWait, profile.get().needs())
+    boolean mayWait = isAway(target) && isOperator();
+    return OrderAdvice.forPeer(task, name, known, mayWait && !isStation, profile.get().needs())
+        // Not invalid: programs that add it without the argument "check" get a notice, as released.
+        .map(found -> mayWait && isStation ? Result.denied(found.error(), found.nextStep()) : found)
         .orElseGet(() -> withModeNotice(checkAction(task, name, known, " " + name), task, target));
   }
 

@@ -269,6 +269,10 @@ class TaskCheckTest {
     assertThat(result.error())
         .endsWith("has no action \"frobnicate\", as of its report from 2 min ago");
     assertThat(result.nextStep()).endsWith("or add it anyway with --unchecked");
+    TaskCheck.Result invalid =
+        check(base, "collect-diagnostics", Map.of("x--unchecked", "1"), van.author());
+    assertThat(invalid.exit()).isEqualTo(Exit.USAGE);
+    assertThat(invalid.nextStep()).endsWith("or add it anyway with --unchecked");
   }
 
   /** The roster of a virtual swarm has its own names. */
