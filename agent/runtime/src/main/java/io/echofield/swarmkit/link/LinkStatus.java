@@ -154,9 +154,14 @@ public record LinkStatus(
       case UP, AWAY -> false;
       case DOWN -> true;
       case CONNECTING ->
-          !kind.equals("inbox")
+          !isDrive()
               && nowWallMillis - sinceWallMillis
                   > (isSlow() ? LineSpeed.LOGIN_MILLIS_MAX : CONNECT_MILLIS);
     };
+  }
+
+  /** Whether this link reads and fills USB drives. */
+  public boolean isDrive() {
+    return kind.equals("inbox");
   }
 }

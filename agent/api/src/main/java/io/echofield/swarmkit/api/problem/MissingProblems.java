@@ -51,7 +51,7 @@ final class MissingProblems {
       // A link that was down, even before a restart, is still down while it tries to reconnect.
       boolean stillDown =
           link.state() == LinkStatus.State.CONNECTING
-              && !isDrive(link)
+              && !link.isDrive()
               && snapshot.nowMillis() - snapshot.history().sinceMillis(link)
                   > CONNECT_TIMEOUT_MILLIS;
       if (link.isBroken(snapshot.nowMillis()) || stillDown) {
@@ -177,7 +177,7 @@ final class MissingProblems {
     Reason reason =
         ProblemCode.OVERDUE
             .reason()
-            .withSpan("span", snapshot.nowMillis() - Presence.lastSeenMillis(view))
+            .withSpan("span", snapshot.nowMillis() - view.lastSeenWallMillis())
             .withSpan("limit", longest);
     return problem(reason, List.of(view)).startedAt(sinceMillis);
   }
@@ -221,16 +221,12 @@ final class MissingProblems {
 
   private Problem linkDownProblem(LinkStatus link) {
     // No other link replaces a drive, and a drive does not recover without a person.
-    boolean needed = brokenLinks.size() == links.size() || isDrive(link);
+    boolean needed = brokenLinks.size() == links.size() || link.isDrive();
     return new Problem(
             reason(needed ? ProblemCode.LINK_DOWN : ProblemCode.SPARE_LINK_DOWN, link),
             List.of(snapshot.self()))
         .subject("link-" + link.name(), HealthState.DEGRADED)
         .startedAt(snapshot.history().sinceMillis(link));
-  }
-
-  private static boolean isDrive(LinkStatus link) {
-    return link.kind().equals("inbox");
   }
 
   private static Reason reason(ProblemCode code, LinkStatus link) {

@@ -9,8 +9,6 @@ import io.echofield.swarmkit.core.alert.Announcement;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.ledger.Member;
-import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,14 +29,13 @@ public final class Presence {
 
   private final AlertIndex alertIndex;
   private final long nowMillis;
-  private final boolean hearsOfAllVisits;
+  private final boolean judgesVisits;
 
   public Presence(NodeSnapshot snapshot) {
-    SwarmNode node = snapshot.node();
+
     this.alertIndex = snapshot.alertIndex();
     this.nowMillis = snapshot.nowMillis();
-    this.hearsOfAllVisits =
-        node.roster().base().map(Member::author).map(node.self()::equals).orElse(true);
+    this.judgesVisits = alertIndex.judgesVisits(snapshot.node());
   }
 
   /**
@@ -76,20 +73,14 @@ public final class Presence {
   }
 
   /**
-   * Returns when a missing machine's longest absence ended. Only the base knows that, but other
-   * nodes follow an alert.
+   * Returns when a missing machine's longest absence ended. A node that does not judge visits
+   * follows an alert.
    */
   OptionalLong overdueSince(PeerView view) {
     Author machine = AlertedMachine.idOf(view);
-    return !view.state().isReachable()
-            && (hearsOfAllVisits || alertIndex.isReportedMissing(machine))
-        ? alertIndex.overdueSince(machine, lastSeenMillis(view), nowMillis)
+    return !view.state().isReachable() && (judgesVisits || alertIndex.isReportedMissing(machine))
+        ? alertIndex.overdueSince(machine, view.lastSeenWallMillis(), nowMillis)
         : OptionalLong.empty();
-  }
-
-  /** Returns when a machine was last seen, or else when it joined. */
-  static long lastSeenMillis(PeerView view) {
-    return view.peer().map(Peer::lastSeenWallMillis).orElse(view.sinceWallMillis());
   }
 
   /** Returns whether a machine is unreachable and its absence is expected. */

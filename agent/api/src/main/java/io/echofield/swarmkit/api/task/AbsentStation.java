@@ -31,9 +31,8 @@ public record AbsentStation(Optional<Long> reportAgeMillis, long waitMillis) {
   }
 
   private static AbsentStation of(PeerView view, long longestMillis, long nowMillis) {
-    Optional<Long> age =
-        view.peer().map(peer -> Math.max(0, nowMillis - peer.lastSeenWallMillis()));
-    long absent = age.orElse(0L);
+    long absent = Math.max(0, nowMillis - view.lastSeenWallMillis());
+    Optional<Long> age = view.peer().isPresent() ? Optional.of(absent) : Optional.empty();
     if (longestMillis == 0) {
       return new AbsentStation(age, Math.max(WAIT_MILLIS_MIN, absent));
     }

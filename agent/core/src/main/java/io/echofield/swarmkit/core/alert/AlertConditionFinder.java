@@ -211,7 +211,7 @@ final class AlertConditionFinder {
 
   private Optional<AlertCondition> absenceCondition(PeerView view, boolean judgesVisits, Now now) {
     Author id = AlertedMachine.idOf(view);
-    long lastSeenLocally = view.peer().map(Peer::lastSeenWallMillis).orElse(view.sinceWallMillis());
+    long lastSeenLocally = view.lastSeenWallMillis();
     // An all-clear shows that another node saw the machine later. Ignore it if its time is in the
     // future.
     long back = alertIndex.lastAllClearMillis(id);
@@ -301,7 +301,7 @@ final class AlertConditionFinder {
     }
     // An idle machine was reachable until its connection broke, which may be minutes after its last
     // beacon.
-    long lastSeen = view.peer().map(Peer::lastSeenWallMillis).orElse(view.sinceWallMillis());
+    long lastSeen = view.lastSeenWallMillis();
     long idleMillis =
         view.via().isEmpty() ? view.sinceWallMillis() - lastSeen - DISCONNECT_DETECTION_MILLIS : 0;
     return Math.max(silentAfterMillis, minimumMillis)

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
@@ -350,6 +351,16 @@ public final class AlertIndex {
         .filter(each -> each.getValue())
         .map(each -> each.getKey())
         .toList();
+  }
+
+  /**
+   * Whether a node decides that a station is overdue. Only the base hears of every visit, so a
+   * sender does that only in place of a base that sends no alerts.
+   */
+  public boolean judgesVisits(SwarmNode node) {
+    Author base = node.roster().base().map(Member::author).orElse(node.self());
+    return base.equals(node.self())
+        || (canSend(node.self()).orElse(false) && !canSend(base).orElse(false));
   }
 
   /** Returns whether a node has declared that it can or cannot send alerts; empty if neither. */

@@ -9,7 +9,6 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.node.BlockingJobs;
 import io.echofield.swarmkit.core.node.RepairInProgress;
@@ -103,7 +102,7 @@ public final class AlertWatch {
             paused,
             repairStatus(node, views, now),
             stalledTasks(node, now),
-            judgesVisits(node),
+            alertIndex.judgesVisits(node),
             now);
     returnTracker.update(views, now.wallMillis());
     FleetSnapshot fleet =
@@ -119,15 +118,6 @@ public final class AlertWatch {
       alerts.removeIf(each -> !concernsOnlyThisNode(each, node));
     }
     return new AlertPlan(alerts, records, sendDelay.hasDeferredAlert());
-  }
-
-  /** Only the base hears of every visit, so others report an overdue station only in its place. */
-  private boolean judgesVisits(SwarmNode node) {
-    return node.roster()
-        .base()
-        .map(Member::author)
-        .filter(base -> !base.equals(node.self()) && alertIndex.senders().contains(base))
-        .isEmpty();
   }
 
   private boolean concernsOnlyThisNode(DueAlert alert, SwarmNode node) {

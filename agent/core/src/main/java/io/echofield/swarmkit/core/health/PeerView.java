@@ -53,6 +53,11 @@ public record PeerView(
         label, state, reason, wallMillis, author, peer, via, viaFeed, reportedWallMillis);
   }
 
+  /** Returns when the peer was last seen, or else when it joined. */
+  public long lastSeenWallMillis() {
+    return peer.map(Peer::lastSeenWallMillis).orElse(sinceWallMillis);
+  }
+
   /** Returns the newest health report of the peer. */
   public Optional<HealthReport> report() {
     return peer.flatMap(Peer::report);

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.testing.Shows;
 import org.junit.jupiter.api.Test;
 
@@ -28,5 +29,24 @@ class OverdueAlertsTest extends WatchedSwarm {
     run(5);
 
     assertThat(told).containsExactly("BEGUN LATE  [mast] []", "BACK LATE  [mast] []");
+  }
+
+  @Test
+  void anotherSenderJudgesVisitsOnlyInPlaceOfTheBase() {
+    assertThat(judgesVisits(mast)).isFalse();
+    mast.command(AlertTasks.senderDeclaration(true));
+    run(1);
+    assertThat(judgesVisits(mast)).isFalse();
+
+    base.command(AlertTasks.senderDeclaration(false));
+    swarm.run(2_000);
+    assertThat(judgesVisits(mast)).isTrue();
+    assertThat(judgesVisits(base)).isTrue();
+  }
+
+  private static boolean judgesVisits(VirtualNode node) {
+    AlertIndex index = new AlertIndex();
+    assertThat(index.catchUp(node.core())).isTrue();
+    return index.judgesVisits(node.core());
   }
 }

@@ -153,14 +153,14 @@ public final class TransferCheck {
         route,
         Documents.unlessFalse(hasLine && core.isSlowToReach(machine)),
         station,
-        station
-            .filter(any -> !hasCarrier(machine, core))
-            .map(any -> CarryAdvice.of(machine, "", core).noCarrier(!path.isEmpty())));
+        station.isPresent() && !hasCarrier(machine, core)
+            ? Optional.of(CarryAdvice.of(machine, "", core).noCarrier(!path.isEmpty()))
+            : Optional.empty());
   }
 
   /** Whether this node fills drives, or the van that last reported the machine carries files. */
   private boolean hasCarrier(Author machine, SwarmNode core) {
-    return node.driver().links().stream().anyMatch(link -> link.status().kind().equals("inbox"))
+    return node.driver().links().stream().anyMatch(link -> link.status().isDrive())
         || (acceptsDrives(core.self(), core) && via(machine, core).isEmpty())
         || via(machine, core)
             .flatMap(van -> CarryAdvice.acceptedWords(van, core))
