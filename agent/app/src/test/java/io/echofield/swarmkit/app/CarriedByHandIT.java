@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app;
 
+import static io.echofield.swarmkit.app.TestAgents.export;
 import static io.echofield.swarmkit.app.TestAgents.ok;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.app.ledger.LedgerMaintenance;
-import io.echofield.swarmkit.feature.carry.bundle.BundleFiles;
 import io.echofield.swarmkit.feature.carry.bundle.BundleImporter;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
@@ -267,14 +266,6 @@ class CarriedByHandIT {
       assertThat(e.exit()).isEqualTo(Exit.DENIED);
       return e.getMessage();
     }
-  }
-
-  private static void export(Agent agent, Path file) throws AgentException {
-    BundleFiles.WriteResult written =
-        LedgerMaintenance.of(agent.configured().dataDir(), "swarm", "test")
-            .copies((doing, done, all) -> {})
-            .export(file, false, BundleFiles.FAT_BYTES_MAX, Optional.empty());
-    assertThat(written.files()).containsExactly(file);
   }
 
   private Agent start(String name) throws AgentException {

@@ -1,13 +1,12 @@
 package io.echofield.swarmkit.app;
 
+import static io.echofield.swarmkit.app.TestAgents.export;
 import static io.echofield.swarmkit.app.TestAgents.ok;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.app.ledger.LedgerMaintenance;
-import io.echofield.swarmkit.feature.carry.bundle.BundleFiles;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
@@ -17,7 +16,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,13 +125,5 @@ class DriveVisitIT {
 
   private static String problems(Agent agent) {
     return agent.api().call("overview", Map.of()).rows("problems").toString();
-  }
-
-  private static void export(Agent agent, Path file) throws AgentException {
-    BundleFiles.WriteResult written =
-        LedgerMaintenance.of(agent.configured().dataDir(), "swarm", "test")
-            .copies((doing, done, all) -> {})
-            .export(file, false, BundleFiles.FAT_BYTES_MAX, Optional.empty());
-    assertThat(written.files()).containsExactly(file);
   }
 }

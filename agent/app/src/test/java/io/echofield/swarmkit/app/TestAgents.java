@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.app.ledger.LedgerMaintenance;
 import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.feature.carry.bundle.BundleFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Whole agents in this process, each as if on a machine of its own. */
 final class TestAgents {
@@ -51,5 +54,14 @@ final class TestAgents {
     // Several calls report the health of this machine by their exit code, and it may be busy.
     assertThat(answer.exit()).as("%s", answer).isIn(Exit.OK, Exit.DEGRADED);
     return answer;
+  }
+
+  /** Writes an agent's whole ledger into one bundle. */
+  static void export(Agent agent, Path file) throws AgentException {
+    BundleFiles.WriteResult written =
+        LedgerMaintenance.of(agent.configured().dataDir(), "swarm", "test")
+            .copies((doing, done, all) -> {})
+            .export(file, false, BundleFiles.FAT_BYTES_MAX, Optional.empty());
+    assertThat(written.files()).containsExactly(file);
   }
 }
