@@ -121,7 +121,7 @@ final class FeaturePorts extends AbstractModule {
     return new AlertOptions(
         notices.to(),
         notices.alive(),
-        () -> EffectivePresence.of(node.settings()),
+        new EffectivePresence(node::settings),
         node.isLive() ? LinkModule.proxies(node.settings().proxy()) : Proxies.NONE,
         (topic, json, deadline) ->
             node.links()

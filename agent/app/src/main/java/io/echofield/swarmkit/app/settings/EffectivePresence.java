@@ -4,10 +4,34 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.alert.Availability;
 import io.echofield.swarmkit.feature.alerts.AlertsModule;
 import io.echofield.swarmkit.feature.collect.CollectModule;
+import java.util.function.Supplier;
 
-/** Derives what a machine declares about its presence. Has no side effects. */
-public final class EffectivePresence {
-  private EffectivePresence() {}
+/** Derives what a machine declares about its presence. Thread-safe. */
+public final class EffectivePresence implements Supplier<Availability> {
+  private final Supplier<Settings> settings;
+  private volatile Derived last;
+
+  private record Derived(Settings from, Availability presence) {}
+
+  /** Follows a node's settings, and derives the presence again only when they have changed. */
+  public EffectivePresence(Supplier<Settings> settings) {
+    this.settings = settings;
+    this.last = derive(settings.get());
+  }
+
+  @Override
+  @SuppressWarnings("ReferenceEquality") // Comparing all settings would cost more than it saves.
+  public Availability get() {
+    Settings current = settings.get();
+    if (current != last.from()) {
+      last = derive(current);
+    }
+    return last.presence();
+  }
+
+  private static Derived derive(Settings settings) {
+    return new Derived(settings, of(settings));
+  }
 
   /**
    * Returns the setting {@code presence}. If that is plain {@code sometimes}, a source with its own

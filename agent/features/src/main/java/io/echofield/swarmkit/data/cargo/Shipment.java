@@ -85,6 +85,11 @@ public interface Shipment {
     return Optional.empty();
   }
 
+  /** Whether the status depends on what the carrier has taken, and must be renewed after that. */
+  default boolean describesLoad() {
+    return false;
+  }
+
   /** Begins a wait for the data that is settling now, or continues an earlier wait. */
   default Settling settling(Optional<Settling> earlier) throws IOException {
     return Settling.NONE;

@@ -38,6 +38,11 @@ final class HealthCargo implements Cargo, AfterCommitHook {
   private static final String SHIPMENT = Parcel.HEALTH + "/report";
   private static final long LOOK_MILLIS = 1_000;
 
+  /**
+   * The pause while a link leads to the base. No van is met in the first 20 s without one (N-7).
+   */
+  private static final long LINKED_LOOK_MILLIS = 5_000;
+
   /** A larger status is discarded. The base would not keep more of a history anyway. */
   private static final int STATUS_BYTES_MAX = 2 * HistoryCopy.BYTES_MAX;
 
@@ -65,7 +70,6 @@ final class HealthCargo implements Cargo, AfterCommitHook {
   @Override
   public long afterCommit(NodeDriver driver, SwarmNode core, Now now) {
     if (now.monoMillis() >= nextLookMillis) {
-      nextLookMillis = now.monoMillis() + LOOK_MILLIS;
       boolean soughtVan = demand.seeksVan();
       look(core);
       if (demand.seeksVan() && !soughtVan) {
@@ -82,22 +86,27 @@ final class HealthCargo implements Cargo, AfterCommitHook {
     Now now = core.now();
     ReportDemand.Contact contact =
         base.map(author -> contact(author, core)).orElse(ReportDemand.Contact.OWN_LINK);
+    if (contact == ReportDemand.Contact.OWN_LINK) {
+      nextLookMillis = now.monoMillis() + LINKED_LOOK_MILLIS;
+      demand.onLinked(now.monoMillis());
+      waiting = Optional.empty();
+      return;
+    }
+    nextLookMillis = now.monoMillis() + LOOK_MILLIS;
     demand.observe(
         contact,
-        contact == ReportDemand.Contact.OWN_LINK
-            ? 0
-            : core.board().presentPeers(now.wallMillis()).size(),
+        core.board().presentPeers(now.wallMillis()).size(),
         new ReportDemand.Facts(
             core.report().<Map<String, HealthState>>map(HealthReport::problems).orElse(Map.of()),
             core.profile(core.self())),
         now.monoMillis());
-    waiting =
-        base.filter(any -> demand.isNeeded() && core.report().isPresent())
-            .map(
-                author ->
-                    waiting
-                        .filter(one -> one.base.equals(author) && one.revision == demand.revision())
-                        .orElseGet(() -> new Report(author, demand.revision())));
+    if (!demand.isNeeded() || core.report().isEmpty()) {
+      waiting = Optional.empty();
+    } else if (waiting
+        .filter(one -> one.base.equals(base.get()) && one.revision == demand.revision())
+        .isEmpty()) {
+      waiting = Optional.of(new Report(base.get(), demand.revision()));
+    }
   }
 
   private static Optional<Author> baseOf(SwarmNode core) {
@@ -205,6 +214,11 @@ final class HealthCargo implements Cargo, AfterCommitHook {
     @Override
     public long revision() {
       return revision;
+    }
+
+    @Override
+    public boolean describesLoad() {
+      return true;
     }
 
     @Override

@@ -45,17 +45,22 @@ final class ReportDemand {
   /** What the base should learn soon. */
   record Facts(Map<String, HealthState> problems, Optional<NodeProfile> profile) {}
 
+  /** Records that one of this node's own links leads to the base. */
+  void onLinked(long monoMillis) {
+    linkedMillis = monoMillis;
+    isNeeded = false;
+    seeksVan = false;
+  }
+
+  /** Records any other contact. */
   void observe(Contact contact, int neighbours, Facts facts, long monoMillis) {
-    if (contact == Contact.OWN_LINK || linkedMillis == Long.MIN_VALUE) {
+    if (linkedMillis == Long.MIN_VALUE) {
       linkedMillis = monoMillis;
     }
     if (contact == Contact.NONE) {
       cutOffMillis = monoMillis;
     }
-    isNeeded =
-        contact != Contact.OWN_LINK
-            && cutOffMillis > monoMillis - STOP_MILLIS
-            && neighbours <= NEIGHBOURS_MAX;
+    isNeeded = cutOffMillis > monoMillis - STOP_MILLIS && neighbours <= NEIGHBOURS_MAX;
     seeksVan = isNeeded && neighbours > 0 && monoMillis - linkedMillis >= BASE_DELAY_MILLIS;
     boolean hasChanged = !revised.equals(Optional.of(facts));
     if (monoMillis - revisedMillis >= (hasChanged ? pauseMillis : PAUSE_MILLIS_MAX)) {

@@ -21,7 +21,7 @@ class ReportDemandTest {
   void aLinkedNodeSeeksNoVanEvenIfItHearsANeighbourFirst() {
     demand.observe(Contact.NONE, 1, WELL, 0);
     assertThat(demand.seeksVan()).isFalse();
-    demand.observe(Contact.OWN_LINK, 1, WELL, 1_000);
+    demand.onLinked(1_000);
     assertThat(demand.isNeeded()).isFalse();
   }
 

@@ -108,9 +108,7 @@ final class Loader {
     }
     for (Cursor cursor : cursors) {
       // The destination subtracts the ranges from a source's report, so that must include them all.
-      // The health report says whether overdue data has stayed behind.
-      if ((cursor.hasLoaded && cursor.shipment.isContinuous())
-          || cursor.key.name().startsWith(Parcel.HEALTH + "/")) {
+      if ((cursor.hasLoaded && cursor.shipment.isContinuous()) || cursor.shipment.describesLoad()) {
         loadStatus(cursor.shipment);
       }
     }
