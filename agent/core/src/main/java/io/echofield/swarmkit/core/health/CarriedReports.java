@@ -25,7 +25,39 @@ final class CarriedReports {
    * @param signed its last-seen time is by the station's clock
    * @param memberSinceMillis when the station joined, before which no visit can have been
    */
-  Optional<Peer> merge(
+  Optional<KnownPeer> apply(
+      Optional<KnownPeer> known,
+      boolean isReachable,
+      Peer signed,
+      long memberSinceMillis,
+      long nowMillis) {
+    Optional<Peer> merged = merge(known, signed, memberSinceMillis, nowMillis);
+    if (isReachable) {
+      KnownPeer before = known.orElseThrow();
+      return merged.map(peer -> KnownPeer.of(peer).withRoute(before.via(), before.viaFeed()));
+    }
+    Optional<Author> van =
+        known.filter(one -> !signed.hasNewerStampThan(one.peer())).flatMap(KnownPeer::via);
+    return merged.map(peer -> absent(peer).withRoute(van, false));
+  }
+
+  /** Returns the state of a visited station. Even a recent visit does not make it reachable. */
+  static KnownPeer absent(Peer station) {
+    return KnownPeer.of(station).asSuspect(station.lastSeenWallMillis());
+  }
+
+  /**
+   * Whether an update marks the known report as carried. A carrier with an uplink may have relayed
+   * it unmarked first.
+   */
+  static boolean addsMarker(Peer update, Peer before) {
+    return update.hasCarriedReport()
+        && !before.hasCarriedReport()
+        && !before.hasNewerStampThan(update)
+        && update.reportedMillis() == before.reportedMillis();
+  }
+
+  private Optional<Peer> merge(
       Optional<KnownPeer> known, Peer signed, long memberSinceMillis, long nowMillis) {
     Optional<Peer> before = known.map(KnownPeer::peer);
     if (before.isPresent() && !isNewer(signed, before.get(), nowMillis)) {

@@ -93,9 +93,7 @@ public final class HealthBoard {
       if (peer.isTombstone()) {
         tombstones.put(peer.author(), peer);
       } else {
-        KnownPeer known = KnownPeer.of(peer);
-        // Even a recent visit is no sign that a station can be reached.
-        put(peer.hasCarriedReport() ? known.asSuspect(peer.lastSeenWallMillis()) : known);
+        put(peer.hasCarriedReport() ? CarriedReports.absent(peer) : KnownPeer.of(peer));
         restoredPeers.add(peer.author());
       }
     }
@@ -175,18 +173,18 @@ public final class HealthBoard {
     if (before == null) {
       return Optional.empty();
     }
-    boolean current = Math.abs(nowWallMillis - reportedMillis(update)) <= maxAgeMillis;
+    boolean current = Math.abs(nowWallMillis - update.reportedMillis()) <= maxAgeMillis;
     boolean back = isFromLaterProcess(update, before.peer());
     // If either clock is wrong, no report looks current, but the peer's own times still advance.
     boolean showsLife =
-        reportedMillis(update) > reportedMillis(before.peer())
+        update.reportedMillis() > before.peer().reportedMillis()
             || (current && !before.peer().sentShutdownNotice());
     boolean applies = (back && current) || (showsLife && isSilent(before, nowWallMillis));
     if (!applies || !signed.getAsBoolean()) {
       return Optional.empty();
     }
     if (back) {
-      supersededUntilByPeer.put(update.author(), reportedMillis(before.peer()));
+      supersededUntilByPeer.put(update.author(), before.peer().reportedMillis());
     }
     put(before.mergedWith(update, maxAgeMillis).withRoute(Optional.empty(), false));
     return peer(update.author());
@@ -206,13 +204,13 @@ public final class HealthBoard {
     if (before.report().isEmpty()) {
       return false;
     } else if (before.isShutDown()) {
-      return reportedMillis(update) > reportedMillis(before);
+      return update.reportedMillis() > before.reportedMillis();
     }
     // The uptime is rounded down.
     return update
         .report()
         .map(report -> report.time().wallMillis() - (report.uptimeSeconds() + 1) * 1_000)
-        .filter(started -> started > reportedMillis(before))
+        .filter(started -> started > before.reportedMillis())
         .isPresent();
   }
 
@@ -224,8 +222,8 @@ public final class HealthBoard {
     Long last = supersededUntilByPeer.get(update.author());
     return last != null
         && update.report().isPresent()
-        && reportedMillis(update) <= last
-        && last - reportedMillis(update) <= maxAgeMillis;
+        && update.reportedMillis() <= last
+        && last - update.reportedMillis() <= maxAgeMillis;
   }
 
   /**
@@ -255,7 +253,7 @@ public final class HealthBoard {
         now != null
             && (fromFeed
                 ? now.peer().session() == update.session() && !isOutdated(update, now.peer())
-                : now.via().isPresent() && !hasNewerStamp(now.peer(), update));
+                : now.via().isPresent() && !now.peer().hasNewerStampThan(update));
     // Only the feed may mark a peer known through the feed as suspect, because the feed would not
     // correct another member's mistake.
     if (suspect && same && now.suspectSince().isEmpty() && (fromFeed || !now.viaFeed())) {
@@ -291,20 +289,14 @@ public final class HealthBoard {
     if (before.isEmpty() && peerByAuthor.size() >= PEERS_MAX) {
       return Optional.empty();
     }
-    Optional<Peer> after = carriedReports.merge(last, signed, memberSinceMillis, nowWallMillis);
+    boolean isReachable = before.isPresent() && viewIfReachable(author, nowWallMillis).isPresent();
+    Optional<KnownPeer> after =
+        carriedReports.apply(last, isReachable, signed, memberSinceMillis, nowWallMillis);
     if (after.isPresent()) {
-      KnownPeer visited = KnownPeer.of(after.get());
-      Optional<Author> van =
-          before.filter(known -> !hasNewerStamp(signed, known.peer())).flatMap(KnownPeer::via);
-      // A report on a carrier is no sign that its station can be reached now.
-      put(
-          before
-              .filter(known -> failureDetector.view(known, nowWallMillis).state().isReachable())
-              .map(known -> visited.withRoute(known.via(), known.viaFeed()))
-              .orElse(visited.withRoute(van, false).asSuspect(after.get().lastSeenWallMillis())));
+      put(after.get());
       tombstones.remove(author);
     }
-    return after;
+    return after.map(KnownPeer::peer);
   }
 
   /**
@@ -325,7 +317,7 @@ public final class HealthBoard {
    */
   private boolean isOutdated(Peer update, Peer now) {
     return update.report().isPresent()
-        && reportedMillis(update) < reportedMillis(now) - reportIntervalMillis();
+        && update.reportedMillis() < now.reportedMillis() - reportIntervalMillis();
   }
 
   /**
@@ -360,16 +352,16 @@ public final class HealthBoard {
     Peer gone = tombstones.get(update.author());
     if (removedAuthors.contains(update.author())
         || isSuperseded(update)
-        || (gone != null && !hasNewerStamp(update, gone))) {
+        || (gone != null && !update.hasNewerStampThan(gone))) {
       return Optional.empty();
     }
     if (before == null && peerByAuthor.size() >= PEERS_MAX) {
       return Optional.empty();
     }
     if (before != null
-        && !hasNewerStamp(update, before.peer())
+        && !update.hasNewerStampThan(before.peer())
         && !hasMissedReport(update, before.peer())
-        && !addsCarriedMarker(update, before.peer())) {
+        && !CarriedReports.addsMarker(update, before.peer())) {
       return Optional.empty();
     }
     KnownPeer after =
@@ -681,31 +673,10 @@ public final class HealthBoard {
     }
   }
 
-  private static boolean hasNewerStamp(Peer peer, Peer other) {
-    return peer.session() != other.session()
-        ? peer.session() > other.session()
-        : peer.counter() > other.counter();
-  }
-
   /** Whether an update has the known stamp but a newer report, which this node missed. */
   private static boolean hasMissedReport(Peer update, Peer before) {
     return update.session() == before.session()
         && update.counter() == before.counter()
-        && reportedMillis(update) > reportedMillis(before);
-  }
-
-  /**
-   * Whether an update marks the known report as carried. A carrier with an uplink may have relayed
-   * it unmarked first.
-   */
-  private static boolean addsCarriedMarker(Peer update, Peer before) {
-    return update.hasCarriedReport()
-        && !before.hasCarriedReport()
-        && !hasNewerStamp(before, update)
-        && reportedMillis(update) == reportedMillis(before);
-  }
-
-  private static long reportedMillis(Peer peer) {
-    return peer.report().map(report -> report.time().wallMillis()).orElse(0L);
+        && update.reportedMillis() > before.reportedMillis();
   }
 }

@@ -157,4 +157,13 @@ public record Peer(
   public Peer withCarriedReport() {
     return withReport(report.map(HealthReport::asCarried));
   }
+
+  boolean hasNewerStampThan(Peer other) {
+    return session != other.session ? session > other.session : counter > other.counter;
+  }
+
+  /** Returns the time of the report by the peer's own clock; 0 if there is none. */
+  long reportedMillis() {
+    return report.map(last -> last.time().wallMillis()).orElse(0L);
+  }
 }

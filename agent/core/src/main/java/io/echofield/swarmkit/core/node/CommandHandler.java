@@ -440,8 +440,8 @@ final class CommandHandler implements Command.Visitor {
       return readOnlyRefusal();
     }
     Author author = report.station().author();
-    Optional<Member> station = node.roster.member(author).filter(any -> !author.equals(node.self));
-    if (station.isPresent()) {
+    Optional<Member> station = node.roster.member(author);
+    if (station.isPresent() && !author.equals(node.self)) {
       peers.onCarriedReport(station.get(), report.station());
       reportListener.accept(author);
     }
