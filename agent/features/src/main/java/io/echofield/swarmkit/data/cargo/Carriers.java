@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.data.cargo;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Member;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,6 +11,7 @@ public interface Carriers {
    * A carrier that has got data of a shipment.
    *
    * @param van the van's name; empty for a drive
+   * @param sinceMillis when it last got any
    * @param complete whether it got all that was waiting
    */
   record Loaded(Optional<String> van, long sinceMillis, boolean complete) {}
@@ -17,6 +19,11 @@ public interface Carriers {
   /** Whether a word of a machine's consent makes it a van. */
   static boolean isConsent(String word) {
     return word.equals("carry") || word.startsWith("carry=");
+  }
+
+  /** Whether a van of this name still belongs to the swarm. A removed one delivers nothing. */
+  static boolean isMember(String van, List<Member> members) {
+    return members.stream().anyMatch(member -> member.name().text().equals(van));
   }
 
   /** Signals that there may be new shipments. Never blocks. */

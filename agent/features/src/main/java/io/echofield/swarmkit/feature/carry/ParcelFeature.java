@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.carry;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.data.cargo.Cargo;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -68,7 +70,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
   private final Optional<CarryLimit> limit;
   private final LoadTimes loadTimes = new LoadTimes();
   private volatile boolean running;
-  private volatile Set<String> memberNames = Set.of();
+  private volatile Predicate<String> isMember = name -> true; // Until the roster has been read.
   private volatile Optional<VanRunner> van = Optional.empty();
   private volatile Optional<VanPlace> reportedPlace = Optional.empty();
 
@@ -133,10 +135,8 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
         now.wallMillis(), now.monoMillis(), core.roster().memberSinceMillis(core.self()));
     if (rosterRevision != core.roster().revision()) {
       rosterRevision = core.roster().revision();
-      memberNames =
-          core.roster().members().stream()
-              .map(one -> one.name().text())
-              .collect(Collectors.toSet());
+      List<Member> members = List.copyOf(core.roster().members());
+      isMember = name -> Carriers.isMember(name, members);
     }
     if (!running || limit.isEmpty()) {
       return Long.MAX_VALUE;
@@ -213,7 +213,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
   @Override
   public List<Loaded> carrying(Author destination, String shipment) {
     return loadRecords().of(destination, shipment).stream()
-        .filter(one -> one.van().map(memberNames::contains).orElse(true))
+        .filter(one -> one.van().map(isMember::test).orElse(true))
         .map(one -> new Loaded(one.van(), shownTime(one.sinceMillis()), one.complete()))
         .toList();
   }

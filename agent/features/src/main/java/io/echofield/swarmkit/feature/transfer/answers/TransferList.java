@@ -144,9 +144,7 @@ public final class TransferList {
   /** Returns the van that a transfer names; empty if it names none, or that van was removed. */
   private static String namedVan(Transfer transfer, SwarmNode core) {
     String via = transfer.parameter(Transfer.VIA);
-    return core.roster().members().stream().anyMatch(one -> one.name().text().equals(via))
-        ? via
-        : "";
+    return Carriers.isMember(via, core.roster().members()) ? via : "";
   }
 
   private static Author otherEnd(Transfer transfer, SwarmNode core) {
