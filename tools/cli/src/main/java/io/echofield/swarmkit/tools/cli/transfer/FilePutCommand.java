@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.text.PastedText;
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.io.FileAccess;
 import io.echofield.swarmkit.feature.transfer.answers.FileCheck;
@@ -290,7 +291,7 @@ public final class FilePutCommand extends Subcommand {
       return;
     }
     AbsentStation station = machine.station().get();
-    if (machine.acceptsOnly().isPresent() && !unchecked && !machines.isSeveral()) {
+    if (machine.acceptsOnly().isPresent() && !unchecked) {
       List<String> folders = machine.acceptsOnly().get();
       throw new Failure(
           Exit.DENIED,
@@ -298,6 +299,10 @@ public final class FilePutCommand extends Subcommand {
           (folders.isEmpty()
                   ? "on " + machine.node() + ", run sudo echofield config accept files=FOLDER"
                   : "choose a folder in " + MessageCatalog.joinNames(folders))
+              + (machines.isSeveral()
+                  ? "; or leave it out: --on "
+                      + ShellWord.of(machines.names() + ",!" + machine.node())
+                  : "")
               + "; or send it anyway with --unchecked");
     }
     options

@@ -106,6 +106,10 @@ class TransferCargoIT {
     Lab.Result refused = fleet.type(put + "/srv/other");
     assertThat(refused.exit()).isEqualTo(Exit.DENIED);
     assertThat(refused.err()).contains("as of its report from", "--unchecked");
+    Lab.Result several =
+        fleet.type(put.replace("--on station", "--on base,station") + "/srv/other");
+    assertThat(several.exit()).isEqualTo(Exit.DENIED);
+    assertThat(several.err()).contains("base,station,!station");
     assertThat(fleet.type(put + "/srv/other --unchecked").exit()).isZero();
     assertThat(fleet.type(put + maps).err()).startsWith("Waiting for the next visit to station.");
     assertThat(fleet.type(put + maps + " --expires 1h").err()).contains("this expires in 1 h");
