@@ -86,7 +86,9 @@ public final class Lists {
 
   private static String reasonWithReporter(NodeRow node, Instant now) {
     String reason = reason(node, now);
-    String reporter = node.via().map("reported by "::concat).orElse("");
+    // The member that passed on an old report may never have met its machine.
+    String words = node.isGone() ? "last report relayed by " : "reported by ";
+    String reporter = node.via().map(words::concat).orElse("");
     return reason + (reason.isEmpty() || reporter.isEmpty() ? reporter : " (" + reporter + ")");
   }
 

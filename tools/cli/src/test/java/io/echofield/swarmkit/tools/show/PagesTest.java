@@ -313,6 +313,13 @@ class PagesTest {
   }
 
   @Test
+  void theRelayOfAnAbsentStationIsNotCalledItsReporter() throws IOException {
+    String nodes = "{\"nodes\":[{\"node\":\"b\",\"state\":\"offline\",\"via\":\"a\"}]}";
+
+    assertThat(Lists.nodes(doc(nodes), PLAIN, NOW).get(1)).endsWith("last report relayed by a");
+  }
+
+  @Test
   void differentBuildsFitEightyColumns() throws IOException {
     AnswerFields nodes =
         doc(
