@@ -63,10 +63,12 @@ public final class LoadRecords {
         .toList();
   }
 
-  /** Records that a carrier has got a part of a shipment. The next {@link #replace} saves that. */
+  /**
+   * Records that a carrier has just got a part of a shipment. The next {@link #replace} saves that.
+   */
   synchronized void add(Optional<String> van, ShipmentKey key) {
-    LoadedShipment found = findOrCreate(van, key);
-    unsaved |= records.putIfAbsent(Key.of(found), found) == null;
+    put(create(van, key));
+    unsaved = true;
   }
 
   /** Records all that a carrier has from this node. */
@@ -92,14 +94,17 @@ public final class LoadRecords {
   }
 
   private LoadedShipment findOrCreate(Optional<String> van, ShipmentKey key) {
-    LoadedShipment created =
-        LoadedShipment.newBuilder()
-            .setDestination(ProtoBytes.proto(key.destination().bytes()))
-            .setShipment(key.name())
-            .setVan(van.orElse(""))
-            .setSince(wallClock.getAsLong())
-            .build();
+    LoadedShipment created = create(van, key);
     return records.getOrDefault(Key.of(created), created);
+  }
+
+  private LoadedShipment create(Optional<String> van, ShipmentKey key) {
+    return LoadedShipment.newBuilder()
+        .setDestination(ProtoBytes.proto(key.destination().bytes()))
+        .setShipment(key.name())
+        .setVan(van.orElse(""))
+        .setSince(wallClock.getAsLong())
+        .build();
   }
 
   private static boolean isAbout(LoadedShipment one, Author destination, String shipment) {

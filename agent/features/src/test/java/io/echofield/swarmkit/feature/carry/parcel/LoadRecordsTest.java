@@ -44,6 +44,19 @@ class LoadRecordsTest {
   }
 
   @Test
+  void newDataOfASourceIsNotDatedByAnEarlierVisit() {
+    LoadRecords records = open("loaded");
+    for (long visit : new long[] {100, 700}) {
+      now = visit;
+      records.add(VAN, key(1));
+      records.replace(VAN, Set.of(key(1)), Set.of(key(1)));
+    }
+
+    assertThat(open("loaded").of(BASE, "task/1"))
+        .containsExactly(new Carriers.Loaded(VAN, 701, true));
+  }
+
+  @Test
   void theCostOfAStopIsLinearInItsShipments() {
     long unused = allocatedBytes(1);
     long few = allocatedBytes(500);

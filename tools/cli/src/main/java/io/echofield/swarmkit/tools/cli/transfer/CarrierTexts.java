@@ -11,6 +11,7 @@ import io.echofield.swarmkit.tools.show.Table;
 import io.echofield.swarmkit.tools.show.TimeText;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,12 +21,12 @@ final class CarrierTexts {
 
   private CarrierTexts() {}
 
-  /** Returns the suffix that says how long ago the first carrier got the data, if any has. */
+  /** Returns the suffix that says how long ago a carrier last got data, if any has. */
   static String age(Optional<List<CarrierRow>> carriers, Instant now) {
     return carriers.stream()
         .flatMap(List::stream)
-        .findFirst()
-        .flatMap(CarrierRow::since)
+        .flatMap(carrier -> carrier.since().stream())
+        .max(Comparator.comparing(Instant::parse))
         .map(time -> " (loaded " + TimeText.age(time, now) + " ago)")
         .orElse("");
   }
