@@ -5,9 +5,9 @@ import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.carry.drive.VisitResult;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.Daemons;
 import java.nio.file.Path;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,10 +29,9 @@ final class DriveVisits {
   /** Longest wait in one call; commands wait 10 s for their answer. */
   private static final long ANSWER_MILLIS_MAX = 2_000;
 
-  private static final long PROBLEM_MILLIS = TimeUnit.DAYS.toMillis(1);
-
   private final FeatureContext node;
   private final Function<Path, DriveVisit> visitFactory;
+  private final DriveFailure failure;
   private volatile boolean stopping;
 
   @GuardedBy("this")
@@ -43,12 +41,11 @@ final class DriveVisits {
   record VisitState(String state, String reason, String next) {}
 
   /** A visit on its own thread. */
-  private static final class Run {
+  private final class Run {
     final String id;
     final DriveVisit visit;
     final CountDownLatch ended = new CountDownLatch(1);
     volatile DriveVisit.Ending ending = DriveVisit.Ending.NOT_YET;
-    volatile long endMillis;
 
     Run(String id, DriveVisit visit) {
       this.id = id;
@@ -59,7 +56,7 @@ final class DriveVisits {
       try {
         DriveVisit.Ending result = visit.run();
         LOG.info("drive={} reason=\"{}\"", result.result().word(), result.reason());
-        endMillis = LinkThread.monoMillis();
+        failure.record(result);
         ending = result;
       } finally {
         ended.countDown();
@@ -70,6 +67,9 @@ final class DriveVisits {
   DriveVisits(FeatureContext node, Function<Path, DriveVisit> visitFactory) {
     this.node = node;
     this.visitFactory = visitFactory;
+    this.failure =
+        new DriveFailure(
+            node.dataDir(), () -> new Now(System.currentTimeMillis(), LinkThread.monoMillis()));
   }
 
   /**
@@ -111,18 +111,8 @@ final class DriveVisits {
     }
   }
 
-  synchronized List<Reason> problems() {
-    return latest
-        .filter(run -> run.ending.result() == VisitResult.FAILED)
-        .filter(run -> LinkThread.monoMillis() - run.endMillis < PROBLEM_MILLIS)
-        .map(
-            run ->
-                CarryProblem.DRIVE_NOT_FILLED
-                    .reason()
-                    .with("cause", run.ending.reason())
-                    .with("advice", run.ending.next()))
-        .stream()
-        .toList();
+  List<Reason> problems() {
+    return failure.problem().stream().toList();
   }
 
   synchronized void stop() {
