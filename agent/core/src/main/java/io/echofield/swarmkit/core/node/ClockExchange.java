@@ -67,6 +67,10 @@ final class ClockExchange {
     return answeredAt;
   }
 
+  boolean hasAsked() {
+    return !nonce.isEmpty();
+  }
+
   boolean wasEverAnswered() {
     return everAnswered;
   }

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.time.WallTime;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -63,7 +64,21 @@ public final class ClockNotes {
 
   /** Whether a node has an unanswered time request on this task. */
   public static boolean awaitsAnswer(TaskView task, Author node) {
-    return !answers(task).map(Answer::nonce).toList().containsAll(nonces(task, node).toList());
+    return countUnanswered(task, node) > 0;
+  }
+
+  static long countUnanswered(TaskView task, Author node) {
+    List<String> answered = answers(task).map(Answer::nonce).toList();
+    return nonces(task, node).filter(nonce -> !answered.contains(nonce)).count();
+  }
+
+  /** Returns the request to which an answer belongs, if this node wrote it. */
+  static Optional<Entry> requestOf(Answer answer, TaskView task, Author node) {
+    return task.remarks().stream()
+        .filter(
+            remark ->
+                remark.author().equals(node) && nonce(remark).equals(Optional.of(answer.nonce())))
+        .findFirst();
   }
 
   private static Stream<String> nonces(TaskView task, Author node) {

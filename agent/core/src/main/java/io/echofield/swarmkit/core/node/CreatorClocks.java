@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /**
  * Evaluates each task's expiry by its creator's clock, and asks the creator for the time if this
- * node's clock may be wrong (H-3 to H-6). Keeps no state while the clocks agree. Not thread-safe.
+ * node's clock may be wrong (H-3 to H-7). Keeps no state while the clocks agree. Not thread-safe.
  */
 final class CreatorClocks {
   /**
@@ -22,10 +22,17 @@ final class CreatorClocks {
    */
   private static final long UNKNOWN_TIME = 0;
 
+  /**
+   * Maximum number of unanswered requests on a task whose creator is out of reach. One for each
+   * restart would push the answers out of the task's notes.
+   */
+  private static final int UNANSWERED_MAX = 4;
+
   // Set at construction.
   private final NodeContext node;
   private final DueTasks dueTasks;
   private final ExpiryEvidence evidence;
+  private final EarlierAnswers earlierAnswers;
 
   // In-memory state, with at most one element per due task.
   private final SortedMap<TaskKey, ClockExchange> exchanges = new TreeMap<>();
@@ -35,6 +42,7 @@ final class CreatorClocks {
     this.node = node;
     this.dueTasks = dueTasks;
     this.evidence = new ExpiryEvidence(node);
+    this.earlierAnswers = new EarlierAnswers(node, evidence);
   }
 
   /**
@@ -51,11 +59,18 @@ final class CreatorClocks {
         && isUnsettledPeerTask(task)
         && dueTasks.contains(key)) {
       ClockExchange exchange = exchanges.get(key);
-      if (exchange == null || (exchange.answeredAt().isPresent() && hasTimedOut(exchange))) {
+      if (exchange == null
+          || (!exchange.hasAsked() && mayAsk(task))
+          || (exchange.answeredAt().isPresent() && hasTimedOut(exchange))) {
         queuedRequests.put(key, task);
       }
     }
     return verdict;
+  }
+
+  private boolean mayAsk(TaskView task) {
+    return ClockNotes.countUnanswered(task, node.self) < UNANSWERED_MAX
+        || node.board.viewIfReachable(task.creator(), node.now.wallMillis()).isPresent();
   }
 
   /** Whether a task has expired, as far as this node can tell. Sends no time request. */
@@ -66,7 +81,9 @@ final class CreatorClocks {
       return task.spec().isExpired(timeFor(task));
     }
     return evidence.provesExpired(task)
-        || (task.spec().isExpired(wallMillis) && !evidence.contradicts(task, wallMillis));
+        || (task.spec().isExpired(wallMillis)
+            && !evidence.contradicts(task, wallMillis)
+            && earlierAnswers.validTime(task).isEmpty());
   }
 
   private long timeFor(TaskView task) {
@@ -78,20 +95,13 @@ final class CreatorClocks {
     }
     ClockExchange exchange = exchanges.get(task.id().key());
     if (exchange == null) {
-      return ownTime(task, true);
+      return timeWithoutAnswer(task, true);
     }
-    ClockNotes.answers(task)
-        .filter(answer -> node.ledger.isVerified(answer.entry()))
-        // A creator whose clock was set back must not revive its expired tasks.
-        .filter(
-            answer ->
-                !hasExpiry(task)
-                    || answer.wallMillis() >= ExpiryEvidence.earliestMillis(task.create()))
-        .forEach(answer -> exchange.onAnswer(answer, node.now));
+    evidence.usableAnswers(task).forEach(answer -> exchange.onAnswer(answer, node.now));
     if (task.spec().isExpired(exchange.earliestMillis(node.now))) {
       return exchange.earliestMillis(node.now);
     } else if (!exchange.wasEverAnswered()) {
-      return ownTime(task, !hasTimedOut(exchange) || isCatchingUp());
+      return timeWithoutAnswer(task, !hasTimedOut(exchange) || isCatchingUp());
     }
     return exchange
         .answeredAt()
@@ -99,6 +109,14 @@ final class CreatorClocks {
         .map(at -> exchange.latestMillis(node.now))
         .filter(latest -> !task.spec().isExpired(latest))
         .orElse(UNKNOWN_TIME);
+  }
+
+  /** Returns the time for a task on which this process has had no answer. */
+  private long timeWithoutAnswer(TaskView task, boolean expectsAnswer) {
+    long ownMillis = ownTime(task, expectsAnswer);
+    return ownMillis == UNKNOWN_TIME || task.spec().isExpired(ownMillis)
+        ? earlierAnswers.validTime(task).orElse(ownMillis)
+        : ownMillis;
   }
 
   /**
@@ -144,7 +162,9 @@ final class CreatorClocks {
       TaskView task = queuedRequests.remove(queuedRequests.firstKey());
       ClockExchange exchange =
           exchanges.computeIfAbsent(task.id().key(), key -> new ClockExchange(task, node.now));
-      steps.write(task, exchange.newRequest(node.parts.random().nextLong(), node.now));
+      if (exchange.hasAsked() || mayAsk(task)) {
+        steps.write(task, exchange.newRequest(node.parts.random().nextLong(), node.now));
+      }
     }
   }
 

@@ -107,7 +107,30 @@ final class ExpiryEvidence {
                     && task.spec().isExpired(reportedMillis(peer) - MARGIN_MILLIS));
   }
 
-  private long latestMillis(TaskView task, boolean allPeers, long wallMillis) {
+  /**
+   * Returns the verified answers on a task. A creator whose clock was set back must not revive its
+   * expired tasks, so its answers are left out.
+   */
+  Stream<ClockNotes.Answer> usableAnswers(TaskView task) {
+    return ClockNotes.answers(task)
+        .filter(answer -> node.ledger.isVerified(answer.entry()))
+        .filter(
+            answer ->
+                task.spec().notAfterSeconds() == 0
+                    || answer.wallMillis() >= earliestMillis(task.create()));
+  }
+
+  /** Whether a peer is present whose clock has reached this time, give or take the margin. */
+  boolean hasWitnessSince(long creatorMillis) {
+    return node.board.presentPeers(node.now.wallMillis()).stream()
+        .flatMap(author -> node.board.peer(author).stream())
+        .anyMatch(
+            peer ->
+                peer.report().isPresent() && reportedMillis(peer) >= creatorMillis - MARGIN_MILLIS);
+  }
+
+  /** Returns the latest time that the creator's entries, and its own or all reports, suggest. */
+  long latestMillis(TaskView task, boolean allPeers, long wallMillis) {
     return peersWithTime(task, allPeers)
         .filter(peer -> reportedMillis(peer) >= earliestMillis(task.create()))
         .map(peer -> clockOf(peer, wallMillis))

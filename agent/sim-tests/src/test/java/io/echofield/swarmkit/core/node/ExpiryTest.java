@@ -200,6 +200,70 @@ class ExpiryTest {
     assertRan(task);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {UNSET, YEAR})
+  @Shows("H-7")
+  void theStationMayRestartBetweenTwoVisits(long skewMillis) {
+    start(skewMillis);
+    TaskId task = order(HOUR);
+    roundTrip();
+    for (int i = 0; i < 6; i++) {
+      station.restart();
+      swarm.run(20 * SECOND);
+    }
+    assertWaits(task);
+    assertThat(station.task(task).orElseThrow().remarks()).hasSize(4);
+
+    roundTrip();
+    assertRan(task);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {UNSET, YEAR})
+  @Shows("H-7")
+  void anOrderThatExpiredWhileTheStationAndItsClockStoodStillDoesNotRun(long skewMillis) {
+    start(skewMillis);
+    order(3 * DAY);
+    roundTrip();
+    van.cut(depot);
+    van.clock.skewMillis = 4 * DAY;
+    van.restart();
+    station.restart();
+
+    roundTrip();
+    assertThat(station.executedJobs).isEmpty();
+  }
+
+  @Test
+  @Shows("H-7")
+  void aDrivesVerifiedAnswerOutlastsARestartIfMoreThanADayIsLeft() {
+    start(UNSET);
+    TaskId task = order(30 * DAY);
+    carry(base, station, 0, true);
+    carry(station, base, 0, true);
+    station.restart();
+    carry(base, station, 0, false);
+    assertWaits(task);
+
+    carry(base, station, 0, true);
+    assertRan(task);
+  }
+
+  @Test
+  @Shows("H-7")
+  void anEarlierAnswerDoesNotOverruleAClockThatWasSetSince() {
+    start(UNSET);
+    TaskId task = order(30 * DAY);
+    carry(base, station, 0, true);
+    carry(station, base, 0, true);
+    station.clock.skewMillis = 31 * DAY;
+    station.restart();
+    carry(base, station, 0, true);
+    swarm.run(20 * SECOND);
+
+    assertExpired(task);
+  }
+
   @Test
   void anOrderThatExpiredInTheVanDoesNotRunOnAClockThatIsBehind() {
     start(-3 * DAY);
