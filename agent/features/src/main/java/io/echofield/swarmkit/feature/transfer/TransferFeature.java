@@ -12,9 +12,12 @@ import io.echofield.swarmkit.api.task.TransferProgress;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
+import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.data.cargo.Cargo;
@@ -37,9 +40,13 @@ import io.echofield.swarmkit.feature.transfer.answers.VanLoad;
 import io.echofield.swarmkit.feature.transfer.live.RunningOutputs;
 import io.echofield.swarmkit.feature.transfer.model.Transfer;
 import io.echofield.swarmkit.feature.transfer.output.LogSource;
+import io.echofield.swarmkit.feature.transfer.output.TaskOutputs;
 import io.echofield.swarmkit.feature.transfer.storage.Spool;
+import io.echofield.swarmkit.feature.transfer.tasks.CarrierNeed;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.wire.FrameCipher;
 import io.echofield.swarmkit.wire.FrameWire;
 import java.io.IOException;
@@ -50,9 +57,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Connects file transfers to the node. Their components are created on first use. */
 final class TransferFeature implements Feature, TransferProgress, ExecutionHook, TransferServices {
+  private static final Logger LOG = LoggerFactory.getLogger(TransferFeature.class);
+
   private final FeatureContext node;
   private final RunningOutputs runningOutputs;
   private final Supplier<TransferParts> partsFactory;
@@ -195,6 +206,46 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     return parts().cargo();
   }
 
+  Cargo outputCargo() {
+    return parts().outputCargo();
+  }
+
+  @Override
+  public RemediationHandler handler(Action action, Job.RunAction job, RemediationHandler handler) {
+    if (job.term() == Job.RunAction.NO_TASK_TERM || node.swarmTitle().isEmpty()) {
+      return handler;
+    }
+    return (parameters, dryRun, deadlineNanos) -> {
+      offerOutput(job);
+      return handler.run(parameters, dryRun, deadlineNanos);
+    };
+  }
+
+  private void offerOutput(Job.RunAction job) {
+    try {
+      node.client()
+          .query(core -> absentOperator(job, core))
+          .ifPresent(
+              creator ->
+                  parts()
+                      .outputCargo()
+                      .add(TaskOutputs.attemptName(job.task(), job.gen(), job.term()), creator));
+    } catch (RuntimeException e) {
+      // The action must run anyway, and its output can still be fetched.
+      LOG.debug("output=not-offered reason=\"{}\"", e.toString());
+    }
+  }
+
+  /** Returns a job's creator if it may read the output, but has no link by which to fetch it. */
+  private Optional<Author> absentOperator(Job.RunAction job, SwarmNode core) {
+    return core.ledger()
+        .task(job.task().key())
+        .flatMap(task -> core.roster().member(task.creator()))
+        .filter(creator -> creator.hasCapability(Capability.OPERATOR))
+        .map(Member::author)
+        .filter(creator -> CarrierNeed.exists(creator, core, node.driver()));
+  }
+
   @Override
   public OpenFolder openFolder(String path, boolean needsConsent, boolean writes)
       throws IOException {
@@ -238,7 +289,9 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     return List.of(
         Call.ofRecord(check.forMachines(), given -> parts().check().answer(given)),
         Call.ofRecord(upload.mutating("store the file"), given -> fileCalls().upload(given)),
-        Call.ofRecord(CallSignature.of("file.read", id, offset), given -> fileCalls().read(given)),
+        Call.ofRecord(
+            CallSignature.of("file.read", id, offset, Argument.number("length")),
+            given -> fileCalls().read(given)),
         Call.ofRecord(
             CallSignature.of("file.forget", id).mutating("delete the fetched copy"),
             given -> fileCalls().forget(given)),

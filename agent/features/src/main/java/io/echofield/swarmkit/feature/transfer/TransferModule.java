@@ -100,4 +100,9 @@ public final class TransferModule extends FeatureModule {
   Cargo cargo(TransferFeature transfers) {
     return transfers.cargo();
   }
+
+  @ProvidesIntoSet
+  Cargo outputCargo(TransferFeature transfers) {
+    return transfers.outputCargo();
+  }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.transfer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -18,6 +19,7 @@ import io.echofield.swarmkit.feature.transfer.live.LiveSender;
 import io.echofield.swarmkit.feature.transfer.live.LiveWatches;
 import io.echofield.swarmkit.feature.transfer.live.RunningOutputs;
 import io.echofield.swarmkit.feature.transfer.output.LogSource;
+import io.echofield.swarmkit.feature.transfer.output.OutputCargo;
 import io.echofield.swarmkit.feature.transfer.output.OutputTexts;
 import io.echofield.swarmkit.feature.transfer.storage.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.storage.Spool;
@@ -49,6 +51,9 @@ final class TransferParts {
   private final TransferCargo cargo;
   private final LiveSender liveSender;
   private final LiveWatches watches;
+
+  @GuardedBy("this")
+  private Optional<OutputCargo> outputCargo = Optional.empty();
 
   TransferParts(
       FeatureContext node,
@@ -123,6 +128,12 @@ final class TransferParts {
 
   TransferCargo cargo() {
     return cargo;
+  }
+
+  /** Creates it on first use, which a node without carriers never has. */
+  synchronized OutputCargo outputCargo() {
+    outputCargo = outputCargo.or(() -> Optional.of(new OutputCargo(node, texts)));
+    return outputCargo.get();
   }
 
   PieceTransport pieces() {

@@ -8,8 +8,6 @@ import io.echofield.swarmkit.api.call.ApiServer;
 import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.ledger.Body;
-import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -20,10 +18,9 @@ import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.transfer.model.Transfer;
 import io.echofield.swarmkit.feature.transfer.output.OutputTexts;
 import io.echofield.swarmkit.feature.transfer.output.TaskOutputs;
+import io.echofield.swarmkit.feature.transfer.storage.FolderPack;
 import io.echofield.swarmkit.feature.transfer.storage.Spool;
 import io.echofield.swarmkit.feature.transfer.tasks.TransferRunner;
-import io.echofield.swarmkit.remedy.ReportTexts;
-import io.echofield.swarmkit.remedy.host.OneLine;
 import io.echofield.swarmkit.wire.TransferMessage;
 import java.io.File;
 import java.io.IOException;
@@ -89,7 +86,8 @@ public final class FileCalls {
   public FileRead read(Arguments arguments) throws IOException {
     try (FileTree.Handle file = spool.openFetched(fetchedName(arguments))) {
       long offset = arguments.number("offset", 0, 0, file.size());
-      int length = (int) Math.min(READ_CHUNK_BYTES, file.size() - offset);
+      long wanted = arguments.number("length", READ_CHUNK_BYTES, 0, TransferMessage.FILE_BYTES_MAX);
+      int length = (int) Math.min(Math.min(wanted, READ_CHUNK_BYTES), file.size() - offset);
       byte[] bytes = file.read(offset, length).toArray();
       return new FileRead(file.size(), Base64.getEncoder().encodeToString(bytes));
     }
@@ -170,7 +168,8 @@ public final class FileCalls {
         file.isPresent(),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        file.isPresent() ? forgottenFolder(file.get()) : Optional.empty());
   }
 
   private TaskOutput output(TaskView task) throws IOException {
@@ -186,13 +185,14 @@ public final class FileCalls {
     String result = OutputTexts.result(task);
     boolean isOwn = machine.filter(node.signer().author()::equals).isPresent();
     boolean hasMore =
-        (result.startsWith(OneLine.TRUNCATION_MARKER)
-                || task.remarks().stream().anyMatch(FileCalls::mayReferToReport))
+        OutputTexts.exceedsLedger(task)
             && !isOwn
             && transfer.isEmpty()
             && stored.filter(text -> texts.isFinal(task, text)).isEmpty();
     String summary = transfer.isPresent() ? spool.arrival(transfer.get()).orElse(result) : result;
     boolean hasFile = transfer.flatMap(this::fetchedFile).isPresent();
+    Optional<String> folder =
+        hasFile && transfer.get().asksForPack() ? packedFolder(transfer.get()) : Optional.empty();
     return node.client()
         .query(
             core ->
@@ -208,18 +208,29 @@ public final class FileCalls {
                     transfer
                         .flatMap(one -> one.mode(summary))
                         .map(bits -> Texts.format("%03o", bits)),
-                    transfer.map(one -> list.row(one, core))));
+                    transfer.map(one -> list.row(one, core)),
+                    folder));
+  }
+
+  private Optional<String> packedFolder(Transfer fetch) throws IOException {
+    try (FileTree.Handle file = spool.openFetched(Spool.fetchedName(fetch))) {
+      boolean isFolder =
+          !fetch.parameter(Transfer.FOLDER).isEmpty()
+              || FolderPack.isPack(fetch.task().id().toString(), file.size(), file);
+      return isFolder ? Optional.of(fetch.fetchedPath()) : Optional.empty();
+    }
+  }
+
+  /** Without its task, only a pack itself knows its folder. */
+  private Optional<String> forgottenFolder(Path fetched) throws IOException {
+    try (FileTree.Handle file = spool.openFetched(fetched.getFileName().toString())) {
+      return FolderPack.isPack(idOf(fetched), file.size(), file)
+          ? Optional.of(FolderPack.read(idOf(fetched), "", file.size(), file).folder())
+          : Optional.empty();
+    }
   }
 
   private boolean isReachable(Optional<Author> machine, SwarmNode core) {
     return machine.flatMap(one -> router.hop(one, core)).isPresent();
-  }
-
-  /**
-   * Whether a task's result or note suggests that its action wrote a report on the target machine.
-   */
-  private static boolean mayReferToReport(Entry remark) {
-    String text = remark.body() instanceof Body.Result result ? result.text() : remark.noteText();
-    return ReportTexts.suggestsReport(text);
   }
 }

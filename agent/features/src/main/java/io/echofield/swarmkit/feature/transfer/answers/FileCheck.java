@@ -39,6 +39,13 @@ public record FileCheck(
       Optional<Boolean> slowLine,
       Optional<AbsentStation> station,
       Optional<String> noCarrier) {
+    /** Whether each request to the machine probably takes a journey. */
+    public boolean needsJourney() {
+      return station.isPresent()
+          || way == TransferRoute.NARROW
+          || (way == TransferRoute.AWAY && version.isEmpty());
+    }
+
     public boolean mayTakeCarriedFiles() {
       return PeerAbilities.mayTakeCarriedFiles(version.orElse(""));
     }

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param modified the modification time of that file's source
  * @param mode the permissions of that file's source, in octal
  * @param transfer present if the task is a transfer
+ * @param folder present if the fetched file is a {@code FolderPack} of this folder
  */
 public record TaskOutput(
     String id,
@@ -24,7 +25,8 @@ public record TaskOutput(
     boolean hasFile,
     Optional<String> modified,
     Optional<String> mode,
-    Optional<TransferRow> transfer) {
+    Optional<TransferRow> transfer,
+    Optional<String> folder) {
   /** Returns whether the task is a transfer that has not ended. */
   public boolean isOpenTransfer() {
     return transfer.filter(row -> row.status().isUnfinished()).isPresent();
@@ -32,6 +34,16 @@ public record TaskOutput(
 
   public TaskOutput withoutTransfer() {
     return new TaskOutput(
-        id, status, node, text, stored, moreThere, hasFile, modified, mode, Optional.empty());
+        id,
+        status,
+        node,
+        text,
+        stored,
+        moreThere,
+        hasFile,
+        modified,
+        mode,
+        Optional.empty(),
+        folder);
   }
 }

@@ -57,6 +57,12 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
    */
   public static final String FOLDER = "folder";
 
+  /**
+   * Parameter of a fetch that asks for a folder in one piece: a slash, and the patterns for its
+   * levels, separated by slashes. A path that is a file is sent as usual.
+   */
+  public static final String PACK = "pack";
+
   /** {@code true} if the operator has accepted the cost of metered links. */
   public static final String PAID = "paid";
 
@@ -138,7 +144,17 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
 
   /** Whether the transferred bytes are compressed text. */
   public boolean isText() {
-    return kind != TransferKind.PUT && (kind != TransferKind.GET || !parameter(FOLDER).isEmpty());
+    return kind != TransferKind.PUT
+        && (kind != TransferKind.GET || (!parameter(FOLDER).isEmpty() && !asksForPack()));
+  }
+
+  public boolean asksForPack() {
+    return kind == TransferKind.GET && !parameter(PACK).isEmpty();
+  }
+
+  /** Returns the file or folder that a fetch names. */
+  public String fetchedPath() {
+    return parameter(parameter(FOLDER).isEmpty() ? PATH : FOLDER);
   }
 
   /**
@@ -237,7 +253,8 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
       case LOGS -> "log of " + parameter(LOG);
       case OUTPUT -> "output of " + Utf8.clip(parameter(TASK), 8);
       case DOCTOR -> "doctor's report";
-      case GET, PUT -> isText() ? "listing of " + parameter(FOLDER) : parameter(PATH);
+      case GET -> (isText() ? "listing of " : "") + fetchedPath();
+      case PUT -> parameter(PATH);
     };
   }
 

@@ -6,21 +6,22 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.ScheduleNote;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.transfer.model.PackedText;
 import io.echofield.swarmkit.feature.transfer.model.Transfer;
 import io.echofield.swarmkit.feature.transfer.model.TransferTexts;
 import io.echofield.swarmkit.feature.transfer.storage.AcceptedFolders;
 import io.echofield.swarmkit.machine.service.ServiceLog;
+import io.echofield.swarmkit.remedy.ReportTexts;
 import io.echofield.swarmkit.remedy.host.OneLine;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,8 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 
 /**
  * Produces the logs and other texts that operators fetch from this node, and stores texts fetched
@@ -74,20 +73,14 @@ public final class OutputTexts {
                   JsonRecords.write(folders.list(transfer.parameter(Transfer.FOLDER))));
           case PUT -> throw new IllegalStateException("a put transfers a file, not text");
         };
-    ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (OutputStream out = new GZIPOutputStream(packed)) {
-      out.write(text.getBytes(StandardCharsets.UTF_8));
-    }
-    return Bytes.copyOf(packed.toByteArray());
+    return PackedText.of(text);
   }
 
   /** Stores a fetched text as the output of its transfer. */
   public void unpack(Transfer transfer, Path packed) throws IOException {
-    try (InputStream file = Files.newInputStream(packed);
-        InputStream in = new GZIPInputStream(file)) {
+    try (InputStream file = Files.newInputStream(packed)) {
       TaskOutputs.Output text =
-          new TaskOutputs.Output(
-              new String(in.readNBytes(TaskOutputs.TEXT_BYTES_MAX), StandardCharsets.UTF_8));
+          new TaskOutputs.Output(PackedText.read(file, TaskOutputs.TEXT_BYTES_MAX));
       outputs.write(TaskOutputs.latestAttemptName(transfer.task()), text);
       String taskId = transfer.parameter(Transfer.TASK);
       if (transfer.kind() == TransferKind.OUTPUT && !transfer.source().equals(transfer.reader())) {
@@ -130,7 +123,7 @@ public final class OutputTexts {
         : logs.lines(name, since, lines);
   }
 
-  private Optional<TaskView> task(String id) {
+  Optional<TaskView> task(String id) {
     return isId(id)
         ? new NodeClient(node.driver())
             .query(core -> core.ledger().task(new TaskId(Bytes.ofHex(id)).key()))
@@ -142,6 +135,17 @@ public final class OutputTexts {
         task(id).orElseThrow(() -> new IOException("the task is unknown on that machine"));
     String gone = result(known).startsWith(OneLine.TRUNCATION_MARKER) ? TransferTexts.NOT_KEPT : "";
     return storedOutput(known).orElse(gone + result(known));
+  }
+
+  /** Whether the ledger suggests that a task's machine has more output, or a report. */
+  public static boolean exceedsLedger(TaskView task) {
+    return result(task).startsWith(OneLine.TRUNCATION_MARKER)
+        || task.remarks().stream().anyMatch(OutputTexts::mayReferToReport);
+  }
+
+  private static boolean mayReferToReport(Entry remark) {
+    String text = remark.body() instanceof Body.Result result ? result.text() : remark.noteText();
+    return ReportTexts.suggestsReport(text);
   }
 
   public static String result(TaskView task) {

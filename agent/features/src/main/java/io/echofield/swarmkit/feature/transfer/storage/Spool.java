@@ -217,6 +217,37 @@ public final class Spool {
     }
   }
 
+  /** Returns the pack that this node sends for a fetch. */
+  public Manifest.Content pack(Transfer fetch) {
+    return folder.content(packName(fetch));
+  }
+
+  private static String packName(Transfer fetch) {
+    return fetch.task().id() + "-" + fetch.attempt() + ".pack";
+  }
+
+  /**
+   * Writes the {@link #pack} unless an earlier process has, and returns its size. It must outlast a
+   * restart, because carriers may have delivered a part. It takes at most a quarter of the spare
+   * disk space.
+   */
+  public long writePack(Transfer fetch, FolderPacker packer, long bytesMax) throws IOException {
+    String name = packName(fetch);
+    String draft = name + ".new";
+    try (FileTree tree = open()) {
+      if (tree.stat(name).isEmpty()) {
+        tree.delete(draft);
+        try (FileTree.Handle file = tree.openToWrite(draft, FileTree.PRIVATE)) {
+          packer.write(file, Math.min(bytesMax, tree.space().spareBytes() / 4));
+          file.sync();
+        }
+        tree.rename(draft, name);
+      }
+      tree.syncFolder("");
+      return tree.stat(name).map(FileTree.Stat::size).orElse(0L);
+    }
+  }
+
   private synchronized FileTree.Handle createSnapshot(Transfer fetch, long size)
       throws IOException {
     try (FileTree tree = open()) {

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.feature.transfer.model.Transfer;
 import io.echofield.swarmkit.feature.transfer.model.TransferTexts;
 import io.echofield.swarmkit.feature.transfer.output.OutputTexts;
 import io.echofield.swarmkit.feature.transfer.storage.AcceptedFolders;
+import io.echofield.swarmkit.feature.transfer.storage.FolderPacker;
 import io.echofield.swarmkit.feature.transfer.storage.Spool;
 import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.wire.TransferMessage;
@@ -19,6 +20,7 @@ import io.echofield.swarmkit.wire.TransferMessage.Offer;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -134,8 +136,7 @@ public final class Offers implements AutoCloseable {
     if (fetch != null) {
       Optional<Source> unused = resultIfDone(fetch);
     } else if (!transfer.isText() || textsBytes() < TEXTS_BYTES_MAX) {
-      FutureTask<Source> task =
-          new FutureTask<>(() -> transfer.isText() ? prepareText(transfer) : prepareFile(transfer));
+      FutureTask<Source> task = new FutureTask<>(() -> prepareContent(transfer));
       fetches.put(transfer.key(), new Fetch(transfer, task));
       (transfer.isText() ? textExecutor : fileExecutor)
           .execute(
@@ -177,6 +178,33 @@ public final class Offers implements AutoCloseable {
       Thread.currentThread().interrupt();
       return Optional.empty();
     }
+  }
+
+  private Source prepareContent(Transfer transfer) throws IOException, InterruptedException {
+    if (transfer.isText()) {
+      return prepareText(transfer);
+    }
+    return transfer.asksForPack() && namesFolder(transfer)
+        ? preparePack(transfer)
+        : prepareFile(transfer);
+  }
+
+  /** Does not reveal what a path is unless its owner has accepted it. */
+  private boolean namesFolder(Transfer fetch) {
+    String path = fetch.fetchedPath();
+    return !fetch.parameter(Transfer.FOLDER).isEmpty()
+        || (folders.acceptedFolderOf(path + "/-").isPresent()
+            && Files.isDirectory(Path.of(path), LinkOption.NOFOLLOW_LINKS));
+  }
+
+  /** Over a link, the pack has only listings, so that the reader can skip the files that it has. */
+  private Source preparePack(Transfer fetch) throws IOException {
+    boolean isCarried =
+        node.client().query(core -> CarrierNeed.exists(fetch.reader(), core, node.driver()));
+    long size =
+        spool.writePack(
+            fetch, new FolderPacker(folders, fetch), isCarried ? FolderPacker.BYTES_MAX : 0);
+    return new Source(fetch, Manifest.of(size, spool.pack(fetch)), spool.pack(fetch));
   }
 
   private Source prepareText(Transfer transfer) throws IOException, InterruptedException {

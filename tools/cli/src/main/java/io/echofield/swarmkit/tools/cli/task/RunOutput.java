@@ -139,7 +139,11 @@ final class RunOutput {
     if (!wasAway && (isProgressing || fetched.stored())) {
       silence.update(latestOutput.node().orElse(""), !isAway);
     }
-    return isProgressing;
+    if (waitReason.isPresent()) {
+      // A van unloads the output a moment after the result.
+      latestOutput = queryOutput(task.id());
+    }
+    return isProgressing && !(waitReason.isPresent() && latestOutput.stored());
   }
 
   private boolean hasEndedLongAgo() {
@@ -156,7 +160,7 @@ final class RunOutput {
     blockReason = fetched.transfer().flatMap(TransferRow::waits).orElse(Obstacle.UNKNOWN);
     if (fetched.stored() && !TransferTexts.isNotKept(fetched.text())) {
       latestOutput = fetched;
-    } else if (fetched.isOpenTransfer() && !awaitsCarrier) {
+    } else if (fetched.isOpenTransfer() && (!awaitsCarrier || latestOutput.stored())) {
       AnswerFields unused =
           taskWait.query("task.cancel", Map.of("id", id, "reason", "nobody waits for it"));
     }

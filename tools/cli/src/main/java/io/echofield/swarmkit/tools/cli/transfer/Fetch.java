@@ -21,6 +21,7 @@ import io.echofield.swarmkit.feature.transfer.model.Transfer;
 import io.echofield.swarmkit.feature.transfer.model.TransferTexts;
 import io.echofield.swarmkit.feature.transfer.model.TransferTexts.Cause;
 import io.echofield.swarmkit.feature.transfer.storage.AcceptedFolders;
+import io.echofield.swarmkit.feature.transfer.storage.FolderPack;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
@@ -70,10 +71,10 @@ final class Fetch implements AutoCloseable {
   Optional<String> destination = Optional.empty();
 
   /**
-   * Whether listings are only a step towards fetching files, so that collecting one later would
-   * fetch no files.
+   * Whether the awaited transfer is a step towards a folder's files, so that the command must be
+   * repeated.
    */
-  boolean isTreeFetch;
+  boolean awaitsFolder;
 
   private boolean foundFolder;
 
@@ -112,6 +113,21 @@ final class Fetch implements AutoCloseable {
       hint("The link to " + node + " is metered; without --yes this costs at most " + most + ".");
     }
     return await(add(kind, node, given, checked), true, handler);
+  }
+
+  /**
+   * Returns the parameters of a fetch that may name a folder. If each request takes a journey, they
+   * ask for all of it at once, unless the plain request is already under way.
+   */
+  Map<String, String> withPack(String node, Map<String, String> given, List<String> patterns) {
+    Map<String, String> packed = new TreeMap<>(given);
+    packed.put(Transfer.PACK, FolderPack.parameter(patterns));
+    FileCheck plain = check(TransferKind.GET, node, given);
+    boolean packs =
+        plain.same().isEmpty()
+            && (plain.machines().get(0).needsJourney()
+                || check(TransferKind.GET, node, packed).same().isPresent());
+    return packs ? packed : given;
   }
 
   /** Returns the answer of {@code file.check}. */
@@ -310,8 +326,13 @@ final class Fetch implements AutoCloseable {
           "this costs " + Texts.size(transfer.size().orElse(0L)) + " on a metered link",
           "to fetch it anyway, add --yes");
     }
-    if (isTreeFetch && !transfer.fetchesFile()) {
-      hint(node + " has not sent the " + transfer.subject() + " yet.");
+    if (awaitsFolder) {
+      hint(
+          node
+              + " has not sent the "
+              + (transfer.fetchesFile() ? "folder " : "")
+              + transfer.subject()
+              + " yet.");
       return;
     }
     String byCarrier =

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.feature.transfer.storage.AcceptedFolders;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -83,12 +84,16 @@ public final class FileGetCommand extends Subcommand {
       LocalFile file = LocalFile.of(globals, destination, AcceptedFolders.nameOf(remotePath));
       fetch.destination =
           destination.isEmpty() ? Optional.empty() : Optional.of(file.file().toString());
+      Map<String, String> plain = Map.of(Transfer.PATH, remotePath);
       try {
         return fetch.run(
             TransferKind.GET,
             node,
-            Map.of(Transfer.PATH, remotePath),
-            done -> save(fetch, done, file));
+            fetch.withPack(node, plain, List.of()),
+            done ->
+                FetchedPack.of(fetch, done)
+                    .map(pack -> tree.unpack(pack, file.file()))
+                    .orElseGet(() -> save(fetch, done, file)));
       } catch (Failure e) {
         if (!fetch.foundFolder()) {
           throw e;

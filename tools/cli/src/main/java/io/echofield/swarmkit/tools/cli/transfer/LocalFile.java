@@ -153,17 +153,25 @@ public final class LocalFile {
    * or empty if unknown.
    */
   Saved store(Fetch fetch, TaskOutput output, String modified) {
-    String id = output.id();
+    return store(output.id(), output.mode(), modified, out -> fetch.copy(output.id(), out));
+  }
+
+  /** Writes a fetched file's content, and returns its size. */
+  interface Source {
+    long copyTo(OutputStream out) throws IOException;
+  }
+
+  Saved store(String id, Optional<String> sourceMode, String modified, Source source) {
     long[] size = {0};
     String remark;
     try {
-      remark = write(output, out -> size[0] = fetch.copy(id, out));
+      remark = write(sourceMode, out -> size[0] = source.copyTo(out));
       if (!file.equals(STDOUT) && !isDevice(file)) {
         if (!modified.isEmpty()) {
           FileAccess.setModified(
               Files.getFileAttributeView(file, BasicFileAttributeView.class),
               FileTime.from(Instant.parse(modified)));
-        } else if (output.mode().isPresent()) {
+        } else if (sourceMode.isPresent()) {
           remark += "; version 0.2.0 does not keep its modification time";
         }
       }
@@ -177,7 +185,7 @@ public final class LocalFile {
         id, file.toString(), size[0], Documents.unlessEmpty(remark.replaceFirst("^; ", "")));
   }
 
-  private String write(TaskOutput output, FileAccess.Writer content) throws IOException {
+  private String write(Optional<String> sourceMode, FileAccess.Writer content) throws IOException {
     if (file.equals(STDOUT)) {
       try (OutputStream out = RemoteStream.toOut(globals.terminal(), "")) {
         content.writeTo(out);
@@ -194,10 +202,10 @@ public final class LocalFile {
     } else if (Files.isRegularFile(file)) {
       return FileAccess.save(file.toRealPath(), FileAccess.PRIVATE, content);
     }
-    int mode = output.mode().map(octal -> Integer.parseInt(octal, 8)).orElse(FileAccess.PRIVATE);
+    int mode = sourceMode.map(octal -> Integer.parseInt(octal, 8)).orElse(FileAccess.PRIVATE);
     String remark = FileAccess.save(file, mode, content);
     giveToSudoUser(file);
-    return output.mode().isPresent()
+    return sourceMode.isPresent()
         ? remark
         : "; it is private, because its original mode is unknown";
   }

@@ -56,7 +56,11 @@ public final class TaskOutputCommand extends Subcommand {
       TaskOutput output = fetch.call("task.output", Map.of("id", id)).as(TaskOutput.class);
       boolean isForgottenFile = output.hasFile() && output.transfer().isEmpty();
       if (isForgottenFile || output.transfer().filter(TransferRow::fetchesFile).isPresent()) {
-        Fetch.ResultHandler save = done -> localFile(done).save(fetch, done);
+        Fetch.ResultHandler save =
+            done ->
+                FetchedPack.of(fetch, done)
+                    .map(pack -> unpack(fetch, pack))
+                    .orElseGet(() -> localFile(done).save(fetch, done));
         return isForgottenFile ? save.handle(output) : fetch.await(output.id(), false, save);
       } else if (destination != null) {
         throw new Failure(Exit.USAGE, "this task did not fetch a file", "omit --to");
@@ -80,6 +84,17 @@ public final class TaskOutputCommand extends Subcommand {
       }
       return fetch.print(output.withoutTransfer());
     }
+  }
+
+  private int unpack(Fetch fetch, FetchedPack pack) {
+    if (destination == null) {
+      throw new Failure(
+          Exit.USAGE,
+          "this task has fetched a folder",
+          "save it: echofield task output " + id + " --to FOLDER");
+    }
+    return new TreeFetch(globals, fetch, destination)
+        .unpack(pack, LocalFile.parsePath(destination));
   }
 
   private int printFetched(Fetch fetch, TransferRow transfer, TaskOutput output) {

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.feature.transfer.answers.TransferRow;
 import io.echofield.swarmkit.feature.transfer.model.Transfer;
 import io.echofield.swarmkit.feature.transfer.storage.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.storage.FolderContents;
+import io.echofield.swarmkit.feature.transfer.storage.FolderPack;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -22,7 +23,6 @@ import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.show.Paragraph;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -33,12 +33,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.PatternSyntaxException;
 
 /**
  * Fetches multiple files: a folder, the matches of a pattern, or a path on several machines.
- * Requests only listings and single files, which release 0.2.0 supports. A failed file does not
- * stop the others.
+ * Requests listings and single files, which release 0.2.0 supports, and from a station a pack of
+ * both. A failed file does not stop the others.
  */
 final class TreeFetch {
   /** Maximum number of transfer tasks in progress at once. */
@@ -57,6 +56,15 @@ final class TreeFetch {
       String node, String path, Path local, Optional<List<String>> patterns, String modified) {
     static Item folder(String node, String path, Path local, List<String> patterns) {
       return new Item(node, path, local, Optional.of(patterns), "");
+    }
+
+    /** Whether no listing has shown that this is a file. */
+    boolean mayBeFolder() {
+      return modified.isEmpty();
+    }
+
+    Item asFolder() {
+      return folder(node, path, local, patterns.orElse(MATCH_ALL));
     }
   }
 
@@ -97,10 +105,16 @@ final class TreeFetch {
   /** The folders whose listings a van or drive has brought. */
   private final List<Item> carriedListings = new ArrayList<>();
 
+  /** The packs that have arrived from each machine. What they have needs no request. */
+  private final Map<String, List<FetchedPack>> packsByNode = new HashMap<>();
+
   private boolean hasAddedTasks;
 
   /** The path to use when repeating the command to fetch the rest; empty if it is the same. */
   private Optional<String> pathToContinue = Optional.empty();
+
+  /** The command that fetches the rest, if repeating this one would not. */
+  private Optional<String> commandToContinue = Optional.empty();
 
   TreeFetch(Globals globals, Fetch fetch, String destination) {
     this.globals = globals;
@@ -117,13 +131,8 @@ final class TreeFetch {
    * known to be a folder.
    */
   int run(String nodes, String path, boolean isFolder) {
-    if (LocalFile.isStdout(destination)) {
-      throw new Failure(
-          Exit.USAGE,
-          "only one file can be written to standard output",
-          "choose a folder with --to");
-    }
-    fetch.isTreeFetch = true;
+    requireFolderDestination();
+
     // The check skips this machine unless it accepts the path. Check a child, since the path may be
     // the accepted folder itself.
     FileCheck checked = fetch.check(TransferKind.GET, nodes, Map.of(Transfer.PATH, path + "/-"));
@@ -131,12 +140,69 @@ final class TreeFetch {
     if (globals.isDryRun()) {
       return DryRun.print(globals, "fetch " + path + " from " + DryRun.formatCount(names), names);
     }
-    checked.names(TransferRoute.METERED).forEach(node -> meteredBytesByNode.put(node, 0L));
+    noteMeteredLinks(checked);
     names.forEach(
         node -> queuedItems.add(rootItem(node, path, isFolder, MachineChoice.isSeveral(nodes))));
     if (isPattern(path)) {
       unmatchedNodes.addAll(names);
     }
+    return fetchQueued(path);
+  }
+
+  /** Saves the content of a pack in a folder, requests what it lacks, and returns the exit code. */
+  int unpack(FetchedPack pack, Path local) {
+    requireFolderDestination();
+    String path = pack.output().folder().orElseThrow();
+    if (globals.isDryRun()) {
+      return DryRun.print(globals, "save " + path + " in " + local);
+    }
+    String node = pack.output().node().orElse("");
+    List<String> patterns = pack.index().patterns();
+
+    pack.output()
+        .node()
+        .ifPresent(
+            name ->
+                noteMeteredLinks(
+                    fetch.check(TransferKind.GET, name, Map.of(Transfer.FOLDER, path))));
+    commandToContinue =
+        Optional.of(
+            "echofield file get %s %s --to %s"
+                .formatted(
+                    ShellWord.of(node),
+                    ShellWord.of(
+                        path + "/" + (patterns.isEmpty() ? "*" : String.join("/", patterns))),
+                    ShellWord.of(local)));
+    addPack(Item.folder(node, path, local, patterns), pack);
+    return fetchQueued(path);
+  }
+
+  private void requireFolderDestination() {
+    if (LocalFile.isStdout(destination)) {
+      throw new Failure(
+          Exit.USAGE,
+          "only one file can be written to standard output",
+          "choose a folder with --to");
+    }
+  }
+
+  private void noteMeteredLinks(FileCheck checked) {
+    checked.names(TransferRoute.METERED).forEach(name -> meteredBytesByNode.put(name, 0L));
+  }
+
+  private void addPack(Item folder, FetchedPack pack) {
+    if (pack.listing(folder.path()).isEmpty()) {
+      throw new Failure(Exit.FAILED, folder.node() + ": the listing is damaged", "try again");
+    }
+    packsByNode.computeIfAbsent(folder.node(), node -> new ArrayList<>()).add(pack);
+    queuedItems.add(folder);
+  }
+
+  private List<FetchedPack> packsOf(String node) {
+    return packsByNode.getOrDefault(node, List.of());
+  }
+
+  private int fetchQueued(String path) {
     while (!queuedItems.isEmpty() || !activeTransfers.isEmpty()) {
       boolean starts = !queuedItems.isEmpty() && activeTransfers.size() < ACTIVE_TRANSFERS_MAX;
       Item item = starts ? queuedItems.remove() : activeTransfers.element().item();
@@ -158,6 +224,11 @@ final class TreeFetch {
     }
     if (hasAddedTasks && !waitingFiles.isEmpty()) {
       renewCarriedListings();
+    }
+    if (errors.isEmpty()) {
+      packsByNode
+          .values()
+          .forEach(packs -> packs.forEach(pack -> fetch.deleteNodeCopy(pack.output())));
     }
     return print();
   }
@@ -198,13 +269,51 @@ final class TreeFetch {
         : new Item(node, path, local, Optional.empty(), "");
   }
 
+  /** Takes a file or listing from the packs, and returns whether they have it. */
+  private boolean takeFromPack(Item item) {
+    for (FetchedPack pack : packsOf(item.node())) {
+      Optional<String> error = pack.error(item.path());
+      Optional<FolderContents> listing = pack.listing(item.path());
+      if (error.isPresent()) {
+        throw new Failure(Exit.FAILED, item.node() + ": " + error.get(), "");
+      } else if (item.patterns().isPresent() && listing.isPresent()) {
+        takeListing(item, pack.output(), listing.get());
+        return true;
+      } else if (item.patterns().isEmpty() && pack.hasFile(item.path())) {
+        reportSaved(item, pack.store(item.path(), prepareDestination(item), item.modified()));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether an earlier run has found that a typed path is a folder, and awaits the rest of it. */
+  private boolean isAwaitedFolder(Item item) {
+    return item.patterns().isEmpty()
+        && item.mayBeFolder()
+        && Files.isDirectory(item.local())
+        && fetch
+            .check(TransferKind.GET, item.node(), Map.of(Transfer.FOLDER, item.path()))
+            .same()
+            .isPresent();
+  }
+
   private void start(Item item) {
+    if (takeFromPack(item)) {
+      return;
+    } else if (isAwaitedFolder(item)) {
+      queuedItems.add(item.asFolder());
+      return;
+    }
     if (item.patterns().isEmpty() && Files.isRegularFile(item.local())) {
       // Reject an existing destination before anything is transferred.
       LocalFile unused = prepareDestination(item);
     }
     Map<String, String> given =
         Map.of(item.patterns().isPresent() ? Transfer.FOLDER : Transfer.PATH, item.path());
+    if (item.mayBeFolder()) {
+      given = fetch.withPack(item.node(), given, item.patterns().orElse(MATCH_ALL));
+    }
     FileCheck checked = fetch.check(TransferKind.GET, item.node(), given);
     hasAddedTasks |= checked.same().isEmpty();
     activeTransfers.add(
@@ -219,6 +328,7 @@ final class TreeFetch {
 
   private void finish(Item item, String task) {
     fetch.destination = Optional.of(item.local().toString());
+    fetch.awaitsFolder = item.patterns().isPresent();
     TaskOutput output = fetch.follow(task);
     if (fetch.cancelIfFolder(output)) {
       queuedItems.add(Item.folder(item.node(), item.path(), item.local(), MATCH_ALL));
@@ -227,19 +337,29 @@ final class TreeFetch {
       LocalFile.createFolders(item.local().resolveSibling(""));
       unmatchedNodes.remove(item.node());
       waitingFiles.add(new Waiting(item.node(), item.path(), task));
+    } else if (output.folder().isPresent()) {
+      addPack(item.asFolder(), FetchedPack.of(fetch, output).orElseThrow());
     } else if (item.patterns().isPresent()) {
-      if (output.transfer().flatMap(TransferRow::arrived).isPresent()) {
-        carriedListings.add(item);
-      }
-      expand(item, FileListCommand.parseListing(output));
+      takeListing(item, output, FileListCommand.parseListing(output));
     } else {
       LocalFile.Saved file =
           prepareDestination(item).store(fetch, output, output.modified().orElse(item.modified()));
       fetch.deleteNodeCopy(output);
-      savedFiles.add(new Fetched(file, item.node(), item.path()));
-      if (globals.format() == Format.TABLE) {
-        globals.terminal().out().println(file.describeSaved());
-      }
+      reportSaved(item, file);
+    }
+  }
+
+  private void takeListing(Item folder, TaskOutput output, FolderContents listing) {
+    if (output.transfer().flatMap(TransferRow::arrived).isPresent()) {
+      carriedListings.add(folder);
+    }
+    expand(folder, listing);
+  }
+
+  private void reportSaved(Item item, LocalFile.Saved file) {
+    savedFiles.add(new Fetched(file, item.node(), item.path()));
+    if (globals.format() == Format.TABLE) {
+      globals.terminal().out().println(file.describeSaved());
     }
   }
 
@@ -257,7 +377,7 @@ final class TreeFetch {
       // Prevent path traversal: the remote machine must not choose where files are written.
       if (name.contains("/") || name.startsWith(".") || !AcceptedFolders.isPlain("/" + name)) {
         throw new Failure(Exit.FAILED, folder.node() + ": the listing is damaged", "try again");
-      } else if (!patterns.isEmpty() && !matches(patterns.get(0), name)) {
+      } else if (!FolderPack.selects(patterns, name)) {
         continue;
       }
       String path = folder.path() + "/" + name;
@@ -272,7 +392,8 @@ final class TreeFetch {
       } else if (below.isEmpty()) {
         found.add(
             new Item(folder.node(), path, local, Optional.empty(), entry.modified().orElse("")));
-        bytes += entry.size().orElseThrow();
+        boolean isPacked = packsOf(folder.node()).stream().anyMatch(pack -> pack.hasFile(path));
+        bytes += isPacked ? 0 : entry.size().orElseThrow();
       }
     }
     checkCost(folder.node(), bytes);
@@ -290,15 +411,6 @@ final class TreeFetch {
                   ? "it has too many"
                   : "their names have control characters or are not UTF-8"),
           "pack the folder with tar there");
-    }
-  }
-
-  private static boolean matches(String pattern, String name) {
-    try {
-      return name.equals(pattern)
-          || FileSystems.getDefault().getPathMatcher("glob:" + pattern).matches(Path.of(name));
-    } catch (PatternSyntaxException e) {
-      return false; // As in a shell, an invalid pattern matches only itself.
     }
   }
 
@@ -340,7 +452,10 @@ final class TreeFetch {
       HintPrinter.print(
           globals,
           Paragraph.lines(
-              "To fetch the rest, repeat this command" + how + ", later or with --wait."));
+              commandToContinue
+                  .map("To fetch the rest later: "::concat)
+                  .orElse(
+                      "To fetch the rest, repeat this command" + how + ", later or with --wait.")));
     }
     int exit = Exit.OK;
     if (!errors.isEmpty()) {

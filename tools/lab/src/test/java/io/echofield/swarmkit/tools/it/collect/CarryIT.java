@@ -50,7 +50,7 @@ class CarryIT {
         STATION,
         """
         http: {links: '127.0.0.1:%s'}
-        accept: {files: ['%s']}
+        accept: {scripts: true, files: ['%s']}
         collect: [{folder: '%s', settle: 1s, delete: 1s}]
         """
             .formatted(
@@ -152,6 +152,27 @@ class CarryIT {
     insert(BASE);
     assertThat(status(BASE, get)).isEqualTo("done");
     assertThat(parcels(folder.resolve("drive"))).isEmpty();
+  }
+
+  @Test
+  void aVansFirstReturnBringsAFullOutputAndAFolder() throws Exception {
+    fleet.start(VAN);
+    String run = fleet.add("run --on station --no-wait -- seq 100000");
+    String get = get("maps");
+    await("the van knows both", TIMEOUT).until(() -> status(VAN, get).equals("open"));
+    driveTo(stationPort);
+    await("the van has the picture, the folder and the output", TIMEOUT)
+        .until(() -> bytesOnVan() > 1_300_000 && status(VAN, run).equals("done"));
+    driveTo(fleet.port());
+
+    await("the output has arrived", TIMEOUT)
+        .until(() -> fleet.type("task output " + run).out().lines().count() == 100_000);
+    await("the folder has arrived", TIMEOUT)
+        .until(
+            () ->
+                fleet.type("task output " + get + " --to " + folder.resolve("fetched")).exit()
+                    == 0);
+    awaitCopy("maps/survey.csv", "fetched/survey.csv");
   }
 
   @Test

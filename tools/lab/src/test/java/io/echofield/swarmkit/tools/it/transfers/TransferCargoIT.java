@@ -7,12 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.feature.transfer.storage.FolderPacker;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.it.harness.Lab;
 import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -25,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transfers on drives that come late, or bring only a part. They need a real ledger. */
 @Needs.Time
@@ -44,7 +49,7 @@ class TransferCargoIT {
     fleet = new OrderedFleet(folder, 1, "");
     maps = Files.createDirectory(folder.resolve("maps"));
     drive = Files.createDirectory(folder.resolve("drive"));
-    fleet.join(STATION, "accept: {files: ['" + maps + "']}\n", "");
+    fleet.join(STATION, "accept: {scripts: true, files: ['" + maps + "']}\n", "");
     fleet.start(STATION);
     for (String machine : List.of(BASE, STATION)) {
       fleet.type(
@@ -164,6 +169,76 @@ class TransferCargoIT {
     assertThat(fleet.type("task output " + get + " --to " + fetched).exit()).isZero();
     assertThat(fetched).hasSameBinaryContentAs(survey);
     assertThat(parcels(drive)).isEmpty();
+  }
+
+  @Test
+  void theFullOutputOfACommandComesWithItsResultEvenAfterARestart() throws Exception {
+
+    String task = fleet.add("run --on station --no-wait -- seq 20000");
+    carry(drive, BASE, STATION);
+    await("the command has ended", TIMEOUT)
+        .until(
+            () ->
+                fleet.type(STATION, "task show " + task + " --wait", Optional.empty()).exit() == 0);
+    restartAll();
+    carry(drive, STATION, BASE);
+
+    Lab.Result output = fleet.type("task output " + task);
+    assertThat(output.exit()).as(output.err()).isZero();
+    assertThat(output.out()).startsWith("1\n2\n").hasLineCount(20_000);
+    assertThat(fleet.ask("file.list", Map.of()).docs("transfers")).isEmpty();
+    carry(drive, STATION, BASE);
+    assertThat(parcels(drive)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "/", "/*/*/*.csv"})
+  void aFolderComesWithTheFirstReturn(String suffix) throws Exception {
+    Path deep = write(Files.createDirectories(maps.resolve("a/b")).resolve("deep.csv"), 700_000);
+    write(maps.resolve("top.txt"), 0);
+    Path home = Files.createDirectory(folder.resolve("home"));
+    String get = "file get station " + maps + suffix + " --to " + home;
+    assertThat(fleet.type(get).exit()).isEqualTo(Exit.DEGRADED);
+    carry(drive, BASE, STATION, BASE);
+
+    Lab.Result saved = fleet.type(get);
+
+    assertThat(saved.exit()).as("%s", saved).isZero();
+    boolean isAll = !suffix.contains("*");
+    Path copy = isAll ? home.resolve("maps") : home;
+    assertThat(copy.resolve("a/b/deep.csv")).hasSameBinaryContentAs(deep);
+    assertThat(Files.exists(copy.resolve("top.txt"))).isEqualTo(isAll);
+    assertThat(fleet.type(get).out()).contains("0 saved", "0 waiting, 0 failed");
+    List<AnswerFields> tasks = fleet.ask("file.list", Map.of()).docs("transfers");
+    assertThat(tasks).hasSize(1);
+
+    carry(drive, STATION, BASE);
+    Path late = folder.resolve("late");
+    assertThat(fleet.type("task output " + tasks.get(0).text("id") + " --to " + late).exit())
+        .isZero();
+    assertThat(late.resolve("a/b/deep.csv")).hasSameBinaryContentAs(deep);
+    assertThat(parcels(drive)).isEmpty();
+    assertThat(FolderListing.orEmpty(fleet.file(STATION, "data/transfers"))).isEmpty();
+  }
+
+  @Test
+  void aFileThatExceedsThePackComesWithTheNextReturn() throws Exception {
+    Path large = Files.createDirectory(maps.resolve("a")).resolve("large");
+    try (RandomAccessFile sparse = new RandomAccessFile(large.toFile(), "rw")) {
+      sparse.setLength(FolderPacker.BYTES_MAX + 1);
+    }
+    write(maps.resolve("small"), 10);
+    Path home = Files.createDirectory(folder.resolve("home"));
+    String get = "file get station " + maps + " --to " + home;
+    fleet.type(get);
+    carry(drive, BASE, STATION, BASE);
+    assertThat(fleet.type(get).out()).contains("1 saved, 0 unchanged, 1 waiting");
+
+    write(large, 20);
+    carry(drive, BASE, STATION, BASE);
+
+    assertThat(fleet.type(get).out()).contains("1 saved, 1 unchanged, 0 waiting");
+    assertThat(home.resolve("maps/a/large")).hasSameBinaryContentAs(large);
   }
 
   /** Leaves the drive as if it had had room for only the first of a file's two parcels. */
