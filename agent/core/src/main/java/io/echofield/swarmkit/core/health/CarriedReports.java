@@ -16,7 +16,7 @@ final class CarriedReports {
   /** A station's clock may be this far ahead and still date its report. */
   private static final long AHEAD_MILLIS_MAX = 60_000;
 
-  /** The newest signed report of each station. Not persisted, because it is needed only briefly. */
+  /** The newest signed report of each station. */
   private final SortedMap<Author, Peer> signedByAuthor = new TreeMap<>();
 
   /**
@@ -41,8 +41,24 @@ final class CarriedReports {
     return merged.map(peer -> absent(peer).withRoute(van, false));
   }
 
+  /**
+   * Returns the state of a station whose carried report was stored before a restart. If that has
+   * all readings, it stands for the signed one, because the van may still repeat its short one.
+   */
+  KnownPeer restore(Peer stored) {
+    HealthReport report = stored.report().orElseThrow();
+    if (report.readings().size() > report.shortened().readings().size()) {
+      signedByAuthor.put(stored.author(), stored);
+    }
+    return absent(stored);
+  }
+
+  void resume(CarriedReports earlier) {
+    signedByAuthor.putAll(earlier.signedByAuthor);
+  }
+
   /** Returns the state of a visited station. Even a recent visit does not make it reachable. */
-  static KnownPeer absent(Peer station) {
+  private static KnownPeer absent(Peer station) {
     return KnownPeer.of(station).asSuspect(station.lastSeenWallMillis());
   }
 
@@ -67,8 +83,11 @@ final class CarriedReports {
           || uptimeSeconds(signed) < uptimeSeconds(signedOfSession(signed).orElse(signed))) {
         return Optional.empty();
       }
+      // Readings that an earlier signed report has filled in give way to this one's.
+      Peer brief = relayed.withReport(relayed.report().map(HealthReport::shortened));
+      Peer unfilled = complete(brief).equals(relayed) ? brief : relayed;
       signedByAuthor.put(signed.author(), signed);
-      return Optional.of(complete(relayed)).filter(after -> !after.equals(relayed));
+      return Optional.of(complete(unfilled)).filter(after -> !after.equals(relayed));
     }
     signedByAuthor.put(signed.author(), signed);
     long earliest = before.map(Peer::lastSeenWallMillis).orElse(memberSinceMillis);
@@ -79,7 +98,11 @@ final class CarriedReports {
     if (isBetween(claimed, earliest - VISIT_MILLIS, nowMillis)) {
       visit = Math.max(claimed, earliest);
     } else {
-      visit = isDatedByVan ? earliest : nowMillis;
+      visit =
+          isDatedByVan
+              ? earliest
+                  + 1_000 * Math.max(0, uptimeSeconds(signed) - uptimeSeconds(before.orElseThrow()))
+              : nowMillis;
     }
     return Optional.of(
         new Peer(

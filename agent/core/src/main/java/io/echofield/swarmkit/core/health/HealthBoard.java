@@ -93,7 +93,7 @@ public final class HealthBoard {
       if (peer.isTombstone()) {
         tombstones.put(peer.author(), peer);
       } else {
-        put(peer.hasCarriedReport() ? CarriedReports.absent(peer) : KnownPeer.of(peer));
+        put(peer.hasCarriedReport() ? carriedReports.restore(peer) : KnownPeer.of(peer));
         restoredPeers.add(peer.author());
       }
     }
@@ -104,6 +104,7 @@ public final class HealthBoard {
    */
   public void resume(HealthBoard earlier) {
     tombstones.putAll(earlier.tombstones);
+    carriedReports.resume(earlier.carriedReports);
     earlier.peerByAuthor.values().forEach(this::put);
     restoredPeers.addAll(earlier.restoredPeers);
     intervalByLivePeer.putAll(earlier.intervalByLivePeer);

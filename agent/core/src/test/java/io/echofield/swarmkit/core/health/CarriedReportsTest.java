@@ -105,6 +105,46 @@ class CarriedReportsTest {
     assertThat(view(now).sinceWallMillis()).isEqualTo(JOINED + DAY + 2 * MINUTE);
   }
 
+  @ParameterizedTest(name = "reload: {0}")
+  @ValueSource(booleans = {false, true})
+  void aVanThatRepeatsItsShortReportAfterARestartErasesNoReading(boolean isReload) {
+    long now = JOINED + 2 * DAY;
+    bring(signed(1, 60, JOINED + DAY, disk(11)), now);
+    HealthBoard next = new HealthBoard(15 * MINUTE, 10_000);
+    if (isReload) {
+      next.resume(board);
+    } else {
+      next.restore(board.peers());
+    }
+
+    next.offerRelayed(
+        signed(1, 120, JOINED + DAY + MINUTE).withCarriedReport(), VAN, true, false, now);
+
+    assertThat(next.view(STATION, now).orElseThrow().readings()).contains(disk(11));
+  }
+
+  @Test
+  void aVansParcelReplacesTheReadingsOfADriveThatLeftJustBefore() {
+    long now = JOINED + 2 * DAY;
+    bring(signed(1, 60, JOINED + DAY, disk(11)), now);
+    board.offerRelayed(
+        signed(1, 660, JOINED + DAY + 10 * MINUTE).withCarriedReport(), VAN, true, false, now);
+
+    bring(signed(1, 600, JOINED + DAY + 9 * MINUTE, disk(12)), now);
+
+    assertThat(view(now).readings()).contains(disk(12));
+  }
+
+  @Test
+  void theUptimeDatesADriveThatLeftJustAfterAVan() {
+    long now = JOINED + 2 * DAY;
+    board.offerRelayed(signed(1, 60, JOINED + DAY).withCarriedReport(), VAN, true, false, now);
+
+    bring(signed(1, 660, 0), now);
+
+    assertThat(view(now).lastSeenWallMillis()).isEqualTo(JOINED + DAY + 10 * MINUTE);
+  }
+
   @ParameterizedTest(name = "left behind: {0}")
   @ValueSource(booleans = {false, true})
   void dataIsOverdueOnlyIfTheVanHasLeftItBehind(boolean isLeftBehind) {

@@ -32,6 +32,12 @@ public final class PeerTracker {
   /** Minimum interval between store writes for a peer whose state is unchanged. */
   private static final long PEER_WRITE_MILLIS = 300_000;
 
+  /**
+   * A stored last-seen time that proves this much too early is replaced immediately. A retained
+   * beacon is dated by its sender's clock, and a van may be switched off just after a visit.
+   */
+  private static final long REDATED_MILLIS_MIN = 60_000;
+
   private final NodeContext node;
   private final Predicate<LinkName> isRadio;
   private final Map<Author, Long> lastWriteMonoByPeer = new TreeMap<>();
@@ -286,6 +292,8 @@ public final class PeerTracker {
             .map(HealthReport::state)
             .equals(after.report().map(HealthReport::state))
         || before.get().hasCarriedReport() != after.hasCarriedReport()
+        || after.lastSeenWallMillis() - before.get().lastSeenWallMillis()
+            > node.now.monoMillis() - written + REDATED_MILLIS_MIN
         || node.now.monoMillis() - written >= PEER_WRITE_MILLIS;
   }
 }
