@@ -25,7 +25,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Lets the carrier that brings a task's result to its creator also bring the full output (Y-28).
+ * Lets the carrier that brings a task's result to its creator also bring the full output (Y-30).
  * Asking for it would take another journey. Thread-safe.
  */
 public final class OutputCargo implements Cargo {

@@ -15,7 +15,7 @@ import java.util.regex.PatternSyntaxException;
 
 /**
  * The index of a pack: the listings and files of a folder in one transfer, so that a carrier brings
- * them with its first return (Y-29). The reader requests what is missing one by one.
+ * them with its first return (Y-31). The reader requests what is missing one by one.
  *
  * @param patterns one glob pattern for each level below the folder; none for all files
  */

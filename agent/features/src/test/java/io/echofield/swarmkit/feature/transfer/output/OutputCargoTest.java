@@ -73,7 +73,7 @@ class OutputCargoTest {
   }
 
   @Test
-  @Shows("Y-28")
+  @Shows("Y-30")
   void anOutputTravelsOverRestartsUntilItsReceiptArrives() throws IOException {
     assertThat(start(station).shipments().get(0).status()).as("while it runs").isEmpty();
     print();
@@ -91,7 +91,7 @@ class OutputCargoTest {
   }
 
   @Test
-  @Shows("Y-28")
+  @Shows("Y-30")
   void onlyTheTasksMachineCanSupplyItsOutput() throws IOException {
     print();
     carry(

@@ -54,7 +54,7 @@ class FolderPackTest {
   }
 
   @Test
-  @Shows("Y-29")
+  @Shows("Y-31")
   void itHasOnlyWhatASingleFetchCouldRead() throws IOException {
     Files.writeString(camera.resolve(".hidden"), "secret");
     Files.writeString(node.dataDir().resolve("key"), "secret");
@@ -90,7 +90,7 @@ class FolderPackTest {
   }
 
   @Test
-  @Shows("Y-29")
+  @Shows("Y-31")
   void theListingOfAnEarlierReleaseIsAPackWithoutFiles() throws IOException {
     Bytes listing = PackedText.of("{\"entries\":[{\"name\":\"day\",\"type\":\"folder\"}]}");
 
