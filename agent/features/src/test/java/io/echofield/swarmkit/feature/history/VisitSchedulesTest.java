@@ -197,9 +197,8 @@ class VisitSchedulesTest {
   }
 
   private void tell(String event) {
-    story.append(
-        "%n%d min: %s"
-            .formatted((base.wallMillis() - VirtualSwarm.WALL_START_MILLIS) / MINUTE, event));
+    long minutes = (base.wallMillis() - VirtualSwarm.WALL_START_MILLIS) / MINUTE;
+    story.append('\n').append(minutes).append(" min: ").append(event);
   }
 
   private final class Reports implements Cargo {
