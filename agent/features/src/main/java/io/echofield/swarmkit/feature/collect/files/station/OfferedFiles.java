@@ -39,12 +39,10 @@ final class OfferedFiles {
     }
   }
 
-  /** Finds the files of the offer that were renamed before the source started. */
-  void findRenamed() {
+  /** Finds the files of the latest piece that were renamed before the source started. */
+  void findRenamed(List<FileSegment> segments) {
     Map<Long, List<FileSegment>> segmentsByTime =
-        offered.values().stream()
-            .distinct()
-            .collect(Collectors.groupingBy(FileSegment::getModified));
+        segments.stream().collect(Collectors.groupingBy(FileSegment::getModified));
     index.forEach(
         (key, file) -> {
           if (file.delivered().renamed() && file.homePiece() == 0) {

@@ -17,6 +17,7 @@ import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -82,16 +83,18 @@ final class PieceChain {
     if (last == 0) {
       history.add(saved.getPosition());
     }
+    List<FileSegment> segments = saved.getPiece().getHeader().getSegmentsList();
     if (saved.hasConfirmed() && !fixed.load(saved.getConfirmed(), saved.getPosition())) {
       continueFrom(
           saved.getReceiver(), PieceReceipt.newBuilder().setPosition(saved.getConfirmed()).build());
     } else if (saved.hasPiece()
         && PieceFormat.positionOf(saved.getPiece()).equals(saved.getPosition())) {
+      files.offered().findRenamed(segments);
       recordDelivery(saved.getPiece());
     } else if (saved.hasPiece()) {
       setOutstanding(Optional.of(saved.getPiece()));
-      saved.getPiece().getHeader().getSegmentsList().forEach(tracker::markPacked);
-      files.offered().findRenamed();
+      segments.forEach(tracker::markPacked);
+      files.offered().findRenamed(segments);
     }
   }
 

@@ -108,6 +108,11 @@ class CollectCrashTest {
     eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_454_050);
   }
 
+  @Test
+  void aReceiptThatAPowerCutInterruptsStillReachesARotatedLog() {
+    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_470_100);
+  }
+
   private void afterStep() {
     if (sim.base.session != baseSession) {
       beforeLastPiece.ifPresent(copies::onCrash);
