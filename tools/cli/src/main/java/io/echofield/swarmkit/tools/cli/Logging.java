@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import java.util.Locale;
 import org.slf4j.event.Level;
 
-/** Settings of {@code LogLines}. They must be set before the first log line. */
+/** Settings of {@code LogLines}. They also apply to loggers that exist already. */
 public final class Logging {
   private static volatile Level level = Level.WARN;
   private static volatile boolean traces;

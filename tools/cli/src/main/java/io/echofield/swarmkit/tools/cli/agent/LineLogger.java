@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli.agent;
 
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import io.echofield.swarmkit.tools.cli.Logging;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -23,14 +24,12 @@ final class LineLogger extends LegacyAbstractLogger implements LoggingEventAware
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
-  private final Level minLevel;
-  private final boolean traces;
+  private final boolean isOwn;
 
-  /** Creates a logger. If {@code traces} is set, it also prints the stack traces of exceptions. */
-  LineLogger(String name, Level minLevel, boolean traces) {
+  /** Creates a logger. That of a library prints only warnings and errors. */
+  LineLogger(String name, boolean isOwn) {
     this.name = name;
-    this.minLevel = minLevel;
-    this.traces = traces;
+    this.isOwn = isOwn;
   }
 
   @Override
@@ -55,7 +54,7 @@ final class LineLogger extends LegacyAbstractLogger implements LoggingEventAware
             + message.getMessage()
             + System.lineSeparator();
     Throwable cause = thrown == null ? message.getThrowable() : thrown;
-    if (traces && cause != null) {
+    if (Logging.hasTraces() && cause != null) {
       text += Trace.of(cause);
     }
     // Write in a single call, so that lines from different threads do not interleave.
@@ -94,7 +93,7 @@ final class LineLogger extends LegacyAbstractLogger implements LoggingEventAware
   }
 
   private boolean isLevelEnabled(Level level) {
-    return level.toInt() >= minLevel.toInt();
+    return level.toInt() >= (isOwn ? Logging.level() : Level.WARN).toInt();
   }
 
   /** Formats stack traces. A separate class, so that Logback is loaded only when one is printed. */

@@ -1,12 +1,10 @@
 package io.echofield.swarmkit.tools.cli.agent;
 
-import io.echofield.swarmkit.tools.cli.Logging;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.IMarkerFactory;
 import org.slf4j.Logger;
-import org.slf4j.event.Level;
 import org.slf4j.helpers.BasicMDCAdapter;
 import org.slf4j.helpers.BasicMarkerFactory;
 import org.slf4j.helpers.NOPLogger;
@@ -29,8 +27,6 @@ public final class LogLines implements SLF4JServiceProvider {
    */
   private static final String SILENCED_PREFIX = "javax.jmdns.";
 
-  private final Level ownLevel = Logging.level();
-  private final boolean traces = Logging.hasTraces();
   private final ConcurrentMap<String, Logger> loggers = new ConcurrentHashMap<>();
   private final IMarkerFactory markers = new BasicMarkerFactory();
   private final MDCAdapter mdc = new BasicMDCAdapter();
@@ -54,7 +50,7 @@ public final class LogLines implements SLF4JServiceProvider {
     if (path.startsWith(SILENCED_PREFIX)) {
       return NOPLogger.NOP_LOGGER;
     }
-    return new LineLogger(name, path.startsWith(OWN_PREFIX) ? ownLevel : Level.WARN, traces);
+    return new LineLogger(name, path.startsWith(OWN_PREFIX));
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,19 @@ class LogLinesTest {
     assertThat(log("info", false)).matches(TIME + " INFO  link=übung\n");
     assertThat(log("warn", false)).isEmpty();
     assertThat(log("info", true)).contains("link=übung\njava.lang.IllegalStateException: planted");
+  }
+
+  @AfterEach
+  void restoreLevel() {
+    Logging.setUp("warn", false);
+  }
+
+  @Test
+  void aLoggerFromBeforeTheSettingsWereReadGetsTheirLevel() {
+    Logger early = lines("warn", false).getLogger(OWN);
+    Logging.setUp("info", false);
+
+    assertThat(early.isInfoEnabled()).isTrue();
   }
 
   @ParameterizedTest(name = "{0}, traces: {1}")
@@ -92,11 +106,7 @@ class LogLinesTest {
 
   private static ILoggerFactory lines(String level, boolean traces) {
     Logging.setUp(level, traces);
-    try {
-      return new LogLines().getLoggerFactory();
-    } finally {
-      Logging.setUp("warn", false);
-    }
+    return new LogLines().getLoggerFactory();
   }
 
   private static String written(ILoggerFactory loggers, Consumer<ILoggerFactory> calls) {
