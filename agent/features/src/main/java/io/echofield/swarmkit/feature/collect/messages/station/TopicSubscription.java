@@ -91,7 +91,9 @@ final class TopicSubscription implements AutoCloseable {
     brokers.takeMissed(clientId).ifPresent(intake::count);
     if (source.isRemoved() && writeError.isEmpty()) {
       boolean isDrained =
-          filters.saved().isEmpty() && LinkThread.monoMillis() - activeMillis >= QUIET_MILLIS;
+          interruption().isEmpty()
+              && filters.saved().isEmpty()
+              && LinkThread.monoMillis() - activeMillis >= QUIET_MILLIS;
       // The broker of a removed source may be gone for good.
       ended = isDrained || fault.isPresent();
       if (ended) {
@@ -113,7 +115,7 @@ final class TopicSubscription implements AutoCloseable {
       subscriber =
           Optional.of(
               DurableSubscriber.start(
-                  broker.join(), clientId, source.topics(), filters.saved(), wake));
+                  broker.join(), clientId, source.topics(), filters.earlier(), wake));
     }
     try {
       if (subscriber.isPresent()) {

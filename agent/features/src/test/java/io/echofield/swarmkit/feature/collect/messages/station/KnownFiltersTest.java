@@ -35,6 +35,13 @@ class KnownFiltersTest {
   }
 
   @Test
+  void aFilterIsEndedAlthoughItWasUsedOnlyForAMoment() throws IOException {
+    assertThat(new KnownFilters(disk, FILTERS).earlier()).isEmpty();
+    assertThat(new KnownFilters(disk, List.of("other/#")).earlier()).isEqualTo(FILTERS);
+    assertThat(new KnownFilters(disk, List.of()).earlier()).containsExactly("sensors/#", "other/#");
+  }
+
+  @Test
   void spooledRetainedMessagesAreNotRequestedAgain() throws IOException {
     filters.onSpooled(true);
     assertThat(knownAfterRestart()).isEqualTo(FILTERS);
