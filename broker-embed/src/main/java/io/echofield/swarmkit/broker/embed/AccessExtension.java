@@ -75,6 +75,7 @@ final class AccessExtension implements ExtensionMain {
 
   /** Supplies the broker's internal components. Must be called once the broker has started. */
   void attach(BrokerInternals started) {
+    expected.onStart(LinkThread.monoMillis());
     internals.complete(started);
     relay.attach(started);
   }

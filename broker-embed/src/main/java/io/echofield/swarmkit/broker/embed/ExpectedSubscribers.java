@@ -45,9 +45,17 @@ final class ExpectedSubscribers {
   @GuardedBy("this")
   private OptionalLong waitEndMillis = OptionalLong.empty();
 
+  @GuardedBy("this")
+  private OptionalLong startMillis = OptionalLong.empty();
+
   ExpectedSubscribers(Path file) {
     this.file = SavedFile.at(file, FILE_BYTES_MAX, SavedFile.Trait.CACHE);
     this.expected = this.file.readText(Integer::parseInt).orElse(0);
+  }
+
+  /** Begins the waits of a start, so that a first message which comes later is not held. */
+  synchronized void onStart(long monoMillis) {
+    startMillis = OptionalLong.of(monoMillis);
   }
 
   synchronized void onSubscribed(String clientId, Predicate<String> isConnected) {
@@ -59,6 +67,7 @@ final class ExpectedSubscribers {
   }
 
   synchronized void onLeave(String clientId, long monoMillis) {
+    absentSinceByClient.put(clientId, monoMillis);
     if (subscribed.remove(clientId) && expected == 0) {
       expected = subscribed.size() + 1;
       waitEndMillis = OptionalLong.of(monoMillis + SUCCESSOR_MILLIS_MAX);
@@ -88,14 +97,17 @@ final class ExpectedSubscribers {
   synchronized boolean isAwaited(String clientId, long monoMillis) {
     // The agent's clients start together, so one that stays away belongs to a former source.
     boolean isFormer = !subscribed.isEmpty() && !loggedInOnce.contains(clientId);
-    return monoMillis - absentSinceByClient.computeIfAbsent(clientId, id -> monoMillis)
+    long sinceMillis =
+        loggedInOnce.contains(clientId) ? monoMillis : startMillis.orElse(monoMillis);
+    return monoMillis - absentSinceByClient.computeIfAbsent(clientId, id -> sinceMillis)
         < (isFormer ? FORMER_MILLIS_MAX : WAIT_MILLIS_MAX);
   }
 
   /** Returns whether all messages should still wait, after a start or during a reload. */
   synchronized boolean areMissing(long monoMillis) {
     if (expected > 0) {
-      waitEndMillis = OptionalLong.of(waitEndMillis.orElse(monoMillis + WAIT_MILLIS_MAX));
+      waitEndMillis =
+          OptionalLong.of(waitEndMillis.orElse(startMillis.orElse(monoMillis) + WAIT_MILLIS_MAX));
       if (monoMillis >= waitEndMillis.getAsLong()) {
         endWait();
       }

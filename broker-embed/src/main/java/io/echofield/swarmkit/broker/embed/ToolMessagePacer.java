@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Holds back a tool's authorised message while the agent or the store is behind. Its later messages
@@ -87,18 +88,22 @@ final class ToolMessagePacer {
   }
 
   private boolean tryQueue(PublishPacket message, List<String> subscribers, long now) {
-    List<String> atQos0 = message.getQos() == Qos.AT_MOST_ONCE ? subscribers : List.of();
-    // HiveMQ queues nothing at QoS 0 for a session whose client is away, and does not report that.
     List<String> absent =
-        atQos0.stream()
+        subscribers.stream()
             .filter(id -> deliveries.isLeaving(id) || internals.get().loggedIn(id).isEmpty())
             .toList();
     List<String> present = subscribers.stream().filter(id -> !absent.contains(id)).toList();
-    if ((!devices.isStopping() && absent.stream().anyMatch(id -> expected.isAwaited(id, now)))
-        || !backlogs.tryAdd(present, AccessAuthorizer.payloadBytes(message), now)) {
+    List<String> awaited = absent.stream().filter(id -> expected.isAwaited(id, now)).toList();
+    int bytes = AccessAuthorizer.payloadBytes(message);
+    if (message.getQos() != Qos.AT_MOST_ONCE) {
+      return backlogs.tryAdd(
+          Stream.concat(present.stream(), awaited.stream()).toList(), bytes, now);
+    }
+    // HiveMQ queues nothing at QoS 0 for a session whose client is away, and does not report that.
+    if ((!devices.isStopping() && !awaited.isEmpty()) || !backlogs.tryAdd(present, bytes, now)) {
       return false;
     }
-    atQos0.stream().filter(present::contains).forEach(deliveries::onQueued);
+    present.forEach(deliveries::onQueued);
     absent.forEach(id -> misses.accept(id, new MissedMessages(1, 0, message.getTopic())));
     return true;
   }

@@ -28,6 +28,19 @@ class ExpectedSubscribersTest {
   }
 
   @Test
+  void aWaitBeginsWithTheAbsenceAndNotWithTheNextMessage() {
+    start("source", "checks");
+    ExpectedSubscribers expected = start("source");
+    expected.onStart(0);
+    expected.onLogin("withdrawn");
+    expected.onLeave("withdrawn", 0);
+
+    assertThat(expected.isAwaited("former", ExpectedSubscribers.FORMER_MILLIS_MAX)).isFalse();
+    assertThat(expected.isAwaited("withdrawn", WAIT_MILLIS_MAX)).isFalse();
+    assertThat(expected.areMissing(WAIT_MILLIS_MAX)).isFalse();
+  }
+
+  @Test
   void eachAbsenceIsAwaitedOnce() {
     ExpectedSubscribers expected = start();
     assertThat(expected.isAwaited("source", 0)).isTrue();
