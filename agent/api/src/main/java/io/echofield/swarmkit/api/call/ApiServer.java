@@ -224,9 +224,10 @@ public final class ApiServer implements AutoCloseable {
       return CallThreads.runUninterrupted(() -> calls.call(call, arguments));
     } catch (CallRefusal e) {
       return e.answer();
-    } catch (NodeStoppedException e) {
-      return ApiAnswer.error(Exit.UNAVAILABLE, "the agent is stopping", "start it again");
     } catch (RuntimeException e) {
+      if (e instanceof NodeStoppedException || e.getCause() instanceof NodeStoppedException) {
+        return ApiAnswer.error(Exit.UNAVAILABLE, "the agent is stopping", "start it again");
+      }
       LOG.error("api={} state=failed reason=\"{}\"", call, e.getMessage(), e);
       return ApiAnswer.error(Exit.FAILED, "the agent failed: " + e.getMessage(), "see its log");
     }
