@@ -58,7 +58,9 @@ ip netns pids base | xargs kill -KILL
 ip -n laptop addr flush dev eth0 scope global
 
 step 'the laptop gives an order'
-on laptop task add notify --param text=hello --on 'van-*' --wait
+# --wait skips machines that are away, as the vans are until the laptop has found them.
+order=$(on laptop task add notify --param text=hello --on 'van-*' -q)
+await on laptop task show "${order##* }" --wait
 await grep -q 'found=https://10.77.0.[23]:8480' "$folder"/van-?/log
 [[ $(on laptop doctor -o json || true) == *'hears van-1 and van-2'* ]] || fail 'doctor misses the neighbours'
 
