@@ -20,6 +20,7 @@ import io.echofield.swarmkit.app.node.HttpServers;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.node.SettingsSource;
 import io.echofield.swarmkit.app.node.VitalFiles;
+import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -258,7 +259,7 @@ public final class Agent implements NodeHost, AutoCloseable {
 
   @Override
   public <T> T change(AgentNode from, Change<T> change) throws AgentException {
-    return withoutCalls(() -> restart(from, change));
+    return withoutCalls(() -> restart(from, false, change));
   }
 
   @Override
@@ -268,7 +269,11 @@ public final class Agent implements NodeHost, AutoCloseable {
 
   @Override
   public void restartWith(AgentNode from, SettingsResult.Loaded next) throws AgentException {
-    AgentNode unused = change(from, () -> openWith(next));
+    Settings now = from.settings();
+    Settings then = StoredSettings.read(new NodeFolders(now.dataDir())).applyTo(next.settings());
+    boolean endsBroker =
+        !now.broker().equals(then.broker()) || !now.topicRoot().equals(then.topicRoot());
+    AgentNode unused = withoutCalls(() -> restart(from, endsBroker, () -> openWith(next)));
   }
 
   private AgentNode openWith(SettingsResult.Loaded next) throws AgentException {
@@ -295,7 +300,8 @@ public final class Agent implements NodeHost, AutoCloseable {
     }
   }
 
-  private synchronized <T> T restart(AgentNode from, Change<T> change) throws AgentException {
+  private synchronized <T> T restart(AgentNode from, boolean endsBroker, Change<T> change)
+      throws AgentException {
     requireOpen();
     if (node != from) {
       throw new AgentException(
@@ -303,6 +309,10 @@ public final class Agent implements NodeHost, AutoCloseable {
     }
     changing = true;
     try {
+      if (endsBroker) {
+        // The messages that it holds while the sources are away would end with it.
+        brokerSlot.disconnectDevices();
+      }
       node.close(true);
       try {
         return change.apply();

@@ -7,6 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.node.AgentNode;
+import io.echofield.swarmkit.broker.BrokerAccess;
+import io.echofield.swarmkit.broker.BrokerEndpoints;
+import io.echofield.swarmkit.broker.BrokerState;
+import io.echofield.swarmkit.broker.LocalBroker;
+import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,17 +20,44 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A running agent applies its changed file, or refuses it and keeps running. */
 @Needs.Time
 class ReloadIT {
   @TempDir Path folder;
   @TempDir Path seen;
+  private final List<String> brokerCalls = new CopyOnWriteArrayList<>();
   private Agent agent;
+  private int closedPort;
+  private Optional<BrokerFactory> brokers = Optional.empty();
+
+  private final class RecordingBroker implements LocalBroker {
+    @Override
+    public BrokerEndpoints start(Consumer<BrokerState> listener) {
+      return new BrokerEndpoints("127.0.0.1", closedPort, 0);
+    }
+
+    @Override
+    public void admit(BrokerAccess access) {}
+
+    @Override
+    public void disconnectDevices() {
+      brokerCalls.add(agent.node().driver().ended().isDone() ? "too late" : "disconnect");
+    }
+
+    @Override
+    public void stop() {
+      brokerCalls.add("stop");
+    }
+  }
 
   private void write(String yaml) throws IOException {
     Files.writeString(
@@ -46,7 +78,7 @@ class ReloadIT {
     AgentFlags flags = AgentFlags.none().with(AgentFlags.Flag.CONFIG, "config.yaml");
     SettingsLoader loader = new SettingsLoader(here);
     SettingsResult.Loaded loaded = (SettingsResult.Loaded) loader.load(flags);
-    agent = Agent.start(loaded, RunningAgents.of(here), Optional.empty());
+    agent = Agent.start(loaded, RunningAgents.of(here), brokers);
     agent.reloadFrom(() -> loader.load(flags));
   }
 
@@ -81,6 +113,28 @@ class ReloadIT {
     await("the rule fires")
         .until(() -> ok(agent, "task.list", Map.of()).document().toString().contains("notify"));
     assertThat(ok(agent, "config.show", Map.of()).document().toString()).contains("north");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "broker: {enabled: true, port: 2}",
+        "broker: {enabled: false}",
+        "broker: {enabled: true, port: 1}\ntopic_root: other"
+      })
+  void devicesAreDisconnectedFirstOnlyIfTheBrokerEnds(String ending) throws Exception {
+    agent.close();
+    closedPort = FreePort.find();
+    brokers = Optional.of(any -> new RecordingBroker());
+    startFromFile();
+    assertThat(reload("broker: {enabled: true, port: 1}\n").text("state")).isEqualTo("applied");
+    assertThat(reload("broker: {enabled: true, port: 1}\nlabels: {site: north}\n").text("state"))
+        .isEqualTo("applied");
+    assertThat(brokerCalls).isEmpty();
+
+    assertThat(reload(ending).text("state")).isEqualTo("applied");
+
+    assertThat(brokerCalls).containsExactly("disconnect", "stop");
   }
 
   @Test

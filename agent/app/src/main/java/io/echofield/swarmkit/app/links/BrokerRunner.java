@@ -41,6 +41,8 @@ final class BrokerRunner implements AutoCloseable {
 
   private volatile boolean restarting;
 
+  private volatile boolean refusesDevices;
+
   /** Host and port; empty before the first successful start. */
   private volatile String address = "";
 
@@ -62,7 +64,10 @@ final class BrokerRunner implements AutoCloseable {
    * is needed.
    */
   synchronized boolean tryReuse(BrokerSettings wanted) {
-    if (failure.isPresent() || restarting || !settingsWith(wanted.access()).equals(wanted)) {
+    if (failure.isPresent()
+        || restarting
+        || refusesDevices
+        || !settingsWith(wanted.access()).equals(wanted)) {
       return false;
     }
     try {
@@ -132,6 +137,7 @@ final class BrokerRunner implements AutoCloseable {
   }
 
   void disconnectDevices() {
+    refusesDevices = true;
     broker.disconnectDevices();
   }
 

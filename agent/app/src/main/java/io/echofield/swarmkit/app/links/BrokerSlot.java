@@ -58,7 +58,8 @@ public final class BrokerSlot {
   }
 
   /**
-   * Ends the intake from devices. Call it before a stop, while the node still reads their messages.
+   * Ends the intake from devices. Call it before the broker stops, while the node still reads their
+   * messages. The next {@link #run} replaces the broker.
    */
   public void disconnectDevices() {
     runner.ifPresent(BrokerRunner::disconnectDevices);
