@@ -238,7 +238,8 @@ final class AccessExtension implements ExtensionMain {
     deliveries.onLogin(clientId);
     expected.onLogin(clientId);
     context.addSubackOutboundInterceptor(
-        (input, output) -> expected.onSubscribed(clientId, this::isConnected));
+        (input, output) ->
+            expected.onSubscribed(clientId, this::isConnected, LinkThread.monoMillis()));
     context.addPublishOutboundInterceptor(
         (input, output) -> {
           PublishPacket packet = input.getPublishPacket();

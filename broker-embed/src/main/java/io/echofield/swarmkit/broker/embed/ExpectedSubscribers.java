@@ -25,6 +25,11 @@ final class ExpectedSubscribers {
   /** Longest wait for a stored session whose client has not logged in, although others have. */
   static final long FORMER_MILLIS_MAX = 3_000;
 
+  /**
+   * Wait for a further subscriber once there are as many as before. A source may have been split.
+   */
+  static final long FURTHER_MILLIS = 1_000;
+
   private static final int FILE_BYTES_MAX = 16;
 
   /** Has the number of subscribers, whose IDs may change. */
@@ -48,6 +53,9 @@ final class ExpectedSubscribers {
   @GuardedBy("this")
   private OptionalLong startMillis = OptionalLong.empty();
 
+  @GuardedBy("this")
+  private long furtherEndMillis = Long.MIN_VALUE;
+
   ExpectedSubscribers(Path file) {
     this.file = SavedFile.at(file, FILE_BYTES_MAX, SavedFile.Trait.CACHE);
     this.expected = this.file.readText(Integer::parseInt).orElse(0);
@@ -58,10 +66,13 @@ final class ExpectedSubscribers {
     startMillis = OptionalLong.of(monoMillis);
   }
 
-  synchronized void onSubscribed(String clientId, Predicate<String> isConnected) {
+  synchronized void onSubscribed(String clientId, Predicate<String> isConnected, long monoMillis) {
     subscribed.removeIf(isConnected.negate());
     subscribed.add(clientId);
     if (subscribed.size() >= expected) {
+      if (expected > 0 || monoMillis < furtherEndMillis) {
+        furtherEndMillis = monoMillis + FURTHER_MILLIS;
+      }
       endWait();
     }
   }
@@ -112,7 +123,7 @@ final class ExpectedSubscribers {
         endWait();
       }
     }
-    return expected > 0;
+    return expected > 0 || monoMillis < furtherEndMillis;
   }
 
   @GuardedBy("this")

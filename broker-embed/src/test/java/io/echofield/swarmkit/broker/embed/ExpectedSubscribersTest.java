@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.broker.embed;
 
+import static io.echofield.swarmkit.broker.embed.ExpectedSubscribers.FURTHER_MILLIS;
 import static io.echofield.swarmkit.broker.embed.ExpectedSubscribers.WAIT_MILLIS_MAX;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +14,7 @@ class ExpectedSubscribersTest {
   private ExpectedSubscribers start(String... subscribers) {
     ExpectedSubscribers expected = new ExpectedSubscribers(folder.resolve("subscribers"));
     for (String clientId : subscribers) {
-      expected.onSubscribed(clientId, id -> !id.equals("gone"));
+      expected.onSubscribed(clientId, id -> !id.equals("gone"), 0);
     }
     return expected;
   }
@@ -24,7 +25,7 @@ class ExpectedSubscribersTest {
     start("gone", "source", "checks");
 
     assertThat(start("source", "source").areMissing(0)).isTrue();
-    assertThat(start("source", "other checks").areMissing(0)).isFalse();
+    assertThat(start("source", "other checks").areMissing(FURTHER_MILLIS)).isFalse();
   }
 
   @Test
@@ -38,6 +39,20 @@ class ExpectedSubscribersTest {
     assertThat(expected.isAwaited("former", ExpectedSubscribers.FORMER_MILLIS_MAX)).isFalse();
     assertThat(expected.isAwaited("withdrawn", WAIT_MILLIS_MAX)).isFalse();
     assertThat(expected.areMissing(WAIT_MILLIS_MAX)).isFalse();
+  }
+
+  @Test
+  void messagesWaitForAllPartsOfASplitSource() {
+    ExpectedSubscribers expected = start("whole");
+    assertThat(expected.areMissing(0)).isFalse();
+    expected.onLeave("whole", 0);
+
+    expected.onSubscribed("first", id -> true, 100);
+    assertThat(expected.areMissing(900)).isTrue();
+    expected.onSubscribed("second", id -> true, 900);
+
+    assertThat(expected.areMissing(899 + FURTHER_MILLIS)).isTrue();
+    assertThat(expected.areMissing(900 + FURTHER_MILLIS)).isFalse();
   }
 
   @Test
@@ -57,19 +72,19 @@ class ExpectedSubscribersTest {
     assertThat(second.areMissing(0)).isTrue();
     assertThat(second.areMissing(WAIT_MILLIS_MAX - 1)).isTrue();
     assertThat(second.areMissing(WAIT_MILLIS_MAX)).isFalse();
-    assertThat(start("source").areMissing(0)).isFalse();
+    assertThat(start("source").areMissing(FURTHER_MILLIS)).isFalse();
   }
 
   @Test
   void aSubscriberThatLeftBeforeTheStopIsHardlyAwaited(@TempDir Path other) {
     ExpectedSubscribers first = new ExpectedSubscribers(other.resolve("subscribers"));
-    first.onSubscribed("old", id -> true);
-    first.onSubscribed("new", id -> true);
+    first.onSubscribed("old", id -> true, 0);
+    first.onSubscribed("new", id -> true, 0);
     first.onStop("new"::equals);
 
     ExpectedSubscribers second = new ExpectedSubscribers(other.resolve("subscribers"));
-    second.onSubscribed("new", id -> true);
-    assertThat(second.areMissing(0)).isFalse();
+    second.onSubscribed("new", id -> true, 0);
+    assertThat(second.areMissing(FURTHER_MILLIS)).isFalse();
     assertThat(second.isAwaited("old", 0)).isTrue();
     assertThat(second.isAwaited("old", ExpectedSubscribers.FORMER_MILLIS_MAX)).isFalse();
   }
@@ -77,12 +92,12 @@ class ExpectedSubscribersTest {
   @Test
   void messagesWaitAWhileForTheSuccessorOfASource(@TempDir Path other) {
     ExpectedSubscribers subscribers = new ExpectedSubscribers(other.resolve("subscribers"));
-    subscribers.onSubscribed("old", id -> true);
+    subscribers.onSubscribed("old", id -> true, 0);
     subscribers.onLeave("old", 0);
     subscribers.onLogin("old");
     assertThat(subscribers.areMissing(1)).isTrue();
-    subscribers.onSubscribed("new", id -> true);
-    assertThat(subscribers.areMissing(1)).isFalse();
+    subscribers.onSubscribed("new", id -> true, 0);
+    assertThat(subscribers.areMissing(FURTHER_MILLIS)).isFalse();
 
     subscribers.onLeave("new", 0);
     assertThat(subscribers.areMissing(ExpectedSubscribers.SUCCESSOR_MILLIS_MAX)).isFalse();
