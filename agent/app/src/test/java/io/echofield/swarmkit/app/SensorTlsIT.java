@@ -50,6 +50,7 @@ class SensorTlsIT {
         "reader",
         List.of("a"),
         List.of(),
+        () -> 0,
         () -> {});
   }
 }

@@ -42,8 +42,9 @@ public interface MachineBrokers {
   Optional<MissedMessages> takeMissed(String clientId);
 
   /**
-   * Tells the embedded broker that this client is about to disconnect. Returns how many messages at
-   * QoS 0 it must have received by then on its connection; 0 if that is unknown. May block briefly.
+   * Tells the embedded broker that this client is about to disconnect, or has lost its connection.
+   * Returns how many messages at QoS 0 were meant for that connection, apart from the swarm's own;
+   * 0 if that is unknown. May block briefly.
    */
   long beginLeave(String clientId);
 

@@ -50,8 +50,9 @@ public interface LocalBroker {
   }
 
   /**
-   * Holds back further messages at QoS 0 for a client of the agent that is about to disconnect.
-   * Returns how many its connection gets in all, including those under way; 0 if that is unknown.
+   * Holds back further messages at QoS 0 for a client of the agent that is about to disconnect, or
+   * has lost its connection. Returns how many were meant for that connection in all, apart from the
+   * swarm's own; 0 if that is unknown.
    */
   default long beginLeave(String clientId) {
     return 0;

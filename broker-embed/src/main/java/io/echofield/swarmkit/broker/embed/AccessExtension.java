@@ -244,8 +244,8 @@ final class AccessExtension implements ExtensionMain {
         (input, output) -> {
           PublishPacket packet = input.getPublishPacket();
           backlogs.onSent(clientId, AccessAuthorizer.payloadBytes(packet), LinkThread.monoMillis());
-          if (packet.getQos() == Qos.AT_MOST_ONCE) {
-            deliveries.onSent(clientId, !policy.isSwarmTopic(packet.getTopic()));
+          if (packet.getQos() == Qos.AT_MOST_ONCE && !policy.isSwarmTopic(packet.getTopic())) {
+            deliveries.onSent(clientId);
           }
         });
   }

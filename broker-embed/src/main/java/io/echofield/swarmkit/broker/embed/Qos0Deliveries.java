@@ -10,8 +10,8 @@ import java.util.Set;
 
 /**
  * Counts the messages at QoS 0 on each connection of the agent. HiveMQ discards the queued ones
- * when it ends, so a subscriber must know how many to wait for. Thread-safe; the monitor is this
- * object.
+ * when it ends, so a subscriber must know how many to wait for, or how many it has lost. The
+ * swarm's own topics are left out. Thread-safe; the monitor is this object.
  */
 final class Qos0Deliveries {
   @GuardedBy("this")
@@ -37,14 +37,12 @@ final class Qos0Deliveries {
     queued.remove(clientId);
   }
 
-  synchronized void onSent(String clientId, boolean fromTool) {
-    if (fromTool) {
-      queued.remove(clientId);
-    }
+  synchronized void onSent(String clientId) {
+    queued.remove(clientId);
     sentByClient.merge(clientId, 1L, Long::sum);
   }
 
-  /** Treats a client as absent until its next login, and returns its connection's total. */
+  /** Treats a client as absent until its next login, and returns its latest connection's total. */
   synchronized long beginLeave(String clientId) {
     leaving.add(clientId);
     return sentByClient.getOrDefault(clientId, 0L) + queued.count(clientId);

@@ -6,19 +6,27 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.MissedMessages;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.link.mqtt.DurableSubscriber;
+import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the broker drops of a device's messages is counted for the agent, or shown. */
 @Needs.Time
@@ -107,6 +115,61 @@ class MissedMessagesIT {
       agent.close();
     }
     assertThat(broker.takeMissed("leaving")).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @ValueSource(strings = {"silent", "unread"})
+  void eachMessageOfABrokenConnectionIsDeliveredOrCountedOnce(String source) throws Exception {
+    String topic = source + "/allowed";
+    try (TcpProxy proxy = TcpProxy.to(port);
+        DurableSubscriber agent = subscriber(proxy.port(), source);
+        Client node = Client.node(port, "n1");
+        BareClient device = device()) {
+      if (source.equals("silent")) {
+        proxy.blackhole();
+      }
+      node.send("swarm/health/n1", "is never collected");
+      for (int i = 0; i < 100; i++) {
+        device.publish(topic, 10_000, 0, false);
+      }
+      // The broker answers after it has passed on the earlier messages.
+      device.publish("other/allowed", 0, 1, false);
+      proxy.cut();
+      List<String> topics = new ArrayList<>();
+      readUntil(agent, topics, () -> agent.failure().isPresent());
+      proxy.heal();
+      readUntil(agent, topics, () -> agent.failure().isEmpty());
+      device.publish(topic + "/last", 0, 0, false);
+      readUntil(agent, topics, () -> topics.contains(topic + "/last"));
+
+      assertThat(agent.takeQos0Lost()).isEqualTo(100L - Collections.frequency(topics, topic));
+    }
+    assertThat(broker.takeMissed(source)).isEmpty();
+  }
+
+  private static void readUntil(
+      DurableSubscriber agent, List<String> topics, BooleanSupplier condition) {
+    await()
+        .until(
+            () -> {
+              agent.poll().ifPresent(next -> topics.add(next.message().topic()));
+              return condition.getAsBoolean();
+            });
+  }
+
+  private static DurableSubscriber subscriber(int atPort, String source) {
+    String user = BrokerAccess.AGENT_ACCOUNT;
+    DurableSubscriber agent =
+        DurableSubscriber.start(
+            MqttLinkSettings.of(new LinkName("collect"), "127.0.0.1", atPort, "swarm")
+                .withUser(user, BrokerClients.toolPassword(user)::toCharArray),
+            source,
+            List.of(source + "/#", "swarm/#"),
+            List.of(),
+            () -> broker.beginLeave(source),
+            () -> {});
+    await().until(() -> agent.failure().isEmpty());
+    return agent;
   }
 
   @Test

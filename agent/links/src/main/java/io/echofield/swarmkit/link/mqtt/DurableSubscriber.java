@@ -15,6 +15,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * Subscribes at QoS 1 with a persistent session, so that the broker keeps each message until the
@@ -37,6 +38,8 @@ public final class DurableSubscriber implements AutoCloseable {
   private static final int QUIET_WAITS_MAX = 10;
 
   private final List<String> filters;
+  private final String swarmPrefix;
+  private final LongSupplier leave;
   private final Runnable onChange;
   private final ConnectionLoop<Inbox> loop;
   private final Queue<Received> queue = new ConcurrentLinkedQueue<>();
@@ -44,18 +47,28 @@ public final class DurableSubscriber implements AutoCloseable {
   private final Semaphore wakeUps = new Semaphore(0);
 
   private final AtomicLong qos0Count = new AtomicLong();
+  private final AtomicLong qos0Lost = new AtomicLong();
+
+  /** Whether there has been a connection whose total the broker has not been asked for. */
+  private final AtomicBoolean totalPending = new AtomicBoolean();
+
+  /** For how many connections the missing messages have been counted as lost. */
+  private final AtomicLong writeOffs = new AtomicLong();
+
   private volatile boolean connected;
   private volatile List<String> subscribed;
   private volatile Optional<String> failure = Optional.of("not connected yet");
 
   /** A message, and the action that lets the broker forget it. */
-  public record Received(BrokerMessage message, Runnable acknowledge) {}
+  public record Received(BrokerMessage message, boolean isQos0, Runnable acknowledge) {}
 
   /**
    * Starts to connect in the background.
    *
    * @param earlierFilters those that this client ID had before. Only the others get the broker's
    *     retained messages, once
+   * @param leave tells the broker that a connection ends, and returns how many messages at QoS 0
+   *     were meant for it; 0 if that is unknown
    * @param onChange called when a message has arrived or {@link #failure} has changed; must not
    *     block
    */
@@ -64,9 +77,10 @@ public final class DurableSubscriber implements AutoCloseable {
       String clientId,
       List<String> filters,
       List<String> earlierFilters,
+      LongSupplier leave,
       Runnable onChange) {
     DurableSubscriber subscriber =
-        new DurableSubscriber(settings, clientId, filters, earlierFilters, onChange);
+        new DurableSubscriber(settings, clientId, filters, earlierFilters, leave, onChange);
     subscriber.loop.start();
     return subscriber;
   }
@@ -76,7 +90,10 @@ public final class DurableSubscriber implements AutoCloseable {
       String clientId,
       List<String> filters,
       List<String> earlierFilters,
+      LongSupplier leave,
       Runnable onChange) {
+    this.swarmPrefix = settings.naming().topicRoot() + "/";
+    this.leave = leave;
     this.filters = List.copyOf(filters);
     this.subscribed = List.copyOf(earlierFilters);
     this.onChange = onChange;
@@ -87,7 +104,7 @@ public final class DurableSubscriber implements AutoCloseable {
             new SecureRandom(),
             Inbox::new,
             this::serve,
-            reason -> setFailure(Optional.of(reason)));
+            this::onDisconnected);
   }
 
   /** Returns the next message, if one has arrived. */
@@ -97,9 +114,36 @@ public final class DurableSubscriber implements AutoCloseable {
     return next;
   }
 
-  /** Returns how many messages at QoS 0 have arrived for {@link #poll} on the latest connection. */
+  /**
+   * Returns how many messages at QoS 0 have arrived for {@link #poll} on the latest connection,
+   * apart from the swarm's own.
+   */
   public long qos0Count() {
     return qos0Count.get();
+  }
+
+  /**
+   * Announces the end of the connection, and returns what {@link #qos0Count} should reach; 0 if
+   * that is unknown. May block briefly.
+   */
+  public long beginLeave() {
+    return totalPending.getAndSet(false) ? leave.getAsLong() : 0;
+  }
+
+  /** Returns how many messages at QoS 0 broken connections have lost since the last call. */
+  public long takeQos0Lost() {
+    return qos0Lost.getAndSet(0);
+  }
+
+  private void onDisconnected(String reason) {
+    long total = beginLeave();
+    synchronized (this) {
+      if (total > qos0Count.get()) {
+        qos0Lost.addAndGet(total - qos0Count.get());
+        writeOffs.incrementAndGet();
+      }
+    }
+    setFailure(Optional.of(reason));
   }
 
   /** Returns how many messages wait for {@link #poll}. */
@@ -120,6 +164,7 @@ public final class DurableSubscriber implements AutoCloseable {
   private String serve(AcceptedConnection<Inbox> accepted)
       throws ConnectException, InterruptedException {
     connected = true;
+    totalPending.set(true);
     try {
       String reason = receive(accepted);
       if (loop.isClosed()) {
@@ -216,6 +261,7 @@ public final class DurableSubscriber implements AutoCloseable {
 
     private final RetainedRepeats repeats =
         new RetainedRepeats(filters.stream().filter(one -> !subscribed.contains(one)).toList());
+    private final long earlierWriteOffs = writeOffs.get();
     private final AtomicBoolean active = new AtomicBoolean();
 
     private volatile Optional<String> endReason = Optional.empty();
@@ -227,20 +273,27 @@ public final class DurableSubscriber implements AutoCloseable {
 
     @Override
     public void onMessage(String topic, byte[] payload, boolean retained) {
-      onMessage(topic, payload, retained, () -> {});
-      qos0Count.incrementAndGet();
+      take(topic, payload, retained, true, () -> {});
     }
 
     @Override
     public void onMessage(String topic, byte[] payload, boolean retained, Runnable acknowledge) {
+      take(topic, payload, retained, false, acknowledge);
+    }
+
+    private void take(
+        String topic, byte[] payload, boolean retained, boolean isQos0, Runnable acknowledge) {
       active.set(true);
-      if (retained && (skipsRetained || repeats.isRepeat(topic, payload))) {
-        acknowledge.run();
-        return;
-      }
       Received received =
           new Received(
-              new BrokerMessage(topic, Bytes.copyOf(payload), retained, List.of()), acknowledge);
+              new BrokerMessage(topic, Bytes.copyOf(payload), retained, List.of()),
+              isQos0,
+              acknowledge);
+      if (retained && (skipsRetained || repeats.isRepeat(topic, payload))) {
+        acknowledge.run();
+        count(received);
+        return;
+      }
       try {
         boolean hasRoom = false;
         while (!hasRoom && !loop.isClosed()) {
@@ -249,11 +302,29 @@ public final class DurableSubscriber implements AutoCloseable {
                   received.message().packetBytes(), POLL_MILLIS, TimeUnit.MILLISECONDS);
         }
         if (hasRoom) {
-          queue.add(received);
+          enqueue(received);
           onChange.run();
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
+      }
+    }
+
+    private void enqueue(Received received) {
+      synchronized (DurableSubscriber.this) {
+        // Paho may report the end of a connection while its last message still waits for room.
+        if (received.isQos0() && writeOffs.get() != earlierWriteOffs) {
+          freeBytes.release(received.message().packetBytes());
+        } else {
+          queue.add(received);
+          count(received);
+        }
+      }
+    }
+
+    private void count(Received received) {
+      if (received.isQos0() && !received.message().topic().startsWith(swarmPrefix)) {
+        qos0Count.incrementAndGet();
       }
     }
 

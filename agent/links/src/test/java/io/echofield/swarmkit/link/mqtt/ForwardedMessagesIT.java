@@ -51,7 +51,7 @@ class ForwardedMessagesIT {
 
   private static DurableSubscriber subscribe(int port, List<String> earlier) {
     DurableSubscriber reader =
-        DurableSubscriber.start(at(port), "reader", FILTERS, earlier, () -> {});
+        DurableSubscriber.start(at(port), "reader", FILTERS, earlier, () -> 0, () -> {});
     await().until(() -> reader.failure().isEmpty());
     return reader;
   }

@@ -61,6 +61,7 @@ class CollectMessagesIT {
             "reader",
             List.of("collected/#"),
             List.of(),
+            () -> 0,
             () -> {});
     fleet =
         new OrderedFleet(

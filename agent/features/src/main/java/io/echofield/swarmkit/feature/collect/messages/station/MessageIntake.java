@@ -33,7 +33,7 @@ final class MessageIntake {
   }
 
   void accept(BrokerMessage message, long wallMillis) throws IOException {
-    if (ownPrefixes.stream().anyMatch(message.topic()::startsWith)) {
+    if (isOwn(message)) {
       return;
     }
     long now = spool.now();
@@ -54,6 +54,24 @@ final class MessageIntake {
               .setRetained(message.retained())
               .setTime(wallMillis)
               .build());
+    }
+  }
+
+  private boolean isOwn(BrokerMessage message) {
+    return ownPrefixes.stream().anyMatch(message.topic()::startsWith);
+  }
+
+  /** Counts a message that cannot be written, and that the broker will not send again. */
+  void countUnwritten(BrokerMessage message) {
+    if (!isOwn(message)) {
+      spool.countDropped(1, "the spool could not be written");
+    }
+  }
+
+  /** Counts messages at QoS 0 that have not arrived. */
+  void countLost(long count) {
+    if (count > 0) {
+      spool.countDropped(count, "the connection to the broker ended with messages under way");
     }
   }
 

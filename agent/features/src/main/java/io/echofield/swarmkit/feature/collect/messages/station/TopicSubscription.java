@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.feature.collect.messages.station;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.echofield.swarmkit.broker.MissedMessages;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.io.FileTree;
@@ -61,6 +60,9 @@ final class TopicSubscription implements AutoCloseable {
   private long activeMillis = LinkThread.monoMillis();
   private boolean ended;
 
+  /** False once a write has failed for the present subscriber. */
+  private boolean writable;
+
   TopicSubscription(
       TopicSetting source,
       MachineBrokers brokers,
@@ -88,7 +90,7 @@ final class TopicSubscription implements AutoCloseable {
       return Optional.empty();
     }
     Optional<SourceFault> fault = receive();
-    brokers.takeMissed(clientId).ifPresent(intake::count);
+    countMissed();
     if (source.isRemoved() && writeError.isEmpty()) {
       boolean isDrained =
           interruption().isEmpty()
@@ -112,10 +114,16 @@ final class TopicSubscription implements AutoCloseable {
   private Optional<SourceFault> receive() {
     long now = LinkThread.monoMillis();
     if (subscriber.isEmpty() && broker.isDone() && now >= retryMillis) {
+      writable = true;
       subscriber =
           Optional.of(
               DurableSubscriber.start(
-                  broker.join(), clientId, source.topics(), filters.earlier(), wake));
+                  broker.join(),
+                  clientId,
+                  source.topics(),
+                  filters.earlier(),
+                  () -> source.broker().isEmpty() ? brokers.beginLeave(clientId) : 0,
+                  wake));
     }
     try {
       if (subscriber.isPresent()) {
@@ -128,6 +136,9 @@ final class TopicSubscription implements AutoCloseable {
       // The broker keeps the messages meanwhile, and the backlog can still leave.
       writeError = Optional.of(e);
       retryMillis = now + WRITE_RETRY_MILLIS;
+      writable = false;
+      subscriber.ifPresent(this::takeRest);
+      countMissed();
       close();
     }
     return writeError
@@ -170,31 +181,51 @@ final class TopicSubscription implements AutoCloseable {
    * Spools or counts the messages under way, and saves what an interrupted step has left unsaved.
    */
   void finish() throws IOException {
-    if (subscriber.isPresent()) {
-      spoolRest(subscriber.get());
-    }
-    brokers.takeMissed(clientId).ifPresent(intake::count);
+    subscriber.ifPresent(this::takeRest);
+    countMissed();
     filters.finish();
   }
 
+  private void countMissed() {
+    brokers.takeMissed(clientId).ifPresent(intake::count);
+    subscriber.map(DurableSubscriber::takeQos0Lost).ifPresent(intake::countLost);
+  }
+
   /** No broker sends a message at QoS 0 again. Only the embedded one says how many are to come. */
-  private void spoolRest(DurableSubscriber from) throws IOException {
+  private void takeRest(DurableSubscriber from) {
     long endMillis = LinkThread.monoMillis() + FINISH_MILLIS_MAX;
-    long total =
-        source.broker().isEmpty() && from.failure().isEmpty() ? brokers.beginLeave(clientId) : 0;
+    long total = from.beginLeave();
     while (from.qos0Count() < total && LinkThread.monoMillis() < endMillis) {
-      if (!spoolNext(from)) {
+      if (!takeNext(from)) {
         Uninterruptibles.sleepUninterruptibly(FINISH_POLL);
       }
     }
     long missing = total - from.qos0Count();
     int left = from.waitingCount() + (unspooled.isPresent() ? 1 : 0);
-    while (left > 0 && spoolNext(from)) {
+    while (left > 0 && takeNext(from)) {
       left--;
     }
-    if (missing > 0) {
-      intake.count(new MissedMessages(missing, 0, String.join(" ", source.topics())));
+    intake.countLost(missing);
+  }
+
+  /**
+   * Like {@link #spoolNext}, but after a failed write it leaves messages unacknowledged, and counts
+   * those at QoS 0.
+   */
+  private boolean takeNext(DurableSubscriber from) {
+    if (writable) {
+      try {
+        return spoolNext(from);
+      } catch (IOException e) {
+        writable = false;
+      }
     }
+    Optional<DurableSubscriber.Received> next = unspooled.or(from::poll);
+    unspooled = Optional.empty();
+    next.filter(DurableSubscriber.Received::isQos0)
+        .map(DurableSubscriber.Received::message)
+        .ifPresent(intake::countUnwritten);
+    return next.isPresent();
   }
 
   /** Returns why the source is not subscribed, even if that is no fault yet. */
