@@ -30,6 +30,28 @@ public final class FileLosses {
             .build();
   }
 
+  /** Whether some losses have a later state of this one, from which no file was taken out. */
+  public static boolean isIncluded(FileLoss earlier, List<FileLoss> losses) {
+    return losses.stream()
+        .anyMatch(
+            later ->
+                isSameCount(later, earlier)
+                    && later.getFiles() >= earlier.getFiles()
+                    && later.getEarliest() <= earlier.getEarliest()
+                    && later.getLatest() >= earlier.getLatest());
+  }
+
+  /** Whether two losses may have files in common. */
+  public static boolean overlap(FileLoss one, FileLoss other) {
+    return isSameCount(one, other)
+        && one.getEarliest() <= other.getLatest()
+        && other.getEarliest() <= one.getLatest();
+  }
+
+  private static boolean isSameCount(FileLoss one, FileLoss other) {
+    return one.getRecord() == other.getRecord() && one.getCause() == other.getCause();
+  }
+
   /** Returns one loss for each cause, and leaves out the groups that have none. */
   public static List<FileLoss> byCause(List<FileLoss> all) {
     Map<FileLoss.Cause, FileLoss> sums = new EnumMap<>(FileLoss.Cause.class);

@@ -37,8 +37,8 @@ public final class FoundFiles {
 
   /**
    * Relates a new summary to the one before it. A station that was restored, reinstalled or
-   * downgraded forgets its deleted files. They stay until it counts others, of which none is found
-   * yet.
+   * downgraded forgets its deleted files. They stay in the summary, and can still be found, until
+   * it counts others. Then {@link ToldLosses} keeps them.
    */
   static void follow(KnownSource.Builder known, SourceSummary before) {
     Optional<FileLoss> earlier = deletedLoss(before);
@@ -46,15 +46,10 @@ public final class FoundFiles {
     if (earlier.isPresent() && reported.isEmpty()) {
       known.setLossForgotten(true).getSummaryBuilder().addLosses(earlier.get());
     } else if (earlier.isPresent()
-        && (known.getLossForgotten() || !includes(reported.get(), earlier.get()))) {
+        && (known.getLossForgotten()
+            || !FileLosses.isIncluded(earlier.get(), List.of(reported.get())))) {
       known.clearLossForgotten().clearLostHashes().clearFoundFiles();
     }
-  }
-
-  private static boolean includes(FileLoss later, FileLoss earlier) {
-    return later.getFiles() >= earlier.getFiles()
-        && later.getEarliest() <= earlier.getEarliest()
-        && later.getLatest() >= earlier.getLatest();
   }
 
   /** Takes over a reported list. An empty one says nothing while the summary has such losses. */

@@ -12,9 +12,11 @@ import io.echofield.swarmkit.wire.collect.CarriedContact;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.KnownSourceOrBuilder;
 import io.echofield.swarmkit.wire.collect.KnownSources;
 import io.echofield.swarmkit.wire.collect.MessageCounts;
 import io.echofield.swarmkit.wire.collect.ReportOrder;
+import io.echofield.swarmkit.wire.collect.Retraction;
 import io.echofield.swarmkit.wire.collect.RowStatus;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
@@ -102,10 +104,16 @@ public final class SourceRegistry {
             .clearRetired()
             .setSummary(ReportedSummaries.sanitised(report.getSummary()))
             .setReported(wallClock.getAsLong());
-    FoundFiles.follow(known, get(key).getSummary());
-    FoundFiles.setListed(known, report.getLostHashesList());
+    followLosses(known, get(key), report);
     put((known.getHold() == CollectHold.OUT_OF_STEP ? known.clearHold() : known).build());
     return true;
+  }
+
+  private static void followLosses(
+      KnownSource.Builder known, KnownSource before, SourceReport report) {
+    FoundFiles.follow(known, before.getSummary());
+    FoundFiles.setListed(known, report.getLostHashesList());
+    ToldLosses.follow(known, before);
   }
 
   /** Keeps only the losses of a source that its station has removed, and its rows to watch. */
@@ -114,16 +122,18 @@ public final class SourceRegistry {
     SourceSummary told = ReportedSummaries.sanitised(last.getSummary()).build();
     SourceSummary.Builder summary =
         SourceSummary.newBuilder()
-            .addAllLosses((told.getLossesCount() > 0 ? told : before.getSummary()).getLossesList());
+            .addAllLosses(told.getLossesList())
+            .setRetraction(told.getRetraction());
     if (before.getSummary().hasMessages()) {
       summary.setMessages(MessageCounts.getDefaultInstance());
-    } else if (summary.getLossesCount() == 0 || !hasRoomFor(key)) {
-      remove(key);
-      return;
     }
     KnownSource.Builder known = edit(key).clearCarried().clearHold().clearHoldDetail();
-    FoundFiles.setListed(known.setSummary(summary), last.getLostHashesList());
-    put(known.setRetired(true).build());
+    followLosses(known.setSummary(summary), before, last);
+    if ((summary.hasMessages() || hasLosses(known)) && hasRoomFor(key)) {
+      put(known.setRetired(true).build());
+    } else {
+      remove(key);
+    }
   }
 
   /**
@@ -139,15 +149,15 @@ public final class SourceRegistry {
       others.stream()
           .filter(KnownSource::getRetired)
           .min(
-              Comparator.comparing(SourceRegistry::hasLosses)
+              Comparator.<KnownSource, Boolean>comparing(SourceRegistry::hasLosses)
                   .thenComparingLong(KnownSource::getReported))
           .ifPresent(others::remove);
     }
     return sourceByKey.containsKey(key) || others.size() < SOURCES_PER_STATION_MAX;
   }
 
-  private static boolean hasLosses(KnownSource known) {
-    return known.getSummary().getLossesCount() + known.getRows().getLossesCount() > 0;
+  private static boolean hasLosses(KnownSourceOrBuilder known) {
+    return !ToldLosses.of(known).isEmpty() || known.getRows().getLossesCount() > 0;
   }
 
   /**
@@ -181,6 +191,11 @@ public final class SourceRegistry {
       return Recency.IGNORED;
     } else if (outdated) {
       report.getSummaryBuilder().addAllLosses(before.getSummary().getLossesList());
+      Retraction applied = before.getSummary().getRetraction();
+      if (ToldLosses.isNew(report.getSummary().getRetraction(), applied)) {
+        // The report only seems outdated. Its retraction is left to the next one.
+        report.getSummaryBuilder().setRetraction(applied);
+      }
       if (report.getLostHashesCount() < before.getLostHashesCount()) {
         report.clearLostHashes().addAllLostHashes(before.getLostHashesList());
       }

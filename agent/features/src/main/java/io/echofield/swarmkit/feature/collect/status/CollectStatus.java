@@ -101,6 +101,7 @@ public record CollectStatus(
               current.toBuilder()
                   .setLastArrival(stored.getLastArrival())
                   .setFoundFiles(stored.getFoundFiles())
+                  .addAllForgotten(stored.getForgottenList())
                   .setRows(stored.getRows())
                   .build());
     }

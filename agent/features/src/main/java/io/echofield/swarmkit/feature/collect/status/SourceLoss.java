@@ -6,16 +6,17 @@ import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.SourceRow;
+import io.echofield.swarmkit.data.delivery.base.ToldLosses;
 import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.CountedLoss;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.util.EnumMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /**
  * The files or messages of a source that the base lacks for one cause.
@@ -36,16 +37,15 @@ public record SourceLoss(
 
   /** Returns the losses of a source, at most one for each cause. */
   static List<SourceLoss> of(KnownSource source) {
-    Map<FileLoss.Cause, SourceLoss> found = new EnumMap<>(FileLoss.Cause.class);
+    List<SourceLoss> found = new ArrayList<>();
     boolean ofMessages = source.getSummary().hasMessages();
-    for (FileLoss loss :
-        ofMessages ? source.getRows().getLossesList() : source.getSummary().getLossesList()) {
+    for (CountedLoss told : ofMessages ? lostRows(source) : ToldLosses.of(source)) {
+      FileLoss loss = told.getLoss();
       boolean deleted = loss.getCause() == FileLoss.Cause.DELETED;
       long counted = clamp(loss.getFiles());
-      long files = counted - (deleted ? source.getFoundFiles() : 0);
+      long files = counted - told.getFoundFiles();
       if (files > 0) {
-        found.put(
-            loss.getCause(),
+        found.add(
             new SourceLoss(
                 SourceKey.of(source),
                 loss.getCause(),
@@ -55,7 +55,13 @@ public record SourceLoss(
                 ofMessages));
       }
     }
-    return List.copyOf(found.values());
+    return List.copyOf(found);
+  }
+
+  private static List<CountedLoss> lostRows(KnownSource source) {
+    return source.getRows().getLossesList().stream()
+        .map(loss -> CountedLoss.newBuilder().setLoss(loss).build())
+        .toList();
   }
 
   /** The summary keeps this hold while the receiver has another, such as the quota. */

@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -183,6 +184,48 @@ class SourceRegistryTest {
     assertThat(known.getSummary().getLosses(0).getFiles()).isEqualTo(3);
     assertThat(known.getFoundFiles()).isOne();
     assertThat(carry(lost(3).clearLostHashes(), 3).getFoundFiles()).as("of new losses").isZero();
+  }
+
+  private static SourceReport.Builder restored(long record, long files) {
+    SourceReport.Builder report = SourceReport.newBuilder();
+    report
+        .getSummaryBuilder()
+        .addLossesBuilder()
+        .setCause(FileLoss.Cause.RESTORED)
+        .setFiles(files)
+        .setRecord(record);
+    return report;
+  }
+
+  private long toldFiles() {
+    return ToldLosses.of(registry.get(KEY)).stream()
+        .mapToLong(told -> told.getLoss().getFiles())
+        .sum();
+  }
+
+  @Test
+  void reportsOfTwoInstallationsCountOnceInAnyOrder() {
+    SplittableRandom random = new SplittableRandom(1);
+    long[] most = new long[2];
+    for (int i = 0; i < 200; i++) {
+      int record = random.nextInt(2);
+      int files = random.nextInt(2 + i);
+      most[record] = Math.max(most[record], files);
+      assertThat(registry.recordReport(KEY, restored(1 + record, files).build())).isTrue();
+      assertThat(toldFiles()).isEqualTo(most[0] + most[1]);
+    }
+  }
+
+  @Test
+  void aRetractionAppliesAlthoughItsFirstReportSeemsOutdated() {
+    SourceReport.Builder retracting = SourceReport.newBuilder();
+    retracting.getSummaryBuilder().getRetractionBuilder().setRecord(7).setNumber(1);
+    carry(restored(7, 5), 20);
+    carry(retracting, 10);
+    assertThat(toldFiles()).isEqualTo(5);
+
+    carry(retracting, 30);
+    assertThat(toldFiles()).isZero();
   }
 
   private static ReportOrder order(long number, long... runs) {

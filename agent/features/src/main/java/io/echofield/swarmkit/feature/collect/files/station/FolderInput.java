@@ -115,7 +115,9 @@ public final class FolderInput implements SourceInput {
     RandomGenerator random = new SecureRandom();
     Predicate<String> watch =
         path -> watcher.isPresent() && watcher.get().watch(path) && disks.reportsChanges(path);
-    FolderStream stream = new FolderStream(source, folder, disks, state, watch, clocks, random);
+    FolderStream stream =
+        new FolderStream(
+            source, folder, disks, state, watch, clocks, random.nextLong() | 1, random);
     return new Session(
         stream, new FileSource(source, stream, transport, notes, folders::get, random));
   }

@@ -39,6 +39,7 @@ final class FolderStream implements Closeable {
    *
    * @param state the folder for the stream's own files
    * @param watcher starts to watch a folder for changes, and returns false if it cannot
+   * @param runId differs from that of all other runs, also of a reinstalled station, and is not 0
    */
   FolderStream(
       FolderSetting source,
@@ -47,6 +48,7 @@ final class FolderStream implements Closeable {
       FileTree state,
       Predicate<String> watcher,
       MachineClocks clocks,
+      long runId,
       RandomGenerator random)
       throws IOException {
     this.source = source;
@@ -54,7 +56,8 @@ final class FolderStream implements Closeable {
     CheckpointFile checkpoint = new CheckpointFile(state);
     this.clock = new SourceClock(clocks, source.expectMillis().isPresent(), checkpoint.times());
     this.files =
-        SourceFiles.open(source, folder, disks, state, checkpoint.get().getSeriesList(), this::now);
+        SourceFiles.open(
+            source, folder, disks, state, checkpoint.get().getSeriesList(), runId, this::now);
     this.index = files.index();
     this.tracker = new FileTracker(source, files);
     this.scanner = new FolderScanner(files, tracker, watcher);
@@ -161,9 +164,8 @@ final class FolderStream implements Closeable {
   /** Returns a summary of the source's backlog and errors. */
   SourceSummary.Builder summary() {
     FolderBacklog backlog = backlog();
-    SourceSummary.Builder summary =
-        backlog.summary().addAllLosses(files.losses().losses()).addAllFaults(tracker.faults());
-    summary.setFoundFiles(files.losses().foundFiles());
+    SourceSummary.Builder summary = backlog.summary().addAllFaults(tracker.faults());
+    files.losses().describe(summary);
     if (chain.waitsForRoom()) {
       chain.describeTooLarge(summary);
     } else if (files.lossDetector().waitingOnAbsentDisks() > 0) {

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.wire.collect.DeliveredRange;
 import io.echofield.swarmkit.wire.collect.DepartedFiles;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.SourceReport;
+import io.echofield.swarmkit.wire.collect.SourceSummary;
 import io.echofield.swarmkit.wire.collect.StreamFork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,11 +41,15 @@ final class LossRecord {
   private boolean hasReceipt;
   private boolean unsaved;
 
-  LossRecord(FileTree tree) throws IOException {
+  /** {@code newId} identifies the record if there is none yet. */
+  LossRecord(FileTree tree, long newId) throws IOException {
     this.file =
         SlotFile.inTwoFiles(
             tree, FILE, SLOT_BYTES, DepartedFiles.parser(), DepartedFiles::getRevision);
     this.state = file.load().orElse(DepartedFiles.getDefaultInstance()).toBuilder();
+    if (state.getId() == 0) {
+      state.setId(newId);
+    }
     this.ranges = new DeliveredRanges(state.getDeliveredList());
     this.losses = addUp();
     this.unsaved = !allocate();
@@ -54,8 +59,8 @@ final class LossRecord {
   static SourceReport.Builder report(FileTree tree) throws IOException {
     SourceReport.Builder report = SourceReport.newBuilder();
     if (tree.stat(FILE).isPresent()) {
-      LossRecord saved = new LossRecord(tree);
-      report.addAllLostHashes(saved.lostHashes()).getSummaryBuilder().addAllLosses(saved.losses());
+      LossRecord saved = new LossRecord(tree, 0);
+      saved.describe(report.addAllLostHashes(saved.lostHashes()).getSummaryBuilder());
     }
     return report;
   }
@@ -154,10 +159,6 @@ final class LossRecord {
       state.setFoundFiles(foundFiles);
       save();
     }
-  }
-
-  long foundFiles() {
-    return state.getFoundFiles();
   }
 
   /** Returns the number of the present branch. */
@@ -280,9 +281,12 @@ final class LossRecord {
     return range.toBuilder().setFiles(range.getFiles().toBuilder().setCause(cause)).build();
   }
 
-  /** Returns the losses by cause. */
-  List<FileLoss> losses() {
-    return losses;
+  /** Adds the losses to a summary. */
+  void describe(SourceSummary.Builder summary) {
+    summary.addAllLosses(losses).setFoundFiles(state.getFoundFiles());
+    if (state.getRetractions() > 0) {
+      summary.getRetractionBuilder().setRecord(state.getId()).setNumber(state.getRetractions());
+    }
   }
 
   /** Returns the hashes of the latest lost files that may have arrived nevertheless. */
@@ -296,7 +300,9 @@ final class LossRecord {
     List<FileLoss> all = new ArrayList<>(state.getLossesList());
     all.add(state.getMissingAtStart());
     state.getDeliveredList().forEach(range -> all.add(range.getFiles()));
-    return FileLosses.byCause(all);
+    return FileLosses.byCause(all).stream()
+        .map(loss -> loss.toBuilder().setRecord(state.getId()).build())
+        .toList();
   }
 
   private void save() {
@@ -310,7 +316,11 @@ final class LossRecord {
         .addAllLostHashes(lost)
         .clearHashesAtStart()
         .addAllHashesAtStart(atStart);
+    List<FileLoss> before = losses;
     losses = addUp();
+    if (!before.stream().allMatch(loss -> FileLosses.isIncluded(loss, losses))) {
+      state.setRetractions(state.getRetractions() + 1);
+    }
     unsaved = !allocate();
     if (unsaved) {
       return;

@@ -32,9 +32,10 @@ record SourceFiles(
       SourceDisks disks,
       FileTree state,
       List<SeriesStart> series,
+      long runId,
       LongSupplier clock)
       throws IOException {
-    LossRecord losses = new LossRecord(state);
+    LossRecord losses = new LossRecord(state, runId);
     FileIndex index = new FileIndex(state);
     OfferedFiles offered = new OfferedFiles(index);
     MissingFiles missing = new MissingFiles(source, folder, index, offered, clock);

@@ -35,7 +35,9 @@ final class CarryStation extends CarryMachine implements RunningSource {
 
   @Override
   void open() throws IOException {
-    stream = new FolderStream(source, folder, disks, state, path -> true, sim::now, sim.random);
+    stream =
+        new FolderStream(
+            source, folder, disks, state, path -> true, sim::now, session + 1, sim.random);
     sender =
         new FileSource(
             source,

@@ -55,6 +55,9 @@ final class CollectSimulation extends SimulatedPieces {
   boolean lossy;
   long sentNotes;
 
+  /** Whether the base remembers its sources over a restart, and over a restore of its folder. */
+  boolean keepsRegistry;
+
   /** Runs whenever the source has done all work that was due. */
   Runnable afterStep = () -> {};
 
@@ -69,7 +72,8 @@ final class CollectSimulation extends SimulatedPieces {
   private FolderStream stream;
   private FileSource sender;
   private SinkExchange receiver;
-  private SourceRegistry registry;
+  private SourceRegistry registry =
+      new SourceRegistry(KnownSources.getDefaultInstance(), () -> now);
   private final List<String> story = new ArrayList<>();
 
   private record Scheduled(long millis, Runnable action) {}
@@ -162,6 +166,7 @@ final class CollectSimulation extends SimulatedPieces {
   void replaceBase() {
     restoreBase(collected::erase);
     baseKey = new Author(randomBytes(6));
+    registry = new SourceRegistry(KnownSources.getDefaultInstance(), () -> now);
   }
 
   Settling settling(Optional<Settling> earlier) throws IOException {
@@ -209,13 +214,23 @@ final class CollectSimulation extends SimulatedPieces {
       station.run(
           () -> {
             stream =
-                new FolderStream(source, folder, disks, state, path -> true, () -> now, random);
+                new FolderStream(
+                    source,
+                    folder,
+                    disks,
+                    state,
+                    path -> true,
+                    () -> now,
+                    station.session + 1,
+                    random);
             sender = new FileSource(source, stream, this, this::sendReport, () -> folder, random);
           });
     }
     if (!base.running) {
       base.running = true;
-      registry = new SourceRegistry(KnownSources.getDefaultInstance(), () -> now);
+      List<KnownSource> saved = keepsRegistry ? registry.all() : List.of();
+      registry =
+          new SourceRegistry(KnownSources.newBuilder().addAllSources(saved).build(), () -> now);
       receiver =
           new SinkExchange(
               new FileSink(collected, () -> quotaBytes, registry, () -> now),

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.feature.collect.setting.Deletion;
-import io.echofield.swarmkit.feature.collect.status.CollectStatus;
 import io.echofield.swarmkit.feature.collect.status.SourceLoss;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,19 +15,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which files count as lost, and which do not. */
 class MissingFilesTest extends SourceStory {
-  private void letWait(String... paths) {
-    sim.linkUp = false;
-    take(paths);
-    sim.run(60);
-  }
-
-  private void reconnect() {
-    sim.run(120);
-    sim.linkUp = true;
-    sim.run(120);
-    assertAllAtHome();
-  }
-
   @Test
   void whatACleanerDeletesIsCountedOnceWhereverThePowerIsCut() {
     for (int changes = 0; changes < 12; changes++) {
@@ -369,10 +354,6 @@ class MissingFilesTest extends SourceStory {
     assertThat(statusOnBase().losses())
         .singleElement()
         .satisfies(loss -> assertThat(loss.extent().files()).isOne());
-  }
-
-  private CollectStatus statusOnBase() {
-    return new CollectStatus("base", false, Map.of(), sim.receivedSources(), 0);
   }
 
   @Test

@@ -34,6 +34,7 @@ class ShortWakesTest {
             state,
             path -> true,
             clocks,
+            1,
             random)) {
       for (long end = stream.now() + 240_000; stream.now() < end; ) {
         stream.advance();

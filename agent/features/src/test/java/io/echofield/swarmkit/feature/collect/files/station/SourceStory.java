@@ -6,7 +6,9 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
+import io.echofield.swarmkit.feature.collect.status.CollectStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -57,6 +59,38 @@ abstract class SourceStory {
 
   Bytes content(String path) {
     return sim.folder.files().get(path);
+  }
+
+  /** Cuts the link, and writes files that settle. */
+  void letWait(String... paths) {
+    sim.linkUp = false;
+    take(paths);
+    sim.run(60);
+  }
+
+  void reconnect() {
+    sim.run(120);
+    sim.linkUp = true;
+    sim.run(120);
+    assertAllAtHome();
+  }
+
+  CollectStatus statusOnBase() {
+    return new CollectStatus("base", false, Map.of(), sim.receivedSources(), 0);
+  }
+
+  /** Returns the losses in the base's row, like {@link #losses}. */
+  List<String> lossesOnBase() {
+    return statusOnBase().losses().stream()
+        .map(
+            loss ->
+                Texts.format(
+                    "%s %d %d..%d",
+                    loss.cause(),
+                    loss.extent().files(),
+                    loss.extent().earliestSeconds(),
+                    loss.extent().latestSeconds()))
+        .toList();
   }
 
   void assertAllAtHome() {

@@ -1,0 +1,106 @@
+package io.echofield.swarmkit.data.delivery.base;
+
+import io.echofield.swarmkit.core.text.Tails;
+import io.echofield.swarmkit.data.delivery.FileLosses;
+import io.echofield.swarmkit.wire.collect.CountedLoss;
+import io.echofield.swarmkit.wire.collect.FileLoss;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.KnownSourceOrBuilder;
+import io.echofield.swarmkit.wire.collect.Retraction;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * All that the receiver was ever told of a source's lost files. A station that is reinstalled,
+ * restored or downgraded forgets its losses, so only a retraction takes one back. Repeated and late
+ * reports change no number. Has no side effects.
+ */
+public final class ToldLosses {
+  /** Enough for ten reinstallations. The oldest losses are dropped. */
+  private static final int FORGOTTEN_MAX = 30;
+
+  private ToldLosses() {}
+
+  /** Returns at most one loss for each cause. */
+  public static Collection<CountedLoss> of(KnownSourceOrBuilder known) {
+    Map<FileLoss.Cause, CountedLoss> sums = new EnumMap<>(FileLoss.Cause.class);
+    for (CountedLoss told : withoutOverlaps(all(known))) {
+      sums.merge(told.getLoss().getCause(), told, ToldLosses::sum);
+    }
+    return sums.values();
+  }
+
+  /** Keeps the losses that a new summary neither includes nor retracts. */
+  static void follow(KnownSource.Builder known, KnownSource before) {
+    List<FileLoss> reported = known.getSummary().getLossesList();
+    Retraction retraction = known.getSummary().getRetraction();
+    List<CountedLoss> kept = all(before);
+    if (isNew(retraction, before.getSummary().getRetraction())) {
+      kept.removeIf(
+          told ->
+              told.getLoss().getRecord() == retraction.getRecord() && !isDeleted(told.getLoss()));
+    }
+    kept.removeIf(told -> FileLosses.isIncluded(told.getLoss(), reported));
+    known.clearForgotten().addAllForgotten(Tails.last(withoutOverlaps(kept), FORGOTTEN_MAX));
+  }
+
+  static boolean isNew(Retraction reported, Retraction known) {
+    return reported.getNumber()
+        > (reported.getRecord() == known.getRecord() ? known.getNumber() : 0);
+  }
+
+  private static List<CountedLoss> all(KnownSourceOrBuilder known) {
+    List<CountedLoss> all = new ArrayList<>(known.getForgottenList());
+    for (FileLoss loss : known.getSummary().getLossesList()) {
+      all.add(
+          CountedLoss.newBuilder()
+              .setLoss(loss)
+              .setFoundFiles(isDeleted(loss) ? known.getFoundFiles() : 0)
+              .build());
+    }
+    return all;
+  }
+
+  private static boolean isDeleted(FileLoss loss) {
+    return loss.getCause() == FileLoss.Cause.DELETED;
+  }
+
+  /**
+   * A restored station counts some files again, so of two such losses only the larger is certain.
+   */
+  private static List<CountedLoss> withoutOverlaps(List<CountedLoss> losses) {
+    List<CountedLoss> apart = new ArrayList<>();
+    for (CountedLoss next : losses) {
+      CountedLoss joined = next;
+      for (CountedLoss earlier : List.copyOf(apart)) {
+        if (FileLosses.overlap(earlier.getLoss(), next.getLoss())) {
+          apart.remove(earlier);
+          joined = larger(earlier, joined);
+        }
+      }
+      apart.add(joined);
+    }
+    return apart;
+  }
+
+  /** Returns the numbers of the larger loss, with the period of both. */
+  private static CountedLoss larger(CountedLoss one, CountedLoss other) {
+    CountedLoss larger = missingFiles(one) > missingFiles(other) ? one : other;
+    FileLoss.Builder both = FileLosses.sum(one.getLoss(), other.getLoss()).toBuilder();
+    return larger.toBuilder().setLoss(both.setFiles(larger.getLoss().getFiles())).build();
+  }
+
+  private static long missingFiles(CountedLoss told) {
+    return told.getLoss().getFiles() - told.getFoundFiles();
+  }
+
+  private static CountedLoss sum(CountedLoss one, CountedLoss other) {
+    return CountedLoss.newBuilder()
+        .setLoss(FileLosses.sum(one.getLoss(), other.getLoss()))
+        .setFoundFiles(one.getFoundFiles() + other.getFoundFiles())
+        .build();
+  }
+}
