@@ -18,6 +18,15 @@ public final class FileLosses {
     return List.copyOf(Tails.last(hashes, HASHES_MAX));
   }
 
+  /** Returns a group of one file, without a cause. */
+  public static FileLoss ofFile(long modifiedSeconds) {
+    return FileLoss.newBuilder()
+        .setFiles(1)
+        .setEarliest(modifiedSeconds)
+        .setLatest(modifiedSeconds)
+        .build();
+  }
+
   /** Returns two groups as one, with the cause of the second. */
   public static FileLoss sum(FileLoss one, FileLoss other) {
     return one.getFiles() == 0

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.MessageCounts;
+import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.util.Optional;
 
@@ -22,9 +23,18 @@ public enum SourceKind {
     this.failure = failure;
   }
 
-  /** Returns the kind of the source that sent a summary. A retired source counts as files. */
+  /** Returns the kind of the source that sent a summary. */
   public static SourceKind of(SourceSummary summary) {
     return summary.hasMessages() ? MESSAGES : FILES;
+  }
+
+  /**
+   * Returns the kind of the source that sent a report. A retired one counts as files if in doubt.
+   */
+  public static SourceKind of(SourceReport report) {
+    return report.getRetired() && report.hasFinalMessages() && report.getDeliveredCount() == 0
+        ? MESSAGES
+        : of(report.getSummary());
   }
 
   /** Returns the summary of a source that has not started yet. */

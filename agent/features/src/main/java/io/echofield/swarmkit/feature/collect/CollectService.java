@@ -13,9 +13,9 @@ import io.echofield.swarmkit.data.delivery.station.RetiredSources;
 import io.echofield.swarmkit.data.delivery.station.RunningSource;
 import io.echofield.swarmkit.data.delivery.station.SourceRunner;
 import io.echofield.swarmkit.driver.Worker;
-import io.echofield.swarmkit.feature.collect.files.station.FolderInput;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.collect.status.SourceLog;
+import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.setting.SettingValues;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
@@ -75,8 +75,7 @@ final class CollectService implements AutoCloseable {
     this.carriers = carriers;
     this.environment = environment;
     this.removedStations = new RemovedStations(environment.settings());
-    this.retired =
-        new RetiredSources(environment::stateOf, environment, FolderInput::lossesOfRemoved);
+    this.retired = new RetiredSources(environment::stateOf, environment, LinkThread::monoMillis);
   }
 
   /** Schedules an update of the sources and sinks if the node state has changed. Never blocks. */
@@ -147,16 +146,17 @@ final class CollectService implements AutoCloseable {
       return;
     }
     if (!now.equals(applied)) {
-      boolean sourcesReady =
-          adaptSources(
-              WantedSources.of(now.get(), environment.sourcesWithState(), environment::stateOf));
+      List<SourceSetting> wanted =
+          WantedSources.of(now.get(), environment.sourcesWithState(), environment::stateOf);
+      boolean sourcesReady = adaptSources(wanted);
       boolean sinksReady = adaptSinks(now.get().isBase());
       applied = sourcesReady && sinksReady ? now : Optional.empty();
       if (applied.isEmpty()) {
         timer.schedule(Worker.RETRY_MILLIS);
       }
       retired.setInactive(
-          environment.sourcesWithState().stream().filter(name -> runner(name).isEmpty()).toList());
+          environment.sourcesWithState().stream().filter(name -> runner(name).isEmpty()).toList(),
+          RemovedSourceReader.beside(wanted));
       started = true;
       carriers.wake();
     }
@@ -211,8 +211,7 @@ final class CollectService implements AutoCloseable {
   private void dispatch(VerifiedNote verified) throws IOException {
     CollectNote note = verified.note();
     if (note.hasReport()) {
-      sink(SourceKind.of(note.getReport().getSummary()))
-          .ifPresent(runner -> runner.onReport(verified));
+      sink(SourceKind.of(note.getReport())).ifPresent(runner -> runner.onReport(verified));
     } else if (verified.author().hasAuthority()) {
       runner(note.getSource()).ifPresent(runner -> runner.onReceipt(verified));
       retired.onReceipt(note);

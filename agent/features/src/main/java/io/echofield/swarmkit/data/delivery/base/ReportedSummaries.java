@@ -1,12 +1,15 @@
 package io.echofield.swarmkit.data.delivery.base;
 
 import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.delivery.SourceKind;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.FileLoss;
+import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSourceOrBuilder;
 import io.echofield.swarmkit.wire.collect.MessageCounts;
 import io.echofield.swarmkit.wire.collect.RemainingAge;
 import io.echofield.swarmkit.wire.collect.SourceFault;
+import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.util.EnumMap;
 import java.util.List;
@@ -51,7 +54,25 @@ public final class ReportedSummaries {
     return summary.getHold() == CollectHold.OUT_OF_STEP ? shown.clearHold() : shown;
   }
 
-  private static FileLoss bounded(FileLoss loss) {
+  /** Returns what is kept of a removed source: its losses, and its counts of messages. */
+  static SourceSummary.Builder ofRetired(SourceReport last, KnownSource before) {
+    SourceSummary.Builder summary =
+        SourceSummary.newBuilder().addAllLosses(last.getSummary().getLossesList());
+    if (last.getSummary().hasRetraction()) {
+      summary.setRetraction(last.getSummary().getRetraction());
+    }
+    // A name may have served both kinds. Only the earlier reports show which was the last.
+    SourceKind kind =
+        before.hasSummary() ? SourceKind.of(before.getSummary()) : SourceKind.of(last);
+    if (kind == SourceKind.MESSAGES) {
+      MessageCounts counts =
+          last.hasFinalMessages() ? last.getFinalMessages() : before.getSummary().getMessages();
+      summary.setMessages(counts.toBuilder().clearNotSubscribed());
+    }
+    return sanitised(summary.build());
+  }
+
+  static FileLoss bounded(FileLoss loss) {
     long earliest = Math.max(0, Math.min(EPOCH_SECONDS_MAX, loss.getEarliest()));
     return loss.toBuilder()
         .setFiles(Math.min(FILES_MAX, loss.getFiles()))

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.SourceReport;
@@ -78,7 +79,12 @@ public interface Sink extends AutoCloseable {
     return Long.MAX_VALUE;
   }
 
-  /** Frees the incomplete data of a source that no longer exists. */
+  /** Returns what the sink lacks of the data that a removed source has delivered. */
+  default Optional<FileLoss> findLacking(SourceKey key, SourceReport last) throws IOException {
+    return Optional.empty();
+  }
+
+  /** Takes note that the registry has retired a source, and frees its incomplete data. */
   default void forget(SourceKey key) {}
 
   @Override

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.data.delivery.base;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -83,8 +84,9 @@ public final class SinkExchange implements AutoCloseable {
     SourceReport report = note.getReport();
     Request request = new Request(author, key, note.getSerial(), report);
     if (report.getRetired()) {
-      retire(key, report);
-      request.answer(CollectNote.newBuilder().setReceipt(PieceReceipt.getDefaultInstance()));
+      if (retire(key, report)) {
+        request.answer(CollectNote.newBuilder().setReceipt(PieceReceipt.getDefaultInstance()));
+      }
     } else if (!isOvertaken(request)
         && sink.isValid(report)
         && registry.recordReport(key, report)) {
@@ -114,6 +116,10 @@ public final class SinkExchange implements AutoCloseable {
   public void onCarriedReport(SourceKey key, Parcel parcel, CollectNote note) {
     if (note.getReport().getRetired()) {
       retiring.put(key, note.getReport());
+      if (SourceKind.of(note.getReport()) == SourceKind.MESSAGES) {
+        // Its report travels apart from its batches, and these need nothing that is freed.
+        onUnloadedAll(key);
+      }
       return;
     }
     retiring.remove(key);
@@ -184,11 +190,18 @@ public final class SinkExchange implements AutoCloseable {
     }
   }
 
-  private void retire(SourceKey key, SourceReport last) {
+  /** Returns false if the sink's disk cannot be read. The station then repeats its report. */
+  @CanIgnoreReturnValue
+  private boolean retire(SourceKey key, SourceReport last) {
     stopDownload(key);
     lastRequests.remove(key);
-    registry.retire(key, last);
+    try {
+      registry.retire(key, last, sink.findLacking(key, last));
+    } catch (IOException e) {
+      return false;
+    }
     sink.forget(key);
+    return true;
   }
 
   private void stopIf(Predicate<Request> isOver) {

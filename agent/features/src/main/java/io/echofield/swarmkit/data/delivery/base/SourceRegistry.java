@@ -11,10 +11,10 @@ import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.wire.collect.CarriedContact;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSourceOrBuilder;
 import io.echofield.swarmkit.wire.collect.KnownSources;
-import io.echofield.swarmkit.wire.collect.MessageCounts;
 import io.echofield.swarmkit.wire.collect.ReportOrder;
 import io.echofield.swarmkit.wire.collect.Retraction;
 import io.echofield.swarmkit.wire.collect.RowStatus;
@@ -24,6 +24,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -102,6 +103,7 @@ public final class SourceRegistry {
         edit(key)
             .clearCarried()
             .clearRetired()
+            .clearLacking()
             .setSummary(ReportedSummaries.sanitised(report.getSummary()))
             .setReported(wallClock.getAsLong());
     followLosses(known, get(key), report);
@@ -116,18 +118,21 @@ public final class SourceRegistry {
     ToldLosses.follow(known, before);
   }
 
-  /** Keeps only the losses of a source that its station has removed, and its rows to watch. */
-  synchronized void retire(SourceKey key, SourceReport last) {
+  /**
+   * Keeps only what a source that its station has removed has lost or dropped, and its rows to
+   * watch.
+   *
+   * @param lacking see {@link Sink#findLacking}
+   */
+  synchronized void retire(SourceKey key, SourceReport last, Optional<FileLoss> lacking) {
     KnownSource before = get(key);
-    SourceSummary told = ReportedSummaries.sanitised(last.getSummary()).build();
-    SourceSummary.Builder summary =
-        SourceSummary.newBuilder()
-            .addAllLosses(told.getLossesList())
-            .setRetraction(told.getRetraction());
-    if (before.getSummary().hasMessages()) {
-      summary.setMessages(MessageCounts.getDefaultInstance());
+    SourceSummary.Builder summary = ReportedSummaries.ofRetired(last, before);
+    KnownSource.Builder known =
+        edit(key).clearCarried().clearHold().clearHoldDetail().clearLacking();
+    if (!before.getRetired()) {
+      known.setReported(wallClock.getAsLong());
     }
-    KnownSource.Builder known = edit(key).clearCarried().clearHold().clearHoldDetail();
+    lacking.map(ReportedSummaries::bounded).ifPresent(known::setLacking);
     followLosses(known.setSummary(summary), before, last);
     if ((summary.hasMessages() || hasLosses(known)) && hasRoomFor(key)) {
       put(known.setRetired(true).build());
@@ -157,7 +162,9 @@ public final class SourceRegistry {
   }
 
   private static boolean hasLosses(KnownSourceOrBuilder known) {
-    return !ToldLosses.of(known).isEmpty() || known.getRows().getLossesCount() > 0;
+    return !ToldLosses.of(known).isEmpty()
+        || known.getRows().getLossesCount() > 0
+        || known.getSummary().getMessages().getDropped() + known.getRefusedMessages() > 0;
   }
 
   /**
@@ -346,6 +353,7 @@ public final class SourceRegistry {
         Objects.requireNonNullElse(
             sourceByKey.put(SourceKey.of(known), known), KnownSource.getDefaultInstance());
     if (!before.getSummary().getLossesList().equals(known.getSummary().getLossesList())
+        || !before.getLacking().equals(known.getLacking())
         || !before.getLostHashesList().equals(known.getLostHashesList())
         || before.getFoundFiles() != known.getFoundFiles()
         || ReportedSummaries.isOutOfStep(before) != ReportedSummaries.isOutOfStep(known)) {

@@ -27,7 +27,11 @@ public final class ToldLosses {
   /** Returns at most one loss for each cause. */
   public static Collection<CountedLoss> of(KnownSourceOrBuilder known) {
     Map<FileLoss.Cause, CountedLoss> sums = new EnumMap<>(FileLoss.Cause.class);
-    for (CountedLoss told : withoutOverlaps(all(known))) {
+    List<CountedLoss> losses = withoutOverlaps(all(known));
+    if (known.hasLacking()) {
+      losses.add(CountedLoss.newBuilder().setLoss(known.getLacking()).build());
+    }
+    for (CountedLoss told : losses) {
       sums.merge(told.getLoss().getCause(), told, ToldLosses::sum);
     }
     return sums.values();

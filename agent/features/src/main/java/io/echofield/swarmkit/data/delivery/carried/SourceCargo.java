@@ -159,6 +159,7 @@ public final class SourceCargo implements Cargo {
         && parcel.size() <= PieceTransport.NOTE_BYTES_MAX
         && host.isBase(parcel.destination())) {
       return callSink(
+          note.getReport().getRetired() ? SourceKind.of(note.getReport()) : kind,
           sink -> {
             sink.onCarriedReport(key, parcel, note);
             return true;
@@ -215,7 +216,11 @@ public final class SourceCargo implements Cargo {
   }
 
   private <R> R callSink(Confined.Work<SinkExchange, R> work) throws IOException {
-    return host.sink(kind).orElseThrow(SourceCargo::starting).call(work);
+    return callSink(kind, work);
+  }
+
+  private <R> R callSink(SourceKind of, Confined.Work<SinkExchange, R> work) throws IOException {
+    return host.sink(of).orElseThrow(SourceCargo::starting).call(work);
   }
 
   private static IOException starting() {

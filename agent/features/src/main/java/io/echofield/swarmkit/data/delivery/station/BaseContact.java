@@ -22,6 +22,11 @@ public record BaseContact(Author author, long session, PacketRoute route, boolea
   /** At 2,400 bit/s one piece takes two minutes, and a station's sources take turns. */
   private static final long SLOW_ANSWER_MILLIS_MAX = 900_000;
 
+  /** Whether both lead to the same run of the same base, by whichever routes. */
+  boolean isSameProcess(BaseContact other) {
+    return author.equals(other.author) && session == other.session;
+  }
+
   /** Whether the route to the base is metered or slow. */
   boolean isCostly() {
     return route.metered() || route.slow();

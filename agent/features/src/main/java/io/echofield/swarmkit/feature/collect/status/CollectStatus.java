@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,6 +43,9 @@ public record CollectStatus(
 
   /** A refused source retries at least hourly, so an older refusal says nothing about the disk. */
   private static final long REFUSAL_VALID_MILLIS = 2 * 3_600_000;
+
+  /** How long a removed source is listed for its dropped messages, which no {@code ack} ends. */
+  private static final long RETIRED_DROPS_MILLIS = TimeUnit.DAYS.toMillis(30);
 
   private static final Map<CollectHold, CollectReading> RECEIVER_READINGS =
       Map.of(
@@ -91,7 +95,9 @@ public record CollectStatus(
   public List<KnownSource> sources() {
     Map<List<String>, KnownSource> all = new LinkedHashMap<>();
     received.stream()
-        .filter(source -> !source.getRetired() || !SourceLoss.of(source).isEmpty())
+        .filter(
+            source ->
+                !source.getRetired() || !SourceLoss.of(source).isEmpty() || showsDrops(source))
         .forEach(source -> all.put(List.of(source.getStation(), source.getSource()), source));
     for (KnownSource source : own.values()) {
       all.merge(
@@ -106,6 +112,16 @@ public record CollectStatus(
                   .build());
     }
     return List.copyOf(all.values());
+  }
+
+  /** Whether a removed source still has a row. */
+  boolean listsRetired(KnownSource source) {
+    return showsDrops(source) || SourceLoss.of(source).stream().anyMatch(this::isOpen);
+  }
+
+  private boolean showsDrops(KnownSource retired) {
+    return SourceProblems.droppedMessages(retired) > 0
+        && Math.abs(nowMillis - retired.getReported()) < RETIRED_DROPS_MILLIS;
   }
 
   Map<CollectReading, String> problemsOf(KnownSource source) {

@@ -56,7 +56,7 @@ public final class SourceList {
     Map<List<String>, KnownSource> sources = new HashMap<>();
     Map<List<String>, Set<CollectReading>> problems = new HashMap<>();
     for (KnownSource source : status.sources()) {
-      if (source.getRetired() && SourceLoss.of(source).stream().noneMatch(status::isOpen)) {
+      if (source.getRetired() && !status.listsRetired(source)) {
         continue;
       }
       List<String> key = List.of(source.getStation(), source.getSource());
@@ -151,7 +151,7 @@ public final class SourceList {
         codes.map(Reason.Code::word).toList(),
         losses.stream().map(loss -> loss.text() + "; ").collect(Collectors.joining())
             + state
-            + tooLargeText(source),
+            + droppedText(source),
         carriers,
         Documents.unlessFalse(source.hasCarried()));
   }
@@ -187,9 +187,14 @@ public final class SourceList {
             .collect(Collectors.joining(", ")));
   }
 
-  private static String tooLargeText(KnownSource source) {
+  private static String droppedText(KnownSource source) {
+    long dropped = SourceProblems.droppedMessages(source);
     String topic = source.getSummary().getMessages().getTooLargeTopic();
-    return topic.isEmpty() ? "" : "; dropped a message over 60,000 bytes on " + topic;
+    String tooLarge = topic.isEmpty() ? "" : " over 60,000 bytes on " + topic;
+    if (dropped > 1) {
+      return "; dropped " + dropped + " messages" + (topic.isEmpty() ? "" : ", one" + tooLarge);
+    }
+    return dropped == 0 ? "" : "; dropped a message" + tooLarge;
   }
 
   /** The lack of a link is no obstacle to a source that carriers serve. */
@@ -215,7 +220,9 @@ public final class SourceList {
     } else if (!interruption(source).isEmpty()) {
       return "not subscribed: " + interruption(source);
     } else if (source.getSummary().getWaitingFiles() == 0) {
-      return SourceLoss.of(source).isEmpty() ? "up to date" : "nothing waits";
+      return SourceLoss.of(source).isEmpty() && SourceProblems.droppedMessages(source) == 0
+          ? "up to date"
+          : "nothing waits";
     } else if (source.hasCarried()) {
       return "waits for a carrier";
     }

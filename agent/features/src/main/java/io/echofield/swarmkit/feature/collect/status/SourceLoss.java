@@ -22,6 +22,7 @@ import java.util.Locale;
  * The files or messages of a source that the base lacks for one cause.
  *
  * @param provisional whether the station must get a receipt before its count can be trusted
+ * @param canBeSentAgain whether the station may still have files of this loss, in a removed source
  */
 public record SourceLoss(
     SourceKey key,
@@ -29,7 +30,8 @@ public record SourceLoss(
     LossExtent extent,
     boolean estimated,
     boolean provisional,
-    boolean ofMessages) {
+    boolean ofMessages,
+    boolean canBeSentAgain) {
   /**
    * The start of the year 9999. It limits a station's times and counts, so that they can be shown.
    */
@@ -52,7 +54,8 @@ public record SourceLoss(
                 new LossExtent(counted, files, clamp(loss.getEarliest()), clamp(loss.getLatest())),
                 loss.getEstimated(),
                 !deleted && isOutOfStep(source),
-                ofMessages));
+                ofMessages,
+                source.hasLacking() && source.getLacking().getCause() == loss.getCause()));
       }
     }
     return List.copyOf(found);
@@ -108,6 +111,7 @@ public record SourceLoss(
         .with("items", items())
         .with("roughly", roughly())
         .with("restored", estimated ? key.station() : "")
+        .with("removed", canBeSentAgain ? key.source() : "")
         .with("period", period())
         .withTime("earliest", 1_000 * extent.earliestSeconds())
         .withTime("latest", 1_000 * extent.latestSeconds())

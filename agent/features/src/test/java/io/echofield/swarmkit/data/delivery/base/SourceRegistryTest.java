@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -142,8 +143,8 @@ class SourceRegistryTest {
 
   @Test
   void aRemovedSourceKeepsItsLossesEvenIfOnlyItsLastReportHasThem() {
-    registry.retire(KEY, lost(2).build());
-    registry.retire(KEY, SourceReport.getDefaultInstance());
+    registry.retire(KEY, lost(2).build(), Optional.empty());
+    registry.retire(KEY, SourceReport.getDefaultInstance(), Optional.empty());
     assertThat(registry.get(KEY).getRetired()).isTrue();
     assertThat(registry.get(KEY).getLostHashesCount()).isEqualTo(2);
     assertThat(registry.get(KEY).getSummary().getLosses(0).getFiles()).isEqualTo(2);
@@ -152,9 +153,23 @@ class SourceRegistryTest {
   }
 
   @Test
+  void aRemovedSourceKeepsItsDroppedMessagesEvenIfOnlyItsLastReportHasThem() {
+    SourceReport.Builder running = SourceReport.newBuilder();
+    running.getSummaryBuilder().getMessagesBuilder().setDropped(3);
+    carry(running, 1);
+    SourceReport.Builder last = SourceReport.newBuilder().setRetired(true);
+    registry.retire(KEY, last.build(), Optional.empty());
+    assertThat(registry.get(KEY).getSummary().getMessages().getDropped()).isEqualTo(3);
+
+    last.getFinalMessagesBuilder().setDropped(16);
+    registry.retire(KEY, last.build(), Optional.empty());
+    assertThat(registry.get(KEY).getSummary().getMessages().getDropped()).isEqualTo(16);
+  }
+
+  @Test
   void removedSourcesLeaveRoomForANewOne() {
     for (int i = 0; i < 4 * SourceKey.PER_STATION_MAX; i++) {
-      registry.retire(new SourceKey("station", "old-" + i), lost(1).build());
+      registry.retire(new SourceKey("station", "old-" + i), lost(1).build(), Optional.empty());
     }
 
     assertThat(registry.recordReport(KEY, SourceReport.getDefaultInstance())).isTrue();
@@ -162,13 +177,13 @@ class SourceRegistryTest {
 
   @Test
   void aRemovedSourceWithALossOutlastsThoseWithout() {
-    registry.retire(KEY, lost(1).build());
+    registry.retire(KEY, lost(1).build(), Optional.empty());
     SourceReport.Builder ofMessages = SourceReport.newBuilder();
     ofMessages.getSummaryBuilder().getMessagesBuilder().setEnd(1);
     for (int i = 0; i < 4 * SourceKey.PER_STATION_MAX; i++) {
       SourceKey other = new SourceKey("station", "old-" + i);
       assertThat(registry.recordReport(other, ofMessages.build())).isTrue();
-      registry.retire(other, SourceReport.getDefaultInstance());
+      registry.retire(other, SourceReport.getDefaultInstance(), Optional.empty());
     }
 
     assertThat(registry.get(KEY).getSummary().getLossesCount()).isOne();

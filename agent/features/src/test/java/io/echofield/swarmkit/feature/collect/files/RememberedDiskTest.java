@@ -70,16 +70,14 @@ class RememberedDiskTest {
   @Test
   void removingTheSourceGivesItsDiskUpWithoutAReceipt() throws IOException {
     RetiredSources retired =
-        new RetiredSources(
-            name -> RealFileTree.creating(root),
-            (to, note) -> {},
-            state -> SourceReport.newBuilder());
+        new RetiredSources(name -> RealFileTree.creating(root), (to, note) -> {}, () -> 0);
+    RetiredSources.Reader reader = state -> SourceReport.newBuilder();
     assertThat(start(card).check()).isEmpty();
     mount("");
-    retired.setInactive(List.of());
+    retired.setInactive(List.of(), reader);
     assertThat(start(card).check()).isPresent();
     assertThat(start(card).check()).isPresent();
-    retired.setInactive(List.of("camera"));
+    retired.setInactive(List.of("camera"), reader);
     assertThat(start(card).check()).isEmpty();
   }
 }

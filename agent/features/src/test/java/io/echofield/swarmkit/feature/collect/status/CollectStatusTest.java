@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -271,5 +272,23 @@ class CollectStatusTest {
   void aRemovedStationIsNotSending() {
     assertThat(rowOf(station(false, 1).withLedger(Set.of("base"), Map.of())).text())
         .isEqualTo("removed from the swarm");
+  }
+
+  @Test
+  void droppedMessagesStayInTheRowAlsoForThirtyDaysAfterARemoval() {
+    KnownSource.Builder source = report("van");
+    source.getSummaryBuilder().clearWaitingFiles().getMessagesBuilder().setDropped(16);
+    LongFunction<List<String>> texts =
+        days ->
+            SourceList.of(base(NOW + days * 24 * HOUR, source), List.of(), name -> List.of())
+                .stream()
+                .map(SourceRow::text)
+                .toList();
+    assertThat(texts.apply(99)).containsExactly("nothing waits; dropped 16 messages");
+
+    source.setRetired(true);
+    assertThat(texts.apply(29))
+        .containsExactly("the source was removed or renamed; dropped 16 messages");
+    assertThat(texts.apply(30)).isEmpty();
   }
 }

@@ -11,11 +11,13 @@ import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.transport.PieceTransport;
+import io.echofield.swarmkit.feature.collect.files.DeliveredRanges;
 import io.echofield.swarmkit.feature.collect.files.KnownFailures;
 import io.echofield.swarmkit.feature.collect.files.PieceFailures;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.PieceHeader;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
@@ -107,7 +109,7 @@ public final class FileSink implements Sink {
 
   private void takeNoteOf(SourceKey key, SourceReport report) throws IOException {
     SourceInbox inbox = store.inbox(key);
-    new UnpackJournal(tree, inbox, store.quota(key)).recover();
+    recoverUnpacking(key);
 
     if (store.hasPassed(key, report.getConfirmed())) {
       inbox.failures().joinThrough(report.getConfirmed().getNumber(), KnownFailures.of(report));
@@ -120,6 +122,10 @@ public final class FileSink implements Sink {
         && report.getConfirmed().equals(inbox.position())) {
       inbox.deleteLatePartials();
     }
+  }
+
+  private void recoverUnpacking(SourceKey key) {
+    new UnpackJournal(tree, store.inbox(key), store.quota(key)).recover();
   }
 
   private void findLostFiles(SourceKey key) {
@@ -251,10 +257,23 @@ public final class FileSink implements Sink {
   }
 
   @Override
+  public Optional<FileLoss> findLacking(SourceKey key, SourceReport last) throws IOException {
+    if (last.getDeliveredCount() == 0) {
+      return Optional.empty();
+    }
+    long position = store.inbox(key).position().getNumber();
+    FileLoss.Cause cause = position > 0 ? FileLoss.Cause.RESTORED : FileLoss.Cause.FORMER_DISK;
+    return Optional.of(new DeliveredRanges(last.getDeliveredList()).filesAfter(position))
+        .filter(files -> files.getFiles() > 0)
+        .map(files -> files.toBuilder().setCause(cause).build());
+  }
+
+  @Override
   public void forget(SourceKey key) {
     try {
       carriedBySource.remove(key);
       // The catalogue goes with the source, whose last report may list further files.
+      recoverUnpacking(key);
       findLostFiles(key);
       store.forget(key);
     } catch (IOException e) {

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.data.delivery.station.SourceClock;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
+import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
 
 /** The durable state of a source, apart from its {@link FileIndex}. Not thread-safe. */
@@ -24,6 +25,11 @@ final class CheckpointFile {
 
   SourceCheckpoint get() {
     return current;
+  }
+
+  /** Returns the last position for which the receiver has signed. */
+  StreamPosition confirmed() {
+    return current.hasConfirmed() ? current.getConfirmed() : current.getPosition();
   }
 
   /** Replaces the checkpoint, and returns when that is durable. */

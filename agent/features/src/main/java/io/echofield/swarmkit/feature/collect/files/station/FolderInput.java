@@ -17,7 +17,6 @@ import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
 import io.echofield.swarmkit.wire.collect.SourceFault;
-import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -199,10 +198,5 @@ public final class FolderInput implements SourceInput {
         }
       }
     }
-  }
-
-  /** Reads the losses of a removed source from its own folder. */
-  public static SourceReport.Builder lossesOfRemoved(FileTree state) throws IOException {
-    return LossRecord.report(state);
   }
 }

@@ -2,10 +2,10 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import io.echofield.swarmkit.data.delivery.FileLosses;
 import io.echofield.swarmkit.data.io.FileTree;
+import io.echofield.swarmkit.feature.collect.files.DeliveredRanges;
 import io.echofield.swarmkit.wire.collect.DeliveredRange;
 import io.echofield.swarmkit.wire.collect.DepartedFiles;
 import io.echofield.swarmkit.wire.collect.FileLoss;
-import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import io.echofield.swarmkit.wire.collect.StreamFork;
 import java.io.IOException;
@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
@@ -28,6 +29,8 @@ import java.util.stream.Stream;
  */
 final class LossRecord {
   static final int FILES_AT_ONCE_MAX = 1_000;
+
+  static final int RANGES_MAX = 512;
 
   private static final String FILE = "departed";
   private static final int SLOT_BYTES = 40 * 1_024;
@@ -55,14 +58,9 @@ final class LossRecord {
     this.unsaved = !allocate();
   }
 
-  /** Returns a report with the losses of a source that does not run. */
-  static SourceReport.Builder report(FileTree tree) throws IOException {
-    SourceReport.Builder report = SourceReport.newBuilder();
-    if (tree.stat(FILE).isPresent()) {
-      LossRecord saved = new LossRecord(tree, 0);
-      saved.describe(report.addAllLostHashes(saved.lostHashes()).getSummaryBuilder());
-    }
-    return report;
+  /** Opens the record of a source that does not run; empty if it has none. */
+  static Optional<LossRecord> openSaved(FileTree tree) throws IOException {
+    return tree.stat(FILE).isPresent() ? Optional.of(new LossRecord(tree, 0)) : Optional.empty();
   }
 
   /** Whether the source's records are of this folder. Those of another one show no loss. */
@@ -71,10 +69,24 @@ final class LossRecord {
   }
 
   void setFolder(String folder) {
-    if (unsaved || !state.getFolder().equals(folder)) {
-      state.setFolder(folder);
+    if (unsaved || !state.getFolder().equals(folder) || state.getRenamed()) {
+      state.setFolder(folder).clearRenamed();
       save();
     }
+  }
+
+  /** Whether a removed source's folder is among these, or was at an earlier call. */
+  boolean checkRenamed(Set<String> collectedFolders) {
+    if (!state.getRenamed() && collectedFolders.contains(state.getFolder())) {
+      state.setRenamed(true);
+      save();
+    }
+    return state.getRenamed();
+  }
+
+  /** Returns the files that have left the station, and that the receiver is known to have. */
+  List<DeliveredRange> delivered() {
+    return state.getDeliveredList().stream().filter(range -> !isMissing(range)).toList();
   }
 
   /**
@@ -85,9 +97,7 @@ final class LossRecord {
     state.clearCounted();
     files.forEach(
         (key, gone) -> {
-          long time = gone.seen().modifiedSeconds();
-          FileLoss.Builder one =
-              FileLoss.newBuilder().setFiles(1).setEarliest(time).setLatest(time);
+          FileLoss.Builder one = FileLosses.ofFile(gone.seen().modifiedSeconds()).toBuilder();
           state.addCounted(tag(key, gone));
           if (gone.homePiece() > 0) {
             ranges.add(branchOf(gone.homePiece()), gone.homePiece(), one.build());
@@ -308,7 +318,8 @@ final class LossRecord {
   private void save() {
     List<FileLoss> finalLosses = FileLosses.byCause(state.getLossesList());
     state.clearLosses().addAllLosses(finalLosses);
-    state.clearDelivered().addAllDelivered(ranges.compacted());
+    ranges.compact(RANGES_MAX);
+    state.clearDelivered().addAllDelivered(ranges.all());
     List<Long> lost = FileLosses.listedHashes(state.getLostHashesList());
     List<Long> atStart = FileLosses.listedHashes(state.getHashesAtStartList());
     state

@@ -100,9 +100,7 @@ final class PieceChain {
 
   /** Returns the last position for which the receiver has signed. */
   StreamPosition confirmed() {
-    return checkpoint.get().hasConfirmed()
-        ? checkpoint.get().getConfirmed()
-        : checkpoint.get().getPosition();
+    return checkpoint.confirmed();
   }
 
   /** Returns the serial for a report on a carrier. */

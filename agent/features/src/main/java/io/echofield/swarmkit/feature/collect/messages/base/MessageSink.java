@@ -184,6 +184,14 @@ public final class MessageSink implements Sink {
     return dueMillis == Long.MAX_VALUE ? dueMillis : dueMillis - clock.getAsLong();
   }
 
+  /** The last counts of a removed source can show that rows are lost. */
+  @Override
+  public void forget(SourceKey key) {
+    if (registry.get(key).getSummary().hasMessages()) {
+      checkRows(key);
+    }
+  }
+
   private void checkRows(SourceKey key) {
     if (store.isPresent()) {
       Optional<BatchReceipt.Builder> unused = attempt(key, BatchReceiver::receipt);

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.wire.collect.CollectedMessage;
 import io.echofield.swarmkit.wire.collect.MessagePosition;
 import io.echofield.swarmkit.wire.collect.Overflow;
 import io.echofield.swarmkit.wire.collect.SpoolCheckpoint;
+import io.echofield.swarmkit.wire.collect.SpoolCheckpointOrBuilder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -92,10 +93,7 @@ final class MessageSpool implements Closeable {
     this.stream = random.nextLong() | 1;
     try (FileTree.Handle file = tree.openToWrite(CHECKPOINT, FileTree.PRIVATE)) {
       ByteRanges.allocate(file, file.size(), CHECKPOINT_BYTES);
-      state =
-          CheckedRecord.read(file, 0, CHECKPOINT_BYTES, SpoolCheckpoint.parser())
-              .orElse(SpoolCheckpoint.getDefaultInstance())
-              .toBuilder();
+      state = readCheckpoint(file).orElse(SpoolCheckpoint.getDefaultInstance()).toBuilder();
     }
     overflows = new SpoolOverflows(tree, state.getDropped());
     long savedProduced = state.getProduced();
@@ -121,6 +119,20 @@ final class MessageSpool implements Closeable {
     deleteReleased();
     tree.syncFolder("");
     measureCapacity();
+  }
+
+  private static Optional<SpoolCheckpoint> readCheckpoint(FileTree.Handle file) throws IOException {
+    return CheckedRecord.read(file, 0, CHECKPOINT_BYTES, SpoolCheckpoint.parser());
+  }
+
+  /** Returns the checkpoint of a spool that is not open; empty if there is none. */
+  static Optional<SpoolCheckpoint> savedState(FileTree tree) throws IOException {
+    if (tree.stat(CHECKPOINT).isEmpty()) {
+      return Optional.empty();
+    }
+    try (FileTree.Handle file = tree.openToRead(CHECKPOINT)) {
+      return readCheckpoint(file);
+    }
   }
 
   /** Counts the messages that damage has removed from either end of the spool. */
@@ -288,6 +300,10 @@ final class MessageSpool implements Closeable {
   }
 
   long droppedCount() {
+    return droppedCount(state);
+  }
+
+  static long droppedCount(SpoolCheckpointOrBuilder state) {
     return state.getDropped() + state.getTooLarge();
   }
 

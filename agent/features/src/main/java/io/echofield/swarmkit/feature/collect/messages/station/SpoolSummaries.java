@@ -1,15 +1,19 @@
 package io.echofield.swarmkit.feature.collect.messages.station;
 
 import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.wire.collect.MessageCounts;
+import io.echofield.swarmkit.wire.collect.Overflow;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import io.echofield.swarmkit.wire.collect.SpoolCheckpoint;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 
 /** Describes the backlog and the faults of a source of messages. Not thread-safe. */
-final class SpoolSummaries {
+public final class SpoolSummaries {
   /** How long dropped messages stay a problem. */
   private static final long DROP_SHOWN_MILLIS = 3_600_000;
 
@@ -23,6 +27,27 @@ final class SpoolSummaries {
   SpoolSummaries(TopicSetting source, MessageSpool spool) {
     this.source = source;
     this.spool = spool;
+  }
+
+  /** Returns the last counts of a source that does not run; empty if it has no spool. */
+  public static Optional<MessageCounts> ofRemoved(FileTree tree) throws IOException {
+    Optional<SpoolCheckpoint> saved = MessageSpool.savedState(tree);
+    if (saved.isEmpty()) {
+      return Optional.empty();
+    }
+    SpoolCheckpoint state = saved.get();
+    return Optional.of(
+        counts(state, state.getOldest(), new SpoolOverflows(tree, state.getDropped()).all()));
+  }
+
+  private static MessageCounts counts(SpoolCheckpoint state, long end, List<Overflow> overflows) {
+    return MessageCounts.newBuilder()
+        .setEnd(end)
+        .setOldest(state.getOldest())
+        .setDropped(MessageSpool.droppedCount(state))
+        .addAllOverflows(overflows)
+        .setTooLargeTopic(state.getTooLargeTopic())
+        .build();
   }
 
   /** Returns a summary in which the messages from {@code first} on are waiting. */
@@ -40,13 +65,7 @@ final class SpoolSummaries {
             .setWaitingFiles(waiting)
             .setWaitingBytes(spool.bytesFrom(first))
             .setOldestAgeSeconds(waitedMillis / 1_000)
-            .setMessages(
-                MessageCounts.newBuilder()
-                    .setEnd(spool.end())
-                    .setOldest(spool.oldest())
-                    .setDropped(spool.droppedCount())
-                    .addAllOverflows(spool.overflows())
-                    .setTooLargeTopic(state.getTooLargeTopic()));
+            .setMessages(counts(state, spool.end(), spool.overflows()));
     if (state.getDropped() > 0 && now - state.getLastDrop() < DROP_SHOWN_MILLIS) {
       summary.addFaults(
           SourceFaults.of(

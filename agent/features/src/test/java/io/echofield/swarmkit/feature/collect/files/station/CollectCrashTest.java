@@ -77,6 +77,7 @@ class CollectCrashTest {
     sim.beforeDownload = () -> beforeLastPiece = Optional.of(copies.visible());
     sim.afterStep = this::afterStep;
     sim.afterReport = audit::requireTrueRow;
+    sim.keepsRegistry = true;
     sim.lossy = sim.random.nextBoolean();
     addEvents(hardship);
     try {
@@ -145,7 +146,7 @@ class CollectCrashTest {
     sim.run(3_600);
 
     audit.requireAllAccountedFor(hardship, BOUNDS);
-    assertThat(sim.summary().toBuilder().clearLosses().clearFoundFiles().build())
+    assertThat(sim.summary().toBuilder().clearLosses().clearFoundFiles().clearRetraction().build())
         .as("the summary at rest")
         .isEqualTo(SourceSummary.getDefaultInstance());
   }

@@ -53,6 +53,7 @@ final class CollectSimulation extends SimulatedPieces {
   boolean linkUp = true;
   boolean metered;
   boolean lossy;
+  boolean sourceRemoved;
   long sentNotes;
 
   /** Whether the base remembers its sources over a restart, and over a restore of its folder. */
@@ -208,7 +209,7 @@ final class CollectSimulation extends SimulatedPieces {
   }
 
   private void startMachines() {
-    if (!station.running) {
+    if (!station.running && !sourceRemoved) {
       station.running = true;
       servedById.clear();
       station.run(
@@ -252,6 +253,11 @@ final class CollectSimulation extends SimulatedPieces {
           receiver.onReport(STATION, new NodeId("station"), note);
           afterReport.accept(sentMillis);
         });
+  }
+
+  /** Hands the base a note that no running source has sent. */
+  void report(CollectNote note) {
+    base.run(() -> receiver.onReport(STATION, new NodeId("station"), note));
   }
 
   private void sendReceipt(Author to, CollectNote note) {

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect.files.station;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.collect.files.DeliveredRanges;
 import io.echofield.swarmkit.feature.collect.setting.Deletion;
 import io.echofield.swarmkit.feature.collect.status.SourceLoss;
 import io.echofield.swarmkit.wire.collect.CollectHold;
@@ -393,12 +394,13 @@ class MissingFilesTest extends SourceStory {
       later += piece > 1_234 ? files : 0;
       ranges.add(0, piece, FileLoss.newBuilder().setFiles(files).build());
     }
-    assertThat(ranges.compacted()).hasSize(512);
+    ranges.compact(LossRecord.RANGES_MAX);
+    assertThat(ranges.all()).hasSize(512);
 
     ranges.cutAfter(branch -> 1_234);
     ranges.replaceAll(range -> range.getFirst() > 1_234 ? List.of(range) : List.of());
 
-    assertThat(ranges.compacted().stream().mapToLong(range -> range.getFiles().getFiles()).sum())
+    assertThat(ranges.all().stream().mapToLong(range -> range.getFiles().getFiles()).sum())
         .isBetween(later * 97 / 100, later * 103 / 100);
   }
 

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.feature.collect.files.station;
+package io.echofield.swarmkit.feature.collect.files;
 
 import io.echofield.swarmkit.data.delivery.FileLosses;
 import io.echofield.swarmkit.wire.collect.DeliveredRange;
@@ -17,19 +17,17 @@ import java.util.stream.Stream;
  *
  * <p>Old ranges are joined to bound the size, so a cut through one of them gives an estimate.
  */
-final class DeliveredRanges {
-  private static final int COUNT_MAX = 512;
-
+public final class DeliveredRanges {
   private final NavigableSet<DeliveredRange> ranges =
       new TreeSet<>(
           Comparator.comparingInt(DeliveredRange::getBranch)
               .thenComparingLong(DeliveredRange::getFirst));
 
-  DeliveredRanges(List<DeliveredRange> saved) {
+  public DeliveredRanges(List<DeliveredRange> saved) {
     ranges.addAll(saved);
   }
 
-  void add(int branch, long piece, FileLoss files) {
+  public void add(int branch, long piece, FileLoss files) {
     DeliveredRange range =
         DeliveredRange.newBuilder()
             .setBranch(branch)
@@ -53,7 +51,7 @@ final class DeliveredRanges {
   }
 
   /** Divides each range that goes on after the given piece of its branch. */
-  void cutAfter(IntToLongFunction pieceOfBranch) {
+  public void cutAfter(IntToLongFunction pieceOfBranch) {
     replaceAll(range -> cut(range, pieceOfBranch.applyAsLong(range.getBranch())));
   }
 
@@ -74,22 +72,34 @@ final class DeliveredRanges {
         .toList();
   }
 
-  void replaceAll(Function<DeliveredRange, List<DeliveredRange>> replacements) {
+  public void replaceAll(Function<DeliveredRange, List<DeliveredRange>> replacements) {
     List<DeliveredRange> old = List.copyOf(ranges);
     ranges.clear();
     old.forEach(range -> ranges.addAll(replacements.apply(range)));
   }
 
-  /** Returns the ranges, after joining some if there are too many. */
-  List<DeliveredRange> compacted() {
-    while (ranges.size() > COUNT_MAX) {
+  /** Returns the files that came with later pieces than this one, in any branch. */
+  public FileLoss filesAfter(long piece) {
+    return ranges.stream()
+        .flatMap(range -> cut(range, piece).stream())
+        .filter(range -> range.getFirst() > piece)
+        .map(DeliveredRange::getFiles)
+        .reduce(FileLoss.getDefaultInstance(), FileLosses::sum);
+  }
+
+  public List<DeliveredRange> all() {
+    return List.copyOf(ranges);
+  }
+
+  /** Joins ranges until there are at most this many. */
+  public void compact(int countMax) {
+    while (ranges.size() > countMax) {
       DeliveredRange first = cheapestToJoin();
       DeliveredRange second = ranges.higher(first);
       ranges.remove(first);
       ranges.remove(second);
       ranges.add(join(first, second));
     }
-    return List.copyOf(ranges);
   }
 
   /**
