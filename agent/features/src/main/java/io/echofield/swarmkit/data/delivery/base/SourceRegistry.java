@@ -276,6 +276,16 @@ public final class SourceRegistry {
     put(known.build());
   }
 
+  /** Counts the found files as lost again, as far as they can be found again by their hashes. */
+  public synchronized void forgetFound(SourceKey key) {
+    KnownSource.Builder known = edit(key);
+    put(
+        known
+            .setFoundFiles(Math.max(0, known.getFoundFiles() - known.getFoundHashesCount()))
+            .clearFoundHashes()
+            .build());
+  }
+
   public synchronized void recordArrival(SourceKey key, long files, long bytes) {
     KnownSource.Builder known = edit(key);
 

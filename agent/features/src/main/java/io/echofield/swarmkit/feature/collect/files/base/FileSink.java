@@ -4,7 +4,6 @@ import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.delivery.NoteCodec;
 import io.echofield.swarmkit.data.delivery.SourceKey;
-import io.echofield.swarmkit.data.delivery.base.FoundFiles;
 import io.echofield.swarmkit.data.delivery.base.ReportedSummaries;
 import io.echofield.swarmkit.data.delivery.base.Sink;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
@@ -26,7 +25,6 @@ import io.echofield.swarmkit.wire.collect.SourceReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -114,9 +112,7 @@ public final class FileSink implements Sink {
     if (store.hasPassed(key, report.getConfirmed())) {
       inbox.failures().joinThrough(report.getConfirmed().getNumber(), KnownFailures.of(report));
     }
-    if (report.getLostHashesCount() > 0) {
-      findLostFiles(key);
-    }
+    store.lostFiles(key).search(report.getLostHashesCount() > 0);
     if (report.getSummary().getWaitingFiles() == 0
         && report.getSummary().getLossesCount() == 0
         && report.getConfirmed().equals(inbox.position())) {
@@ -126,13 +122,6 @@ public final class FileSink implements Sink {
 
   private void recoverUnpacking(SourceKey key) {
     new UnpackJournal(tree, store.inbox(key), store.quota(key)).recover();
-  }
-
-  private void findLostFiles(SourceKey key) {
-    List<Long> missing = FoundFiles.missing(registry.get(key));
-    if (!missing.isEmpty()) {
-      registry.recordFound(key, store.inbox(key).catalogue().arrived(missing));
-    }
   }
 
   @Override
@@ -274,7 +263,7 @@ public final class FileSink implements Sink {
       carriedBySource.remove(key);
       // The catalogue goes with the source, whose last report may list further files.
       recoverUnpacking(key);
-      findLostFiles(key);
+      store.lostFiles(key).search(true);
       store.forget(key);
     } catch (IOException e) {
       // The partial data stays, and still counts towards the station's quota.

@@ -81,6 +81,10 @@ final class PieceStore {
     return new SourceInbox(tree, key.station(), key.source());
   }
 
+  LostFileFinder lostFiles(SourceKey key) {
+    return new LostFileFinder(key, inbox(key), registry);
+  }
+
   StationQuota quota(SourceKey key) {
     return quotaByStation.computeIfAbsent(
         key.station(), station -> new StationQuota(tree, station, quotaBytes, clock));
@@ -340,7 +344,7 @@ final class PieceStore {
     stored.stream()
         .filter(PieceFormat::completesFile)
         .forEach(version -> hashes.add(version.getSightingHash()));
-    registry.recordFound(key, hashes);
+    lostFiles(key).record(hashes);
   }
 
   private static Set<Long> hashesOf(List<FileSegment> segments) {

@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
  */
 public final class SourceInbox {
   private static final String LATE = "late-";
+  private static final String FOUND = "found-";
   private static final Pattern MARKER = Pattern.compile("stored-([0-9]{1,18})-([0-9a-f]{64})");
 
   private final FileTree tree;
@@ -114,6 +115,22 @@ public final class SourceInbox {
     tree.syncFolder(folder);
   }
 
+  /** Whether this is the latest file that {@link LostFileFinder} has found. */
+  boolean hasFoundMarker(long hash) throws IOException {
+    return tree.stat(foundMarker(hash)).isPresent();
+  }
+
+  /** Like the position, the marker is an empty folder. */
+  void setFoundMarker(long hash) throws IOException {
+    deleteStartingWith(FOUND);
+    tree.createFolder(foundMarker(hash));
+    tree.syncFolder(folder);
+  }
+
+  private String foundMarker(long hash) {
+    return path(FOUND + Long.toHexString(hash));
+  }
+
   /** Deletes all data that has not arrived completely, and all hints. The position stays. */
   void deletePartialData() throws IOException {
     for (String path : tree.entries(folder)) {
@@ -140,8 +157,12 @@ public final class SourceInbox {
 
   /** Frees the room of a file whose late segments have not all come. */
   void deleteLatePartials() throws IOException {
+    deleteStartingWith(LATE);
+  }
+
+  private void deleteStartingWith(String prefix) throws IOException {
     for (String path : tree.entries(folder)) {
-      if (TreePaths.name(path).startsWith(LATE)) {
+      if (TreePaths.name(path).startsWith(prefix)) {
         tree.delete(path);
       }
     }

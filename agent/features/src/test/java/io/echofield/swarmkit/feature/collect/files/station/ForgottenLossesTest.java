@@ -86,6 +86,24 @@ class ForgottenLossesTest extends SourceStory {
   }
 
   @Test
+  void aFoundFileIsLostAgainOnlyIfARestoreTakesIt() {
+    deliver("a");
+    Runnable without = sim.collected.backUp();
+    letWait("b");
+    Runnable ofStation = sim.state.backUp();
+    reconnect();
+    restoreStation(ofStation);
+    assertThat(losses()).containsExactly("DELETED 1 2..2");
+
+    sim.restoreBase(() -> sim.collected.files().keySet().forEach(sim.collected::remove));
+    reconnect();
+    assertThat(lossesOnBase()).as("after all files were moved away").isEmpty();
+    sim.restoreBase(without);
+    reconnect();
+    assertThat(lossesOnBase()).containsExactly("DELETED 1 2..2");
+  }
+
+  @Test
   void aNewerBackupEndsALossButNotThatOfTheStationBefore() {
     lose("x");
     restoreStation(sim.state::erase);
