@@ -185,7 +185,7 @@ public final class SinkExchange implements AutoCloseable {
       if (SourceKind.of(known.getSummary()) == kind && !names.contains(known.getStation())) {
         // Its incomplete file stays, because a carrier may have the rest.
         lastRequests.remove(SourceKey.of(known));
-        registry.remove(SourceKey.of(known));
+        registry.onStationRemoved(SourceKey.of(known));
       }
     }
   }

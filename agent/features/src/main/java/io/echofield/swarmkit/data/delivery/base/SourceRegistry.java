@@ -129,7 +129,7 @@ public final class SourceRegistry {
     SourceSummary.Builder summary = ReportedSummaries.ofRetired(last, before);
     KnownSource.Builder known =
         edit(key).clearCarried().clearHold().clearHoldDetail().clearLacking();
-    if (!before.getRetired()) {
+    if (!before.getRetired() || before.getReported() == 0) {
       known.setReported(wallClock.getAsLong());
     }
     lacking.map(ReportedSummaries::bounded).ifPresent(known::setLacking);
@@ -347,7 +347,27 @@ public final class SourceRegistry {
             .build());
   }
 
-  synchronized void remove(SourceKey key) {
+  /** Keeps only a source's lost files, because a reinstalled station joins under the same name. */
+  synchronized void onStationRemoved(SourceKey key) {
+    KnownSource before = get(key);
+    KnownSource.Builder known =
+        KnownSource.newBuilder()
+            .setStation(key.station())
+            .setSource(key.source())
+            .setRetired(true)
+            .setSummary(SourceSummary.getDefaultInstance());
+    ToldLosses.follow(known, before);
+    if (before.hasLacking()) {
+      known.setLacking(before.getLacking());
+    }
+    if (hasLosses(known)) {
+      put(known.build());
+    } else {
+      remove(key);
+    }
+  }
+
+  private synchronized void remove(SourceKey key) {
     sourceByKey.remove(key);
     changeListener.run();
   }

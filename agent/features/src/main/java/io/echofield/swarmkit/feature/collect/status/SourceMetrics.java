@@ -12,7 +12,13 @@ public final class SourceMetrics {
   private SourceMetrics() {}
 
   public static String of(CollectStatus status) {
-    List<KnownSource> sources = status.sources().stream().filter(KnownSource::hasSummary).toList();
+    // What is kept of a removed station has no report.
+    List<KnownSource> sources =
+        status.sources().stream()
+            .filter(
+                source ->
+                    source.hasSummary() && !(source.getRetired() && source.getReported() == 0))
+            .toList();
     Map<Boolean, List<KnownSource>> byHasMessages =
         sources.stream()
             .collect(Collectors.partitioningBy(source -> source.getSummary().hasMessages()));

@@ -201,6 +201,28 @@ class SourceRegistryTest {
     assertThat(carry(lost(3).clearLostHashes(), 3).getFoundFiles()).as("of new losses").isZero();
   }
 
+  @Test
+  void aStationThatIsRemovedAndJoinsAgainTakesNoLossBack() {
+    carry(restored(7, 5), 1);
+    registry.onStationRemoved(KEY);
+    registry.onStationRemoved(KEY);
+    assertThat(registry.get(KEY).getRetired()).isTrue();
+
+    carry(restored(7, 5), 2);
+    assertThat(toldFiles()).as("the same installation").isEqualTo(5);
+    registry.onStationRemoved(KEY);
+    carry(restored(8, 1), 3);
+    assertThat(toldFiles()).as("a new one").isEqualTo(6);
+  }
+
+  @Test
+  void nothingStaysOfARemovedStationWithoutALoss() {
+    carry(SourceReport.newBuilder(), 1);
+    registry.onStationRemoved(KEY);
+
+    assertThat(registry.all()).isEmpty();
+  }
+
   private static SourceReport.Builder restored(long record, long files) {
     SourceReport.Builder report = SourceReport.newBuilder();
     report
