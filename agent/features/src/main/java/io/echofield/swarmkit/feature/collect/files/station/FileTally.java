@@ -18,12 +18,14 @@ final class FileTally {
   private final Map<TrackedFile.Stage, Long> countByStage = new EnumMap<>(TrackedFile.Stage.class);
   private final NavigableMap<Long, Long> countByWaitingSince = new TreeMap<>();
   private long missingFiles;
+  private long renamedFiles;
   private long waitingFiles;
   private long waitingBytes;
 
   void add(TrackedFile file) {
     countByStage.merge(file.queue(), 1L, Long::sum);
     missingFiles += file.is(TrackedFile.Mark.MISSING) ? 1 : 0;
+    renamedFiles += file.isRenamedUndelivered() ? 1 : 0;
     if (isWaiting(file)) {
       waitingFiles++;
       waitingBytes += file.undeliveredBytes();
@@ -37,6 +39,7 @@ final class FileTally {
   void remove(TrackedFile file) {
     countByStage.merge(file.queue(), -1L, Long::sum);
     missingFiles -= file.is(TrackedFile.Mark.MISSING) ? 1 : 0;
+    renamedFiles -= file.isRenamedUndelivered() ? 1 : 0;
     if (isWaiting(file)) {
       waitingFiles--;
       waitingBytes -= file.undeliveredBytes();
@@ -73,6 +76,11 @@ final class FileTally {
 
   long missingFiles() {
     return missingFiles;
+  }
+
+  /** Returns how many files were renamed before their present content was delivered. */
+  long renamedFiles() {
+    return renamedFiles;
   }
 
   long waitingFiles() {

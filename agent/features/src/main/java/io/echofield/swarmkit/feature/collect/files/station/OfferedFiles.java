@@ -41,11 +41,14 @@ final class OfferedFiles {
 
   /** Finds the files of the latest piece that were renamed before the source started. */
   void findRenamed(List<FileSegment> segments) {
+    if (index.tally().renamedFiles() == 0) {
+      return;
+    }
     Map<Long, List<FileSegment>> segmentsByTime =
         segments.stream().collect(Collectors.groupingBy(FileSegment::getModified));
     index.forEach(
         (key, file) -> {
-          if (file.delivered().renamed() && file.homePiece() == 0) {
+          if (file.isRenamedUndelivered()) {
             segmentsByTime.getOrDefault(file.seen().modifiedNanos(), List.of()).stream()
                 .filter(file.seen()::fits)
                 .filter(

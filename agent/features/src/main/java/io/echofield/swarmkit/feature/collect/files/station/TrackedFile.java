@@ -260,6 +260,10 @@ record TrackedFile(
     return delivered.exists() && delivered.fingerprint() == seen.fingerprint();
   }
 
+  boolean isRenamedUndelivered() {
+    return delivered.renamed() && homePiece == 0;
+  }
+
   /** Whether only reading the whole file can show if it still is the delivered version. */
   boolean isInDoubt() {
     return homePiece > 0
