@@ -28,6 +28,7 @@ public final class ToldLosses {
   public static Collection<CountedLoss> of(KnownSourceOrBuilder known) {
     Map<FileLoss.Cause, CountedLoss> sums = new EnumMap<>(FileLoss.Cause.class);
     List<CountedLoss> losses = withoutOverlaps(all(known));
+    losses.replaceAll(told -> mayBeCountedAgain(told.getLoss(), known) ? asEstimate(told) : told);
     if (known.hasLacking()) {
       losses.add(CountedLoss.newBuilder().setLoss(known.getLacking()).build());
     }
@@ -35,6 +36,20 @@ public final class ToldLosses {
       sums.merge(told.getLoss().getCause(), told, ToldLosses::sum);
     }
     return sums.values();
+  }
+
+  /** Whether the same record has forgotten a loss, and may count its files for another cause. */
+  private static boolean mayBeCountedAgain(FileLoss loss, KnownSourceOrBuilder known) {
+    List<FileLoss> reported = known.getSummary().getLossesList();
+    return !FileLosses.isIncluded(loss, reported)
+        && reported.stream()
+            .anyMatch(
+                other ->
+                    other.getRecord() == loss.getRecord() && other.getCause() != loss.getCause());
+  }
+
+  private static CountedLoss asEstimate(CountedLoss told) {
+    return told.toBuilder().setLoss(told.getLoss().toBuilder().setEstimated(true)).build();
   }
 
   /** Keeps the losses that a new summary neither includes nor retracts. */

@@ -117,11 +117,14 @@ final class LossRecord {
     } else {
       state.setMissingAtStart(FileLosses.sum(state.getMissingAtStart(), one.build()));
     }
+    // Without a clock, a file that was edited in place has the sighting of its delivered version.
+    boolean hasOwnSighting =
+        gone.delivered().size() != gone.seen().size() || gone.seen().size() == 0;
     if (gone.packedHash().isPresent()) {
       state.addLostHashes(gone.packedHash().get().longAt(0));
-    } else if (precedesRestore) {
+    } else if (hasOwnSighting && precedesRestore) {
       state.addLostHashes(gone.sightingHash(key));
-    } else if (!hasReceipt) {
+    } else if (hasOwnSighting && !hasReceipt) {
       state.addHashesAtStart(gone.sightingHash(key));
     }
   }

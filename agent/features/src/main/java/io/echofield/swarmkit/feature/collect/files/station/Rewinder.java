@@ -70,7 +70,10 @@ final class Rewinder {
             .build();
     // After a new beginning, late carriers can take the receiver ahead too.
     boolean hasBegunAgain = own == 0 && losses.branch() > 0;
-    if (branch.isEmpty() && position.getNumber() > own && !hasBegunAgain) {
+    // If both ends were restored, the receiver may also be at another piece with a known number.
+    boolean isForeign =
+        position.getNumber() > own || (isSameReceiver && history.hasNumberOf(position));
+    if (branch.isEmpty() && isForeign && !hasBegunAgain) {
       losses.onStationRestored(files.clock().getAsLong());
     }
     long shared = Math.min(own, losses.lastSharedPiece(fork));

@@ -12,12 +12,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** A base with a real receiver on a simulated disk. It forgets its sources at each restart. */
+/** A base with a real receiver on a simulated disk. */
 final class CarryBase extends CarryMachine implements Confined<SinkExchange> {
   final SimulatedTree collected = addDisk(sim.random);
   Optional<Long> quotaBytes = Optional.empty();
   SinkExchange streams;
-  private SourceRegistry registry;
+  private SourceRegistry registry = new SourceRegistry(KnownSources.getDefaultInstance(), sim::now);
 
   CarryBase(CarrySimulation sim, String name) {
     super(sim, name);
@@ -25,7 +25,8 @@ final class CarryBase extends CarryMachine implements Confined<SinkExchange> {
 
   @Override
   void open() {
-    registry = new SourceRegistry(KnownSources.getDefaultInstance(), sim::now);
+    List<KnownSource> saved = sim.keepsRegistry ? registry.all() : List.of();
+    registry = new SourceRegistry(KnownSources.newBuilder().addAllSources(saved).build(), sim::now);
     streams =
         new SinkExchange(
             new FileSink(collected, () -> quotaBytes, registry, sim::now),

@@ -73,6 +73,7 @@ class CarryCrashTest {
     sim =
         new CarrySimulation(
             folder, seed, seed % 5 < 2 ? Deletion.WHEN_FULL : Deletion.after(600_000));
+    sim.keepsRegistry = SourceAudit.keepsRegistry(seed);
     audit = new CarryAudit(sim);
     random = sim.random;
     busyStation = sim.any(sim.stations);
@@ -200,6 +201,11 @@ class CarryCrashTest {
   @Test
   void aFileThatGoesBeforeAScanShowsItsRenameIsNoLoss() throws IOException {
     allDataArrivesOnceAndAllCarriersEndEmpty(1_320_684);
+  }
+
+  @Test
+  void theArrivalOfARecordingHidesNoLossOfItsHeader() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(1_601_310);
   }
 
   /** A large file needs several pieces on a small carrier. */

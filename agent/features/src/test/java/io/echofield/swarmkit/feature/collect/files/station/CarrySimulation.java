@@ -28,6 +28,10 @@ final class CarrySimulation {
   final List<SimulatedVan> vans;
   final List<SimulatedCarrier> carriers;
   CarryBase base;
+
+  /** Whether the base remembers its sources over a restart, and over a restore of its folder. */
+  boolean keepsRegistry;
+
   private final List<String> story = new ArrayList<>();
   private int bases = 1;
   private long now;

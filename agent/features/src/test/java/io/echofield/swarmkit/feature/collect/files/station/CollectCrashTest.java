@@ -77,7 +77,8 @@ class CollectCrashTest {
     sim.beforeDownload = () -> beforeLastPiece = Optional.of(copies.visible());
     sim.afterStep = this::afterStep;
     sim.afterReport = audit::requireTrueRow;
-    sim.keepsRegistry = true;
+    sim.keepsRegistry = SourceAudit.keepsRegistry(seed);
+    audit.keepsRegistry = sim.keepsRegistry;
     sim.lossy = sim.random.nextBoolean();
     addEvents(hardship);
     try {
@@ -112,6 +113,11 @@ class CollectCrashTest {
   @Test
   void aReceiptThatAPowerCutInterruptsStillReachesARotatedLog() {
     eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_470_100);
+  }
+
+  @Test
+  void aStationThatIsRestoredAfterItsBaseFindsWhatItHasDeliveredSince() {
+    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_602_283);
   }
 
   private void afterStep() {

@@ -26,6 +26,9 @@ final class SourceAudit {
   /** What a lost disk had on whose receipts the station may still rely. */
   Supplier<List<Copy>> confirmedByLostDisk = List::of;
 
+  /** Whether the base remembers the losses that it was told before a restart. */
+  boolean keepsRegistry;
+
   private final AuditedStation station;
   private final BaseCopies base;
   private final Supplier<List<KnownSource>> registry;
@@ -41,6 +44,13 @@ final class SourceAudit {
     station.folder().beforeDelete = this::onDelete;
     // Such a file may still be renamed or finished, and is judged like any other that is present.
     folder.returnListener = (path, content) -> deleted.remove(copy(path, content));
+  }
+
+  /**
+   * Most bases keep their data folder. The choice is independent of the others that a seed makes.
+   */
+  static boolean keepsRegistry(long seed) {
+    return Math.floorMod(seed, 7) < 5;
   }
 
   private void onDelete(String path, Bytes content) {
@@ -126,6 +136,11 @@ final class SourceAudit {
                         || isIn(inDoubt, file, file.content)
                         || (isUpperBound && file.misremembered))
             .toList();
+    // A restored station may count once more what the base remembers as taken by its own restore.
+    long twice =
+        keepsRegistry && folder.wasAgentRestored()
+            ? possible.stream().filter(file -> isIn(inDoubt, file, file.content)).count()
+            : 0;
     bounds.add(hardship, certain.size(), lostFiles(), possible.size());
     if (hardship == Hardship.ORDINARY) {
       assertThat(lostFiles()).as("losses after ordinary events: %s", row).isZero();
@@ -134,7 +149,9 @@ final class SourceAudit {
         .as("losses that are not told: %s", row)
         .hasSizeLessThanOrEqualTo(lostFiles());
 
-    assertThat(possible).as("false losses: %s", row).hasSizeGreaterThanOrEqualTo(lostFiles());
+    assertThat(possible)
+        .as("false losses: %s", row)
+        .hasSizeGreaterThanOrEqualTo(lostFiles() - (int) twice);
     requireTruePeriods(losses, certain);
   }
 

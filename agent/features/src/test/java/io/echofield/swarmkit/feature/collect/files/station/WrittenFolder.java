@@ -194,6 +194,10 @@ final class WrittenFolder {
     }
   }
 
+  boolean wasAgentRestored() {
+    return everRestored;
+  }
+
   /** The base may go back to a time that a restored agent has forgotten. */
   void onBaseRestored() {
     if (everRestored) {
