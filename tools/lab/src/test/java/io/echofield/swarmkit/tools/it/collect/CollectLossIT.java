@@ -77,6 +77,29 @@ class CollectLossIT {
     awaitLoss(2, List.of("collect-lost"));
   }
 
+  @Test
+  void aBaseWithoutItsDiskAndItsRecordsHearsOfARemovedSource() throws Exception {
+    Files.writeString(folder.resolve("camera/1.jpg"), "1");
+    await(TIMEOUT)
+        .until(() -> sources(STATION).stream().anyMatch(row -> row.lastArrival().isPresent()));
+    fleet.stop(STATION);
+    Path config = fleet.file(STATION, "config.yaml");
+    Files.writeString(config, Files.readString(config).replaceAll("collect: .*", ""));
+    fleet.start(STATION);
+    await(TIMEOUT).until(() -> sources(BASE).isEmpty());
+
+    fleet.stop(BASE);
+    Files.move(folder.resolve("collected"), folder.resolve("former"));
+    Files.delete(fleet.file(BASE, "data/collected-sources"));
+    fleet.start(BASE);
+    await(TIMEOUT).until(() -> !sources(BASE).isEmpty());
+    assertThat(sources(BASE).get(0).problems()).containsExactly("collect-on-former-disk");
+    assertThat(sources(BASE).get(0).lostFiles()).contains(1L);
+
+    assertThat(fleet.type("ack station camera-former-disk").out()).contains("Ended");
+    await(TIMEOUT).until(() -> sources(BASE).isEmpty());
+  }
+
   private void loseDuringAnOutage(String name) throws Exception {
     fleet.stop(BASE);
     Path file = Files.writeString(folder.resolve("camera").resolve(name), name);
