@@ -260,6 +260,14 @@ class CollectMessagesIT {
     Files.move(folder.resolve("collected"), folder.resolve("former"));
     fleet.start(BASE);
     awaitRow(BASE, row -> row.source().equals("sensors") && row.text().contains("3 messages"));
+
+    // A new base has only the station's last report of the source.
+    fleet.stop(BASE);
+    Files.move(folder.resolve("collected"), folder.resolve("second"));
+    Files.move(fleet.file(BASE, "data/collected-messages"), folder.resolve("positions"));
+    Files.delete(fleet.file(BASE, "data/collected-sources"));
+    fleet.start(BASE);
+    awaitRow(BASE, row -> row.source().equals("sensors") && row.text().contains("3 messages"));
   }
 
   @Test
