@@ -59,12 +59,6 @@ final class MessageSource implements Source, AutoCloseable {
   private long publishedEnd;
   private boolean arrived;
 
-  /** Whether all reports since the present serial have the final count of dropped messages. */
-  private boolean dropsAreFinal;
-
-  /** The count of dropped messages that the base is known to have. */
-  private long confirmedDrops;
-
   /** Why the base takes messages but does not sign for them. */
   private CollectHold baseHold = CollectHold.NOT_HELD;
 
@@ -107,21 +101,6 @@ final class MessageSource implements Source, AutoCloseable {
     exchange.restart();
   }
 
-  /**
-   * Returns whether the base has all messages, and has confirmed the count of the dropped ones.
-   * Asks for that receipt if necessary. Call it only when no further message can come.
-   */
-  boolean settle() {
-    if (spool.oldest() < spool.end()) {
-      return false;
-    }
-    if (!dropsAreFinal && confirmedDrops != spool.droppedCount()) {
-      dropsAreFinal = true;
-      exchange.restart();
-    }
-    return confirmedDrops == spool.droppedCount();
-  }
-
   /** Returns the first message that the base is not known to have published. */
   private long next() {
     return Math.max(publishedEnd, spool.oldest());
@@ -131,13 +110,9 @@ final class MessageSource implements Source, AutoCloseable {
   public void onReceipt(Author from, CollectNote note) throws IOException {
     BatchReceipt receipt = note.getBatchReceipt();
     long before = next();
-    if (exchange.accept(from, note.getSerial(), receipt.getHold())) {
-      if (dropsAreFinal) {
-        confirmedDrops = spool.droppedCount();
-      }
-      if (receipt.getHold() == CollectHold.NOT_HELD) {
-        conclude(receipt);
-      }
+    if (exchange.accept(from, note.getSerial(), receipt.getHold())
+        && receipt.getHold() == CollectHold.NOT_HELD) {
+      conclude(receipt);
     }
     confirm(receipt);
     arrived |= next() > before;
@@ -242,18 +217,16 @@ final class MessageSource implements Source, AutoCloseable {
 
   @Override
   public long revision() {
-    return Objects.hash(spool.end(), spool.droppedCount(), interruption.isEmpty(), dropsAreFinal);
+    return Objects.hash(spool.end(), spool.droppedCount(), interruption.isEmpty());
   }
 
   @Override
   public CollectNote carriedReport(Author base) throws IOException {
-    // The receipt repeats the serial, and so confirms the count.
     return CollectNote.newBuilder()
-        .setSerial(spool.droppedCount())
         .setReport(
             SourceReport.newBuilder()
                 .setSummary(summary())
-                .setAwaitsReceipt(spool.oldest() < spool.end() || dropsAreFinal))
+                .setAwaitsReceipt(spool.oldest() < spool.end()))
         .build();
   }
 
@@ -292,9 +265,6 @@ final class MessageSource implements Source, AutoCloseable {
   public boolean onCarriedReceipt(Author base, CollectNote note) throws IOException {
     long before = next();
     confirm(note.getBatchReceipt());
-    if (note.getSerial() == spool.droppedCount()) {
-      confirmedDrops = note.getSerial();
-    }
     arrived |= next() > before;
     return true;
   }

@@ -82,7 +82,7 @@ public final class TopicInput implements SourceInput {
     if (open.corrections().pollChange()) {
       open.source().onClockSet();
     }
-    if (!delivered && open.subscription().hasEnded() && open.source().settle()) {
+    if (!delivered && open.subscription().hasEnded() && spool.oldest() == spool.end()) {
       spool.close();
       spool.deleteReleased();
       new SavedTopicSetting(state).delete();

@@ -193,7 +193,6 @@ final class MessageSimulation extends SimulatedPieces implements MessageOutlet {
             receipt =
                 receiver.carriedReceipt(
                     KnownSource.newBuilder()
-                        .setCarried(known().getCarried())
                         .setStation(KEY.station())
                         .setSource(KEY.source())
                         .build());

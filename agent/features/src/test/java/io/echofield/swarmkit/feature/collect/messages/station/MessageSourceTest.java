@@ -146,52 +146,6 @@ class MessageSourceTest {
     assertThat(world.published).containsExactly(2, 3, 4, 0, 1);
   }
 
-  @ParameterizedTest(name = "by a drive: {0}")
-  @ValueSource(booleans = {false, true})
-  void aRemovedSourceStaysUntilTheBaseHasItsLastCountOfDrops(boolean byDrive) {
-    world.produce(1, 20);
-    world.spool.countDropped(1, "earlier");
-    MessageSimulation.Courier drive = world.new Courier();
-    drive.visitStation(100);
-    drive.visitBase(100);
-    world.run(30_000);
-    world.linkUp = false;
-    world.spool.countDropped(16, "last");
-    world.run(30_000);
-    assertThat(world.sender.settle()).isFalse();
-
-    if (byDrive) {
-      drive.visitStation(100);
-      assertThat(world.sender.settle()).as("after an earlier receipt").isFalse();
-      drive.visitBase(100);
-      drive.visitStation(100);
-    } else {
-      world.linkUp = true;
-      world.run(1_000);
-    }
-
-    assertThat(world.sender.settle()).isTrue();
-    assertThat(world.known().getSummary().getMessages().getDropped()).isEqualTo(17);
-  }
-
-  @Test
-  void aRemovedSourceReportsAGrownCountOfDropsImmediately() {
-    world.spool.countDropped(1, "earlier");
-    world.run(1_000);
-    world.spool.countDropped(16, "last");
-
-    assertThat(world.sender.settle()).isFalse();
-    world.run(1_000);
-
-    assertThat(world.sender.settle()).isTrue();
-    assertThat(world.known().getSummary().getMessages().getDropped()).isEqualTo(17);
-  }
-
-  @Test
-  void aRemovedSourceThatHasDroppedNothingNeedsNoReceipt() {
-    assertThat(world.sender.settle()).isTrue();
-  }
-
   @Test
   void aCarrierDropsWhatTheLinkHasDelivered() {
     MessageSimulation.Courier van = world.new Courier();
