@@ -590,6 +590,11 @@ public final class HealthBoard {
         .isPresent();
   }
 
+  /** Whether this process has had a live message from a peer, and nobody relays its report. */
+  public boolean isHeardDirectly(Author author) {
+    return intervalByLivePeer.containsKey(author) && peerByAuthor.get(author).via().isEmpty();
+  }
+
   /** Returns all peers in the order of key ids. */
   public List<Peer> peers() {
     return peerByAuthor.values().stream().map(KnownPeer::peer).toList();

@@ -12,12 +12,6 @@ import java.util.Optional;
  * in the ledger. Not thread-safe.
  */
 final class EarlierAnswers {
-  /**
-   * How long an answer is assumed to have travelled while this node was off, if no clock can tell.
-   * Orders with less time left keep waiting.
-   */
-  private static final long UNMEASURED_MILLIS = 86_400_000;
-
   private final NodeContext node;
   private final ExpiryEvidence evidence;
 
@@ -42,21 +36,20 @@ final class EarlierAnswers {
         .flatMap(
             answer ->
                 ClockNotes.requestOf(answer, task, node.self)
-                    .flatMap(request -> estimate(request, answer))
+                    .flatMap(request -> estimate(task, request, answer))
                     .stream())
         .min(Long::compare)
         .map(time -> Math.max(time, evidence.latestMillis(task, true, node.now.wallMillis())))
         .filter(time -> !task.spec().isExpired(time));
   }
 
-  private Optional<Long> estimate(Entry request, ClockNotes.Answer answer) {
+  private Optional<Long> estimate(TaskView task, Entry request, ClockNotes.Answer answer) {
     long wallMillis = node.now.wallMillis();
     if (!WallTime.isPlausible(wallMillis)) {
-      return Optional.of(
-          answer.wallMillis()
-              + (evidence.hasWitnessSince(answer.wallMillis())
-                  ? 0
-                  : UNMEASURED_MILLIS + node.now.monoMillis()));
+      // The answer may be of any age, so only another clock can show that the task is still valid.
+      return task.spec().notAfterSeconds() == 0 || evidence.hasWitnessSince(answer.wallMillis())
+          ? Optional.of(answer.wallMillis())
+          : Optional.empty();
     }
     // A clock that is set measures the time since the request, even if it is wrong.
     long askedMillis = ExpiryEvidence.earliestMillis(request);

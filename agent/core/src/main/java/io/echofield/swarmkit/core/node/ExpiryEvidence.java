@@ -120,9 +120,13 @@ final class ExpiryEvidence {
                     || answer.wallMillis() >= earliestMillis(task.create()));
   }
 
-  /** Whether a peer is present whose clock has reached this time, give or take the margin. */
+  /**
+   * Whether this node hears a peer whose clock has reached this time, give or take the margin. A
+   * stored, carried or relayed report may be of any age, and so shows nothing.
+   */
   boolean hasWitnessSince(long creatorMillis) {
     return node.board.presentPeers(node.now.wallMillis()).stream()
+        .filter(node.board::isHeardDirectly)
         .flatMap(author -> node.board.peer(author).stream())
         .anyMatch(
             peer ->

@@ -34,6 +34,7 @@ class ExpiryTest {
   private static final long DAY = 24 * HOUR;
   private static final long YEAR = 365 * DAY;
   private static final long UNSET = -VirtualSwarm.WALL_START_MILLIS;
+  private static final long FOR_EVER = Long.MAX_VALUE;
 
   private final VirtualSwarm swarm = VirtualSwarm.closed(1);
   private final VirtualCell depot = swarm.cell("depot");
@@ -56,11 +57,14 @@ class ExpiryTest {
   }
 
   private TaskId order(Optional<Author> target, List<String> labels, long validMillis) {
-    long notAfter = (base.wallMillis() + validMillis - HybridTime.BASE_MILLIS) / SECOND;
+    long notAfter =
+        validMillis == FOR_EVER
+            ? 0
+            : (base.wallMillis() + validMillis - HybridTime.BASE_MILLIS) / SECOND;
     Spec spec = new Spec(1, Spec.PRIORITY_DEFAULT, notAfter, 1, new TreeMap<>());
     Command add =
         new Command.AddTask(
-            new ActionName("noop"),
+            new ActionName(validMillis == FOR_EVER ? "operators-order" : "noop"),
             target,
             labels,
             Optional.empty(),
@@ -236,9 +240,25 @@ class ExpiryTest {
 
   @Test
   @Shows("H-7")
-  void aDrivesVerifiedAnswerOutlastsARestartIfMoreThanADayIsLeft() {
+  void withoutAnyClockADrivesAnswerStartsNothingThatExpiresAfterARestart() {
     start(UNSET);
-    TaskId task = order(30 * DAY);
+    TaskId task = order(10 * YEAR);
+    carry(base, station, 0, true);
+    carry(station, base, 0, true);
+    station.restart();
+    carry(base, station, 0, true);
+    swarm.run(MINUTE);
+    assertWaits(task);
+
+    roundTrip();
+    assertRan(task);
+  }
+
+  @Test
+  @Shows("H-7")
+  void aDrivesVerifiedAnswerOutlastsARestartIfTheOrderNeverExpires() {
+    start(UNSET);
+    TaskId task = order(FOR_EVER);
     carry(base, station, 0, true);
     carry(station, base, 0, true);
     station.restart();
@@ -247,6 +267,56 @@ class ExpiryTest {
 
     carry(base, station, 0, true);
     assertRan(task);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 31 * DAY})
+  @Shows("H-7")
+  void aWrongClockThatKeepsRunningMeasuresTheAgeOfADrivesAnswer(long journeyMillis) {
+    start(YEAR);
+    connect();
+    station.cut(depot);
+    TaskId task = order(30 * DAY);
+    carry(base, station, 0, true);
+    carry(station, base, 0, true);
+    station.clock.skewMillis += journeyMillis;
+    station.restart();
+    carry(base, station, 0, true);
+    swarm.run(20 * SECOND);
+
+    if (journeyMillis == 0) {
+      assertRan(task);
+    } else {
+      assertExpired(task);
+    }
+  }
+
+  /** A clock that is not set shows the same times after each boot. */
+  @Test
+  @Shows("H-7")
+  void theStoredReportOfAVanDoesNotDateADrivesAnswer() {
+    start(UNSET);
+    TaskId task = order(HOUR);
+    roundTrip();
+    station.clock.skewMillis -= 20 * SECOND;
+    station.restart();
+    carry(base, station, 0, true);
+    swarm.run(20 * SECOND);
+
+    assertWaits(task);
+  }
+
+  @Test
+  @Shows("H-7")
+  void aVanWithoutAClockDoesNotDateTheAnswerThatItBrings() {
+    van.clock.skewMillis = UNSET;
+    start(UNSET);
+    TaskId task = order(HOUR);
+    roundTrip();
+    station.restart();
+    roundTrip();
+
+    assertWaits(task);
   }
 
   @Test

@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The execution gate of simulated nodes. It knows nine actions, which members may request; in an
+ * The execution gate of simulated nodes. It knows ten actions, which members may request; in an
  * open swarm, only this node may.
  */
 final class LabGate implements ExecutionGate {
+  /** Like the agent's actions for operators, it needs a valid time even without an expiry (H-6). */
+  private static final String NEEDS_CLOCK = "operators-order";
+
   private static final List<String> KNOWN_ACTIONS =
       List.of(
           "noop",
@@ -27,7 +30,8 @@ final class LabGate implements ExecutionGate {
           "absent",
           "collect-diagnostics",
           "notify",
-          "upgrade");
+          "upgrade",
+          NEEDS_CLOCK);
 
   private final boolean requiresApproval;
   private final boolean dryRun;
@@ -76,7 +80,8 @@ final class LabGate implements ExecutionGate {
     if (!mine && (roster.isOpen() || roster.member(task.creator()).isEmpty())) {
       return new Refuse("not a member");
     }
-    if (task.spec().notAfterSeconds() != 0 && !WallTime.isPlausible(wallMillis)) {
+    if ((task.spec().notAfterSeconds() != 0 || action.equals(NEEDS_CLOCK))
+        && !WallTime.isPlausible(wallMillis)) {
       return new Wait(WaitCode.WAIT_CLOCK.reason());
     } else if (task.spec().isExpired(wallMillis)) {
       return new Refuse("expired");
