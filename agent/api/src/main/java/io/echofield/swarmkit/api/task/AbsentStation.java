@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.core.time.WallTime;
 import java.util.Optional;
 
 /**
@@ -12,8 +13,9 @@ import java.util.Optional;
  *
  * @param reportAgeMillis the age of what this node knows about it; empty if it never reported
  * @param waitMillis how long the next visit may take, as far as this node can guess
+ * @param lacksClock whether its clock was not set at its last report, and no van brought that
  */
-public record AbsentStation(Optional<Long> reportAgeMillis, long waitMillis) {
+public record AbsentStation(Optional<Long> reportAgeMillis, long waitMillis, boolean lacksClock) {
   /** The guess for a station that has no longest absence, and was visited lately. */
   private static final long WAIT_MILLIS_MIN = 86_400_000;
 
@@ -33,10 +35,16 @@ public record AbsentStation(Optional<Long> reportAgeMillis, long waitMillis) {
   private static AbsentStation of(PeerView view, long longestMillis, long nowMillis) {
     long absent = Math.max(0, nowMillis - view.lastSeenWallMillis());
     Optional<Long> age = view.peer().isPresent() ? Optional.of(absent) : Optional.empty();
+    boolean lacksClock =
+        view.via().isEmpty()
+            && view.report()
+                .filter(last -> !WallTime.isPlausible(last.time().wallMillis()))
+                .isPresent();
     if (longestMillis == 0) {
-      return new AbsentStation(age, Math.max(WAIT_MILLIS_MIN, absent));
+      return new AbsentStation(age, Math.max(WAIT_MILLIS_MIN, absent), lacksClock);
     }
-    return new AbsentStation(age, absent < longestMillis ? longestMillis - absent : longestMillis);
+    return new AbsentStation(
+        age, absent < longestMillis ? longestMillis - absent : longestMillis, lacksClock);
   }
 
   /** Returns the words that follow a fact from its report; empty if there is none. */
@@ -46,8 +54,19 @@ public record AbsentStation(Optional<Long> reportAgeMillis, long waitMillis) {
         .orElse("");
   }
 
-  /** Returns a warning if a task will probably expire before the next visit. */
+  /**
+   * Returns a warning if a task will probably expire before the next visit, or may wait until it
+   * expires (H-7).
+   */
   public Optional<String> expiryWarning(String name, long lifetimeMillis) {
+    if (lacksClock) {
+      return Optional.of(
+          "the clock of "
+              + name
+              + " is not set"
+              + asOf()
+              + ". If only drives reach it and it restarts between visits, it starts nothing that can expire; give --expires never");
+    }
     return lifetimeMillis >= waitMillis
         ? Optional.empty()
         : Optional.of(

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
@@ -275,6 +276,25 @@ class TaskCheckTest {
     assertThat(invalid.nextStep()).endsWith("or add it anyway with --unchecked");
   }
 
+  @Test
+  void aTaskThatExpiresGetsAWarningIfADriveCameFromAStationWithoutAClock() {
+    van.clock.skewMillis = -VirtualSwarm.WALL_START_MILLIS;
+    begin();
+    van.cut(cell);
+    swarm.run(1_000_000);
+    base.command(new Command.ImportReport(van.core().asPeer()));
+    swarm.run(120_000);
+    long inAYear = (base.wallMillis() - HybridTime.BASE_MILLIS) / 1_000 + 365 * 86_400;
+    Spec expiring = new Spec(1, Spec.PRIORITY_DEFAULT, inAYear, 1, new TreeMap<>());
+
+    assertThat(
+            check(base, "collect-diagnostics", expiring, Optional.of(van.author()), List.of())
+                .notice())
+        .contains("is not set, as of its report from")
+        .endsWith("give --expires never");
+    assertThat(check(base, "collect-diagnostics", Map.of(), van.author()).notice()).isEmpty();
+  }
+
   /** The roster of a virtual swarm has its own names. */
   private String named(String text, VirtualNode node) {
     String name = base.core().nameOf(node.author());
@@ -297,13 +317,18 @@ class TaskCheckTest {
       Map<String, String> parameters,
       Optional<Author> target,
       List<String> labels) {
+    return check(by, action, Spec.of(new TreeMap<>(parameters)), target, labels);
+  }
+
+  private static TaskCheck.Result check(
+      VirtualNode by, String action, Spec spec, Optional<Author> target, List<String> labels) {
     Command.AddTask task =
         new Command.AddTask(
             new ActionName(action),
             target,
             labels,
             Optional.empty(),
-            Spec.of(new TreeMap<>(parameters)),
+            spec,
             false,
             false,
             Optional.empty());

@@ -28,6 +28,14 @@ public final class DurationArgument {
     }
   }
 
+  /** Converts a positive duration, or "never" to 0, which the agent treats as no limit. */
+  public static final class OrNever implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      return text.equals("never") ? Duration.ZERO : parse(text);
+    }
+  }
+
   /** Parses a positive duration. Rejects 0, which many programs treat as "no limit". */
   public static Duration parse(String text) {
     Duration span = new OrZero().convert(text);

@@ -40,7 +40,8 @@ abstract class AddingCommand extends Subcommand {
   @Option(
       names = "--expires",
       paramLabel = "TIME",
-      description = "expire unless started within this time: 30s, 5m, 2h, 1d")
+      converter = DurationArgument.OrNever.class,
+      description = "expire unless started within this time: 30s, 5m, 2h, 1d, never")
   Duration expires;
 
   @Option(
@@ -74,6 +75,10 @@ abstract class AddingCommand extends Subcommand {
           "--on NODE cannot be used with --any or --label",
           "use either --on or --any and --label");
     }
+  }
+
+  final boolean hasExpiry() {
+    return expires != null && !expires.isZero();
   }
 
   /** Returns the call that adds or checks the task. */
@@ -117,8 +122,7 @@ abstract class AddingCommand extends Subcommand {
     } else {
       where = any || machines.isGiven() ? "any node" : "this node";
     }
-    String end =
-        expires == null ? "" : " that expires in " + DurationArgument.formatRounded(expires);
+    String end = hasExpiry() ? " that expires in " + DurationArgument.formatRounded(expires) : "";
     return DryRun.print(globals, what + " " + where + end, names);
   }
 

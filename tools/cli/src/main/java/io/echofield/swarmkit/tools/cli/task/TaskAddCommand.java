@@ -137,7 +137,7 @@ public final class TaskAddCommand extends AddingCommand {
     printNotices(answer);
     TaskAdded task = answer.as(TaskAdded.class);
     HintPrinter.print(globals, TaskFormatter.explainRetry(task, answer.text("unanswered_at"), now));
-    if (expires != null && !task.addedBefore().orElse(false)) {
+    if (hasExpiry() && !task.addedBefore().orElse(false)) {
       String span = DurationArgument.formatRounded(expires);
       HintPrinter.print(globals, List.of("It expires unless it starts within " + span + "."));
     }

@@ -20,7 +20,8 @@ public final class TransferOptions {
   @Option(
       names = "--expires",
       paramLabel = "TIME",
-      description = "give up after this time: 2h, 1d (default: 30d for files)")
+      converter = DurationArgument.OrNever.class,
+      description = "give up after this time: 2h, 1d, never (default: 30d for files)")
   private Duration expires;
 
   @Option(
@@ -49,7 +50,7 @@ public final class TransferOptions {
     boolean isFile = kind == TransferKind.GET || kind == TransferKind.PUT;
     return expires == null && isFile && WallTime.isPlausible(System.currentTimeMillis())
         ? Optional.of(DEFAULT_FILE_EXPIRY)
-        : Optional.ofNullable(expires);
+        : Optional.ofNullable(expires).filter(span -> !span.isZero());
   }
 
   /** Returns the arguments for {@code task.add}. */

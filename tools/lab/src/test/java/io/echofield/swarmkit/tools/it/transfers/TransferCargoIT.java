@@ -126,6 +126,21 @@ class TransferCargoIT {
   }
 
   @Test
+  void aPutAndACommandMayNeverExpire() throws IOException {
+    String put = "file put " + write(folder.resolve("a.tar"), 10) + " --to " + maps;
+    for (String line : List.of(put + " %s", "run --no-wait %s -- true")) {
+      Lab.Result added = fleet.type(line.formatted("--on station --expires never"));
+      assertThat(added.exit()).as("%s", added).isZero();
+      assertThat(added.err()).doesNotContain("expires");
+    }
+    List<AnswerFields> tasks = fleet.ask("task.list", Map.of()).docs("tasks");
+    assertThat(tasks).hasSize(2);
+    for (AnswerFields task : tasks) {
+      assertThat(fleet.type("task show " + task.text("id")).out()).doesNotContain("expires");
+    }
+  }
+
+  @Test
   void aSharedSourceHasItsRowBeforeItsFirstDelivery() throws IOException {
     Path file =
         Files.writeString(folder.resolve("camera.yaml"), "collect: [{folder: '" + maps + "'}]");
