@@ -36,8 +36,11 @@ final class CarriedReports {
       KnownPeer before = known.orElseThrow();
       return merged.map(peer -> KnownPeer.of(peer).withRoute(before.via(), before.viaFeed()));
     }
+    // The stamp stands still without a link, so it alone cannot tell a later drive from the van.
     Optional<Author> van =
-        known.filter(one -> !signed.hasNewerStampThan(one.peer())).flatMap(KnownPeer::via);
+        known
+            .filter(one -> !signed.hasNewerStampThan(one.peer()) && isSameVisit(signed, one.peer()))
+            .flatMap(KnownPeer::via);
     return merged.map(peer -> absent(peer).withRoute(van, false));
   }
 

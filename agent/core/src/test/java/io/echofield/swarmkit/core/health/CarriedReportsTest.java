@@ -124,6 +124,17 @@ class CarriedReportsTest {
   }
 
   @Test
+  void theReportOnALaterDriveIsNotCreditedToTheVan() {
+    board.offerRelayed(
+        signed(1, 60, JOINED + DAY).withCarriedReport(), VAN, true, false, JOINED + 2 * DAY);
+
+    bring(signed(1, 60 + 5 * 86_400, JOINED + 6 * DAY, disk(11)), JOINED + 7 * DAY);
+
+    assertThat(view(JOINED + 7 * DAY).readings()).contains(disk(11));
+    assertThat(view(JOINED + 7 * DAY).via()).isEmpty();
+  }
+
+  @Test
   void aVansParcelReplacesTheReadingsOfADriveThatLeftJustBefore() {
     long now = JOINED + 2 * DAY;
     bring(signed(1, 60, JOINED + DAY, disk(11)), now);
