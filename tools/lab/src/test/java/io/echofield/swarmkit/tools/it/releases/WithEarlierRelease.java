@@ -186,7 +186,10 @@ abstract class WithEarlierRelease extends InLab {
     Path sources = Files.createDirectory(folder.resolve("sources"));
     String yaml = text.replace("SOURCES", sources.toString());
     Path config =
-        Files.writeString(folder.resolve("base.yaml"), "accept: {files: ['" + sources + "']}");
+        Files.writeString(
+            folder.resolve("base.yaml"),
+            "accept: {files: ['%s']}\ncollected: {folder: '%s'}"
+                .formatted(sources, folder.resolve("collected")));
     Lab.Node base = start(then, "base", " --config " + config);
     base.ask("swarm.create", Map.of("title", "Sea", "no_broker", true));
     assertThat(base.calls().call("config.share", Map.of("text", yaml)).rows("faults")).isNotEmpty();
