@@ -91,6 +91,15 @@ class CarryIT {
     awaitCopy("camera/1.jpg", "collected/station/camera/1.jpg");
     awaitFetched(get, "maps/survey.csv");
     assertThat(status(BASE, put)).isEqualTo("done");
+    await("the base knows the station's healthy disk and its consent", TIMEOUT)
+        .until(
+            () ->
+                fleet.ask("node.list", Map.of()).docs("nodes").stream()
+                    .filter(row -> row.text("node").equals(STATION))
+                    .anyMatch(
+                        row ->
+                            row.doc("readings").fields().containsKey("disk_pct")
+                                && row.fields().containsKey("accepts")));
     String second = put("second.tar", 100_000, "");
     await("the van has the put and two receipts", TIMEOUT)
         .until(
