@@ -276,7 +276,10 @@ final class NodeDocuments {
         peer.flatMap(known -> Documents.age(known.lastSeenWallMillis(), nowMillis)),
         peer.map(Peer::version).flatMap(Documents::unlessEmpty),
         view.via().map(node::nameOf),
-        snapshot.history().links().of(view).map(LinkName::text),
+        // The link on which a carrier arrived says nothing about the station.
+        view.isCarried()
+            ? Optional.empty()
+            : snapshot.history().links().of(view).map(LinkName::text),
         profile(peer.map(Peer::author).flatMap(node::profile)),
         new Presence(snapshot).of(view),
         false);

@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param since when the machine entered its current state
  * @param ageS the age of the node's latest message, in seconds
  * @param via the node that relayed the machine's report
- * @param link the link over which the node was last reachable
+ * @param link the link over which the node was last reachable; absent if a carrier brought its
+ *     report
  */
 public record NodeRow(
     String node,

@@ -46,7 +46,8 @@ class TransferCargoIT {
 
   @BeforeEach
   void startFleet() throws Exception {
-    fleet = new OrderedFleet(folder, 1, "");
+    fleet =
+        new OrderedFleet(folder, 1, "collected: {folder: '" + folder.resolve("collected") + "'}\n");
     maps = Files.createDirectory(folder.resolve("maps"));
     drive = Files.createDirectory(folder.resolve("drive"));
     fleet.join(STATION, "accept: {scripts: true, files: ['" + maps + "']}\n", "");
@@ -99,6 +100,9 @@ class TransferCargoIT {
             .orElseThrow();
 
     assertThat(row.text("reason")).isEqualTo("no news since the last visit");
+    assertThat(fleet.type("why node station").out())
+        .contains("last visit")
+        .doesNotContain("that link", "on the link");
     assertThat(fleet.type("node list -o json").out()).contains("files=" + maps);
     assertThat(fleet.type("health history disk_pct --on station -o json").out())
         .contains("\"mean\"");
