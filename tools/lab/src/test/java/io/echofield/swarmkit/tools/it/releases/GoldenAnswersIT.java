@@ -131,8 +131,9 @@ class GoldenAnswersIT {
         labels: {site: north}
         remediation: {rules: []}
         accept: {scripts: true, files: ['%s']}
+        collected: {folder: '%s'}
         """
-            .formatted(maps));
+            .formatted(maps, folder.resolve("collected-by-van")));
     // The van is still off, so it has neither answered nor confirmed anything.
     String url = "https://127.0.0.1:" + fleet.port() + "?pin=" + "A".repeat(43);
     ask("link.share", "urls", List.of(url));
