@@ -70,6 +70,9 @@ public final class SourceProblems {
 
   /** Returns how many messages were refused, or dropped and not brought by a carrier after all. */
   static long droppedMessages(KnownSource source) {
+    if (!source.getSummary().hasMessages()) {
+      return 0;
+    }
     long dropped = source.getSummary().getMessages().getDropped();
     return Math.max(0, dropped - source.getRows().getRecovered()) + source.getRefusedMessages();
   }
