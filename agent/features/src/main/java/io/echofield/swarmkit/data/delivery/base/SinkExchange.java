@@ -115,6 +115,9 @@ public final class SinkExchange implements AutoCloseable {
 
   public void onCarriedReport(SourceKey key, Parcel parcel, CollectNote note) {
     if (note.getReport().getRetired()) {
+      if (registry.hasRunSince(key, parcel, note.getReport())) {
+        return;
+      }
       retiring.put(key, note.getReport());
       if (SourceKind.of(note.getReport()) == SourceKind.MESSAGES) {
         // Its report travels apart from its batches, and these need nothing that is freed.

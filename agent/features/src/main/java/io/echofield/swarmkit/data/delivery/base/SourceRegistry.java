@@ -179,6 +179,11 @@ public final class SourceRegistry {
             && parcel.loadedMillis() < get(key).getReported());
   }
 
+  /** Whether a source was added again after a carrier got the report of its removal. */
+  synchronized boolean hasRunSince(SourceKey key, Parcel parcel, SourceReport last) {
+    return !get(key).getRetired() && isOutdated(key, parcel, last);
+  }
+
   private boolean hasPlausibleTime(Parcel report) {
     long age = wallClock.getAsLong() - report.loadedMillis();
     return 0 < age && age < JOURNEY_MILLIS_MAX;

@@ -2,7 +2,10 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.SourceKind;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.io.TreePaths;
@@ -264,6 +267,35 @@ class OnlyCopyTest {
     sim.drive(drive, station, sim.base);
     assertThat(atHome()).containsExactly("film");
     assertThat(sim.base.receivedSources()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-10, 1", "10, 0"})
+  void aLateCarrierRemovesNoSourceThatHasReportedSince(long secondsAfterReport, int rows)
+      throws IOException {
+    write("a");
+    sim.drive(drive, station, sim.base);
+    SourceKey key = SourceKey.of(row());
+    long loadedMillis = row().getReported() + 1_000 * secondsAfterReport;
+    sim.pass(60);
+
+    Parcel last =
+        new Parcel(
+            station.self.author(),
+            sim.base.self.author(),
+            "collect/camera",
+            0,
+            0,
+            0,
+            Bytes.EMPTY,
+            loadedMillis);
+    sim.base.streams.onCarriedReport(
+        key,
+        last,
+        CollectNote.newBuilder().setReport(SourceReport.newBuilder().setRetired(true)).build());
+    sim.base.streams.onUnloadedAll(key);
+
+    assertThat(sim.base.receivedSources()).hasSize(rows);
   }
 
   @Test
