@@ -98,6 +98,23 @@ public final class ReportedSummaries {
     }
   }
 
+  /** Keeps the dropped messages that a restored or reinstalled station no longer counts. */
+  static void followDrops(KnownSource.Builder known, KnownSource before) {
+    long now = known.getSummary().getMessages().getDropped();
+    long last = before.getSummary().getMessages().getDropped();
+    if (!known.getSummary().hasMessages()) {
+      known.clearForgottenDrops().clearDroppedBefore();
+      return;
+    }
+    long forgotten = before.getForgottenDrops() + Math.max(0, last - now);
+    if (before.getDroppedBefore() > 0 && now >= before.getDroppedBefore()) {
+      forgotten -= before.getDroppedBefore() - last;
+    }
+    known
+        .setForgottenDrops(Math.max(0, Math.min(FILES_MAX, forgotten)))
+        .setDroppedBefore(now < last ? Math.max(last, before.getDroppedBefore()) : 0);
+  }
+
   /** The summary keeps this hold until the next report, while the receiver's own may change. */
   public static boolean isOutOfStep(KnownSourceOrBuilder known) {
     return known.getSummary().getHold() == CollectHold.OUT_OF_STEP;

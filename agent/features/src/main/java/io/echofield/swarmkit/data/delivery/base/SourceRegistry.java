@@ -116,6 +116,7 @@ public final class SourceRegistry {
     FoundFiles.follow(known, before.getSummary());
     FoundFiles.setListed(known, report.getLostHashesList());
     ToldLosses.follow(known, before);
+    ReportedSummaries.followDrops(known, before);
   }
 
   /**
@@ -164,7 +165,10 @@ public final class SourceRegistry {
   private static boolean hasLosses(KnownSourceOrBuilder known) {
     return !ToldLosses.of(known).isEmpty()
         || known.getRows().getLossesCount() > 0
-        || known.getSummary().getMessages().getDropped() + known.getRefusedMessages() > 0;
+        || known.getSummary().getMessages().getDropped()
+                + known.getForgottenDrops()
+                + known.getRefusedMessages()
+            > 0;
   }
 
   /**
@@ -352,7 +356,10 @@ public final class SourceRegistry {
             .build());
   }
 
-  /** Keeps only a source's lost files, because a reinstalled station joins under the same name. */
+  /**
+   * Keeps only a source's lost files and dropped messages, because a reinstalled station joins
+   * under the same name.
+   */
   synchronized void onStationRemoved(SourceKey key) {
     KnownSource before = get(key);
     KnownSource.Builder known =
@@ -362,6 +369,15 @@ public final class SourceRegistry {
             .setRetired(true)
             .setSummary(SourceSummary.getDefaultInstance());
     ToldLosses.follow(known, before);
+    if (before.getSummary().hasMessages()) {
+      known
+          .setForgottenDrops(before.getForgottenDrops())
+          .setRefusedMessages(before.getRefusedMessages());
+      known
+          .getSummaryBuilder()
+          .getMessagesBuilder()
+          .setDropped(before.getSummary().getMessages().getDropped());
+    }
     if (before.hasLacking()) {
       known.setLacking(before.getLacking());
     }
@@ -388,6 +404,7 @@ public final class SourceRegistry {
         Objects.requireNonNullElse(
             sourceByKey.put(SourceKey.of(known), known), KnownSource.getDefaultInstance());
     if (!before.getSummary().getLossesList().equals(known.getSummary().getLossesList())
+        || before.getForgottenDrops() != known.getForgottenDrops()
         || !before.getLacking().equals(known.getLacking())
         || !before.getLostHashesList().equals(known.getLostHashesList())
         || before.getFoundFiles() != known.getFoundFiles()

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * All that the receiver was ever told of a source's lost files. A station that is reinstalled,
@@ -28,6 +29,7 @@ public final class ToldLosses {
   public static Collection<CountedLoss> of(KnownSourceOrBuilder known) {
     Map<FileLoss.Cause, CountedLoss> sums = new EnumMap<>(FileLoss.Cause.class);
     List<CountedLoss> losses = withoutOverlaps(all(known));
+    losses.replaceAll(told -> told.getSharedFiles() > 0 ? unshared(told, known) : told);
     losses.replaceAll(told -> mayBeCountedAgain(told.getLoss(), known) ? asEstimate(told) : told);
     if (known.hasLacking()) {
       losses.add(CountedLoss.newBuilder().setLoss(known.getLacking()).build());
@@ -36,6 +38,28 @@ public final class ToldLosses {
       sums.merge(told.getLoss().getCause(), told, ToldLosses::sum);
     }
     return sums.values();
+  }
+
+  /** Returns the part of a forgotten loss that its restored station does not count. */
+  private static CountedLoss unshared(CountedLoss forgotten, KnownSourceOrBuilder known) {
+    OptionalLong present = reportedPartOf(forgotten, known);
+    long shared =
+        Math.min(missingFiles(forgotten), Math.max(forgotten.getSharedFiles(), present.orElse(0)));
+    FileLoss loss = forgotten.getLoss();
+    CountedLoss rest =
+        forgotten.toBuilder().setLoss(loss.toBuilder().setFiles(loss.getFiles() - shared)).build();
+    // Along with new files, the station may have counted forgotten ones again.
+    return present.isPresent() ? rest : asEstimate(rest);
+  }
+
+  /**
+   * Returns the number of missing files in a reported loss that is an earlier state of this one.
+   */
+  private static OptionalLong reportedPartOf(CountedLoss forgotten, KnownSourceOrBuilder known) {
+    return reported(known).stream()
+        .filter(told -> FileLosses.isIncluded(told.getLoss(), List.of(forgotten.getLoss())))
+        .mapToLong(ToldLosses::missingFiles)
+        .findAny();
   }
 
   /** Whether the same record has forgotten a loss, and may count its files for another cause. */
@@ -62,8 +86,22 @@ public final class ToldLosses {
           told ->
               told.getLoss().getRecord() == retraction.getRecord() && !isDeleted(told.getLoss()));
     }
-    kept.removeIf(told -> FileLosses.isIncluded(told.getLoss(), reported));
+    kept.removeIf(
+        told ->
+            told.getSharedFiles() > 0
+                ? reported.contains(told.getLoss())
+                : FileLosses.isIncluded(told.getLoss(), reported));
+    kept.replaceAll(
+        told -> before.getForgottenList().contains(told) ? withShared(told, before) : told);
     known.clearForgotten().addAllForgotten(Tails.last(withoutOverlaps(kept), FORGOTTEN_MAX));
+  }
+
+  /** One lower count may be late, but a second one shows that the station was restored. */
+  private static CountedLoss withShared(CountedLoss forgotten, KnownSource before) {
+    long shared = isDeleted(forgotten.getLoss()) ? reportedPartOf(forgotten, before).orElse(0) : 0;
+    return forgotten.toBuilder()
+        .setSharedFiles(Math.max(forgotten.getSharedFiles(), shared))
+        .build();
   }
 
   static boolean isNew(Retraction reported, Retraction known) {
@@ -73,14 +111,19 @@ public final class ToldLosses {
 
   private static List<CountedLoss> all(KnownSourceOrBuilder known) {
     List<CountedLoss> all = new ArrayList<>(known.getForgottenList());
-    for (FileLoss loss : known.getSummary().getLossesList()) {
-      all.add(
-          CountedLoss.newBuilder()
-              .setLoss(loss)
-              .setFoundFiles(isDeleted(loss) ? known.getFoundFiles() : 0)
-              .build());
-    }
+    all.addAll(reported(known));
     return all;
+  }
+
+  private static List<CountedLoss> reported(KnownSourceOrBuilder known) {
+    return known.getSummary().getLossesList().stream()
+        .map(
+            loss ->
+                CountedLoss.newBuilder()
+                    .setLoss(loss)
+                    .setFoundFiles(isDeleted(loss) ? known.getFoundFiles() : 0)
+                    .build())
+        .toList();
   }
 
   private static boolean isDeleted(FileLoss loss) {
@@ -95,7 +138,8 @@ public final class ToldLosses {
     for (CountedLoss next : losses) {
       CountedLoss joined = next;
       for (CountedLoss earlier : List.copyOf(apart)) {
-        if (FileLosses.overlap(earlier.getLoss(), next.getLoss())) {
+        if (earlier.getSharedFiles() + next.getSharedFiles() == 0
+            && FileLosses.overlap(earlier.getLoss(), next.getLoss())) {
           apart.remove(earlier);
           joined = larger(earlier, joined);
         }

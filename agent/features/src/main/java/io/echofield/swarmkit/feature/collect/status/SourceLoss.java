@@ -112,6 +112,7 @@ public record SourceLoss(
         .with("roughly", roughly())
         .with("restored", estimated ? key.station() : "")
         .with("removed", canBeSentAgain ? key.source() : "")
+        .with("second_copy", ofMessages ? "" : "folder")
         .with("period", period())
         .withTime("earliest", 1_000 * extent.earliestSeconds())
         .withTime("latest", 1_000 * extent.latestSeconds())

@@ -73,7 +73,7 @@ public final class SourceProblems {
     if (!source.getSummary().hasMessages()) {
       return 0;
     }
-    long dropped = source.getSummary().getMessages().getDropped();
+    long dropped = source.getSummary().getMessages().getDropped() + source.getForgottenDrops();
     return Math.max(0, dropped - source.getRows().getRecovered()) + source.getRefusedMessages();
   }
 

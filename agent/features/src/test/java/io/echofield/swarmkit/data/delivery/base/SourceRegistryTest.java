@@ -166,6 +166,26 @@ class SourceRegistryTest {
     assertThat(registry.get(KEY).getSummary().getMessages().getDropped()).isEqualTo(16);
   }
 
+  private long droppedAfter(long... reports) {
+    for (long dropped : reports) {
+      SourceReport.Builder report = SourceReport.newBuilder();
+      report.getSummaryBuilder().getMessagesBuilder().setDropped(dropped);
+      assertThat(registry.recordReport(KEY, report.build())).isTrue();
+    }
+    return registry.get(KEY).getSummary().getMessages().getDropped()
+        + registry.get(KEY).getForgottenDrops();
+  }
+
+  @Test
+  void droppedMessagesOutliveTheStationsMemoryAndCountOnce() {
+    assertThat(droppedAfter(10, 4, 2, 12)).as("after late reports").isEqualTo(12);
+    assertThat(droppedAfter(5, 5, 20)).as("after a restore").isEqualTo(27);
+    registry.onStationRemoved(KEY);
+    assertThat(droppedAfter(20)).as("after it has joined again").isEqualTo(27);
+    registry.onStationRemoved(KEY);
+    assertThat(droppedAfter(0, 1)).as("after a reinstallation").isEqualTo(28);
+  }
+
   @Test
   void removedSourcesLeaveRoomForANewOne() {
     for (int i = 0; i < 4 * SourceKey.PER_STATION_MAX; i++) {

@@ -74,6 +74,21 @@ class ForgottenLossesTest extends SourceStory {
   }
 
   @Test
+  void aRestoredStationAddsItsNewLossesAlsoIfItsBackupHadOne() {
+    lose("a");
+    Runnable backup = sim.state.backUp();
+    lose("b", "c");
+    restoreStation(backup);
+    sim.run(600);
+    assertThat(lossesOnBase()).containsExactly("DELETED 3 1..3");
+
+    lose("d", "e");
+    assertThat(lossesOnBase()).containsExactly("DELETED 5 1..5");
+    lose("f");
+    assertThat(lossesOnBase()).containsExactly("DELETED 6 1..6");
+  }
+
+  @Test
   void whatARestoredStationCountsAgainIsLostOnce() {
     letWait("a");
     Runnable backup = sim.state.backUp();
