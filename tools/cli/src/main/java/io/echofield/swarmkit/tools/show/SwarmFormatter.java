@@ -23,6 +23,7 @@ import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.LockedOut;
 import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.Reconnection;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.feature.encryption.EncryptionState;
 import io.echofield.swarmkit.feature.retention.RetentionState;
 import java.nio.file.Path;
@@ -357,6 +358,29 @@ public final class SwarmFormatter {
             "it takes no more orders, and drops the shared rules and schedules.",
             "To undo that, somebody must log in there and join again.")
         .toList();
+  }
+
+  /** Names the data that a station has not delivered; empty if none waits. */
+  public static List<String> backlogWarning(String station, List<SourceRow> sources) {
+    List<String> waiting =
+        sources.stream()
+            .filter(row -> row.node().equals(station) && row.waiting().orElse(0L) > 0)
+            .map(
+                row ->
+                    "  "
+                        + row.source()
+                        + ": "
+                        + Plural.of(
+                            row.waiting().orElseThrow(),
+                            row.waitingFiles().isPresent() ? "file" : "message"))
+            .toList();
+    return waiting.isEmpty()
+        ? List.of()
+        : new Lines()
+            .add(station + " had not delivered this data at its last report:")
+            .addAll(waiting)
+            .add("It is lost unless a carrier has it, or the machine joins again with its disk.")
+            .toList();
   }
 
   /** Reports that a member was removed, and which invitations were withdrawn as a result. */

@@ -181,7 +181,7 @@ public final class InviteCommands {
       if (globals.isDryRun()) {
         return DryRun.print(globals, "remove " + oldNode + " and invite " + newNode);
       }
-      RemovalPrompt.confirm(globals, request("swarm.members"), oldNode);
+      RemovalPrompt.confirm(globals, this::request, oldNode);
 
       return printInvitation(
           globals,

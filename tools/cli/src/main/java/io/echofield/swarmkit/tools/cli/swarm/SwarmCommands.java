@@ -67,7 +67,7 @@ public final class SwarmCommands {
         "link. If the machine has the authority key, everything it shared and ordered stays valid,",
         "including entries that have not arrived here yet. Only a join on that machine"
             + " undoes a removal, so at a",
-        "terminal the command asks first if the machine is reachable."
+        "terminal the command asks first if the machine is reachable or has undelivered data."
       },
       footer = {"  echofield swarm remove van-1", "  echofield swarm remove base --stolen"})
   public static final class Remove extends Subcommand {
@@ -84,7 +84,7 @@ public final class SwarmCommands {
 
     @Override
     public Integer call() {
-      RemovalPrompt.confirm(globals, request("swarm.members"), node);
+      RemovalPrompt.confirm(globals, this::request, node);
       return request("swarm.remove")
           .with("node", node)
           .withIf(stolen, "stolen", true)

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.feature.transfer.answers.FileList;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.it.harness.Lab;
 import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,6 +100,23 @@ class CollectLossIT {
 
     assertThat(fleet.type("ack station camera-former-disk").out()).contains("Ended");
     await(TIMEOUT).until(() -> sources(BASE).isEmpty());
+  }
+
+  @Test
+  void theRemovalOfAStationNamesTheFilesThatStillWait() throws Exception {
+    fleet.stop(STATION);
+    Path config = fleet.file(STATION, "config.yaml");
+    Files.writeString(config, Files.readString(config).replace("settle: 1s", "settle: 1h"));
+    Files.writeString(folder.resolve("camera/1.jpg"), "1");
+    fleet.start(STATION);
+    await(TIMEOUT)
+        .until(() -> sources(BASE).stream().anyMatch(row -> row.waiting().orElse(0L) > 0));
+    fleet.stop(STATION);
+
+    assertThat(fleet.type(BASE, "swarm remove station", Optional.of("n")).exit()).isNotZero();
+    Lab.Result removed = fleet.type("swarm remove station --yes");
+    assertThat(removed.exit()).isZero();
+    assertThat(removed.err()).contains("camera: 1 file");
   }
 
   private void loseDuringAnOutage(String name) throws Exception {
