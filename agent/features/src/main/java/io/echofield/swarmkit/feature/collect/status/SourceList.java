@@ -178,6 +178,8 @@ public final class SourceList {
     return Documents.unlessEmpty(
         Stream.concat(
                 problems.stream()
+                    // The end of the row has the number.
+                    .filter(kind -> kind != CollectReading.DROPPED || droppedText(source).isEmpty())
                     .map(
                         kind ->
                             kind.text() + (kind == CollectReading.UNSENDABLE ? unsendable : "")),

@@ -276,7 +276,7 @@ class CollectStatusTest {
 
   @Test
   void droppedMessagesStayInTheRowAlsoForThirtyDaysAfterARemoval() {
-    KnownSource.Builder source = report("van");
+    KnownSource.Builder source = report("van", SourceFault.Kind.DROPPED);
     source.getSummaryBuilder().clearWaitingFiles().getMessagesBuilder().setDropped(16);
     LongFunction<List<String>> texts =
         days ->
@@ -286,7 +286,7 @@ class CollectStatusTest {
                 .toList();
     assertThat(texts.apply(99)).containsExactly("nothing waits; dropped 16 messages");
 
-    source.setRetired(true);
+    source.setRetired(true).getSummaryBuilder().clearFaults();
     assertThat(texts.apply(29))
         .containsExactly("the source was removed or renamed; dropped 16 messages");
     assertThat(texts.apply(30)).isEmpty();
