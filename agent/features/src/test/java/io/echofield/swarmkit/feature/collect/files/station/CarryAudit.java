@@ -26,7 +26,6 @@ final class CarryAudit {
           new SourceAudit(station.fromOutside(), base, () -> sim.base.receivedSources());
       audit.confirmedByLostDisk =
           () -> lostByBase.getOrDefault(station.self.roster.base(), List.of());
-      audit.keepsRegistry = sim.keepsRegistry;
       station.afterStep = audit.folder::onAgentStep;
       auditByStation.put(station, audit);
     }

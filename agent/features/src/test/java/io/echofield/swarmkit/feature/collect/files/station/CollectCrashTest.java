@@ -78,7 +78,6 @@ class CollectCrashTest {
     sim.afterStep = this::afterStep;
     sim.afterReport = audit::requireTrueRow;
     sim.keepsRegistry = SourceAudit.keepsRegistry(seed);
-    audit.keepsRegistry = sim.keepsRegistry;
     sim.lossy = sim.random.nextBoolean();
     addEvents(hardship);
     try {

@@ -26,9 +26,6 @@ final class SourceAudit {
   /** What a lost disk had on whose receipts the station may still rely. */
   Supplier<List<Copy>> confirmedByLostDisk = List::of;
 
-  /** Whether the base remembers the losses that it was told before a restart. */
-  boolean keepsRegistry;
-
   private final AuditedStation station;
   private final BaseCopies base;
   private final Supplier<List<KnownSource>> registry;
@@ -138,7 +135,7 @@ final class SourceAudit {
             .toList();
     // A restored station may count once more what the base remembers as taken by its own restore.
     long twice =
-        keepsRegistry && folder.wasAgentRestored()
+        folder.wasAgentRestored()
             ? possible.stream().filter(file -> isIn(inDoubt, file, file.content)).count()
             : 0;
     bounds.add(hardship, certain.size(), lostFiles(), possible.size());
