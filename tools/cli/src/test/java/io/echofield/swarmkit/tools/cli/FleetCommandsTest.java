@@ -435,10 +435,12 @@ class FleetCommandsTest {
     agent.answers(
         call.replaceFirst(" .*", ""), "{\"schema\":\"x\",\"node\":\"van-1\",\"name\":\"home\"}");
     assertThat(agent.run(words.split(" "))).isZero();
-    assertThat(agent.asked).containsExactly(call);
+    List<String> calls =
+        words.startsWith("swarm remove") ? List.of("file.list {}", call) : List.of(call);
+    assertThat(agent.asked).containsExactlyElementsOf(calls);
     if (!words.endsWith("list")) {
       assertThat(agent.run((words + " --dry-run").split(" "))).isZero();
-      assertThat(agent.asked).hasSize(1);
+      assertThat(agent.asked).containsExactlyElementsOf(calls);
     }
   }
 
@@ -450,7 +452,7 @@ class FleetCommandsTest {
             .formatted(Instant.now().plus(Duration.ofHours(24)))
             .replace("{\"schema\"", "{\"removed\":\"van-1\",\"tasks_moved\":2,\"schema\""));
     assertThat(agent.run("swarm", "replace", "van-1", "van-2")).isZero();
-    assertThat(agent.asked).containsExactly("swarm.replace {old=van-1, new=van-2}");
+    assertThat(agent.asked).containsExactly("file.list {}", "swarm.replace {old=van-1, new=van-2}");
     assertThat(agent.out()).isEqualTo("echofield join " + CODE + "\n");
     assertThat(agent.err()).contains("van-1 is no longer a member; 2 open tasks moved to van-2.");
   }
