@@ -109,9 +109,12 @@ final class Client implements AutoCloseable {
     return paho.publish(topic, message);
   }
 
-  /** Publishes at QoS 0. */
+  /**
+   * Queues a message at QoS 0. Paho never completes the token of such a message if the broker
+   * disconnects just after it was written, so this does not wait.
+   */
   void send(String topic, String text) throws MqttException {
-    paho.publish(topic, bytes(text), 0, false).waitForCompletion(WAIT_MILLIS);
+    paho.publish(topic, bytes(text), 0, false);
   }
 
   /** Returns the SUBACK's reason code. */
