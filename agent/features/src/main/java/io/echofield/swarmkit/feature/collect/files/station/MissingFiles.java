@@ -122,6 +122,8 @@ final class MissingFiles {
             .withDelivered(earlier.delivered().asRenamed(), earlier.homePiece());
     if (!overwritten) {
       add(key, file);
+      // The new file's record is about to overwrite the only other one.
+      syncRename();
     } else if (matters(file)) {
       renames.add(new RenameDetector.Sought(key, file, clock.getAsLong()));
     }
@@ -172,14 +174,18 @@ final class MissingFiles {
             : inherit(path, file, earlier, sought.file().changedMillis());
     // After a crash, two records are merged again, but without one the file's past would be lost.
     index.put(FileIndex.Key.of(path), renamed);
-    if (renamesSinceScan++ < SYNCED_RENAMES_MAX) {
-      index.sync();
-    }
+    syncRename();
     renames.remove(sought.key());
     index.remove(sought.key());
     offered.onRenamed(sought.key(), FileIndex.Key.of(path), earlier);
     // A crash within an earlier rename may have left a second record.
     return recognise(path, renamed);
+  }
+
+  private void syncRename() {
+    if (renamesSinceScan++ < SYNCED_RENAMES_MAX) {
+      index.sync();
+    }
   }
 
   private TrackedFile inherit(

@@ -5,12 +5,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which files that leave a station count as lost, and which do not. */
 class MissingFilesTest extends SourceStory {
+  @ParameterizedTest(name = "after {0} changes")
+  @MethodSource("crashPoints")
+  void aPowerCutWithinARotationMakesNoLossOfADeliveredLog(int changes) {
+    for (int round = 0; round < 8; round++) {
+      take("log.1", "log");
+      reconnect();
+      sim.linkUp = false;
+      sim.station.stop(false);
+      sim.folder.move("log.1", "log.2");
+      sim.folder.move("log", "log.1");
+      take("log");
+      sim.station.crashAfter(changes, true);
+      sim.run(120);
+      sim.station.crashAfter(-1, false);
+      Stream.of("log.1", "log.2").forEach(sim::remove);
+      reconnect();
+      sim.remove("log");
+      sim.run(120);
+    }
+    assertThat(losses()).isEmpty();
+  }
+
+  static IntStream crashPoints() {
+    return IntStream.range(12, 20);
+  }
+
   /** Lets the base store what is ready, and cuts the link before its receipt. */
   private void deliverWithoutReceipt() {
     sim.beforeDownload = () -> sim.linkUp = false;
