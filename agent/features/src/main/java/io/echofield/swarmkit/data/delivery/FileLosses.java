@@ -35,6 +35,7 @@ public final class FileLosses {
             .setFiles(one.getFiles() + other.getFiles())
             .setEarliest(Math.min(one.getEarliest(), other.getEarliest()))
             .setLatest(Math.max(one.getLatest(), other.getLatest()))
+            .setDoubtful(one.getDoubtful() + other.getDoubtful())
             .setEstimated(one.getEstimated() || other.getEstimated())
             .build();
   }
@@ -50,9 +51,14 @@ public final class FileLosses {
                     && later.getLatest() >= earlier.getLatest());
   }
 
-  /** Whether two losses may have files in common. */
+  /** Whether two losses of one cause may have files in common. */
   public static boolean overlap(FileLoss one, FileLoss other) {
-    return isSameCount(one, other)
+    return one.getCause() == other.getCause() && mayShare(one, other);
+  }
+
+  /** Like {@link #overlap}, for any causes. */
+  public static boolean mayShare(FileLoss one, FileLoss other) {
+    return one.getRecord() == other.getRecord()
         && one.getEarliest() <= other.getLatest()
         && other.getEarliest() <= one.getLatest();
   }

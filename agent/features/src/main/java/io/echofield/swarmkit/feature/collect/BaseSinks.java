@@ -89,7 +89,13 @@ final class BaseSinks {
 
   private SinkRunner startFiles() {
     FileTree tree = collectedTree();
-    Sink sink = new FileSink(tree, environment::quotaBytes, registry(), LinkThread::monoMillis);
+    Sink sink =
+        new FileSink(
+            tree,
+            RealFileTree.creating(environment.arrivalsFolder()),
+            environment::quotaBytes,
+            registry(),
+            LinkThread::monoMillis);
     return new SinkRunner("collect-receiver", tree, DISK_HANGS, exchangeWith(sink));
   }
 

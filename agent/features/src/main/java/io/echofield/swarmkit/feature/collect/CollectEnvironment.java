@@ -149,6 +149,11 @@ final class CollectEnvironment implements NoteSender {
     return node.dataDir().resolve(CollectModule.REGISTRY_FILE);
   }
 
+  /** Returns the folder in which the base records which files have arrived. */
+  Path arrivalsFolder() {
+    return node.dataDir().resolve("collected-files");
+  }
+
   /** Returns the folder in which the base records which messages it has published. */
   Path positionsFolder() {
     return node.dataDir().resolve("collected-messages");

@@ -32,6 +32,9 @@ public final class ReportedSummaries {
             .clearFaults()
             .clearLosses()
             .setTooLarge(SourceFaults.printable(summary.getTooLarge()));
+    if (summary.hasUnknownPieces()) {
+      shown.getUnknownPiecesBuilder().clearFiles();
+    }
     if (summary.hasMessages()) {
       shown
           .getMessagesBuilder()
@@ -76,6 +79,7 @@ public final class ReportedSummaries {
     long earliest = Math.max(0, Math.min(EPOCH_SECONDS_MAX, loss.getEarliest()));
     return loss.toBuilder()
         .setFiles(Math.min(FILES_MAX, loss.getFiles()))
+        .setDoubtful(Math.max(0, Math.min(FILES_MAX, loss.getDoubtful())))
         .setEarliest(earliest)
         .setLatest(Math.max(earliest, Math.min(EPOCH_SECONDS_MAX, loss.getLatest())))
         .build();

@@ -69,6 +69,9 @@ public interface Sink extends AutoCloseable {
   boolean unload(SourceKey key, Parcel parcel, Optional<Manifest.Content> content)
       throws IOException;
 
+  /** Takes note that a carrier has no parcel of a source left. */
+  default void onUnloadedAll(SourceKey key) {}
+
   /**
    * Returns the receipt for all that is stored of a source; empty while the disk cannot be read.
    */

@@ -136,7 +136,8 @@ public final class SinkExchange implements AutoCloseable {
 
   /** Called when a carrier has no parcel of a source left. */
   public void onUnloadedAll(SourceKey key) {
-    Optional.ofNullable(retiring.remove(key)).ifPresent(last -> retire(key, last));
+    Optional.ofNullable(retiring.remove(key))
+        .ifPresentOrElse(last -> retire(key, last), () -> sink.onUnloadedAll(key));
     registry.saveIfUrgent();
   }
 

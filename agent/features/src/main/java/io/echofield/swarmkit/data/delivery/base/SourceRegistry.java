@@ -20,6 +20,7 @@ import io.echofield.swarmkit.wire.collect.Retraction;
 import io.echofield.swarmkit.wire.collect.RowStatus;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
+import io.echofield.swarmkit.wire.collect.Unreturned;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -295,6 +296,14 @@ public final class SourceRegistry {
             .build());
   }
 
+  public synchronized void recordForgetful(SourceKey key) {
+    put(edit(key).setForgetful(true).build());
+  }
+
+  public synchronized void recordUnreturned(SourceKey key, Unreturned files) {
+    put(edit(key).setUnreturned(files).build());
+  }
+
   public synchronized void recordArrival(SourceKey key, long files, long bytes) {
     KnownSource.Builder known = edit(key);
 
@@ -367,6 +376,8 @@ public final class SourceRegistry {
             .setStation(key.station())
             .setSource(key.source())
             .setRetired(true)
+            .setForgetful(true)
+            .setUnreturned(before.getUnreturned())
             .setSummary(SourceSummary.getDefaultInstance());
     ToldLosses.follow(known, before);
     if (before.getSummary().hasMessages()) {
@@ -406,6 +417,8 @@ public final class SourceRegistry {
     if (!before.getSummary().getLossesList().equals(known.getSummary().getLossesList())
         || before.getForgottenDrops() != known.getForgottenDrops()
         || !before.getLacking().equals(known.getLacking())
+        || before.getForgetful() != known.getForgetful()
+        || !before.getUnreturned().equals(known.getUnreturned())
         || !before.getLostHashesList().equals(known.getLostHashesList())
         || before.getFoundFiles() != known.getFoundFiles()
         || ReportedSummaries.isOutOfStep(before) != ReportedSummaries.isOutOfStep(known)) {

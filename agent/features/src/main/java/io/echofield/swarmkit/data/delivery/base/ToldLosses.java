@@ -31,13 +31,63 @@ public final class ToldLosses {
     List<CountedLoss> losses = withoutOverlaps(all(known));
     losses.replaceAll(told -> told.getSharedFiles() > 0 ? unshared(told, known) : told);
     losses.replaceAll(told -> mayBeCountedAgain(told.getLoss(), known) ? asEstimate(told) : told);
+    countOnce(losses, known);
     if (known.hasLacking()) {
       losses.add(CountedLoss.newBuilder().setLoss(known.getLacking()).build());
     }
+    addUnreturned(losses, known.getUnreturned().getLoss());
     for (CountedLoss told : losses) {
       sums.merge(told.getLoss().getCause(), told, ToldLosses::sum);
     }
     return sums.values();
+  }
+
+  /**
+   * A restored source counts delivered files as deleted if the receiver has lost them. This takes
+   * them out of the losses that it has forgotten.
+   */
+  private static void countOnce(List<CountedLoss> losses, KnownSourceOrBuilder known) {
+    long taken = 0;
+    for (int i = 0; i < losses.size(); i++) {
+      FileLoss loss = losses.get(i).getLoss();
+      long doubtful =
+          losses.stream()
+              .filter(
+                  other -> isDeleted(other.getLoss()) && FileLosses.mayShare(other.getLoss(), loss))
+              .mapToLong(
+                  other -> Math.max(0, other.getLoss().getDoubtful() - other.getFoundFiles()))
+              .sum();
+      long reported =
+          known.getSummary().getLossesList().stream()
+              .filter(other -> FileLosses.overlap(other, loss))
+              .mapToLong(FileLoss::getFiles)
+              .sum();
+      long twice =
+          Math.min(
+              loss.getFiles() - reported,
+              Math.max(doubtful, known.getUnreturned().getDeletedHashesCount()) - taken);
+      if (!isDeleted(loss) && twice > 0) {
+        losses.set(i, withFiles(loss, loss.getFiles() - twice));
+        taken += twice;
+      }
+    }
+  }
+
+  /** Adds the files by which the receiver's own count exceeds that of the source. */
+  private static void addUnreturned(List<CountedLoss> losses, FileLoss unreturned) {
+    long counted =
+        losses.stream()
+            .map(CountedLoss::getLoss)
+            .filter(loss -> !isDeleted(loss))
+            .mapToLong(FileLoss::getFiles)
+            .sum();
+    if (unreturned.getFiles() > counted) {
+      losses.add(withFiles(unreturned, unreturned.getFiles() - counted));
+    }
+  }
+
+  private static CountedLoss withFiles(FileLoss loss, long files) {
+    return CountedLoss.newBuilder().setLoss(loss.toBuilder().setFiles(files)).build();
   }
 
   /** Returns the part of a forgotten loss that its restored station does not count. */

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  * <p>Old ranges are joined to bound the size, so a cut through one of them gives an estimate.
  */
 public final class DeliveredRanges {
+  /** This many ranges fit into a note, beside its lost hashes or its failures. */
+  public static final int IN_NOTE_MAX = 24;
+
   private final NavigableSet<DeliveredRange> ranges =
       new TreeSet<>(
           Comparator.comparingInt(DeliveredRange::getBranch)
@@ -28,19 +31,25 @@ public final class DeliveredRanges {
   }
 
   public void add(int branch, long piece, FileLoss files) {
-    DeliveredRange range =
+    add(
         DeliveredRange.newBuilder()
             .setBranch(branch)
             .setFirst(piece)
             .setLast(piece)
             .setFiles(files)
-            .build();
+            .build());
+  }
+
+  public void add(DeliveredRange range) {
     DeliveredRange before = ranges.floor(range);
-    if (before != null && before.getBranch() == branch && before.getLast() >= piece) {
+    if (before != null
+        && before.getBranch() == range.getBranch()
+        && before.getLast() >= range.getFirst()) {
       ranges.remove(before);
-      range = join(before, range);
+      ranges.add(join(before, range));
+    } else {
+      ranges.add(range);
     }
-    ranges.add(range);
   }
 
   private static DeliveredRange join(DeliveredRange first, DeliveredRange second) {

@@ -108,6 +108,8 @@ public record CollectStatus(
                   .setLastArrival(stored.getLastArrival())
                   .setFoundFiles(stored.getFoundFiles())
                   .addAllForgotten(stored.getForgottenList())
+                  .setForgottenDrops(stored.getForgottenDrops())
+                  .setUnreturned(stored.getUnreturned())
                   .setRows(stored.getRows())
                   .build());
     }

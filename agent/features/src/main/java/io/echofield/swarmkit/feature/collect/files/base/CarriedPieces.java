@@ -42,6 +42,7 @@ final class CarriedPieces {
   private final Map<ByteString, Attempt> keptById = new HashMap<>();
   private long confirmedNumber;
   private boolean isOutdated;
+  private boolean isCurrent;
 
   /** Why pieces stay on their carrier while later ones pass. */
   private Optional<NoRoomException> noRoom = Optional.empty();
@@ -65,6 +66,10 @@ final class CarriedPieces {
     backlog.onReport(report, parcel.loadedMillis());
     confirmedNumber = report.getConfirmed().getNumber();
     isOutdated = outdated;
+    isCurrent = !outdated;
+    if (isCurrent) {
+      store.arrived(key).onReport(report);
+    }
     long position = store.inbox(key).position().getNumber();
     // A source that is behind has unconfirmed pieces, unless it has forgotten them.
     boolean hasForgotten = confirmedNumber < position && report.getSummary().getWaitingFiles() == 0;
@@ -74,6 +79,13 @@ final class CarriedPieces {
                 || reliesOnFailedPiece(report)
                 || store.contradicts(key, report.getConfirmed())))) {
       registry.recordOutOfStep(key);
+    }
+  }
+
+  /** Counts what the collected folder has lost, if the source's latest backlog is known. */
+  void countUnreturned() throws IOException {
+    if (isCurrent) {
+      store.arrived(key).countUnreturned();
     }
   }
 

@@ -22,6 +22,7 @@ import io.echofield.swarmkit.wire.collect.PieceHeader;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.SourceReport;
+import io.echofield.swarmkit.wire.collect.UnknownPieces;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -34,18 +35,22 @@ import java.util.function.Supplier;
 public final class FileSink implements Sink {
 
   private final FileTree tree;
+  private final FileTree arrivalLogs;
   private final PieceStore store;
   private final SourceRegistry registry;
   private final LongSupplier clock;
   private final Map<SourceKey, CarriedPieces> carriedBySource = new HashMap<>();
 
+  /** {@code tree} is the collected folder, and {@code arrivalLogs} a part of the data folder. */
   public FileSink(
       FileTree tree,
+      FileTree arrivalLogs,
       Supplier<Optional<Long>> quotaBytes,
       SourceRegistry registry,
       LongSupplier clock) {
     this.tree = tree;
-    this.store = new PieceStore(tree, quotaBytes, registry, clock);
+    this.arrivalLogs = arrivalLogs;
+    this.store = new PieceStore(tree, arrivalLogs, quotaBytes, registry, clock);
     this.registry = registry;
     this.clock = clock;
   }
@@ -75,9 +80,13 @@ public final class FileSink implements Sink {
       SourceKey key, SourceReport report, Fetcher fetcher) throws IOException {
     PieceOffer offer = report.getOffer();
     takeNoteOf(key, report);
+    store.arrived(key).onReport(report);
     if (report.getSummary().getWaitingFiles() == 0
         && !report.getConfirmed().equals(store.inbox(key).position())) {
       registry.recordOutOfStep(key);
+    }
+    if (!report.hasOffer() && report.getConfirmed().equals(store.inbox(key).position())) {
+      store.arrived(key).countUnreturned();
     }
     if (!report.hasOffer()
         && report.getSummary().getWaitingFiles() == 0
@@ -184,9 +193,17 @@ public final class FileSink implements Sink {
   }
 
   private CollectNote.Builder note(SourceKey key, PieceReceipt.Builder receipt) {
+    KnownSource known = registry.get(key);
+    UnknownPieces asked = known.getSummary().getUnknownPieces();
+    try {
+      if (known.getSummary().hasUnknownPieces() && !asked.getResending()) {
+        receipt.setUnknownPieces(store.arrived(key).describe(asked));
+      }
+    } catch (IOException e) {
+      // The source asks again.
+    }
     return CollectNote.newBuilder()
-        .setReceipt(
-            receipt.setReusesContent(true).setFoundFiles(registry.get(key).getFoundFiles()));
+        .setReceipt(receipt.setReusesContent(true).setFoundFiles(known.getFoundFiles()));
   }
 
   @Override
@@ -200,6 +217,7 @@ public final class FileSink implements Sink {
     try {
       carried(key).onReport(report, parcel, outdated);
       takeNoteOf(key, report);
+      carried(key).countUnreturned();
       return !store.inbox(key).position().equals(report.getConfirmed())
           || ReportedSummaries.isOutOfStep(registry.get(key));
     } catch (IOException e) {
@@ -222,6 +240,15 @@ public final class FileSink implements Sink {
   @Override
   public boolean unload(SourceKey key, Parcel parcel, Optional<Manifest.Content> content) {
     return carried(key).unload(parcel, content);
+  }
+
+  @Override
+  public void onUnloadedAll(SourceKey key) {
+    try {
+      carried(key).countUnreturned();
+    } catch (IOException e) {
+      store.recordError(key, e);
+    }
   }
 
   @Override
@@ -267,6 +294,15 @@ public final class FileSink implements Sink {
       store.forget(key);
     } catch (IOException e) {
       // The partial data stays, and still counts towards the station's quota.
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      arrivalLogs.close();
+    } catch (IOException e) {
+      // An open folder holds no unwritten data.
     }
   }
 }

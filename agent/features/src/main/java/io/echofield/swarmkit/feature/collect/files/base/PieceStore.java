@@ -53,9 +53,11 @@ final class PieceStore {
   private static final int REFUSALS_MAX = 32;
 
   private final FileTree tree;
+  private final FileTree arrivalLogs;
   private final Supplier<Optional<Long>> quotaBytes;
   private final SourceRegistry registry;
   private final LongSupplier clock;
+  private final Map<SourceKey, ArrivedFiles> arrivedBySource = new HashMap<>();
   private final Set<SourceKey> syncedSources = new HashSet<>();
   private final Map<String, StationQuota> quotaByStation = new HashMap<>();
   private final Map<SourceKey, NavigableMap<Long, String>> refusalsBySource = new HashMap<>();
@@ -68,10 +70,12 @@ final class PieceStore {
 
   PieceStore(
       FileTree tree,
+      FileTree arrivalLogs,
       Supplier<Optional<Long>> quotaBytes,
       SourceRegistry registry,
       LongSupplier clock) {
     this.tree = tree;
+    this.arrivalLogs = arrivalLogs;
     this.quotaBytes = quotaBytes;
     this.registry = registry;
     this.clock = clock;
@@ -83,6 +87,12 @@ final class PieceStore {
 
   LostFileFinder lostFiles(SourceKey key) {
     return new LostFileFinder(key, inbox(key), registry);
+  }
+
+  ArrivedFiles arrived(SourceKey key) {
+    return arrivedBySource.computeIfAbsent(
+        key,
+        unused -> new ArrivedFiles(key, new ArrivalLog(arrivalLogs, key), inbox(key), registry));
   }
 
   StationQuota quota(SourceKey key) {
@@ -266,7 +276,7 @@ final class PieceStore {
             .mapToObj(header::getSegments)
             .toList();
     PieceRecord record = PieceLog.recordOf(offer, header, stored);
-    advance(key, offer, record, failures);
+    advance(key, offer, record, stored, failures);
     if (wasSalvaged) {
       tree.delete(inbox(key).partialPath());
     } else {
@@ -303,6 +313,8 @@ final class PieceStore {
     List<FileSegment> present =
         header.getSegmentsList().stream().filter(segment -> !missing.contains(segment)).toList();
     PieceRecord record = PieceLog.recordOf(offer, header, present);
+    long position = inbox(key).position().getNumber();
+    arrived(key).add(position, position, present);
     salvaged(key).add(record);
     registry.recordArrival(
         key,
@@ -373,11 +385,16 @@ final class PieceStore {
         key,
         next,
         record,
+        List.of(),
         List.of(failure.setFirst(record.getNumber()).setLast(record.getNumber()).build()));
   }
 
   private void advance(
-      SourceKey key, PieceOffer offer, PieceRecord record, List<PieceFailure> failures)
+      SourceKey key,
+      PieceOffer offer,
+      PieceRecord record,
+      List<FileSegment> stored,
+      List<PieceFailure> failures)
       throws IOException {
     for (PieceFailure failure : failures) {
       quota(key).chargeFile(0);
@@ -390,12 +407,14 @@ final class PieceStore {
       }
     }
     passed(key).add(record);
+    arrived(key).add(offer.getAfter().getNumber(), record.getNumber(), stored);
     inbox(key).advanceTo(PieceFormat.positionOf(offer));
   }
 
   void forget(SourceKey key) throws IOException {
     refusalsBySource.remove(key);
     syncedSources.remove(key);
+    arrivedBySource.remove(key);
     inbox(key).deletePartialData();
   }
 

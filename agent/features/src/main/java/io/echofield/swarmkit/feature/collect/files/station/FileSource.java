@@ -204,7 +204,8 @@ public final class FileSource implements Source, AutoCloseable {
   }
 
   private long receiptNeededMillis(SourceSummary summary) {
-    if (summary.getWaitingFiles() == 0 && exchange.reported().getWaitingFiles() > 0) {
+    if ((summary.getWaitingFiles() == 0 && exchange.reported().getWaitingFiles() > 0)
+        || !summary.getUnknownPieces().equals(exchange.reported().getUnknownPieces())) {
       return stream.now();
     }
     // Files are deleted only on a new receipt, because the base may have been restored meanwhile.
@@ -257,7 +258,10 @@ public final class FileSource implements Source, AutoCloseable {
   @Override
   public CollectNote carriedReport(Author base) throws IOException {
     prepare(base);
-    boolean awaitsReceipt = chain.hasDataToSend() || stream.nextDeleteMillis() != Long.MAX_VALUE;
+    boolean awaitsReceipt =
+        chain.hasDataToSend()
+            || stream.nextDeleteMillis() != Long.MAX_VALUE
+            || summary().hasUnknownPieces();
     SourceReport report =
         report()
             .addAllLostHashes(stream.lostHashes())

@@ -166,6 +166,10 @@ final class FolderStream implements Closeable {
     FolderBacklog backlog = backlog();
     SourceSummary.Builder summary = backlog.summary().addAllFaults(tracker.faults());
     files.losses().describe(summary);
+    files
+        .losses()
+        .unknownPieces(backlog.nowMillis() - backlog.waitedMillis())
+        .ifPresent(summary::setUnknownPieces);
     if (chain.waitsForRoom()) {
       chain.describeTooLarge(summary);
     } else if (files.lossDetector().waitingOnAbsentDisks() > 0) {

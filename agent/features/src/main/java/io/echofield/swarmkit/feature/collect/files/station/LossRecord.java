@@ -8,6 +8,7 @@ import io.echofield.swarmkit.wire.collect.DepartedFiles;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import io.echofield.swarmkit.wire.collect.StreamFork;
+import io.echofield.swarmkit.wire.collect.UnknownPieces;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -111,7 +112,7 @@ final class LossRecord {
   private void addDeleted(FileIndex.Key key, TrackedFile gone, FileLoss.Builder one) {
     boolean precedesRestore =
         state.getRestoredClock() > 0 && gone.waitingSinceMillis() <= state.getRestoredClock();
-    one.setEstimated(precedesRestore);
+    one.setEstimated(precedesRestore).setDoubtful(precedesRestore ? 1 : 0);
     if (hasReceipt) {
       state.addLosses(one);
     } else {
@@ -147,7 +148,10 @@ final class LossRecord {
    */
   void onStationRestored(long nowMillis) {
     if (state.hasMissingAtStart()) {
-      state.getMissingAtStartBuilder().setEstimated(true);
+      state
+          .getMissingAtStartBuilder()
+          .setEstimated(true)
+          .setDoubtful(state.getMissingAtStart().getFiles());
     }
     state.addAllLostHashes(state.getHashesAtStartList()).clearHashesAtStart();
     state.setRestoredClock(nowMillis);
@@ -170,6 +174,41 @@ final class LossRecord {
     if (state.hasMissingAtStart() || state.getFoundFiles() != foundFiles) {
       state.addLosses(state.getMissingAtStart()).clearMissingAtStart().clearHashesAtStart();
       state.setFoundFiles(foundFiles);
+      save();
+    }
+  }
+
+  /**
+   * Takes note that the present branch begins with pieces which the station has forgotten. Only the
+   * receiver knows their files.
+   */
+  void onUnknownPieces(long first, long last, long nowMillis) {
+    state.getUnknownPiecesBuilder().setBranch(branch()).setFirst(first).setLast(last);
+    state.setUnknownClock(nowMillis);
+    save();
+  }
+
+  /** Returns the question for the receiver, if there is one. */
+  Optional<UnknownPieces> unknownPieces(long oldestWaitingMillis) {
+    boolean isResending = oldestWaitingMillis <= state.getUnknownClock();
+    return Optional.of(state.getUnknownPieces().toBuilder().setResending(isResending).build())
+        .filter(pieces -> state.hasUnknownPieces());
+  }
+
+  /**
+   * Counts the files of the unknown pieces as delivered and gone, if this is the awaited answer.
+   */
+  void adopt(UnknownPieces answer) {
+    UnknownPieces asked = state.getUnknownPieces();
+    if (state.hasUnknownPieces() && answer.toBuilder().clearFiles().build().equals(asked)) {
+      answer.getFilesList().stream()
+          .limit(DeliveredRanges.IN_NOTE_MAX)
+          .filter(
+              range -> asked.getFirst() <= range.getFirst() && range.getLast() <= asked.getLast())
+          .map(range -> withCause(range, FileLoss.Cause.NONE))
+          .forEach(
+              range -> ranges.add(range.toBuilder().setBranch(branchOf(range.getLast())).build()));
+      state.clearUnknownPieces();
       save();
     }
   }
@@ -215,6 +254,7 @@ final class LossRecord {
    * @param isGuess whether the receiver may have some of them nevertheless
    */
   void fork(StreamFork fork, FileLoss.Cause cause, boolean isGuess) {
+    long sharedPiece = lastSharedPiece(fork);
     state.addForks(fork);
     ranges.cutAfter(branch -> lastPiece(branch, branch()));
     ranges.replaceAll(
@@ -234,6 +274,12 @@ final class LossRecord {
           range ->
               isMissing(range) ? giveUp(range) : List.of(range.toBuilder().setBranch(0).build()));
       state.clearForks();
+    }
+    if (state.getUnknownPieces().getFirst() > sharedPiece) {
+      state.clearUnknownPieces();
+    } else if (state.hasUnknownPieces()) {
+      UnknownPieces.Builder unknown = state.getUnknownPiecesBuilder();
+      unknown.setBranch(branch()).setLast(Math.min(unknown.getLast(), sharedPiece));
     }
     save();
   }

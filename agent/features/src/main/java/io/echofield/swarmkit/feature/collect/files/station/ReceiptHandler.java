@@ -109,6 +109,7 @@ final class ReceiptHandler {
     if (!chain.isLastReceiver(receiver)) {
       chain.save(chain.changed().setReceiver(ProtoBytes.proto(receiver.bytes())));
     }
+    files.losses().adopt(receipt.getUnknownPieces());
     files.losses().onReceipt(receipt.getFoundFiles());
     tracker.deleter().ifPresent(FileDeleter::onReceipt);
   }

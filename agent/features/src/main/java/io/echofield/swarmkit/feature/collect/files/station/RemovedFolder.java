@@ -18,9 +18,6 @@ import java.util.function.BiPredicate;
  * receiver must count for itself what a restore has taken.
  */
 public final class RemovedFolder {
-  /** With the lost hashes, this many ranges still fit into a note. */
-  private static final int RANGES_MAX = 24;
-
   private RemovedFolder() {}
 
   /**
@@ -63,11 +60,11 @@ public final class RemovedFolder {
                 && (!isRenamed || file.is(Mark.MISSING))
                 && !counted.test(key, file)) {
               ranges.add(0, file.homePiece(), FileLosses.ofFile(file.seen().modifiedSeconds()));
-              ranges.compact(RANGES_MAX);
+              ranges.compact(DeliveredRanges.IN_NOTE_MAX);
             }
           });
     }
-    ranges.compact(RANGES_MAX);
+    ranges.compact(DeliveredRanges.IN_NOTE_MAX);
     return ranges.all();
   }
 }

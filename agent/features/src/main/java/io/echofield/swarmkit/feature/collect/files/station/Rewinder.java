@@ -90,7 +90,10 @@ final class Rewinder {
     boolean isGuess = fixed.wasUsed() || (branch.isEmpty() && position.getNumber() > 0);
     losses.fork(fork, isSameDisk ? FileLoss.Cause.RESTORED : FileLoss.Cause.FORMER_DISK, isGuess);
     countSkipped(receipt, own);
-    wasOvertaken |= branch.isEmpty() && position.getNumber() > own;
+    if (branch.isEmpty() && position.getNumber() > own) {
+      wasOvertaken = true;
+      losses.onUnknownPieces(own + 1, position.getNumber(), files.clock().getAsLong());
+    }
   }
 
   /**

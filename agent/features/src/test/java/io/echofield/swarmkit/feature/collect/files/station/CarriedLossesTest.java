@@ -2,10 +2,13 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
+import io.echofield.swarmkit.data.delivery.base.ToldLosses;
 import io.echofield.swarmkit.feature.carry.van.SimulatedVan;
 import io.echofield.swarmkit.feature.collect.files.PieceFailures;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
@@ -43,6 +46,44 @@ class CarriedLossesTest {
     sim.drive(van, station, sim.base, station);
 
     assertThat(station.sender.summary().getLossesList()).isEmpty();
+  }
+
+  private void reinstallStationWithOneOfTwoFiles() throws IOException {
+    sim.keepsRegistry = true;
+    station = sim.stations.get(2);
+    station.write("gone", sim.randomBytes(100));
+    station.write("kept", sim.randomBytes(100));
+    sim.drive(van, station, sim.base, station);
+    station.stop(false);
+    station.state.erase();
+    station.folder.remove("gone");
+  }
+
+  @Test
+  void aReinstalledStationLearnsByVanWhatItHadDelivered() throws IOException {
+    reinstallStationWithOneOfTwoFiles();
+    for (int journey = 0; journey < 3; journey++) {
+      sim.drive(van, station, sim.base);
+    }
+    sim.drive(van, station);
+    assertThat(station.sender.summary().hasUnknownPieces()).isFalse();
+
+    station.stream.receipts().accept(sim.base.self.author(), PieceReceipt.getDefaultInstance());
+    assertThat(station.sender.summary().getLossesList())
+        .singleElement()
+        .matches(loss -> loss.getFiles() == 1 && loss.getCause() == FileLoss.Cause.FORMER_DISK);
+  }
+
+  @Test
+  void theBaseCountsWhatBothEndsHaveLostWithTheFirstVan() throws IOException {
+    reinstallStationWithOneOfTwoFiles();
+    sim.base.stop(false);
+    sim.base.collected.erase();
+    sim.drive(van, station, sim.base);
+
+    assertThat(ToldLosses.of(Iterables.getLast(sim.base.receivedSources())))
+        .singleElement()
+        .matches(told -> told.getLoss().getFiles() == 1);
   }
 
   @Test

@@ -40,8 +40,10 @@ final class CarryAudit {
     sim.base.collected.backUp().run();
   }
 
-  void beforeLossOfBase() {
-    auditByStation.values().forEach(SourceAudit::beforeLossOfBase);
+  void beforeLossOfBase(boolean isReplaced) {
+    auditByStation
+        .values()
+        .forEach(audit -> audit.beforeLossOfBase(sim.keepsRegistry && !isReplaced));
     lostByBase
         .computeIfAbsent(sim.base.self.author(), key -> new ArrayList<>())
         .addAll(base.synced());

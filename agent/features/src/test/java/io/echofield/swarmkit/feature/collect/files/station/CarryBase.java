@@ -11,10 +11,12 @@ import io.echofield.swarmkit.wire.collect.KnownSources;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 
 /** A base with a real receiver on a simulated disk. */
 final class CarryBase extends CarryMachine implements Confined<SinkExchange> {
   final SimulatedTree collected = addDisk(sim.random);
+  private final SimulatedTree arrivalLogs = new SimulatedTree(new SplittableRandom(0));
   Optional<Long> quotaBytes = Optional.empty();
   SinkExchange streams;
   private SourceRegistry registry = new SourceRegistry(KnownSources.getDefaultInstance(), sim::now);
@@ -25,11 +27,14 @@ final class CarryBase extends CarryMachine implements Confined<SinkExchange> {
 
   @Override
   void open() {
+    if (!sim.keepsRegistry) {
+      arrivalLogs.erase();
+    }
     List<KnownSource> saved = sim.keepsRegistry ? registry.all() : List.of();
     registry = new SourceRegistry(KnownSources.newBuilder().addAllSources(saved).build(), sim::now);
     streams =
         new SinkExchange(
-            new FileSink(collected, () -> quotaBytes, registry, sim::now),
+            new FileSink(collected, arrivalLogs, () -> quotaBytes, registry, sim::now),
             registry,
             sim.link,
             sim.link::sendReceipt,

@@ -275,8 +275,9 @@ class CarryCrashTest {
         1,
         "the base is lost",
         () -> {
-          audit.beforeLossOfBase();
-          if (random.nextInt(3) == 0) {
+          boolean isReplaced = random.nextInt(3) == 0;
+          audit.beforeLossOfBase(isReplaced);
+          if (isReplaced) {
             sim.replaceBase();
           } else {
             restore(sim.base, sim.base.collected);

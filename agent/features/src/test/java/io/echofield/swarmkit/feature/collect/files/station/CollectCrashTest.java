@@ -11,8 +11,10 @@ import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
@@ -46,6 +48,11 @@ class CollectCrashTest {
   private long baseSession;
   private final List<Runnable> baseBackups = new ArrayList<>();
   private final List<Runnable> stationBackups = new ArrayList<>();
+
+  /** The backups of a past that the base has left. Its log does not know what they have. */
+  private final Set<Runnable> sideBackups = new HashSet<>();
+
+  private boolean isLogComplete = true;
 
   static LongStream seeds() {
     return Sizes.seeds("collect.seeds", 40, 1_000);
@@ -117,6 +124,21 @@ class CollectCrashTest {
   @Test
   void aStationThatIsRestoredAfterItsBaseFindsWhatItHasDeliveredSince() {
     eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_602_283);
+  }
+
+  @Test
+  void aRestoredStationDoesNotCountAgainWhatARestoreOfTheBaseHasTaken() {
+    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(1_800_259);
+  }
+
+  @Test
+  void aRestoredStationDoesNotCountAgainWhatIsOnAFormerBase() {
+    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(2_100_099);
+  }
+
+  @Test
+  void aRecordingThatIsFinishedAndRenamedAfterARestoreIsNoLoss() {
+    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(2_100_745);
   }
 
   private void afterStep() {
@@ -193,9 +215,13 @@ class CollectCrashTest {
   }
 
   private void loseBase() {
-    audit.beforeLossOfBase();
+    Optional<Runnable> backup = anyOrNone(baseBackups);
+    isLogComplete = backup.isEmpty() || (isLogComplete && !sideBackups.contains(backup.get()));
+    sideBackups.addAll(
+        baseBackups.subList(backup.map(baseBackups::indexOf).orElse(-1) + 1, baseBackups.size()));
+    audit.beforeLossOfBase(sim.keepsRegistry && backup.isPresent() && isLogComplete);
     copies.beforeLoss();
-    anyOrNone(baseBackups).ifPresentOrElse(sim::restoreBase, sim::replaceBase);
+    backup.ifPresentOrElse(sim::restoreBase, sim::replaceBase);
   }
 
   private void restoreStation() {

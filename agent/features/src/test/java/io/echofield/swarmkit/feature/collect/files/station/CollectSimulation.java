@@ -46,6 +46,7 @@ final class CollectSimulation extends SimulatedPieces {
   final SimulatedDisks disks = new SimulatedDisks();
   final SimulatedTree state;
   final SimulatedTree collected;
+  final SimulatedTree arrivalLogs;
   final Machine station = new Machine();
   final Machine base = new Machine();
   FolderSetting source;
@@ -94,6 +95,7 @@ final class CollectSimulation extends SimulatedPieces {
     this.folder = station.addDisk(random);
     this.state = station.addDisk(random);
     this.collected = base.addDisk(random);
+    this.arrivalLogs = new SimulatedTree(new SplittableRandom(seed));
   }
 
   /**
@@ -166,6 +168,7 @@ final class CollectSimulation extends SimulatedPieces {
 
   void replaceBase() {
     restoreBase(collected::erase);
+    arrivalLogs.erase();
     baseKey = new Author(randomBytes(6));
     registry = new SourceRegistry(KnownSources.getDefaultInstance(), () -> now);
   }
@@ -229,12 +232,15 @@ final class CollectSimulation extends SimulatedPieces {
     }
     if (!base.running) {
       base.running = true;
+      if (!keepsRegistry) {
+        arrivalLogs.erase();
+      }
       List<KnownSource> saved = keepsRegistry ? registry.all() : List.of();
       registry =
           new SourceRegistry(KnownSources.newBuilder().addAllSources(saved).build(), () -> now);
       receiver =
           new SinkExchange(
-              new FileSink(collected, () -> quotaBytes, registry, () -> now),
+              new FileSink(collected, arrivalLogs, () -> quotaBytes, registry, () -> now),
               registry,
               this,
               this::sendReceipt,

@@ -67,10 +67,10 @@ final class SourceAudit {
     }
   }
 
-  void beforeLossOfBase() {
+  void beforeLossOfBase(boolean keepsDataFolder) {
     requireDeletedFiles();
     deleted.clear();
-    folder.onBaseRestored();
+    folder.onBaseRestored(file -> keepsDataFolder && isAtHome(file));
   }
 
   void requireDeletedFiles() {
@@ -133,11 +133,6 @@ final class SourceAudit {
                         || isIn(inDoubt, file, file.content)
                         || (isUpperBound && file.misremembered))
             .toList();
-    // A restored station may count once more what the base remembers as taken by its own restore.
-    long twice =
-        folder.wasAgentRestored()
-            ? possible.stream().filter(file -> isIn(inDoubt, file, file.content)).count()
-            : 0;
     bounds.add(hardship, certain.size(), lostFiles(), possible.size());
     if (hardship == Hardship.ORDINARY) {
       assertThat(lostFiles()).as("losses after ordinary events: %s", row).isZero();
@@ -146,9 +141,7 @@ final class SourceAudit {
         .as("losses that are not told: %s", row)
         .hasSizeLessThanOrEqualTo(lostFiles());
 
-    assertThat(possible)
-        .as("false losses: %s", row)
-        .hasSizeGreaterThanOrEqualTo(lostFiles() - (int) twice);
+    assertThat(possible).as("false losses: %s", row).hasSizeGreaterThanOrEqualTo(lostFiles());
     requireTruePeriods(losses, certain);
   }
 

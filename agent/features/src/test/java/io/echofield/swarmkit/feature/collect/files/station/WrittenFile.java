@@ -61,6 +61,9 @@ final class WrittenFile {
   /** Whether a restored agent may remember it as it was before such a change. */
   boolean misremembered;
 
+  /** Whether only the base may know of it. To the base, a later file of its name overwrites it. */
+  boolean knownOnlyToBase;
+
   boolean gone;
 
   String path() {

@@ -3,12 +3,14 @@ package io.echofield.swarmkit.feature.collect.files.station;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * Changes a source's folder as other programs do, and remembers each file. Of the agent it knows
@@ -194,15 +196,25 @@ final class WrittenFolder {
     }
   }
 
-  boolean wasAgentRestored() {
-    return everRestored;
+  /**
+   * The base may go back to a time that a restored agent has forgotten. Only the files in the
+   * base's own log are then sure to be counted.
+   */
+  void onBaseRestored(Predicate<WrittenFile> isLogged) {
+    if (everRestored) {
+      List<WrittenFile> logged =
+          gone().stream().filter(isLogged).filter(this::hasOwnNames).toList();
+      onAgentRestored();
+      for (WrittenFile file : logged) {
+        markSeen(file);
+        file.knownOnlyToBase = true;
+      }
+    }
   }
 
-  /** The base may go back to a time that a restored agent has forgotten. */
-  void onBaseRestored() {
-    if (everRestored) {
-      onAgentRestored();
-    }
+  private boolean hasOwnNames(WrittenFile file) {
+    return files.stream().filter(other -> !Collections.disjoint(other.paths, file.paths)).count()
+        == 1;
   }
 
   private WrittenFile create(String path) {
@@ -216,7 +228,7 @@ final class WrittenFolder {
   /** To the agent, a file whose name is reused immediately may look overwritten. */
   private void name(WrittenFile file, String path) {
     for (WrittenFile old : files) {
-      if (!old.atRest && old.paths.contains(path)) {
+      if ((!old.atRest || old.knownOnlyToBase) && old.paths.contains(path)) {
         old.seen = old.seen.filter(content -> !old.gone);
         file.createdMillis = Math.min(file.createdMillis, old.createdMillis);
       }

@@ -1,0 +1,114 @@
+package io.echofield.swarmkit.feature.collect.files.station;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a base shows if it loses files whose delivery their station has forgotten. */
+class ForgottenDeliveriesTest extends SourceStory {
+  private Runnable stationBackup;
+  private Runnable baseBackup;
+
+  /** The backups have "a". Of the three later files, the station keeps only the last. */
+  @BeforeEach
+  void deliverAfterBothBackups() {
+    sim.keepsRegistry = true;
+    deliver("a");
+    stationBackup = sim.state.backUp();
+    baseBackup = sim.collected.backUp();
+    deliver("IMG_0001.JPG", "IMG_0002.JPG", "c");
+    Stream.of("IMG_0001.JPG", "IMG_0002.JPG").forEach(sim::remove);
+  }
+
+  private void deliver(String... paths) {
+    take(paths);
+    reconnect();
+  }
+
+  private void restoreStation(boolean isReinstalled) {
+    sim.station.stop(false);
+    (isReinstalled ? (Runnable) sim.state::erase : stationBackup).run();
+  }
+
+  @ParameterizedTest(name = "reinstalled: {0}")
+  @ValueSource(booleans = {false, true})
+  void aStationLearnsThemFromItsBaseAndTellsTheNextOne(boolean isReinstalled) {
+    restoreStation(isReinstalled);
+    reconnect();
+    assertThat(lossesOnBase()).isEmpty();
+    assertThat(sim.summary().hasUnknownPieces()).isFalse();
+
+    sim.replaceBase();
+    reconnect();
+    assertThat(lossesOnBase()).containsExactly("FORMER_DISK 2 2..3");
+  }
+
+  @ParameterizedTest(name = "data folder kept: {0}")
+  @ValueSource(booleans = {false, true})
+  void aLaterRestoreCountsThemOnceUntilANewerBackupIsPutBack(boolean keepsDataFolder) {
+    restoreStation(true);
+    reconnect();
+    sim.keepsRegistry = keepsDataFolder;
+    Runnable newer = sim.collected.backUp();
+    sim.restoreBase(baseBackup);
+    reconnect();
+    assertThat(lossesOnBase()).containsExactly("RESTORED 2 2..3");
+
+    sim.restoreBase(newer);
+    reconnect();
+    assertThat(lossesOnBase()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "reinstalled: {0}")
+  @ValueSource(booleans = {false, true})
+  void theBaseCountsThemIfBothEndsGoBackBeforeTheyMeet(boolean isReinstalled) {
+    restoreStation(isReinstalled);
+    sim.restoreBase(baseBackup);
+    sim.afterReport =
+        sentMillis -> assertThat(lossesOnBase()).noneMatch(text -> text.contains(" 3 "));
+    reconnect();
+    assertThat(losses()).isEmpty();
+    assertThat(lossesOnBase()).containsExactly("RESTORED 2 2..3");
+  }
+
+  @Test
+  void newPicturesWithTheSameNumbersEndNoLoss() {
+    restoreStation(true);
+    sim.restoreBase(sim.collected::erase);
+    deliver("IMG_0001.JPG", "IMG_0002.JPG");
+    sim.base.stop(false);
+    reconnect();
+    assertThat(lossesOnBase()).containsExactly("FORMER_DISK 2 2..3");
+  }
+
+  @Test
+  void aFileThatTurnsUpLeavesTheCount() {
+    take("d");
+    reconnect();
+    restoreStation(true);
+    sim.folder.move("d", ".hidden");
+    sim.restoreBase(baseBackup);
+    reconnect();
+    assertThat(lossesOnBase()).containsExactly("RESTORED 3 2..5");
+
+    sim.folder.move(".hidden", "d");
+    reconnect();
+    assertThat(lossesOnBase()).containsExactly("RESTORED 2 2..3");
+  }
+
+  @Test
+  void aLogThatGrowsAndAFileThatIsOverwrittenAreNoLoss() {
+    deliver("log", "state");
+    append("log", 100);
+    deliver("state");
+    restoreStation(false);
+    sim.restoreBase(baseBackup);
+    append("log", 100);
+    deliver("state");
+    assertThat(lossesOnBase()).containsExactly("RESTORED 2 2..3");
+  }
+}
