@@ -13,7 +13,14 @@ public final class HintPrinter {
 
   /** Prints the lines to standard error, unless the user chose {@code --quiet} or a JSON format. */
   public static void print(Globals globals, List<String> lines) {
-    if (!globals.isQuiet() && globals.format() == Format.TABLE) {
+    if (globals.format() == Format.TABLE) {
+      printInAnyFormat(globals, lines);
+    }
+  }
+
+  /** Like {@link #print}, for lines that must not be missed. */
+  public static void printInAnyFormat(Globals globals, List<String> lines) {
+    if (!globals.isQuiet()) {
       lines.forEach(line -> globals.terminal().err().println(Table.printable(line)));
       globals.terminal().err().flush();
     }

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.api.Exit;
 import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SwarmRemoveTest {
   private static final String MEMBERS =
@@ -39,5 +40,21 @@ class SwarmRemoveTest {
     assertThat(agent.err().contains("Remove van? [y/N]")).isEqualTo(asks);
     assertThat(agent.asked.toString().contains("swarm.remove")).isEqualTo(removes);
     assertThat(agent.out().contains("echofield swarm invite van")).isEqualTo(removes);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lost", "lost --yes", "fedcba98 --yes", "lost -o json"})
+  void waitingDataIsNamed(String arguments) throws IOException {
+    ScriptedAgent agent = new ScriptedAgent();
+    agent.answers("swarm.members", MEMBERS);
+    agent.answers("swarm.remove", "{\"schema\": \"x\", \"node\": \"lost\"}");
+    agent.answers(
+        "file.list",
+        """
+        {"schema": "x", "sources": [{"node": "lost", "source": "camera", "waiting_files": 3}]}
+        """);
+
+    assertThat(agent.run(("swarm remove " + arguments).split(" ", -1))).isZero();
+    assertThat(agent.err()).contains("lost had not delivered", "camera: 3 files");
   }
 }

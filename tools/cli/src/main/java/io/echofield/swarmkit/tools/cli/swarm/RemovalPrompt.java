@@ -39,11 +39,11 @@ final class RemovalPrompt {
     String typed = node.toLowerCase(Locale.ROOT);
     List<SourceRow> sources = sources(requests);
     if (!Prompt.isPossible(globals) || globals.isYes()) {
-      HintPrinter.print(globals, SwarmFormatter.backlogWarning(typed, sources));
+      String name = sources.isEmpty() ? typed : nameOf(typed, requests);
+      HintPrinter.printInAnyFormat(globals, SwarmFormatter.backlogWarning(name, sources));
       return;
     }
-    for (MemberRow member :
-        requests.apply("swarm.members").sendChecked().as(MemberList.class).members()) {
+    for (MemberRow member : members(requests)) {
       List<String> warning = new ArrayList<>(SwarmFormatter.backlogWarning(member.node(), sources));
       if (isReachablePeer(member)) {
         warning.addAll(SwarmFormatter.removalWarning(member));
@@ -52,6 +52,18 @@ final class RemovalPrompt {
         Prompt.confirm(globals, warning, "Remove " + member.node() + "?");
       }
     }
+  }
+
+  private static List<MemberRow> members(Function<String, AgentRequest> requests) {
+    return requests.apply("swarm.members").sendChecked().as(MemberList.class).members();
+  }
+
+  private static String nameOf(String typed, Function<String, AgentRequest> requests) {
+    return members(requests).stream()
+        .filter(member -> matches(member, typed))
+        .map(MemberRow::node)
+        .findFirst()
+        .orElse(typed);
   }
 
   /** Returns none after an error, which must not prevent the removal of a stolen machine. */
