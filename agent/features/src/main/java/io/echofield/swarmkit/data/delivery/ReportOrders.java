@@ -18,6 +18,14 @@ public final class ReportOrders {
         .build();
   }
 
+  /** Whether two reports are of different pasts, as after a restore of their source. */
+  public static boolean diverge(ReportOrder one, ReportOrder other) {
+    return one.getRunsCount() > 0
+        && !one.equals(other)
+        && !precedes(one, other)
+        && !precedes(other, one);
+  }
+
   /** Whether one report is certainly older than another. Neither is if a restore lies between. */
   public static boolean precedes(ReportOrder one, ReportOrder other) {
     if (one.getRunsCount() == 0) {

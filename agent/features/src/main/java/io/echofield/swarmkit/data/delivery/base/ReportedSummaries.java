@@ -119,6 +119,11 @@ public final class ReportedSummaries {
         .setDroppedBefore(now < last ? Math.max(last, before.getDroppedBefore()) : 0);
   }
 
+  /** What is kept of a station that is no longer a member has no report. */
+  public static boolean isOfRemovedStation(KnownSource known) {
+    return known.getRetired() && known.getReported() == 0;
+  }
+
   /** The summary keeps this hold until the next report, while the receiver's own may change. */
   public static boolean isOutOfStep(KnownSourceOrBuilder known) {
     return known.getSummary().getHold() == CollectHold.OUT_OF_STEP;

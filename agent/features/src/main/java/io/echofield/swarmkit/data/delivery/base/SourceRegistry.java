@@ -131,7 +131,7 @@ public final class SourceRegistry {
     SourceSummary.Builder summary = ReportedSummaries.ofRetired(last, before);
     KnownSource.Builder known =
         edit(key).clearCarried().clearHold().clearHoldDetail().clearLacking();
-    if (!before.getRetired() || before.getReported() == 0) {
+    if (!before.getRetired() || ReportedSummaries.isOfRemovedStation(before)) {
       known.setReported(wallClock.getAsLong());
     }
     lacking.map(ReportedSummaries::bounded).ifPresent(known::setLacking);
@@ -227,6 +227,9 @@ public final class SourceRegistry {
     KnownSource.Builder known = edit(key);
     if (hasPlausibleTime(parcel)) {
       known.setReported(parcel.loadedMillis());
+    }
+    if (ReportOrders.diverge(newest, report.getOrder())) {
+      known.setForgetful(true);
     }
     put(
         known
@@ -376,7 +379,6 @@ public final class SourceRegistry {
             .setStation(key.station())
             .setSource(key.source())
             .setRetired(true)
-            .setForgetful(true)
             .setUnreturned(before.getUnreturned())
             .setSummary(SourceSummary.getDefaultInstance());
     ToldLosses.follow(known, before);

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.collect.status;
 
 import io.echofield.swarmkit.api.node.MetricFamilies;
+import io.echofield.swarmkit.data.delivery.base.ReportedSummaries;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.util.List;
 import java.util.Map;
@@ -12,12 +13,9 @@ public final class SourceMetrics {
   private SourceMetrics() {}
 
   public static String of(CollectStatus status) {
-    // What is kept of a removed station has no report.
     List<KnownSource> sources =
         status.sources().stream()
-            .filter(
-                source ->
-                    source.hasSummary() && !(source.getRetired() && source.getReported() == 0))
+            .filter(source -> source.hasSummary() && !ReportedSummaries.isOfRemovedStation(source))
             .toList();
     Map<Boolean, List<KnownSource>> byHasMessages =
         sources.stream()

@@ -86,13 +86,18 @@ final class ArrivedFiles {
         report.getRemainingList().stream()
             .mapToLong(RemainingAge::getPiece)
             .reduce(confirmed, Math::max);
-    boolean isOfFormerRelease = report.getFailuresKnownBefore() == 0;
-    // If both ends have gone back, the source notices nothing.
-    if (!registry.get(key).getForgetful()
-        && (isOfFormerRelease
-            || report.getSummary().hasUnknownPieces()
-            || Math.max(position, lastPlanned) < lastLoggedPiece())) {
-      registry.recordForgetful(key);
+    KnownSource known = registry.get(key);
+    if (!known.getForgetful()) {
+      long lastLogged = lastLoggedPiece();
+      boolean isOfFormerRelease = report.getFailuresKnownBefore() == 0;
+      boolean hasJoinedAgain = lastLogged > 0 && known.getArrivedBytes() == 0;
+      boolean haveBothGoneBack = Math.max(position, lastPlanned) < lastLogged;
+      if (isOfFormerRelease
+          || hasJoinedAgain
+          || haveBothGoneBack
+          || report.getSummary().hasUnknownPieces()) {
+        registry.recordForgetful(key);
+      }
     }
     add(position, position, List.of());
     // Another backup may have been put back.
