@@ -90,6 +90,10 @@ final class MissingFiles {
 
   /** Begins the search for a file that is marked as missing. */
   void seek(FileIndex.Key key, TrackedFile file) {
+    if (file.is(Mark.MISSING) && file.changedMillis() > clock.getAsLong()) {
+      // A crash has taken the clock back, which would prolong the grace period.
+      index.put(key, file.withTimes(clock.getAsLong(), file.waitingSinceMillis()));
+    }
     // A carrier would leave during a second grace period, with a report that the file still waits.
     long sinceMillis = clock.getAsLong() - (file.is(Mark.GONE) ? graceMillis() : 0);
     RenameDetector.Sought sought = renames.add(new RenameDetector.Sought(key, file, sinceMillis));
