@@ -73,10 +73,13 @@ final class WrittenFolder {
               old.content = content;
             });
 
-    gone().stream()
-        .filter(old -> old.content.equals(content))
-        .forEach(old -> old.seen = Optional.empty());
+    List<WrittenFile> same = gone().stream().filter(old -> old.content.equals(content)).toList();
+    same.forEach(old -> old.seen = Optional.empty());
     WrittenFile file = create(path);
+    // The base may have it under an earlier name.
+    same.stream()
+        .filter(old -> old.path().equals(path))
+        .forEach(old -> file.paths.addAll(0, old.paths.subList(0, old.paths.size() - 1)));
     file.createdMillis = 0;
     file.returned = true;
     file.content = content;
