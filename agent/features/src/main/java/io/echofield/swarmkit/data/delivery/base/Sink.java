@@ -39,6 +39,11 @@ public interface Sink extends AutoCloseable {
 
   // Over links.
 
+  /** Whether a report knows of all that is stored. One that a carrier has overtaken does not. */
+  default boolean isInStep(SourceKey key, SourceReport report) {
+    return true;
+  }
+
   /** Returns the receipt for a valid report; empty while its data is being downloaded. */
   Optional<CollectNote.Builder> onReport(SourceKey key, SourceReport report, Fetcher fetcher);
 

@@ -89,7 +89,7 @@ public final class SinkExchange implements AutoCloseable {
       }
     } else if (!isOvertaken(request)
         && sink.isValid(report)
-        && registry.recordReport(key, report)) {
+        && registry.recordReport(key, report, sink.isInStep(key, report))) {
       retiring.remove(key);
       lastRequests.put(key, request);
       sink.onReport(key, report, request).ifPresent(request::answer);

@@ -95,8 +95,12 @@ public final class SourceRegistry {
     return List.copyOf(sourceByKey.values());
   }
 
-  /** Records a report, and returns false if the station has too many sources. */
-  synchronized boolean recordReport(SourceKey key, SourceReport report) {
+  /**
+   * Records a report, and returns false if the station has too many sources.
+   *
+   * @param isFresh false if the report seems late or repeated
+   */
+  synchronized boolean recordReport(SourceKey key, SourceReport report, boolean isFresh) {
     if (!hasRoomFor(key)) {
       return false;
     }
@@ -107,16 +111,16 @@ public final class SourceRegistry {
             .clearLacking()
             .setSummary(ReportedSummaries.sanitised(report.getSummary()))
             .setReported(wallClock.getAsLong());
-    followLosses(known, get(key), report);
+    followLosses(known, get(key), report, isFresh);
     put((known.getHold() == CollectHold.OUT_OF_STEP ? known.clearHold() : known).build());
     return true;
   }
 
   private static void followLosses(
-      KnownSource.Builder known, KnownSource before, SourceReport report) {
+      KnownSource.Builder known, KnownSource before, SourceReport report, boolean isFresh) {
     FoundFiles.follow(known, before.getSummary());
     FoundFiles.setListed(known, report.getLostHashesList());
-    ToldLosses.follow(known, before);
+    ToldLosses.follow(known, before, isFresh);
     ReportedSummaries.followDrops(known, before);
   }
 
@@ -135,7 +139,7 @@ public final class SourceRegistry {
       known.setReported(wallClock.getAsLong());
     }
     lacking.map(ReportedSummaries::bounded).ifPresent(known::setLacking);
-    followLosses(known.setSummary(summary), before, last);
+    followLosses(known.setSummary(summary), before, last, /* isFresh= */ true);
     if ((summary.hasMessages() || hasLosses(known)) && hasRoomFor(key)) {
       put(known.setRetired(true).build());
     } else {
@@ -218,7 +222,8 @@ public final class SourceRegistry {
       }
     }
     ReportedSummaries.keepDrops(report.getSummaryBuilder(), before.getSummary(), outdated);
-    if (!recordReport(key, report.build())) {
+    boolean isRepeated = report.hasOrder() && report.getOrder().equals(newest);
+    if (!recordReport(key, report.build(), !outdated && !isRepeated)) {
       return Recency.IGNORED;
     }
     if (outdated && ReportedSummaries.isOutOfStep(before)) {
@@ -381,7 +386,7 @@ public final class SourceRegistry {
             .setRetired(true)
             .setUnreturned(before.getUnreturned())
             .setSummary(SourceSummary.getDefaultInstance());
-    ToldLosses.follow(known, before);
+    ToldLosses.follow(known, before, /* isFresh= */ true);
     if (before.getSummary().hasMessages()) {
       known
           .setForgottenDrops(before.getForgottenDrops())

@@ -126,8 +126,12 @@ public final class ToldLosses {
     return told.toBuilder().setLoss(told.getLoss().toBuilder().setEstimated(true)).build();
   }
 
-  /** Keeps the losses that a new summary neither includes nor retracts. */
-  static void follow(KnownSource.Builder known, KnownSource before) {
+  /**
+   * Keeps the losses that a new summary neither includes nor retracts.
+   *
+   * @param isFresh whether the summary may be later than the one before it
+   */
+  static void follow(KnownSource.Builder known, KnownSource before, boolean isFresh) {
     List<FileLoss> reported = known.getSummary().getLossesList();
     Retraction retraction = known.getSummary().getRetraction();
     List<CountedLoss> kept = all(before);
@@ -142,7 +146,8 @@ public final class ToldLosses {
                 ? reported.contains(told.getLoss())
                 : FileLosses.isIncluded(told.getLoss(), reported));
     kept.replaceAll(
-        told -> before.getForgottenList().contains(told) ? withShared(told, before) : told);
+        told ->
+            isFresh && before.getForgottenList().contains(told) ? withShared(told, before) : told);
     known.clearForgotten().addAllForgotten(Tails.last(withoutOverlaps(kept), FORGOTTEN_MAX));
   }
 

@@ -117,7 +117,7 @@ class SourceRegistryTest {
     assertThat(RegistryFile.load(path).getSourcesList()).isEmpty();
     try (RegistryFile file = new RegistryFile(path)) {
       for (int files = 1; files <= 3; files++) {
-        assertThat(file.registry().recordReport(KEY, lost(files).build())).isTrue();
+        assertThat(file.registry().recordReport(KEY, lost(files).build(), true)).isTrue();
         file.registry().saveIfUrgent();
         assertThat(RegistryFile.load(path).getSources(0).getLostHashesCount()).isEqualTo(files);
       }
@@ -170,7 +170,7 @@ class SourceRegistryTest {
     for (long dropped : reports) {
       SourceReport.Builder report = SourceReport.newBuilder();
       report.getSummaryBuilder().getMessagesBuilder().setDropped(dropped);
-      assertThat(registry.recordReport(KEY, report.build())).isTrue();
+      assertThat(registry.recordReport(KEY, report.build(), true)).isTrue();
     }
     return registry.get(KEY).getSummary().getMessages().getDropped()
         + registry.get(KEY).getForgottenDrops();
@@ -192,7 +192,7 @@ class SourceRegistryTest {
       registry.retire(new SourceKey("station", "old-" + i), lost(1).build(), Optional.empty());
     }
 
-    assertThat(registry.recordReport(KEY, SourceReport.getDefaultInstance())).isTrue();
+    assertThat(registry.recordReport(KEY, SourceReport.getDefaultInstance(), true)).isTrue();
   }
 
   @Test
@@ -202,7 +202,7 @@ class SourceRegistryTest {
     ofMessages.getSummaryBuilder().getMessagesBuilder().setEnd(1);
     for (int i = 0; i < 4 * SourceKey.PER_STATION_MAX; i++) {
       SourceKey other = new SourceKey("station", "old-" + i);
-      assertThat(registry.recordReport(other, ofMessages.build())).isTrue();
+      assertThat(registry.recordReport(other, ofMessages.build(), true)).isTrue();
       registry.retire(other, SourceReport.getDefaultInstance(), Optional.empty());
     }
 
@@ -268,7 +268,7 @@ class SourceRegistryTest {
       int record = random.nextInt(2);
       int files = random.nextInt(2 + i);
       most[record] = Math.max(most[record], files);
-      assertThat(registry.recordReport(KEY, restored(1 + record, files).build())).isTrue();
+      assertThat(registry.recordReport(KEY, restored(1 + record, files).build(), true)).isTrue();
       assertThat(toldFiles()).isEqualTo(most[0] + most[1]);
     }
   }

@@ -11,7 +11,6 @@ import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.FileLoss;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.KnownSource;
-import io.echofield.swarmkit.wire.collect.RemainingAge;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
@@ -81,17 +80,16 @@ final class ArrivedFiles {
    */
   void onReport(SourceReport report) throws IOException {
     long position = inbox.position().getNumber();
-    long confirmed = report.getConfirmed().getNumber();
-    long lastPlanned =
-        report.getRemainingList().stream()
-            .mapToLong(RemainingAge::getPiece)
-            .reduce(confirmed, Math::max);
     KnownSource known = registry.get(key);
     if (!known.getForgetful()) {
       long lastLogged = lastLoggedPiece();
       boolean isOfFormerRelease = report.getFailuresKnownBefore() == 0;
       boolean hasJoinedAgain = lastLogged > 0 && known.getArrivedBytes() == 0;
-      boolean haveBothGoneBack = Math.max(position, lastPlanned) < lastLogged;
+      // With carriers, pieces run ahead of reports. Their order shows a restore instead.
+      boolean haveBothGoneBack =
+          !report.hasOrder()
+              && !report.getOffer().getFixed()
+              && Math.max(position, report.getConfirmed().getNumber()) < lastLogged;
       if (isOfFormerRelease
           || hasJoinedAgain
           || haveBothGoneBack
@@ -100,8 +98,11 @@ final class ArrivedFiles {
       }
     }
     add(position, position, List.of());
-    // Another backup may have been put back.
-    isStale |= missing.getFiles() > 0 && (lastPlanned < position || confirmed > position);
+  }
+
+  /** Takes note of a source whose position does not fit, as when a newer backup is put back. */
+  void onOutOfStep() {
+    isStale = true;
   }
 
   private long lastLoggedPiece() {

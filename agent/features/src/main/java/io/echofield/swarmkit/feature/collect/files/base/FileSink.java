@@ -66,6 +66,15 @@ public final class FileSink implements Sink {
   }
 
   @Override
+  public boolean isInStep(SourceKey key, SourceReport report) {
+    try {
+      return report.getConfirmed().equals(store.inbox(key).position());
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  @Override
   public Optional<CollectNote.Builder> onReport(
       SourceKey key, SourceReport report, Fetcher fetcher) {
     try {
@@ -81,11 +90,11 @@ public final class FileSink implements Sink {
     PieceOffer offer = report.getOffer();
     takeNoteOf(key, report);
     store.arrived(key).onReport(report);
-    if (report.getSummary().getWaitingFiles() == 0
-        && !report.getConfirmed().equals(store.inbox(key).position())) {
+    boolean isInStep = isInStep(key, report);
+    if (report.getSummary().getWaitingFiles() == 0 && !isInStep) {
       registry.recordOutOfStep(key);
     }
-    if (!report.hasOffer() && report.getConfirmed().equals(store.inbox(key).position())) {
+    if (!report.hasOffer() && isInStep) {
       store.arrived(key).countUnreturned();
     }
     if (!report.hasOffer()
@@ -120,6 +129,8 @@ public final class FileSink implements Sink {
 
     if (store.hasPassed(key, report.getConfirmed())) {
       inbox.failures().joinThrough(report.getConfirmed().getNumber(), KnownFailures.of(report));
+    } else {
+      store.arrived(key).onOutOfStep();
     }
     store.lostFiles(key).search(report.getLostHashesCount() > 0);
     if (report.getSummary().getWaitingFiles() == 0

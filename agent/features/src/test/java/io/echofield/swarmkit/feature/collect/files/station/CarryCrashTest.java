@@ -213,6 +213,16 @@ class CarryCrashTest {
     return random.nextInt(3_000) + (random.nextInt(50) == 0 ? 270_000 : 0);
   }
 
+  @Test
+  void reportsThatACarrierHasOvertakenDoNotPassForARestore() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(2_110_073);
+  }
+
+  @Test
+  void aCrashDoesNotProlongTheTimeInWhichAFileIsOnlyOverwritten() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(2_110_281);
+  }
+
   private void addJourneyEvents() {
     events.add(3, "a carrier fetches a report", () -> fetchReport(carrier(), station()));
     events.add(4, "disks and quota recover", this::heal);
