@@ -40,6 +40,9 @@ final class ArrivalLog {
   /** The share of files that are wrongly taken for earlier versions. */
   private static final double ERROR_RATE = 1e-7;
 
+  /** A smaller Bloom filter errs more often, because its probes fall on the same bits. */
+  private static final long FILTER_KEYS_MIN = 10_000;
+
   private final FileTree tree;
   private final String path;
   private final String oldPath;
@@ -158,9 +161,8 @@ final class ArrivalLog {
    * has had since. The folder has lost the version if that is below its piece.
    */
   void forEachFile(long position, ObjLongConsumer<Arrival> visitor) throws IOException {
-    BloomFilter<Long> later =
-        BloomFilter.create(
-            Funnels.longFunnel(), 3 * (slotsOf(path) + slotsOf(oldPath)), ERROR_RATE);
+    long keys = Math.max(FILTER_KEYS_MIN, 3 * (slotsOf(path) + slotsOf(oldPath)));
+    BloomFilter<Long> later = BloomFilter.create(Funnels.longFunnel(), keys, ERROR_RATE);
     long lowest = position;
     for (String generation : List.of(path, oldPath)) {
       for (long end = slotsOf(generation); end > 0; end -= RECENT_SLOTS) {

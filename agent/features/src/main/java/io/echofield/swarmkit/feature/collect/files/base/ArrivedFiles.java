@@ -195,9 +195,13 @@ final class ArrivedFiles {
         } else if (deleted.contains(file.getSightingHash())) {
           deletedHashes.add(file.getSightingHash());
         } else {
-          // The newest file comes first, and its cause stays.
+          // A file that was growing may have come again under another name.
           FileLoss one =
-              FileLosses.ofFile(file.getModified()).toBuilder().setCause(lost.cause()).build();
+              FileLosses.ofFile(file.getModified()).toBuilder()
+                  .setCause(lost.cause())
+                  .setEstimated(file.getKind() == Arrival.Kind.GROWN)
+                  .build();
+          // The newest file comes first, and its cause stays.
           loss = loss.getFiles() == 0 ? one : FileLosses.sum(one, loss);
         }
       }
@@ -205,7 +209,7 @@ final class ArrivedFiles {
     }
   }
 
-  /** Names the files of some pieces that their source knows nothing of, by any other means. */
+  /** Returns the files of some pieces that have neither come again nor been counted as deleted. */
   UnknownPieces describe(UnknownPieces asked) throws IOException {
     Set<Long> deleted = Set.copyOf(registry.get(key).getLostHashesList());
     DeliveredRanges ranges = new DeliveredRanges(List.of());
