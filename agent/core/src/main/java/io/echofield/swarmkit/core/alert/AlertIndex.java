@@ -224,11 +224,10 @@ public final class AlertIndex {
       incidents.computeIfPresent(
           key, (same, each) -> isOld(each, node.now().wallMillis()) ? null : each);
     } else if (action.equals(AlertTasks.NOTICES)) {
-      Optional<Boolean> sends = AlertTasks.senderDeclaration(task);
-      if (sends.isPresent()
-          && outdatedRecords.registerIfLatest(node, task, "notices " + task.creator())) {
-        canSendByNode.put(task.creator(), sends.get());
-      }
+      AlertTasks.senderDeclaration(task)
+          .map(any -> outdatedRecords.register(node, task, "notices " + task.creator()))
+          .flatMap(AlertTasks::senderDeclaration)
+          .ifPresent(sends -> canSendByNode.put(task.creator(), sends));
     } else {
       indexAnnouncement(node, task);
     }
@@ -251,20 +250,20 @@ public final class AlertIndex {
     }
     Author machine = named.get();
     AlertTasks.acknowledgement(task)
-        .filter(
-            acknowledgement ->
-                outdatedRecords.registerIfLatest(
-                    node, task, "known " + machine + " " + acknowledgement.subject()))
+        .map(
+            what -> outdatedRecords.register(node, task, "known " + machine + " " + what.subject()))
+        .flatMap(AlertTasks::acknowledgement)
         .ifPresent(
             acknowledgement ->
                 acknowledgementsByMachine
                     .computeIfAbsent(machine, each -> new TreeMap<>())
                     .put(acknowledgement.subject(), acknowledgement));
     AlertTasks.presence(task)
-        .filter(
+        .map(
             what ->
-                outdatedRecords.registerIfLatest(
+                outdatedRecords.register(
                     node, task, "is " + machine + " " + what.state().subject()))
+        .flatMap(AlertTasks::presence)
         .ifPresent(
             what ->
                 announcementsByMachine
