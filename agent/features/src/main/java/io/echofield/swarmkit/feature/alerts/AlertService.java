@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.Clocks;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -83,7 +85,8 @@ public final class AlertService implements AutoCloseable {
    */
   private Optional<Declarations> declarations = Optional.of(new Declarations());
 
-  private Availability declared = Availability.ALWAYS;
+  /** The setting {@code presence} at the last commit. Confined to the driver thread. */
+  private Availability seenPresence;
 
   /** The message being sent. No other message is sent until its result is known. */
   private Optional<InFlightMessage> inFlight = Optional.empty();
@@ -96,6 +99,7 @@ public final class AlertService implements AutoCloseable {
   private AlertService(FeatureContext context, AlertOptions options, AlertDispatcher dispatcher) {
     this.brokerStarting = options.brokerStarting();
     this.presence = options.presence();
+    this.seenPresence = presence.get();
     this.context = context;
     this.node = context.name().text();
     this.driver = context.driver();
@@ -111,6 +115,7 @@ public final class AlertService implements AutoCloseable {
       FeatureContext context, AlertOptions options, AlertDispatcher dispatcher) {
     AlertService service = new AlertService(context, options, dispatcher);
     service.watch.restoreLinks(context.api().restoredLinks());
+    service.driver.addHook(AfterCommitHook.of((core, now) -> service.followPresence()));
     ScheduledFuture<?> unused =
         service.executor.scheduleWithFixedDelay(
             service::poll, POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
@@ -132,13 +137,27 @@ public final class AlertService implements AutoCloseable {
     }
   }
 
-  private void publishDeclarations() {
+  /** Declares a new presence immediately, because the drive that has brought it soon leaves. */
+  private void followPresence() {
     Availability current = presence.get();
-    if (!current.equals(declared)) {
-      declared = current;
-      declarations = Optional.of(new Declarations());
+    if (!current.equals(seenPresence)) {
+      seenPresence = current;
+      try {
+        executor.execute(this::declareAgain);
+      } catch (RejectedExecutionException e) {
+        // The node is stopping, and declares it at its next start.
+      }
     }
+  }
+
+  private void declareAgain() {
+    declarations = Optional.of(new Declarations());
+    poll();
+  }
+
+  private void publishDeclarations() {
     if (declarations.isPresent()) {
+      Availability current = presence.get();
       List<Command> missing =
           timedNode.queryUntilReady(
               swarmNode ->
