@@ -30,7 +30,7 @@ public interface ExecutionHook {
 
   /**
    * Returns what the feature adds to a health cycle that has just ended. The health history does
-   * not record it. Called on the driver thread.
+   * not record it. Called on the driver thread, also when a carrier takes the health report.
    */
   default Optional<Findings> findings() {
     return Optional.empty();

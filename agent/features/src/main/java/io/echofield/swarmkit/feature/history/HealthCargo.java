@@ -23,6 +23,7 @@ import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.wire.PeerWire;
 import io.echofield.swarmkit.wire.carry.CarriedHealth;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -50,6 +52,7 @@ final class HealthCargo implements Cargo, AfterCommitHook {
   private final HealthHistory history;
   private final HistoryExchange exchange;
   private final Supplier<Carriers> carriers;
+  private final Supplier<Set<ExecutionHook>> hooks;
   private volatile Optional<Report> waiting = Optional.empty();
 
   // Confined to the driver thread.
@@ -60,11 +63,13 @@ final class HealthCargo implements Cargo, AfterCommitHook {
       FeatureContext node,
       HealthHistory history,
       HistoryExchange exchange,
-      Supplier<Carriers> carriers) {
+      Supplier<Carriers> carriers,
+      Supplier<Set<ExecutionHook>> hooks) {
     this.node = node;
     this.history = history;
     this.exchange = exchange;
     this.carriers = carriers;
+    this.hooks = hooks;
   }
 
   @Override
@@ -232,18 +237,29 @@ final class HealthCargo implements Cargo, AfterCommitHook {
         }
       }
       Peer current =
-          self.get().withReport(self.get().report().map(all -> all.without(this::isLoaded)));
+          self.get().withReport(self.get().report().map(all -> all.without(this::isNoLongerLate)));
       return Optional.of(
           ProtoBytes.encode(
               slices.toBuilder().setReport(ProtoBytes.proto(PeerWire.encode(current))).build()));
     }
 
-    /** Whether a reading is about overdue data that arrives together with this report. */
-    private boolean isLoaded(Reading reading) {
-      if (!CollectReading.kindOf(reading).equals(Optional.of(CollectReading.LATE))) {
-        return false;
-      }
-      String source = CollectReading.LATE.source(reading);
+    /** Whether a reading is about overdue data that is home by the time this report is. */
+    private boolean isNoLongerLate(Reading reading) {
+      return CollectReading.kindOf(reading).equals(Optional.of(CollectReading.LATE))
+          && (isLoaded(CollectReading.LATE.source(reading)) || hasEnded(reading));
+    }
+
+    /** The carrier may have brought a receipt since the last health cycle. */
+    private boolean hasEnded(Reading reading) {
+      return node.client()
+          .query(
+              core ->
+                  hooks.get().stream()
+                      .flatMap(hook -> hook.findings().stream())
+                      .noneMatch(current -> current.readings().contains(reading)));
+    }
+
+    private boolean isLoaded(String source) {
       List<Carriers.Loaded> loads =
           Stream.of(Parcel.COLLECT, Parcel.MESSAGES)
               .flatMap(kind -> carriers.get().carrying(base, kind + "/" + source).stream())

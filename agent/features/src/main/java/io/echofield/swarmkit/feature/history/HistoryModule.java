@@ -18,6 +18,7 @@ import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.wire.FrameWire;
 import io.echofield.swarmkit.wire.HistoryWire;
 import jakarta.inject.Singleton;
+import java.util.Set;
 
 /** Guice module for this node's health history and its copies of peers' histories. */
 public final class HistoryModule extends FeatureModule {
@@ -54,8 +55,9 @@ public final class HistoryModule extends FeatureModule {
       FeatureContext node,
       HealthHistory history,
       HistoryExchange exchange,
-      Provider<Carriers> carriers) {
-    return new HealthCargo(node, history, exchange, carriers::get);
+      Provider<Carriers> carriers,
+      Provider<Set<ExecutionHook>> hooks) {
+    return new HealthCargo(node, history, exchange, carriers::get, hooks::get);
   }
 
   @ProvidesIntoSet
