@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.feature.carry.bundle.BundleImporter;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
@@ -36,7 +37,7 @@ class CarriedByHandIT {
   void anOfflineMemberRunsATaskFromAStickAndTheStickReturnsTheResult() throws Exception {
     Path stick = Files.createDirectories(folder.resolve("stick/echofield")).getParent();
     try (Agent base = start("base");
-        Agent van = start("raspberrypi")) {
+        Agent van = startWell("raspberrypi")) {
       ok(base, "swarm.create", Map.of("title", "North Sea"));
       String membership =
           ok(base, "swarm.invite", Map.of("node", "van-2", "offline", true)).text("membership");
@@ -270,6 +271,24 @@ class CarriedByHandIT {
 
   private Agent start(String name) throws AgentException {
     return TestAgents.start(folder, name, "file:" + folder.resolve("alone-" + name));
+  }
+
+  /** The base would show a nearly full disk of the test's machine as a problem of this agent. */
+  private Agent startWell(String name) throws AgentException, IOException {
+    String limits =
+        """
+        health:
+          checks:
+            disk: {degraded: 0.2, critical: 0.1}
+            memory: {degraded: 99.8, critical: 99.9}
+            temperature: {degraded: 110, critical: 120}
+        """;
+    Path config = Files.writeString(folder.resolve(name + ".yaml"), limits);
+    return TestAgents.start(
+        folder,
+        name,
+        AgentFlags.none().with(Flag.CONFIG, config.toString()),
+        "file:" + folder.resolve("alone-" + name));
   }
 
   private static String heads(Agent agent) {

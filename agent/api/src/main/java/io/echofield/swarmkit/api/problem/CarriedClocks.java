@@ -10,12 +10,13 @@ import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.node.AttemptTimes;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.peer.PeerClocks;
+import io.echofield.swarmkit.core.time.WallTime;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds stations behind a van whose clock is behind. Such a station meets one peer at a time, so it
- * cannot tell which clock is wrong. A clock that is ahead shows in its entries instead.
+ * Finds stations whose clock is behind or not set. A station meets one peer at most, so it cannot
+ * tell which clock is wrong. A clock that is ahead shows in its entries instead.
  *
  * <p>The van says how long ago it heard the station, which gives the offset. That age is too low if
  * the van's clock stood still on the way, so the ledger must confirm the offset.
@@ -36,9 +37,14 @@ final class CarriedClocks {
 
   List<Problem> findAll(List<PeerView> peers) {
     List<PeerView> behind = peers.stream().filter(this::isBehind).toList();
-    return behind.isEmpty() || !isOwnClockConfirmed()
-        ? List.of()
-        : behind.stream().map(this::problem).toList();
+    boolean isSure = !behind.isEmpty() && isOwnClockConfirmed();
+    return behind.stream().filter(view -> isSure || isUnset(view)).map(this::problem).toList();
+  }
+
+  /** A clock that is not set needs no second opinion. */
+  private boolean isUnset(PeerView view) {
+    return WallTime.isPlausible(snapshot.nowMillis())
+        && !WallTime.isPlausible(view.report().orElseThrow().time().wallMillis());
   }
 
   private boolean isOwnClockConfirmed() {
@@ -58,11 +64,12 @@ final class CarriedClocks {
     }
     HealthReport report = view.report().orElseThrow();
     if (report.reading(PeerClocks.READING).isPresent()) {
-      // HealthProblems shows the readings of reachable and of critical machines.
-      return !view.state().isReachable() && report.state() != HealthState.CRITICAL;
+      // HealthProblems shows the reading, unless the station has shut down.
+      return station.get().isShutDown();
     }
     Author author = station.get().author();
-    return node.roster().memberSinceMillis(author) - report.time().wallMillis() >= THRESHOLD_MILLIS
+    return isUnset(view)
+        || node.roster().memberSinceMillis(author) - report.time().wallMillis() >= THRESHOLD_MILLIS
         || taskLagMillis(author)
             // A smaller lag than the task's means that the clock has been set since.
             .filter(
@@ -92,9 +99,10 @@ final class CarriedClocks {
   private Problem problem(PeerView view) {
     Peer station = view.peer().orElseThrow();
     Problem.Machine machine = snapshot.machine(view);
+    // A report cannot say 1970: its time begins in 2020.
+    long lagMillis = isUnset(view) ? snapshot.nowMillis() : station.reportLagMillis();
     Reading reading =
-        new Reading(
-            PeerClocks.READING, -station.reportLagMillis() / 60_000 * 1_000, HealthState.DEGRADED);
+        new Reading(PeerClocks.READING, -lagMillis / 60_000 * 1_000, HealthState.DEGRADED);
     long ageMillis = snapshot.nowMillis() - station.lastSeenWallMillis();
     return new Problem(ReadingReasons.of(machine.name(), reading), List.of(machine))
         .subject(reading.name(), reading.state())

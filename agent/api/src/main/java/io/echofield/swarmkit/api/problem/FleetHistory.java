@@ -118,14 +118,16 @@ public final class FleetHistory {
       // not.
       boolean isFresh = view.peer().filter(p -> p.lastSeenWallMillis() > startedMillis).isPresent();
       boolean isReachable = view.state().isReachable();
-      if (isReachable) {
-        view.report()
-            .ifPresent(
-                report ->
-                    seen.add(recordReadings(key, report, reachableKeys.contains(key), nowMillis)));
-      }
-      if (isReachable && view.report().filter(FleetHistory::isStarting).isPresent()) {
-        keepReadings(key, view.report());
+      if (view.report().isPresent() && (isReachable || view.isCarried())) {
+        HealthReport report = view.report().get();
+        // A station's problem dates from the first visit that found it.
+        seen.add(
+            isReachable
+                ? recordReadings(key, report, reachableKeys.contains(key), nowMillis)
+                : recordReadings(key, report, true, view.reportedWallMillis()));
+        if (isStarting(report)) {
+          keepReadings(key, view.report());
+        }
       } else if (!isReachable && nowMillis - view.sinceWallMillis() < RESTART_MILLIS) {
         keepReadings(key, Optional.empty());
       }

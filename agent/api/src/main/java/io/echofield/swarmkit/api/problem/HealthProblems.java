@@ -99,8 +99,7 @@ final class HealthProblems {
         Problem.Machine machine = snapshot.machine(view);
         healthProblem(machine, report.get(), view.reportedWallMillis()).ifPresent(problems::add);
         view.readings().forEach(reading -> pause(machine, view, reading).ifPresent(problems::add));
-      } else if (report.filter(last -> last.state() == HealthState.CRITICAL).isPresent()
-          && isIntermittent(view)) {
+      } else if (showsLastReport(view)) {
         long reported = view.reportedWallMillis();
         healthProblem(snapshot.machine(view), report.get(), reported)
             .map(
@@ -121,13 +120,17 @@ final class HealthProblems {
   }
 
   /**
-   * Returns whether a machine is only intermittently reachable, so that its last report is the best
-   * information available.
+   * Returns whether an absent machine's last report still applies. A station sends no other until
+   * the next visit. Of other machines that are reachable only at times, a critical one applies.
    */
-  private boolean isIntermittent(PeerView view) {
-    return view.peer().filter(Peer::isShutDown).isEmpty()
+  private boolean showsLastReport(PeerView view) {
+    if (view.report().isEmpty() || view.peer().filter(Peer::isShutDown).isPresent()) {
+      return false;
+    } else if (view.isCarried()) {
+      return true;
+    }
+    return view.report().get().state() == HealthState.CRITICAL
         && (view.via().isPresent()
-            || view.isCarried()
             || view.author().filter(snapshot.alertIndex()::isIntermittent).isPresent());
   }
 
