@@ -247,6 +247,7 @@ final class NodeDocuments {
             Optional.of(node.uptimeSeconds()),
             machineUptimeSeconds(node.self(), node.uptimeSeconds()),
             Optional.empty(),
+            Optional.empty(),
             node.report().map(KeyReadings::of));
     return new NodeRow(
         info.node().text(),
@@ -309,6 +310,9 @@ final class NodeDocuments {
                     peer ->
                         report.flatMap(last -> machineUptimeSeconds(peer, last.uptimeSeconds()))),
         report.isPresent() ? Documents.age(view.reportedWallMillis(), nowMillis) : Optional.empty(),
+        report
+            .filter(last -> view.isCarried() && last.state() != HealthState.OFFLINE)
+            .map(last -> last.state().word()),
         report.map(KeyReadings::of));
   }
 

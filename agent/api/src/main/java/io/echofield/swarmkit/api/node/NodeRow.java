@@ -38,6 +38,7 @@ public record NodeRow(
    * @param uptimeS seconds since the agent started
    * @param machineUptimeS seconds since the machine booted
    * @param reportAgeS the age of these values; most messages carry no report
+   * @param visitState the health of an absent station when a carrier took its report
    */
   public record Reported(
       Optional<Integer> score,
@@ -46,6 +47,7 @@ public record NodeRow(
       Optional<Long> uptimeS,
       Optional<Long> machineUptimeS,
       Optional<Long> reportAgeS,
+      Optional<String> visitState,
       Optional<KeyReadings> measured)
       implements Inlined {}
 

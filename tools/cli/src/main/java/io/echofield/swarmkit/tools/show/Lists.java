@@ -42,7 +42,9 @@ public final class Lists {
       table.row(
           node.node(),
           node.state(),
-          node.isGone() ? "-" : orDash(node.reported().score()),
+          node.isGone() && node.reported().visitState().isEmpty()
+              ? "-"
+              : orDash(node.reported().score()),
           isStale ? "-" : orDash(node.reported().ledger()),
           isStale ? "-" : orDash(node.reported().tasksOpen()),
           lastContactAge(node),
@@ -95,7 +97,20 @@ public final class Lists {
   /** Returns the reason for a state, and whether the machine is expected to be away. */
   static String reason(NodeRow node, Instant now) {
     String reason = node.state().equals("ok") && !node.self() ? "" : node.reason();
-    return Lines.joinNonEmpty("; ", reason, AlertFormatter.presence(node.absence(), now));
+    return Lines.joinNonEmpty(
+        "; ",
+        reason + healthAtVisit(node.reported()),
+        AlertFormatter.presence(node.absence(), now));
+  }
+
+  private static String healthAtVisit(NodeRow.Reported report) {
+    String unwell =
+        report.measured().map(all -> String.join(", ", all.unwell().keySet())).orElse("");
+    return report
+        .visitState()
+        .map(state -> state.equals("ok") ? "well" : state + Texts.afterColon(unwell))
+        .map(", when it was "::concat)
+        .orElse("");
   }
 
   /**

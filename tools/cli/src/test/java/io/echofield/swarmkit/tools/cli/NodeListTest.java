@@ -65,6 +65,28 @@ class NodeListTest {
   }
 
   @Test
+  void aStationShowsItsHealthAtTheLastVisit() throws IOException {
+    ScriptedAgent fleet = new ScriptedAgent();
+    fleet.answers(
+        "node.list",
+        """
+        {"nodes":[
+         {"node":"hut","state":"offline","reason":"no news since the last visit","score":40,"visit_state":"critical",
+          "readings":{},"unwell":{"disk_free_pct":"critical","temp_c":"degraded"}},
+         {"node":"mast","state":"offline","reason":"no news since the last visit","score":100,"visit_state":"ok"},
+         {"node":"ship","state":"offline","reason":"no news since the last visit","score":100}]}
+        """);
+
+    assertThat(fleet.run("node", "list")).isZero();
+
+    assertThat(fleet.out().lines().map(line -> line.replaceAll(" +", " ")))
+        .contains(
+            "hut offline 40 - - - - no news since the last visit, when it was critical: disk_free_pct, temp_c",
+            "mast offline 100 - - - - no news since the last visit, when it was well",
+            "ship offline - - - - - no news since the last visit");
+  }
+
+  @Test
   void withoutSortingTheOrderStays() {
     assertThat(agent.run("node", "list", "--readings")).isZero();
     assertThat(agent.out()).containsSubsequence("DISK", "base", "buoy", "ship", "van");
