@@ -292,7 +292,9 @@ final class NodeDocuments {
    */
   private String reason(PeerView view) {
     boolean unknown = !info.live() && view.state() == PeerState.SILENT && view.peer().isPresent();
-    return unknown ? MessageCatalog.of(Phrase.NO_NEWS.reason()) : view.reason();
+    return unknown
+        ? MessageCatalog.of(Phrase.NO_NEWS.reason())
+        : Presence.reason(view, snapshot.alertIndex());
   }
 
   private NodeRow.Reported reportedValues(PeerView view) {

@@ -98,6 +98,17 @@ public final class Presence {
         && (longGone || expected);
   }
 
+  /** Returns the reason for a state. A machine with a longest absence owes nobody a beacon. */
+  public static String reason(PeerView view, AlertIndex alertIndex) {
+    boolean mayBeSilent =
+        !view.state().isReachable()
+            && !view.isCarried()
+            && view.peer()
+                .filter(peer -> !peer.isShutDown() && alertIndex.hasLongestAbsence(peer.author()))
+                .isPresent();
+    return mayBeSilent ? "no news since the last contact" : view.reason();
+  }
+
   public Absence of(PeerView view) {
     OptionalLong late = lateSince(view);
     return of(view.author(), late.isPresent() ? late : overdueSince(view));

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.problem.MissingConsent;
 import io.echofield.swarmkit.api.problem.PeerPauses;
+import io.echofield.swarmkit.api.problem.Presence;
 import io.echofield.swarmkit.core.alert.AlertIndex;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
@@ -51,10 +52,12 @@ final class TaskReasons {
   private final TaskOrder order;
   private final BlockingJobs jobs;
   private final List<PeerView> peers;
+  private final AlertIndex alertIndex;
   private final PeerPauses pauses;
   private final boolean isLinked;
 
   TaskReasons(SwarmNode node, AlertIndex alertIndex, NodeNames names, long nowMillis) {
+    this.alertIndex = alertIndex;
     this.pauses = new PeerPauses(alertIndex);
     this.node = node;
     this.names = names;
@@ -370,8 +373,7 @@ final class TaskReasons {
   }
 
   /** Returns a reason if a node was never seen, or is gone. */
-  private static Optional<Reason> explainAbsence(
-      Optional<PeerView> view, TaskCode unseen, TaskCode gone) {
+  private Optional<Reason> explainAbsence(Optional<PeerView> view, TaskCode unseen, TaskCode gone) {
     return view.isEmpty()
         ? Optional.of(unseen.reason())
         : view.filter(peer -> !peer.state().isReachable())
@@ -380,7 +382,7 @@ final class TaskReasons {
                     gone.reason()
                         .with("state", peer.state().word())
                         .with("since", Documents.time(peer.sinceWallMillis()))
-                        .with("text", peer.reason()));
+                        .with("text", Presence.reason(peer, alertIndex)));
   }
 
   /** Returns a reason if the named node is unreachable or is deferring the task. */
@@ -448,13 +450,16 @@ final class TaskReasons {
   private Reason explainClaimed(TaskView task, Author holder) {
     TaskCode code =
         task.status() == TaskStatus.CLAIMED ? TaskCode.TASK_CLAIMED : TaskCode.TASK_RUNNING;
+    Optional<PeerView> view = node.board().view(holder, nowMillis);
     Reason how =
         holder.equals(node.self())
             ? code.reason()
-            : explainAbsence(
-                    node.board().view(holder, nowMillis),
-                    TaskCode.HOLDER_ABSENT,
-                    TaskCode.HOLDER_ABSENT)
+            : explainAbsence(view, TaskCode.HOLDER_ABSENT, TaskCode.HOLDER_ABSENT)
+                .map(
+                    absent ->
+                        view.filter(PeerView::isCarried).isPresent()
+                            ? absent.with("carried", "yes")
+                            : absent)
                 .orElse(code.reason())
                 .with("peer", names.of(holder));
     Reason held = withTaskFields(task, how).with("status", task.status().word());

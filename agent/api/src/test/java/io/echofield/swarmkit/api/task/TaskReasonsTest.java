@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.core.alert.AlertIndex;
 import io.echofield.swarmkit.core.alert.AlertTasks;
 import io.echofield.swarmkit.core.alert.Announcement;
+import io.echofield.swarmkit.core.alert.Availability;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.NodeProfile;
@@ -266,6 +267,37 @@ class TaskReasonsTest {
         .isPresent();
 
     assertThat(reason(first, task, TaskCode.TARGET_ABSENT)).containsKeys("carried", "expires");
+  }
+
+  @Test
+  void aTaskThatAStationHasBegunAdvisesAVisit() {
+    swarm.run(5_000);
+    second.remedyMillis = 600 * MINUTE;
+    TaskId task = addFor(second, 0);
+    swarm.run(MINUTE);
+    second.crash();
+    swarm.run(30 * MINUTE);
+    assertThat(why(first, task).get("next")).asString().startsWith("check ");
+
+    var board = first.core().board();
+    assertThat(board.offer(board.peer(second.author()).orElseThrow().withCarriedReport()))
+        .isPresent();
+
+    assertThat(reason(first, task, TaskCode.HOLDER_ABSENT)).containsKey("carried");
+    assertThat(why(first, task).get("next")).asString().startsWith("send a van or USB drive");
+  }
+
+  @Test
+  void theSilenceOfAMachineWithALongestAbsenceIsNoFailure() {
+    swarm.run(5_000);
+    second.command(AlertTasks.availability(second.author(), Availability.absentUpTo(600 * MINUTE)));
+    swarm.run(MINUTE);
+    second.cutWithWill(second.cells().get(0), 0);
+    swarm.run(5 * MINUTE);
+    TaskId task = addFor(second, 0);
+
+    assertThat(reason(first, task, TaskCode.TARGET_ABSENT))
+        .containsEntry("text", "no news since the last contact");
   }
 
   /** Keeps the second node from starting further tasks, as its real gate would. */
