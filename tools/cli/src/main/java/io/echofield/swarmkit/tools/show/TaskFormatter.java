@@ -339,7 +339,8 @@ public final class TaskFormatter {
       task.added().ifPresent(lines::add);
     }
     task.now()
-        .ifPresent(text -> lines.addParagraph("Now: " + TimeText.reformatTimestamps(text) + "."));
+        .map(text -> text.endsWith(".") ? text : text + ".")
+        .ifPresent(text -> lines.addParagraph("Now: " + TimeText.reformatTimestamps(text)));
     // Agents of earlier versions do not say whether there is a next step.
     boolean isOver = task.reason().code().isEmpty() && task.status().isDoneOrCancelled();
     boolean hasNext = !task.next().isEmpty() && !task.nothingToDo() && !isOver;

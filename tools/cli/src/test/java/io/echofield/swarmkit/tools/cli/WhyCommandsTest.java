@@ -58,6 +58,17 @@ class WhyCommandsTest {
   }
 
   @Test
+  void theProgressOfATransferEndsWithOneFullStop() throws IOException {
+    agent.answers(
+        "why.task",
+        """
+        {"id":"93b8f340","status":"open","why":"It waits.","now":"Transfer: on van-1."}
+        """);
+    assertThat(agent.run("why", "task", "93b8f340")).isZero();
+    assertThat(agent.out().lines()).contains("Now: Transfer: on van-1.");
+  }
+
+  @Test
   void explainsTheStateOfANodeWithoutProblems() throws IOException {
     agent.answers("overview", OVERVIEW);
     agent.answers(
