@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.collect.status;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.problem.ReadingReasons;
 import io.echofield.swarmkit.core.health.CollectReading;
+import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.text.NaturalOrder;
@@ -67,6 +68,9 @@ public final class SourceList {
       if (station.state().isReachable()) {
         present.add(station.label());
       }
+      if (station.isCarried() && station.peer().orElseThrow().reportLagMillis() > FRESH_MILLIS) {
+        sources.replaceAll((key, source) -> datedByVisit(source, station));
+      }
       for (Reading reading : station.readings()) {
         Optional<CollectReading> kind = CollectReading.kindOf(reading);
         if (kind.isPresent() && !kind.get().isOfReceiver()) {
@@ -102,6 +106,20 @@ public final class SourceList {
     return Stream.concat(reported.stream(), missing.stream().map(SourceRow::notReported))
         .sorted(ORDER)
         .toList();
+  }
+
+  /**
+   * Dates a source's report like the health report of the same visit, whose time is corrected for a
+   * wrong clock.
+   */
+  private static KnownSource datedByVisit(KnownSource source, PeerView station) {
+    Peer peer = station.peer().orElseThrow();
+    long stationMillis = peer.report().orElseThrow().time().wallMillis();
+    return source.getStation().equals(station.label())
+            && source.hasCarried()
+            && Math.abs(source.getReported() - stationMillis) <= FRESH_MILLIS
+        ? source.toBuilder().setReported(peer.lastSeenWallMillis()).build()
+        : source;
   }
 
   private static SourceRow row(

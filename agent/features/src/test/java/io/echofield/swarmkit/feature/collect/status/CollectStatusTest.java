@@ -5,8 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.health.CollectReading;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerState;
+import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.SourceRow;
@@ -142,6 +149,28 @@ class CollectStatusTest {
     SourceRow row = SourceList.of(base(NOW, carried), List.of(), name -> List.of()).get(0);
     assertThat(row.text()).isEqualTo("waits for a carrier");
     assertThat(row.asOf()).contains(Documents.time(NOW));
+  }
+
+  @Test
+  void aSourceHasTheTimeOfItsVisitAlthoughTheStationsClockIsBehind() {
+    long stationMillis = NOW - 24 * HOUR;
+    HealthReport health = HealthReport.blank(HybridTime.ofWall(stationMillis)).asCarried();
+    Author author = new Author(Bytes.ofHex("0000000000aa"));
+    Optional<Peer> peer =
+        Optional.of(new Peer(author, "a", Bytes.EMPTY, 1, 1, Optional.of(health), NOW, false));
+    PeerView station = new PeerView("a", PeerState.OFFLINE, "", NOW, peer, Optional.empty());
+    KnownSource.Builder carried = report("a").setCarried(CarriedContact.getDefaultInstance());
+    LongFunction<Optional<String>> asOf =
+        millis ->
+            SourceList.of(
+                    base(NOW, carried.setReported(millis)), List.of(station), any -> List.of())
+                .get(0)
+                .asOf();
+
+    assertThat(asOf.apply(stationMillis)).contains(Documents.time(NOW));
+    assertThat(asOf.apply(stationMillis - 5 * HOUR))
+        .as("of an earlier visit")
+        .contains(Documents.time(stationMillis - 5 * HOUR));
   }
 
   @Test
