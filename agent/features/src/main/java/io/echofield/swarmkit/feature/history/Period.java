@@ -6,6 +6,8 @@ import io.echofield.swarmkit.core.health.Reading;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A period in which one reading was unhealthy, or no health cycle completed. It is extended as
@@ -14,6 +16,11 @@ import java.util.Map;
 final class Period {
   /** The state reported for a period in which the node was stopped or hung. */
   static final String ABSENT = "absent";
+
+  private static final Pattern BAD_WHEN_LOW =
+      Pattern.compile(".+_(free_pct|free_mb|up)|battery_pct");
+  private static final Set<String> BAD_WHEN_HIGH =
+      Set.of("cpu_pct", "load1", "mem_pct", "swap_pct", "temp_c");
 
   private final String name;
   private final long from;
@@ -34,11 +41,19 @@ final class Period {
     to = until;
     if (span.state().compareTo(state) > 0) {
       state = span.state();
-      valueMilli = span.mean();
+      valueMilli = worstValue(span);
       why = reason;
     } else if (why.isEmpty()) {
       why = reason;
     }
+  }
+
+  /** A summary does not say which of its extremes is bad, and its mean may be a healthy value. */
+  private static long worstValue(ReadingSummary span) {
+    if (BAD_WHEN_LOW.matcher(span.name()).matches()) {
+      return span.low();
+    }
+    return BAD_WHEN_HIGH.contains(span.name()) ? span.high() : span.mean();
   }
 
   /** Ends the period: the reading was ok again at this time. */
