@@ -7,15 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.inject.multibindings.MapBinder;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
 import io.echofield.swarmkit.check.HealthCheck;
+import io.echofield.swarmkit.core.alert.AlertIndex;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Body.RosterItem;
@@ -460,6 +463,45 @@ class SharedSettingsIT {
 
     ok(base, "config.share", Map.of("stop", true, "on", "van-1,van-2"));
     assertThat(share(base, says("newer")).document()).containsEntry("stronger", List.of());
+  }
+
+  @Test
+  @Shows("A-3")
+  void theBaseExpectsASharedPresenceUntilTheStationSpeaksForItself() throws Exception {
+    makeSwarm(List.of("base", "van-1", "van-2"));
+    Agent base = start("base", "");
+
+    ok(base, "config.share", Map.of("text", "presence: 14d", "on", "van-1"));
+    await(TIMEOUT).until(() -> longestAbsenceDays(base, "van-1") == 14);
+    assertThat(longestAbsenceDays(base, "van-2")).isZero();
+    assertThat(ok(base, "overview", Map.of()).rows("problems").toString()).doesNotContain("van-1");
+
+    ok(base, "config.share", Map.of("text", "presence: 7d"));
+    await(TIMEOUT).until(() -> longestAbsenceDays(base, "van-2") == 7);
+    assertThat(longestAbsenceDays(base, "van-1")).isEqualTo(14);
+
+    start("van-2", "{presence: always, keep: [presence]}");
+    await(TIMEOUT).until(() -> longestAbsenceDays(base, "van-2") == 0);
+
+    start("van-1", "");
+    await(TIMEOUT).until(() -> answers(base, 1).equals(Map.of("van-1", "applied")));
+    ok(base, "config.share", Map.of("text", "presence: 3d", "on", "van-1"));
+    await(TIMEOUT).until(() -> longestAbsenceDays(base, "van-1") == 3);
+  }
+
+  private static long longestAbsenceDays(Agent viewer, String name) {
+    NodeClient client = new NodeClient(viewer.node().driver());
+    AlertIndex index = new AlertIndex();
+    client.repeatUntilDone(index::catchUp);
+    Author machine =
+        client.query(
+            node ->
+                node.roster().members().stream()
+                    .filter(member -> member.name().text().equals(name))
+                    .findFirst()
+                    .orElseThrow()
+                    .author());
+    return Duration.ofMillis(index.availability(machine).longestAbsenceMillis()).toDays();
   }
 
   @Test

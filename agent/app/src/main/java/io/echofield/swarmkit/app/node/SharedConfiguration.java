@@ -10,6 +10,9 @@ import io.echofield.swarmkit.app.settings.shared.ScriptList;
 import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.app.settings.shared.SharedReader;
 import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
+import io.echofield.swarmkit.core.alert.Availability;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.feature.shared.NodeConfiguration;
 import io.echofield.swarmkit.feature.shared.RolloutRemarks;
@@ -88,6 +91,14 @@ final class SharedConfiguration implements NodeConfiguration {
     return SharedReader.read(
             "", ScriptList.withActionNames(yaml), List.of(), ActionName::isLegal, new Faults())
         .namesByKind();
+  }
+
+  @Override
+  public Optional<Availability> presence(String yaml) {
+    return SharedReader.read("", yaml, List.of(), ActionName::isLegal, new Faults())
+        .layer()
+        .get(SettingKey.PRESENCE)
+        .map(SourcedValue::value);
   }
 
   private static CheckResult result(SharedReader.Result read, List<Fault> faults) {

@@ -63,6 +63,7 @@ public final class AlertIndex {
 
   private final SortedMap<Author, SortedMap<String, Acknowledgement>> acknowledgementsByMachine =
       new TreeMap<>();
+  private final SortedMap<Author, Availability> expectedByUnheardMachine = new TreeMap<>();
   private final NavigableSet<TaskKey> unfinishedTasks = new TreeSet<>();
 
   // The index changes only once all changed tasks are read, so that no partial update is visible.
@@ -128,6 +129,9 @@ public final class AlertIndex {
     rebuiltIndex = Optional.empty();
     bufferedTasks.forEach(task -> indexTask(node, task));
     bufferedTasks.clear();
+    expectedByUnheardMachine
+        .keySet()
+        .removeIf(machine -> machine.equals(node.self()) || node.board().peer(machine).isPresent());
     return true;
   }
 
@@ -136,6 +140,7 @@ public final class AlertIndex {
     replace(canSendByNode, other.canSendByNode);
     replace(announcementsByMachine, other.announcementsByMachine);
     replace(acknowledgementsByMachine, other.acknowledgementsByMachine);
+    replace(expectedByUnheardMachine, other.expectedByUnheardMachine);
     unfinishedTasks.addAll(other.unfinishedTasks);
     outdatedRecords = other.outdatedRecords;
   }
@@ -264,11 +269,18 @@ public final class AlertIndex {
                 outdatedRecords.register(
                     node, task, "is " + machine + " " + what.state().subject()))
         .flatMap(AlertTasks::presence)
-        .ifPresent(
-            what ->
-                announcementsByMachine
-                    .computeIfAbsent(machine, each -> new TreeMap<>())
-                    .put(what.state().subject(), what));
+        .ifPresent(what -> put(machine, what));
+  }
+
+  private void put(Author machine, Announcement announcement) {
+    Announcement.Subject subject = announcement.state().subject();
+    if (subject == Announcement.Subject.EXPECTATION) {
+      expectedByUnheardMachine.put(machine, announcement.availability());
+    } else {
+      announcementsByMachine
+          .computeIfAbsent(machine, each -> new TreeMap<>())
+          .put(subject, announcement);
+    }
   }
 
   /** Returns the records that still apply; call when {@link #catchUp} has returned true. */
@@ -396,12 +408,16 @@ public final class AlertIndex {
     return availability(machine).longestAbsenceMillis() > 0;
   }
 
-  /** Returns what a machine has declared about its presence. */
+  /** Returns what a machine has declared about its presence, or else what the base expects. */
   public Availability availability(Author machine) {
     return latestAnnouncement(machine, Announcement.Subject.AVAILABILITY)
-        .filter(each -> each.state() == Announcement.State.SOMETIMES)
-        .map(each -> Availability.absentUpTo(each.longestAbsenceMillis()))
-        .orElse(Availability.ALWAYS);
+        .map(Announcement::availability)
+        .orElseGet(() -> expectedAvailability(machine));
+  }
+
+  /** Returns what the base expects of a machine that this node has never heard. */
+  public Availability expectedAvailability(Author machine) {
+    return expectedByUnheardMachine.getOrDefault(machine, Availability.ALWAYS);
   }
 
   /**

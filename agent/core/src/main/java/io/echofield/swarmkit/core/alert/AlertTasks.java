@@ -82,6 +82,20 @@ public final class AlertTasks {
   public static Command availability(Author machine, Availability availability) {
     Announcement.State state =
         availability.intermittent() ? Announcement.State.SOMETIMES : Announcement.State.ALWAYS;
+    return availability(machine, state, availability);
+  }
+
+  /** Returns what applies to a machine until it is heard. Earlier releases ignore it. */
+  public static Command expectation(Author machine, Availability availability) {
+    Announcement.State state =
+        availability.intermittent()
+            ? Announcement.State.EXPECT_SOMETIMES
+            : Announcement.State.EXPECT_ALWAYS;
+    return availability(machine, state, availability);
+  }
+
+  private static Command availability(
+      Author machine, Announcement.State state, Availability availability) {
     SortedMap<String, String> parameters = presenceParameters(machine, state.word(), 0, 0);
     if (availability.longestAbsenceMillis() > 0) {
       parameters.put("longest", String.valueOf(availability.longestAbsenceMillis() / 1_000));

@@ -20,12 +20,23 @@ public record Announcement(
     long session,
     String reason,
     HybridTime time) {
+  /** Returns what an announcement of availability or an expectation says. */
+  Availability availability() {
+    return state == State.SOMETIMES || state == State.EXPECT_SOMETIMES
+        ? Availability.absentUpTo(longestAbsenceMillis)
+        : Availability.ALWAYS;
+  }
+
   /** The announced state of a machine. */
   public enum State {
     /** The machine is expected to be always online. */
     ALWAYS,
     /** The machine is only intermittently online. */
     SOMETIMES,
+    /** Like {@link #ALWAYS}, but said by the base of a machine that it has never heard. */
+    EXPECT_ALWAYS,
+    /** Like {@link #SOMETIMES}, but said by the base of a machine that it has never heard. */
+    EXPECT_SOMETIMES,
     /** The machine is temporarily away. */
     AWAY,
     /** The machine's absence has ended. */
@@ -53,6 +64,7 @@ public record Announcement(
     Subject subject() {
       return switch (this) {
         case ALWAYS, SOMETIMES -> Subject.AVAILABILITY;
+        case EXPECT_ALWAYS, EXPECT_SOMETIMES -> Subject.EXPECTATION;
         case AWAY, HERE -> Subject.ABSENCE;
         case OFF, RESTART, STAYS -> Subject.POWER;
         case PAUSED -> Subject.PAUSE;
@@ -64,6 +76,7 @@ public record Announcement(
   /** What an announcement is about. An announcement replaces the earlier one on its subject. */
   enum Subject {
     AVAILABILITY,
+    EXPECTATION,
     ABSENCE,
     POWER,
     PAUSE,

@@ -96,8 +96,8 @@ final class AlertRecords {
     String withoutEnd =
         AlertTasks.hasExtent(facts.get("about")) ? " was acknowledged" : " needs attention again";
     return switch (facts.get("is")) {
-      case "always" -> machine + " is expected to be always on";
-      case "sometimes" ->
+      case "always", "expect_always" -> machine + " is expected to be always on";
+      case "sometimes", "expect_sometimes" ->
           machine
               + " comes and goes"
               + (facts.get("longest").matches("[0-9]{1,11}")

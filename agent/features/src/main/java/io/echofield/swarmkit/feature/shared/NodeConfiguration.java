@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.shared;
 
+import io.echofield.swarmkit.core.alert.Availability;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +70,9 @@ public interface NodeConfiguration {
    * and {@code scripts}.
    */
   Map<String, List<String>> namesByKind(String yaml);
+
+  /** Returns the {@code presence} that a settings file sets, if any. */
+  Optional<Availability> presence(String yaml);
 
   /** Returns the first error in the settings that does not depend on the machine. */
   Optional<String> firstError(SharedText text);

@@ -145,6 +145,7 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
                   RolloutRemarks.applied(
                       share.newerLines().isPresent(), all.getOrDefault(text, List.of()))));
     }
+    ExpectedPresence.announce(versions, configuration, client);
     return sendAnswers(answers);
   }
 
