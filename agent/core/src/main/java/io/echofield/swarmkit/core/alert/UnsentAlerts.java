@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.alert;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -59,14 +60,20 @@ final class UnsentAlerts {
   private static final Comparator<RuleAlert> BY_TIME =
       Comparator.comparing(RuleAlert::time).thenComparing(RuleAlert::task);
 
+  /** An alert, and the place of its task in its machine's log. */
+  private record Unsent(RuleAlert alert, LogId log, long seq) {}
+
   // Set at construction.
   private final Set<RuleAlert.Cause> causes;
 
   // State derived from the ledger.
-  private final SortedMap<TaskKey, RuleAlert> unsentByTask = new TreeMap<>();
+  private final SortedMap<TaskKey, Unsent> unsentByTask = new TreeMap<>();
 
   /** For each {@link #source}, the time up to which summaries have covered its alerts. */
   private final SortedMap<String, HybridTime> coveredUntilBySource = new TreeMap<>();
+
+  /** The last {@code notify} of each log that a summary has covered. Its clock may go back. */
+  private final SortedMap<LogId, Long> coveredSeqByLog = new TreeMap<>();
 
   private final NavigableSet<TaskKey> unreadTasks = new TreeSet<>();
   private long sendsSinceMillis;
@@ -184,8 +191,11 @@ final class UnsentAlerts {
     if (notes.contains(SENT_ALL_NOTE)) {
       coveredUntilBySource.merge(
           source(alert), alert.time(), (one, two) -> one.compareTo(two) > 0 ? one : two);
+      if (alert.cause() == RuleAlert.Cause.NOTIFY) {
+        coveredSeqByLog.merge(task.create().log(), task.create().seq(), Math::max);
+      }
     } else if (!notes.contains(SENT_NOTE)) {
-      unsentByTask.put(alert.task(), alert);
+      unsentByTask.put(alert.task(), new Unsent(alert, task.create().log(), task.create().seq()));
     }
   }
 
@@ -203,14 +213,20 @@ final class UnsentAlerts {
 
   /** Returns the unsent alerts, the oldest first. */
   List<RuleAlert> all(long nowWallMillis) {
-    unsentByTask.values().removeIf(alert -> isCovered(alert) || !isRecent(alert, nowWallMillis));
-    List<RuleAlert> all = unsentByTask.values().stream().sorted(BY_TIME).toList();
+    unsentByTask.values().removeIf(one -> isCovered(one) || !isRecent(one.alert(), nowWallMillis));
+    List<RuleAlert> all =
+        unsentByTask.values().stream().map(Unsent::alert).sorted(BY_TIME).toList();
     int surplus = Math.max(0, all.size() - TASKS_MAX);
     all.subList(0, surplus).forEach(alert -> unsentByTask.remove(alert.task()));
     return all.subList(surplus, all.size());
   }
 
-  private boolean isCovered(RuleAlert alert) {
+  private boolean isCovered(Unsent unsent) {
+    RuleAlert alert = unsent.alert();
+    if (alert.cause() == RuleAlert.Cause.NOTIFY
+        && unsent.seq() > coveredSeqByLog.getOrDefault(unsent.log(), Long.MAX_VALUE)) {
+      return false;
+    }
     HybridTime until = coveredUntilBySource.get(source(alert));
     return until != null && alert.time().compareTo(until) <= 0;
   }

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.node.RuleNotification;
 import io.echofield.swarmkit.core.node.context.HealingSettings;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Job;
@@ -176,6 +177,39 @@ class RuleWatchTest {
     run(5);
     fault();
     assertThat(messages).containsExactly(List.of(TEXT), List.of(TEXT));
+  }
+
+  @Test
+  @Shows("A-4")
+  void aSummaryCoversNoLaterAlertAlthoughTheClockHasGoneBack() {
+    start("notify");
+    van.clock.skewMillis = 24 * 60 * MINUTE;
+    writeAlert("first");
+    writeAlert("second");
+    UnsentAlerts unsent = new UnsentAlerts(Set.of(Cause.NOTIFY));
+    UnsentAlerts.records(read(unsent)).forEach(base::command);
+    assertThat(read(unsent)).isEmpty();
+
+    van.clock.skewMillis = 0;
+    writeAlert("third");
+
+    assertThat(read(unsent)).extracting(RuleAlert::text).containsExactly("third");
+    assertThat(read(new UnsentAlerts(Set.of(Cause.NOTIFY))))
+        .extracting(RuleAlert::text)
+        .containsExactly("third");
+  }
+
+  private void writeAlert(String text) {
+    van.command(
+        new Command.RecordTask(RuleNotification.ACTION, new TreeMap<>(Map.of("text", text))));
+    swarm.run(MINUTE);
+  }
+
+  private List<RuleAlert> read(UnsentAlerts unsent) {
+    while (!unsent.catchUp(base.core())) {
+      // continues
+    }
+    return unsent.all(base.wallMillis());
   }
 
   @Test
