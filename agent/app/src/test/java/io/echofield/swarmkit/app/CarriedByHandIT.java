@@ -273,13 +273,16 @@ class CarriedByHandIT {
     return TestAgents.start(folder, name, "file:" + folder.resolve("alone-" + name));
   }
 
-  /** The base would show a nearly full disk of the test's machine as a problem of this agent. */
+  /**
+   * The base would show the load or a full disk of the test's machine as a problem of this agent.
+   */
   private Agent startWell(String name) throws AgentException, IOException {
     String limits =
         """
         health:
           checks:
             disk: {degraded: 0.2, critical: 0.1}
+            load: {degraded: 900, critical: 1000}
             memory: {degraded: 99.8, critical: 99.9}
             temperature: {degraded: 110, critical: 120}
         """;
