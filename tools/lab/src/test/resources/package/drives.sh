@@ -81,10 +81,11 @@ echofield join /tmp/station.key >/dev/null
 systemd-run --quiet --unit base "${apart[@]}" echofield agent run -c /tmp/base.yaml
 make_drive own 64M
 make_drive small 4M
+make_drive hung 64M
 make_drive blank 8M
 make_drive other 8M PHOTOS
 await base sync now
-for drive in own small; do with_drive $drive base sync export /tmp/drive/first.bundle >/dev/null; done
+for drive in own small hung; do with_drive $drive base sync export /tmp/drive/first.bundle >/dev/null; done
 
 step 'touch no drive without consent, no other label, and none that is mounted'
 expect_untouched own
@@ -136,6 +137,17 @@ await is_copying
 truncate --size 0 /tmp/small.img
 losetup --set-capacity "${loop[small]}"
 expect_signals 'failed by echofield'
+
+step 'end the calls that wait for a hung FUSE driver'
+plug hung
+await is_copying
+driver=$(pgrep --full "exfat.* ${loop[hung]} /run/echofield-drives/")
+kill -STOP "$driver"
+# Pulling it out saves the minute after which the agent gives up.
+truncate --size 0 /tmp/hung.img
+losetup --set-capacity "${loop[hung]}"
+expect_signals 'failed by echofield'
+if journalctl -t echofield-drive | grep 'stopped answering\|gave up'; then fail 'a call waited for the driver'; fi
 
 step 'take home the result of an upgrade that the drive orders'
 accept_upgrades
