@@ -17,14 +17,9 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,10 +44,8 @@ final class DriveVisit {
   /** The visit fails when its link has waited this long, not counting the copying. */
   private static final long DELAY_MILLIS_MAX = TimeUnit.MINUTES.toMillis(20);
 
-  /** A drive that answers none of this many looks is given up. */
-  private static final int SILENT_LOOKS_MAX = 60;
-
   private static final String CHECK_ADVICE = "check the drive on a computer, or use another one";
+  private static final String RETRY_ADVICE = "plug the drive in again, or use another one";
 
   private final FeatureContext node;
   private final CarryKeys keys;
@@ -60,7 +53,7 @@ final class DriveVisit {
   private final Inboxes inboxes;
   private final Path mountPoint;
   private final CountDownLatch stopped = new CountDownLatch(1);
-  private final AtomicInteger silentLooks = new AtomicInteger();
+  private final DriveAccess access = new DriveAccess(LOOK_MILLIS, () -> pause(0));
 
   /** How a visit has ended; the reason and the advice may be empty. */
   record Ending(VisitResult result, String reason, String next) {
@@ -87,14 +80,14 @@ final class DriveVisit {
   /** Blocks until the drive can be unmounted, or the node stops. */
   Ending run() {
     try {
-      Optional<MediumFinder.Medium> medium = onDrive(this::findMedium);
+      Optional<MediumFinder.Medium> medium = access.call(this::findMedium);
       if (medium.isEmpty()) {
         return Ending.failed("it could not be mounted", CHECK_ADVICE);
       } else if (node.swarmTitle().isEmpty()) {
         return Ending.failed(
             "an open swarm cannot tell its drives from a stranger's",
             "join a closed swarm, or mount the drive and type: echofield sync inbox DIR");
-      } else if (!keys.isEncryptionEnabled() && !onDrive(() -> hasMemberBundle(medium.get()))) {
+      } else if (!keys.isEncryptionEnabled() && !access.call(() -> hasMemberBundle(medium.get()))) {
         return Ending.failed(
             "it has no bundle that a member has signed",
             "if it is yours, mount it on a member and type: echofield sync export DIR/first.bundle");
@@ -105,6 +98,8 @@ final class DriveVisit {
       return ending;
     } catch (InterruptedIOException e) {
       return Ending.NOT_YET;
+    } catch (DriveAccess.HungException e) {
+      return Ending.failed(e.getMessage(), RETRY_ADVICE);
     } catch (IOException | RuntimeException e) {
       CarriedMedium.Status failure = CarriedMedium.failureStatus(mountPoint, e);
       return Ending.failed(failure.reason(), failure.next());
@@ -124,14 +119,16 @@ final class DriveVisit {
   private boolean hasMemberBundle(MediumFinder.Medium medium) throws IOException {
     return MemberBundles.existOn(
         medium,
-        new BundleImporter(calls, Optional.empty(), (activity, done, total) -> silentLooks.set(0)));
+        new BundleImporter(
+            calls, Optional.empty(), (activity, done, total) -> access.onProgress()));
   }
 
-  /** An error does not end the visit: a full or read-only drive can still be read. */
-  private void leaveText(MediumFinder.Medium medium, VisitResult result) {
+  /** Only a hang ends the visit: a full or read-only drive can still be read. */
+  private void leaveText(MediumFinder.Medium medium, VisitResult result)
+      throws DriveAccess.HungException {
     try {
       boolean unused =
-          onDrive(
+          access.call(
               () -> {
                 boolean isMounted = medium.contains(medium.mountPoint());
                 if (isMounted) {
@@ -139,12 +136,14 @@ final class DriveVisit {
                 }
                 return isMounted;
               });
+    } catch (DriveAccess.HungException e) {
+      throw e;
     } catch (IOException e) {
       LOG.warn("drive={} text=failed reason=\"{}\"", mountPoint, FileErrors.of(e));
     }
   }
 
-  private Ending fill() throws InterruptedIOException {
+  private Ending fill() throws IOException {
     LinkName name =
         LinkName.unused(
             "plugged-drive",
@@ -164,13 +163,14 @@ final class DriveVisit {
     }
   }
 
-  private Ending poll(InboxLink link, long settleMillisMax) throws InterruptedIOException {
+  private Ending poll(InboxLink link, long settleMillisMax) throws IOException {
     Future<Void> answered = link.pollNow(settleMillisMax);
-    while (!answered.isDone() && !link.isStalled() && link.delayMillis() < DELAY_MILLIS_MAX) {
+    while (!answered.isDone() && link.delayMillis() < DELAY_MILLIS_MAX) {
+      access.requireAnswer(link.silentMillis());
       pause(CarriedMedium.SETTLED_MILLIS);
     }
     if (!answered.isDone()) {
-      return Ending.failed(link.status().reason(), "plug the drive in again, or use another one");
+      return Ending.failed(link.status().reason(), RETRY_ADVICE);
     }
     // The link's own state may already be that of its next poll.
     CarriedMedium.Status status = link.answeredStatus();
@@ -183,12 +183,13 @@ final class DriveVisit {
     };
   }
 
-  private void awaitActions(InboxLink link) throws InterruptedIOException {
+  private void awaitActions(InboxLink link) throws IOException {
     long endMillis = LinkThread.monoMillis() + ACTION_MILLIS_MAX;
     int idleLooks = 0;
     while (idleLooks < IDLE_LOOKS_MIN
         && LinkThread.monoMillis() < endMillis
         && link.status().state() != LinkStatus.State.AWAY) {
+      access.requireAnswer(link.silentMillis());
       pause(LOOK_MILLIS);
       idleLooks += node.client().query(SwarmNode::hasActiveWork) ? 0 : 1;
     }
@@ -199,26 +200,5 @@ final class DriveVisit {
     if (stopped.getCount() == 0) {
       throw new InterruptedIOException("the node is stopping");
     }
-  }
-
-  /** Runs work on another thread, because a call to a dead drive neither fails nor returns. */
-  private <T> T onDrive(Callable<T> work) throws IOException {
-    FutureTask<T> task = new FutureTask<>(work);
-    Daemons.start("drive-access", task);
-    for (silentLooks.set(0); silentLooks.getAndIncrement() < SILENT_LOOKS_MAX; pause(0)) {
-      try {
-        return task.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-      } catch (TimeoutException e) {
-        // The loop counts it.
-      } catch (ExecutionException e) {
-        throw e.getCause() instanceof IOException cause
-            ? cause
-            : new IOException(e.getCause().getMessage(), e);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        stop();
-      }
-    }
-    throw new IOException("it does not answer");
   }
 }

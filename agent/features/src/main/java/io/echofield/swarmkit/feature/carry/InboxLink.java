@@ -81,7 +81,7 @@ public final class InboxLink extends RecordingLink {
   private volatile boolean stopping;
   private volatile boolean finishing;
   private volatile long finishEndMillis;
-  private volatile boolean stalled;
+  private volatile long silentMillis;
   private volatile long delayMillis;
   private volatile CarriedMedium.Status latest = new CarriedMedium.Status(State.AWAY, "", "");
   private volatile CarriedMedium.Status answered = latest;
@@ -186,9 +186,9 @@ public final class InboxLink extends RecordingLink {
     return answered;
   }
 
-  /** Whether a medium has stopped answering. Thread-safe. */
-  boolean isStalled() {
-    return stalled;
+  /** Returns how long the link has been waiting for a medium to answer. Thread-safe. */
+  long silentMillis() {
+    return silentMillis;
   }
 
   /** Returns how long {@link #pollNow} has been kept waiting between polls. Thread-safe. */
@@ -227,7 +227,8 @@ public final class InboxLink extends RecordingLink {
     stopped.countDown();
     wakeSignal.release();
     Thread running = thread;
-    if (running != null) {
+    // Waiting for a hung drive would only delay its unmounting, which frees the thread.
+    if (running != null && silentMillis < StallTimer.STALL_MILLIS_MAX) {
       Daemons.awaitEnd(running, graceMillis);
     }
   }
@@ -266,14 +267,13 @@ public final class InboxLink extends RecordingLink {
   }
 
   private void reportStall() {
-    long silentMillis = stallTimer.check();
+    silentMillis = stallTimer.check();
     if (silentMillis >= StallTimer.STALL_MILLIS_MAX) {
       recorder.setState(
           State.DOWN,
           mountPoint + " has not answered for " + silentMillis / 1_000 + " s",
-          "remove the drive and insert it again; the node keeps working meanwhile");
+          "remove the drive and insert it again");
     }
-    stalled = silentMillis >= StallTimer.STALL_MILLIS_MAX;
   }
 
   /** Polls all mounted media once. {@code userWaiting} is true if a user is waiting. */
