@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.doctor;
 
 import io.echofield.swarmkit.api.node.NodeRow;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.List;
 
 /** Names the consent that a machine which comes and goes lacks, because only a login can add it. */
@@ -24,9 +25,29 @@ public final class StationDiagnoses {
 
   private StationDiagnoses() {}
 
+  /**
+   * Whether a machine is a station, also before it has announced its {@code presence}. One that has
+   * joined offline gets the shared settings only with its first carrier, after it has left.
+   *
+   * @param settings the answer to {@code config.show}, with the effective settings
+   * @param members the answer to {@code swarm.members}
+   */
+  public static boolean isStation(AnswerFields settings, AnswerFields members) {
+    List<AnswerFields> rows = members.docs("members");
+    boolean hasNeverHeardAnother =
+        rows.stream().anyMatch(row -> row.flag("self") && !row.flag("authority"))
+            && rows.size() > 1
+            && rows.stream().noneMatch(row -> !row.flag("self") && row.has("heard_ms"));
+    return hasNeverHeardAnother
+        || settings.docs("settings").stream()
+            .anyMatch(
+                one ->
+                    one.text("setting").equals("presence") && !one.text("value").equals("always"));
+  }
+
   /** Returns nothing for a machine that is always online. */
-  public static List<Diagnosis> of(NodeRow.Profile profile, boolean comesAndGoes) {
-    if (!comesAndGoes || profile.accepts().isEmpty()) {
+  public static List<Diagnosis> of(NodeRow.Profile profile, boolean isStation) {
+    if (!isStation || profile.accepts().isEmpty()) {
       return List.of();
     }
     List<Grant> missing =

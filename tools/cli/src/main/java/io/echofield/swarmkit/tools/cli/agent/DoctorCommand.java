@@ -114,7 +114,7 @@ public final class DoctorCommand extends Subcommand {
         .ifPresent(diagnoses::add);
     folder.flatMap(dataDir -> new LastRun(dataDir).limitDiagnosis()).ifPresent(diagnoses::add);
     if (running.isPresent()) {
-      diagnoseRunning(running.get());
+      diagnoseRunning(running.get(), agentSettings.orElse(new AnswerFields(Map.of())));
       if (answerByCall.containsKey(LINKS)) {
         agentSettings
             .flatMap(
@@ -182,9 +182,10 @@ public final class DoctorCommand extends Subcommand {
     }
   }
 
-  private void diagnoseRunning(RunningAgent running) {
+  private void diagnoseRunning(RunningAgent running, AnswerFields settings) {
     long start = System.nanoTime();
     List<Diagnosis> sole;
+    boolean isStation;
     try (AgentCalls agent = AgentChoice.calls(running, globals.timeoutMillis())) {
       for (String call : CALLS) {
         ApiAnswer answer = agent.call(call, Map.of());
@@ -212,6 +213,7 @@ public final class DoctorCommand extends Subcommand {
         answerByCall.put("link.shared", AnswerFields.of(agent, "link.shared"));
       }
       sole = SoleDiagnoses.of(answerByCall.get("status"), agent);
+      isStation = StationDiagnoses.isStation(settings, AnswerFields.of(agent, "swarm.members"));
       if (archive != null) {
         ARCHIVE_CALLS.forEach(call -> answerByCall.put(call, AnswerFields.of(agent, call)));
       }
@@ -221,7 +223,8 @@ public final class DoctorCommand extends Subcommand {
     for (NodeRow node : answerByCall.get("node.list").as(NodeList.class).nodes()) {
       if (node.self()) {
         diagnoses.addAll(
-            StationDiagnoses.of(node.profile(), node.absence().comesAndGoes().orElse(false)));
+            StationDiagnoses.of(
+                node.profile(), isStation || node.absence().comesAndGoes().orElse(false)));
       }
     }
   }
