@@ -84,10 +84,21 @@ class DriveVisitIT {
     assertThat(FolderListing.of(drive)).hasSize(3);
     assertThat(drive.resolve("echofield")).isEmptyDirectory();
     await(TIMEOUT).until(() -> problems(station).contains("drive-not-filled"));
+    assertThat(ok(station, "node.list", Map.of()).rows("nodes").toString())
+        .as("the health report, which links and vans take to the base")
+        .contains("drive_not_filled=degraded");
 
     export(base, drive.resolve("echofield/base-0123abcd.1.bundle"));
     assertThat(visit(station).text("state")).isEqualTo("done");
     await(TIMEOUT).until(() -> !problems(station).contains("drive-not-filled"));
+    assertThat(visit(base).text("state")).isEqualTo("done");
+    assertThat(ok(base, "node.list", Map.of()).rows("nodes"))
+        .filteredOn(row -> "station".equals(row.get("node")))
+        .singleElement()
+        .satisfies(row -> assertThat(row).containsKey("score"))
+        .asString()
+        .as("the filled drive brings no outdated failure")
+        .doesNotContain("drive_not_filled");
   }
 
   @Test

@@ -25,6 +25,7 @@ public enum Phrase implements Reason.Code {
 
   // Advice that replaces a problem's default advice
   CLEAN,
+  BRING_ANOTHER_DRIVE,
   APPROVE,
   APPROVE_ORDER,
   APPROVE_THERE,

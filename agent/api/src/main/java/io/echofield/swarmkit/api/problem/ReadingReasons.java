@@ -91,11 +91,14 @@ public final class ReadingReasons {
           case "ledger_disk_pct" -> ProblemCode.LEDGER_DISK_HIGH;
           case "ledger_disk_full" -> ProblemCode.LEDGER_DISK_FULL;
           case "repairs_week" -> ProblemCode.REPAIRED_OFTEN;
+          case "drive_not_filled" -> ProblemCode.DRIVE_NOT_FILLED;
           default -> ProblemCode.READING_BAD;
         };
     String name = reading.name();
     if (code == ProblemCode.CLOCK_OFF) {
       return code.reason().with("offset", ReadingText.clockOffset(reading.milli() * 60));
+    } else if (code == ProblemCode.DRIVE_NOT_FILLED) {
+      return code.reason().with("advice", Phrase.BRING_ANOTHER_DRIVE.reason());
     } else if (code != ProblemCode.READING_BAD) {
       return code.reason();
     } else if (ScheduleReading.FAILURES.schedule(reading).isPresent()) {

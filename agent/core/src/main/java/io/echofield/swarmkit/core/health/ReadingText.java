@@ -75,6 +75,7 @@ public final class ReadingText {
           new Template("ledger_files_lost", "the ledger", "has lost files"),
           new Template("data_damaged", "the data folder", "was damaged"),
           new Template("broker_damaged", "the broker", "has lost messages"),
+          new Template("drive_not_filled", "the last USB drive", "was not filled"),
           new Template("duplicate_node", "the node's key", "is used by two machines"),
           new Template("heap_pct", "the heap", "is # % full"),
           new Template("heap_full", "the heap", "has no room for new tasks"),

@@ -18,12 +18,18 @@ final class CarryFeature implements Feature {
   private final Inboxes inboxes;
   private final DriveVisits visits;
 
-  CarryFeature(FeatureContext node, InboxStore store, CarryKeys keys, ParcelFeature parcels) {
+  CarryFeature(
+      FeatureContext node,
+      InboxStore store,
+      CarryKeys keys,
+      ParcelFeature parcels,
+      DriveFailure failure) {
     this.node = node;
     this.store = store;
     this.bundleCalls = new CarryCalls(node, keys);
     this.inboxes = new Inboxes(node, keys, bundleCalls, parcels);
-    this.visits = new DriveVisits(node, at -> new DriveVisit(node, keys, bundleCalls, inboxes, at));
+    this.visits =
+        new DriveVisits(node, failure, at -> new DriveVisit(node, keys, bundleCalls, inboxes, at));
   }
 
   @Override

@@ -3,14 +3,17 @@ package io.echofield.swarmkit.feature.carry;
 import com.google.inject.Provider;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.driver.AfterCommitHook;
+import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.feature.carry.van.CarryLimit;
+import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.setting.Setting;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -55,8 +58,27 @@ public final class CarryModule extends FeatureModule {
     return parcels;
   }
 
+  @Provides
+  @Singleton
+  DriveFailure driveFailure(FeatureContext node) {
+    return new DriveFailure(
+        node.name(),
+        node.dataDir(),
+        () -> new Now(System.currentTimeMillis(), LinkThread.monoMillis()));
+  }
+
   @ProvidesIntoSet
-  Feature feature(FeatureContext node, InboxStore store, CarryKeys keys, ParcelFeature parcels) {
-    return new CarryFeature(node, store, keys, parcels);
+  ExecutionHook addReading(DriveFailure failure) {
+    return failure;
+  }
+
+  @ProvidesIntoSet
+  Feature feature(
+      FeatureContext node,
+      InboxStore store,
+      CarryKeys keys,
+      ParcelFeature parcels,
+      DriveFailure failure) {
+    return new CarryFeature(node, store, keys, parcels, failure);
   }
 }

@@ -1,28 +1,43 @@
 package io.echofield.swarmkit.feature.carry;
 
+import io.echofield.swarmkit.api.problem.ReadingReasons;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.data.io.FileTrees;
 import io.echofield.swarmkit.data.io.StateFile;
+import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.carry.drive.VisitResult;
 import io.echofield.swarmkit.wire.carry.FailedDrive;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Remembers for a day that the last drive was not filled, also over a restart. Thread-safe. */
-final class DriveFailure {
+/** Remembers that the last drive was not filled, also over a restart. Thread-safe. */
+final class DriveFailure implements ExecutionHook {
   static final long PROBLEM_MILLIS = TimeUnit.DAYS.toMillis(1);
 
+  /** Without a link, the problem must last until a van comes. */
+  static final long CUT_OFF_PROBLEM_MILLIS = TimeUnit.DAYS.toMillis(30);
+
+  /** Takes the problem to other nodes. It has no room for the cause. */
+  static final Reading READING = new Reading("drive_not_filled", 1_000, HealthState.DEGRADED);
+
+  private final NodeId self;
   private final Path path;
   private final Supplier<Now> clock;
   private volatile Optional<Shown> shown = Optional.empty();
 
   private record Shown(Reason problem, long untilMonoMillis) {}
 
-  DriveFailure(Path dataDir, Supplier<Now> clock) {
+  DriveFailure(NodeId self, Path dataDir, Supplier<Now> clock) {
+    this.self = self;
     this.path = dataDir.resolve("carry/failed-drive");
     this.clock = clock;
     if (Files.exists(path)) {
@@ -35,13 +50,14 @@ final class DriveFailure {
   }
 
   /** Records the end of a visit. One that a shutdown has interrupted changes nothing. */
-  void record(DriveVisit.Ending ending) {
+  void record(DriveVisit.Ending ending, boolean isBaseOutOfReach) {
     if (ending.result() == VisitResult.FAILED) {
       FailedDrive failure =
           FailedDrive.newBuilder()
               .setCause(ending.reason())
               .setAdvice(ending.next())
               .setFailed(clock.get().wallMillis())
+              .setCutOff(isBaseOutOfReach)
               .build();
       show(failure);
       file().save(failure);
@@ -54,15 +70,21 @@ final class DriveFailure {
   private void show(FailedDrive failure) {
     if (failure.hasFailed()) {
       Now now = clock.get();
-      // If the clock has gone back, the day begins again.
+      // If the clock has gone back, the period begins again.
       long ageMillis = Math.max(0, now.wallMillis() - failure.getFailed());
       Reason problem =
-          CarryProblem.DRIVE_NOT_FILLED
-              .reason()
+          ReadingReasons.of(self.text(), READING)
               .with("cause", failure.getCause())
-              .with("advice", failure.getAdvice());
-      shown = Optional.of(new Shown(problem, now.monoMillis() + PROBLEM_MILLIS - ageMillis));
+              .with("advice", failure.getAdvice())
+              .with("journal", "echofield-drive");
+      long lastsMillis = failure.getCutOff() ? CUT_OFF_PROBLEM_MILLIS : PROBLEM_MILLIS;
+      shown = Optional.of(new Shown(problem, now.monoMillis() + lastsMillis - ageMillis));
     }
+  }
+
+  @Override
+  public Optional<Findings> findings() {
+    return problem().map(any -> Findings.of(List.of(READING)));
   }
 
   Optional<Reason> problem() {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +41,12 @@ final class DriveVisit {
 
   /** The node needs a moment to start the tasks that the drive has brought. */
   private static final int IDLE_LOOKS_MIN = 3;
+
+  /**
+   * A carrier gets a new health report at most every 5 s. With the old one, a filled drive would
+   * tell the base that the last drive was not filled.
+   */
+  private static final int NEW_REPORT_LOOKS_MIN = 6;
 
   /** The visit fails when its link has waited this long, not counting the copying. */
   private static final long DELAY_MILLIS_MAX = TimeUnit.MINUTES.toMillis(20);
@@ -77,8 +84,12 @@ final class DriveVisit {
     stopped.countDown();
   }
 
-  /** Blocks until the drive can be unmounted, or the node stops. */
-  Ending run() {
+  /**
+   * Blocks until the drive can be unmounted, or the node stops.
+   *
+   * @param onFilled called once the drive has proved to work, before it gets its last health report
+   */
+  Ending run(Consumer<Ending> onFilled) {
     try {
       Optional<MediumFinder.Medium> medium = access.call(this::findMedium);
       if (medium.isEmpty()) {
@@ -93,7 +104,7 @@ final class DriveVisit {
             "if it is yours, mount it on a member and type: echofield sync export DIR/first.bundle");
       }
       leaveText(medium.get(), VisitResult.COPYING);
-      Ending ending = fill();
+      Ending ending = fill(onFilled);
       leaveText(medium.get(), ending.result());
       return ending;
     } catch (InterruptedIOException e) {
@@ -143,7 +154,7 @@ final class DriveVisit {
     }
   }
 
-  private Ending fill() throws IOException {
+  private Ending fill(Consumer<Ending> onFilled) throws IOException {
     LinkName name =
         LinkName.unused(
             "plugged-drive",
@@ -154,7 +165,9 @@ final class DriveVisit {
       if (ending.result() == VisitResult.FAILED) {
         return ending;
       }
-      awaitActions(link);
+      boolean reportedFailure = node.client().query(DriveVisit::reportsFailure);
+      onFilled.accept(ending);
+      awaitActions(link, reportedFailure ? NEW_REPORT_LOOKS_MIN : IDLE_LOOKS_MIN);
       Ending last = poll(link, 0);
       // Only the first poll names the files that keep changing.
       return last.result() == ending.result() && last.reason().isEmpty() ? ending : last;
@@ -183,16 +196,21 @@ final class DriveVisit {
     };
   }
 
-  private void awaitActions(InboxLink link) throws IOException {
+  private void awaitActions(InboxLink link, int idleLooksMin) throws IOException {
     long endMillis = LinkThread.monoMillis() + ACTION_MILLIS_MAX;
     int idleLooks = 0;
-    while (idleLooks < IDLE_LOOKS_MIN
+    while (idleLooks < idleLooksMin
         && LinkThread.monoMillis() < endMillis
         && link.status().state() != LinkStatus.State.AWAY) {
       access.requireAnswer(link.silentMillis());
       pause(LOOK_MILLIS);
-      idleLooks += node.client().query(SwarmNode::hasActiveWork) ? 0 : 1;
+      idleLooks +=
+          node.client().query(core -> core.hasActiveWork() || reportsFailure(core)) ? 0 : 1;
     }
+  }
+
+  private static boolean reportsFailure(SwarmNode core) {
+    return core.report().filter(own -> own.readings().contains(DriveFailure.READING)).isPresent();
   }
 
   private void pause(long millis) throws InterruptedIOException {

@@ -5,10 +5,12 @@ import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.feature.carry.drive.VisitResult;
 import io.echofield.swarmkit.machine.Daemons;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,9 +56,9 @@ final class DriveVisits {
 
     void run() {
       try {
-        DriveVisit.Ending result = visit.run();
+        DriveVisit.Ending result = visit.run(DriveVisits.this::record);
         LOG.info("drive={} reason=\"{}\"", result.result().word(), result.reason());
-        failure.record(result);
+        record(result);
         ending = result;
       } finally {
         ended.countDown();
@@ -64,12 +66,10 @@ final class DriveVisits {
     }
   }
 
-  DriveVisits(FeatureContext node, Function<Path, DriveVisit> visitFactory) {
+  DriveVisits(FeatureContext node, DriveFailure failure, Function<Path, DriveVisit> visitFactory) {
     this.node = node;
     this.visitFactory = visitFactory;
-    this.failure =
-        new DriveFailure(
-            node.dataDir(), () -> new Now(System.currentTimeMillis(), LinkThread.monoMillis()));
+    this.failure = failure;
   }
 
   /**
@@ -109,6 +109,33 @@ final class DriveVisits {
       throw new CallRefusal(
           Exit.UNAVAILABLE, "the agent has stopped", "start it, and run the command again");
     }
+  }
+
+  /** Records how far a visit has got, and brings the health report up to date. */
+  private void record(DriveVisit.Ending ending) {
+    boolean isFailed = ending.result() == VisitResult.FAILED;
+    boolean wasFailed = failure.problem().isPresent();
+    failure.record(ending, isFailed && isBaseOutOfReach());
+    if (wasFailed != failure.problem().isPresent()) {
+      var unused = node.driver().command(new Command.CheckNow());
+    }
+  }
+
+  private boolean isBaseOutOfReach() {
+    try {
+      return node.client().query(DriveVisits::isBaseOutOfReach);
+    } catch (CallRefusal e) {
+      return true; // The node is stopping.
+    }
+  }
+
+  private static boolean isBaseOutOfReach(SwarmNode core) {
+    return core.roster()
+        .base()
+        .map(Member::author)
+        .filter(base -> !base.equals(core.self()))
+        .filter(base -> core.board().viewIfReachable(base, core.now().wallMillis()).isEmpty())
+        .isPresent();
   }
 
   List<Reason> problems() {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.carry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.feature.carry.drive.VisitResult;
 import java.nio.file.Path;
@@ -16,13 +17,14 @@ class DriveFailureTest {
 
   private DriveFailure start(long wallMillis) {
     monoMillis = 0;
-    return new DriveFailure(folder, () -> new Now(wallMillis + monoMillis, monoMillis));
+    return new DriveFailure(
+        new NodeId("station"), folder, () -> new Now(wallMillis + monoMillis, monoMillis));
   }
 
   @Test
   void aRestartNeitherEndsNorProlongsTheProblem() {
     DriveFailure first = start(FAILED_MILLIS);
-    first.record(DriveVisit.Ending.failed("it is read-only", "use another one"));
+    first.record(DriveVisit.Ending.failed("it is read-only", "use another one"), false);
 
     DriveFailure restarted = start(FAILED_MILLIS + DriveFailure.PROBLEM_MILLIS - 1);
 
@@ -33,12 +35,23 @@ class DriveFailureTest {
 
   @Test
   void aFilledDriveEndsItButNoInterruptedVisitOrLostClock() {
-    start(FAILED_MILLIS).record(DriveVisit.Ending.failed("it is read-only", ""));
-    start(0).record(DriveVisit.Ending.NOT_YET);
+    start(FAILED_MILLIS).record(DriveVisit.Ending.failed("it is read-only", ""), false);
+    start(0).record(DriveVisit.Ending.NOT_YET, false);
     assertThat(start(0).problem()).isPresent();
 
-    start(0).record(new DriveVisit.Ending(VisitResult.FULL, "", ""));
+    start(0).record(new DriveVisit.Ending(VisitResult.FULL, "", ""), false);
 
     assertThat(start(0).problem()).isEmpty();
+  }
+
+  @Test
+  void withoutALinkItWaitsForAVan() {
+    start(FAILED_MILLIS).record(DriveVisit.Ending.failed("it is read-only", ""), true);
+
+    DriveFailure restarted = start(FAILED_MILLIS + DriveFailure.CUT_OFF_PROBLEM_MILLIS - 1);
+
+    assertThat(restarted.problem()).isPresent();
+    monoMillis++;
+    assertThat(restarted.problem()).isEmpty();
   }
 }

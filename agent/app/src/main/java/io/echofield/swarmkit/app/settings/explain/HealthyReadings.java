@@ -44,6 +44,7 @@ final class HealthyReadings {
           Map.entry("disk_inodes_free_pct", FREE_PERCENT),
           Map.entry("disk_pct", USED_PERCENT),
           Map.entry("disk_up", UP),
+          Map.entry("drive_not_filled", NONE),
           Map.entry("duplicate_node", NONE),
           Map.entry("heap_full", NONE),
           Map.entry("heap_pct", NONE),
