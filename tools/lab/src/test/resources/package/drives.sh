@@ -55,6 +55,7 @@ expect_untouched() {
   [[ $(cksum <"${loop[$1]}") == "$before" ]] || fail "$1 was changed"
 }
 is_copying() { [[ $(echofield link list) == *plugged-drive* ]]; }
+shows_problem() { [[ $(echofield status | tr -s '\n ' ' ') == *"$1"* ]]; }
 
 step 'install a station, and start a base beside it'
 mknod /dev/loop-control c 10 237
@@ -97,7 +98,7 @@ step "write nothing to a stranger's drive, and report it"
 plug blank
 expect_signals 'failed by echofield'
 [[ -z $(with_drive blank ls -A /tmp/drive) ]] || fail "the stranger's drive has files"
-[[ $(echofield status | tr -s '\n ' ' ') == *'could not fill the last USB drive: it has no bundle'* ]] || fail 'no problem is shown'
+await shows_problem 'could not fill the last USB drive: it has no bundle'
 
 step 'take a file that is still settling, and the result of a command that the drive brings'
 base run --on station --expires 1d --no-wait -- sh -c 'sleep 8; echo hello' >/dev/null
