@@ -80,6 +80,25 @@ class CollectLossIT {
   }
 
   @Test
+  void aBaseWithoutItsDiskIsNotUpToDateWhileTheStationIsAway() throws Exception {
+    Files.writeString(folder.resolve("camera/1.jpg"), "1");
+    await(TIMEOUT)
+        .until(
+            () ->
+                sources(BASE).stream()
+                    .anyMatch(row -> row.lastArrival().isPresent() && row.isIdle()));
+    fleet.stop(STATION);
+    fleet.stop(BASE);
+    Files.move(folder.resolve("collected"), folder.resolve("former"));
+    fleet.start(BASE);
+    await(TIMEOUT).until(() -> sources(BASE).get(0).text().contains("unconfirmed until"));
+
+    fleet.start(STATION);
+    await(TIMEOUT).until(() -> sources(BASE).get(0).isIdle());
+    assertThat(folder.resolve("collected/station/camera/1.jpg")).hasContent("1");
+  }
+
+  @Test
   void aBaseWithoutItsDiskAndItsRecordsHearsOfARemovedSource() throws Exception {
     Files.writeString(folder.resolve("camera/1.jpg"), "1");
     await(TIMEOUT)

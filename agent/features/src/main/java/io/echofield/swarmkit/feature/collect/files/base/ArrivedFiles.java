@@ -105,6 +105,11 @@ final class ArrivedFiles {
     isStale = true;
   }
 
+  /** Whether the collected folder lacks pieces, and no report has come since it lost them. */
+  boolean hasGoneBack() throws IOException {
+    return inbox.position().getNumber() < lastLoggedPiece();
+  }
+
   private long lastLoggedPiece() {
     try {
       return log.lastPiece();

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.delivery.NoteCodec;
 import io.echofield.swarmkit.data.delivery.SourceKey;
+import io.echofield.swarmkit.data.delivery.SourceKind;
 import io.echofield.swarmkit.data.delivery.base.ReportedSummaries;
 import io.echofield.swarmkit.data.delivery.base.Sink;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
@@ -33,6 +34,7 @@ import java.util.function.Supplier;
 
 /** Stores the pieces of all folders in order, and signs only for synced data. */
 public final class FileSink implements Sink {
+  private static final long RETRY_MILLIS = 60_000;
 
   private final FileTree tree;
   private final FileTree arrivalLogs;
@@ -40,6 +42,7 @@ public final class FileSink implements Sink {
   private final SourceRegistry registry;
   private final LongSupplier clock;
   private final Map<SourceKey, CarriedPieces> carriedBySource = new HashMap<>();
+  private boolean hasCheckedPositions;
 
   /** {@code tree} is the collected folder, and {@code arrivalLogs} a part of the data folder. */
   public FileSink(
@@ -281,6 +284,29 @@ public final class FileSink implements Sink {
       store.recordError(key, e);
       return Optional.empty();
     }
+  }
+
+  /** After a restore, no row may stay "up to date" just because its station is away or dead. */
+  @Override
+  public long step() {
+    if (hasCheckedPositions) {
+      return Long.MAX_VALUE;
+    }
+    try {
+      for (KnownSource known : registry.all()) {
+        SourceKey key = SourceKey.of(known);
+        if (SourceKind.of(known.getSummary()) == SourceKind.FILES
+            && !known.getRetired()
+            && store.arrived(key).hasGoneBack()) {
+          registry.recordOutOfStep(key);
+        }
+      }
+      hasCheckedPositions = true;
+    } catch (IOException e) {
+      // The disk may not be mounted yet.
+      return RETRY_MILLIS;
+    }
+    return Long.MAX_VALUE;
   }
 
   @Override
