@@ -191,11 +191,10 @@ final class ArrivedFiles {
     void endBatch() {
       Set<Long> present =
           inbox.catalogue().arrived(batch.stream().map(lost -> lost.file().getHash()).toList());
+      batch.removeIf(lost -> present.contains(lost.file().getHash()));
       for (Lost lost : batch) {
         Arrival file = lost.file();
-        if (present.contains(file.getHash())) {
-          continue;
-        } else if (deleted.contains(file.getHash())) {
+        if (deleted.contains(file.getHash())) {
           deletedHashes.add(file.getHash());
         } else if (deleted.contains(file.getSightingHash())) {
           deletedHashes.add(file.getSightingHash());
