@@ -407,8 +407,9 @@ final class PieceStore {
       }
     }
     passed(key).add(record);
-    arrived(key).add(offer.getAfter().getNumber(), record.getNumber(), stored);
     inbox(key).advanceTo(PieceFormat.positionOf(offer));
+    // In the other order, a crash would look like a restore.
+    arrived(key).add(offer.getAfter().getNumber(), record.getNumber(), stored);
   }
 
   void forget(SourceKey key) throws IOException {
