@@ -58,9 +58,11 @@ public final class FileLosses {
 
   /** Like {@link #overlap}, for any causes. */
   public static boolean mayShare(FileLoss one, FileLoss other) {
-    return one.getRecord() == other.getRecord()
-        && one.getEarliest() <= other.getLatest()
-        && other.getEarliest() <= one.getLatest();
+    return one.getRecord() == other.getRecord() && sharePeriod(one, other);
+  }
+
+  public static boolean sharePeriod(FileLoss one, FileLoss other) {
+    return one.getEarliest() <= other.getLatest() && other.getEarliest() <= one.getLatest();
   }
 
   private static boolean isSameCount(FileLoss one, FileLoss other) {

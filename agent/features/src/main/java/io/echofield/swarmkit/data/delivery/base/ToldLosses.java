@@ -43,8 +43,8 @@ public final class ToldLosses {
   }
 
   /**
-   * A restored source counts delivered files as deleted if the receiver has lost them. This takes
-   * them out of the losses that it has forgotten.
+   * A restored source may count the files of a forgotten loss again, as deleted or for the other
+   * cause. This takes them out of that loss.
    */
   private static void countOnce(List<CountedLoss> losses, KnownSourceOrBuilder known) {
     long taken = 0;
@@ -57,6 +57,12 @@ public final class ToldLosses {
               .mapToLong(
                   other -> Math.max(0, other.getLoss().getDoubtful() - other.getFoundFiles()))
               .sum();
+      long forOtherCause =
+          known.getSummary().getLossesList().stream()
+              .filter(other -> !isDeleted(other) && other.getCause() != loss.getCause())
+              .filter(other -> FileLosses.mayShare(other, loss))
+              .mapToLong(FileLoss::getFiles)
+              .sum();
       long reported =
           known.getSummary().getLossesList().stream()
               .filter(other -> FileLosses.overlap(other, loss))
@@ -65,7 +71,9 @@ public final class ToldLosses {
       long twice =
           Math.min(
               loss.getFiles() - reported,
-              Math.max(doubtful, known.getUnreturned().getDeletedHashesCount()) - taken);
+              Math.max(doubtful, known.getUnreturned().getDeletedHashesCount())
+                  + forOtherCause
+                  - taken);
       if (!isDeleted(loss) && twice > 0) {
         losses.set(i, withFiles(loss, loss.getFiles() - twice));
         taken += twice;
@@ -73,7 +81,10 @@ public final class ToldLosses {
     }
   }
 
-  /** Adds the files by which the receiver's own count exceeds that of the source. */
+  /**
+   * Adds the files by which the receiver's own count exceeds that of the source. If both have
+   * counted and they differ, neither is certain.
+   */
   private static void addUnreturned(List<CountedLoss> losses, FileLoss unreturned) {
     long counted =
         losses.stream()
@@ -82,7 +93,8 @@ public final class ToldLosses {
             .mapToLong(FileLoss::getFiles)
             .sum();
     if (unreturned.getFiles() > counted) {
-      losses.add(withFiles(unreturned, unreturned.getFiles() - counted));
+      CountedLoss rest = withFiles(unreturned, unreturned.getFiles() - counted);
+      losses.add(counted > 0 ? asEstimate(rest) : rest);
     }
   }
 
@@ -112,14 +124,18 @@ public final class ToldLosses {
         .findAny();
   }
 
-  /** Whether the same record has forgotten a loss, and may count its files for another cause. */
+  /** Whether the source has forgotten a loss, and may count its files for another cause. */
   private static boolean mayBeCountedAgain(FileLoss loss, KnownSourceOrBuilder known) {
     List<FileLoss> reported = known.getSummary().getLossesList();
     return !FileLosses.isIncluded(loss, reported)
         && reported.stream()
-            .anyMatch(
-                other ->
-                    other.getRecord() == loss.getRecord() && other.getCause() != loss.getCause());
+            .filter(other -> other.getCause() != loss.getCause())
+            .anyMatch(other -> other.getRecord() == loss.getRecord() || maySwap(other, loss));
+  }
+
+  /** Whether a backup of a former disk may have brought files back, and another taken them. */
+  private static boolean maySwap(FileLoss one, FileLoss other) {
+    return !isDeleted(one) && !isDeleted(other) && FileLosses.sharePeriod(one, other);
   }
 
   private static CountedLoss asEstimate(CountedLoss told) {

@@ -141,6 +141,21 @@ class CollectCrashTest {
     eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(2_100_745);
   }
 
+  @Test
+  void whatARestoredStationCountsForAnotherCauseIsLostOnce() {
+    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(2_300_047);
+  }
+
+  @Test
+  void aCountOnWhichBothEndsDisagreeIsAnEstimate() {
+    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(2_300_938);
+  }
+
+  @Test
+  void aForgottenLossThatABackupMayHaveUndoneIsAnEstimate() {
+    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(2_400_146);
+  }
+
   private void afterStep() {
     if (sim.base.session != baseSession) {
       beforeLastPiece.ifPresent(copies::onCrash);
