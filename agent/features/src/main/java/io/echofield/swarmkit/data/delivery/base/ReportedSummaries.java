@@ -132,7 +132,8 @@ public final class ReportedSummaries {
   /** Gives a summary the age of the data that has not arrived with it. */
   public static void setAge(SourceSummary.Builder summary, RemainingAge age) {
     long seconds = Math.max(0, Math.min(age.getSeconds(), summary.getOldestAgeSeconds()));
-    clearLateness(summary.setOldestAgeSeconds(seconds));
+    clearLateness(
+        summary.setOldestAgeSeconds(seconds).setEarliestWaiting(age.getEarliestWaiting()));
     if (age.getLate()) {
       summary.addFaults(SourceFaults.of(SourceFault.Kind.LATE, seconds, ""));
     }

@@ -1,22 +1,16 @@
 package io.echofield.swarmkit.feature.collect.files.station;
 
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.TreeMap;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 
 /** Running totals over the files of a source, in constant memory. Not thread-safe. */
 final class FileTally {
-  /**
-   * Maximum number of distinct waiting times. Above this limit, adjacent times are merged, keeping
-   * the earlier time.
-   */
-  private static final int TIMES_MAX = 1_024;
-
   private final Map<TrackedFile.Stage, Long> countByStage = new EnumMap<>(TrackedFile.Stage.class);
-  private final NavigableMap<Long, Long> countByWaitingSince = new TreeMap<>();
+  private final EarliestTime waitingSince = new EarliestTime();
+  private final EarliestTime modified = new EarliestTime();
+  private long agingBytes;
   private long missingFiles;
   private long renamedFiles;
   private long waitingFiles;
@@ -24,30 +18,27 @@ final class FileTally {
 
   void add(TrackedFile file) {
     countByStage.merge(file.queue(), 1L, Long::sum);
+    agingBytes += agingBytes(file);
     missingFiles += file.is(TrackedFile.Mark.MISSING) ? 1 : 0;
     renamedFiles += file.isRenamedUndelivered() ? 1 : 0;
     if (isWaiting(file)) {
       waitingFiles++;
       waitingBytes += file.undeliveredBytes();
-      countByWaitingSince.merge(file.waitingSinceMillis(), 1L, Long::sum);
-      if (countByWaitingSince.size() > TIMES_MAX) {
-        mergeNeighbours();
-      }
+      waitingSince.add(file.waitingSinceMillis());
+      modified.add(modifiedSeconds(file));
     }
   }
 
   void remove(TrackedFile file) {
     countByStage.merge(file.queue(), -1L, Long::sum);
+    agingBytes -= agingBytes(file);
     missingFiles -= file.is(TrackedFile.Mark.MISSING) ? 1 : 0;
     renamedFiles -= file.isRenamedUndelivered() ? 1 : 0;
     if (isWaiting(file)) {
       waitingFiles--;
       waitingBytes -= file.undeliveredBytes();
-      long time =
-          Objects.requireNonNullElseGet(
-              countByWaitingSince.floorKey(file.waitingSinceMillis()),
-              countByWaitingSince::firstKey);
-      countByWaitingSince.computeIfPresent(time, (key, count) -> count == 1 ? null : count - 1);
+      waitingSince.remove(file.waitingSinceMillis());
+      modified.remove(modifiedSeconds(file));
     }
   }
 
@@ -57,17 +48,22 @@ final class FileTally {
         && !(file.is(TrackedFile.Mark.MISSING) && file.homePiece() > 0);
   }
 
-  /** Merges waiting times that are close together relative to the total range. */
-  private void mergeNeighbours() {
-    long kept = countByWaitingSince.firstKey();
-    long width = (countByWaitingSince.lastKey() - kept) / (TIMES_MAX / 2);
-    for (long time : List.copyOf(countByWaitingSince.tailMap(kept, false).keySet())) {
-      if (time - kept <= width) {
-        countByWaitingSince.merge(kept, countByWaitingSince.remove(time), Long::sum);
-      } else {
-        kept = time;
-      }
-    }
+  private static long agingBytes(TrackedFile file) {
+    return file.queue() == TrackedFile.Stage.AGING ? file.seen().size() : 0;
+  }
+
+  private static long modifiedSeconds(TrackedFile file) {
+    return Math.max(0, TimeUnit.NANOSECONDS.toSeconds(file.seen().modifiedNanos()));
+  }
+
+  /** Returns the size of the confirmed files that await their deletion. */
+  long agingBytes() {
+    return agingBytes;
+  }
+
+  /** Returns a time before which no waiting file was modified, in seconds since 1970. */
+  OptionalLong earliestModified() {
+    return modified.get();
   }
 
   long count(TrackedFile.Stage stage) {
@@ -96,6 +92,6 @@ final class FileTally {
    * delivered.
    */
   long oldestMillis(long nowMillis) {
-    return countByWaitingSince.isEmpty() ? nowMillis : countByWaitingSince.firstKey();
+    return waitingSince.get().orElse(nowMillis);
   }
 }

@@ -3,11 +3,14 @@ package io.echofield.swarmkit.feature.collect.files.station;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.FileSegment;
+import io.echofield.swarmkit.wire.collect.PlannedPiece;
 import io.echofield.swarmkit.wire.collect.RemainingAge;
 import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 /**
  * The data of a folder that has no receipt at one moment: that of its fixed pieces, and the files
@@ -33,7 +36,8 @@ record FolderBacklog(
     return SourceSummary.newBuilder()
         .setWaitingFiles(Math.max(tally.waitingFiles() + fixed.files(), fixed.isEmpty() ? 0 : 1))
         .setWaitingBytes(Math.max(0, tally.waitingBytes() - sentBytes) + fixed.bytes())
-        .setOldestAgeSeconds(waitedMillis() / 1_000);
+        .setOldestAgeSeconds(waitedMillis() / 1_000)
+        .setEarliestWaiting(fixed.isEmpty() ? tally.earliestModified().orElse(0) : 0);
   }
 
   /**
@@ -41,17 +45,25 @@ record FolderBacklog(
    */
   List<RemainingAge> remainingAges() throws IOException {
     long last = checkpoint.getPosition().getNumber();
-    RemainingAge unpacked = ageAfter(last, nowMillis);
-    return fixed.isEmpty()
-        ? List.of(unpacked)
-        : List.of(ageAfter(last - 1, fixed.get(last).getWaitingSince()), unpacked);
+    RemainingAge unpacked = ageAfter(last, nowMillis, List.of());
+    if (fixed.isEmpty()) {
+      return List.of(unpacked);
+    }
+    PlannedPiece piece = fixed.get(last);
+    return List.of(
+        ageAfter(last - 1, piece.getWaitingSince(), piece.getHeader().getSegmentsList()), unpacked);
   }
 
-  private RemainingAge ageAfter(long piece, long packedSinceMillis) {
+  private RemainingAge ageAfter(long piece, long packedSinceMillis, List<FileSegment> packed) {
     long millis = ageMillis(packedSinceMillis);
+    LongStream modified =
+        LongStream.concat(
+            tally.earliestModified().stream(),
+            packed.stream().mapToLong(one -> TimeUnit.NANOSECONDS.toSeconds(one.getModified())));
     return RemainingAge.newBuilder()
         .setPiece(piece)
         .setSeconds(millis / 1_000)
+        .setEarliestWaiting(Math.max(0, modified.min().orElse(0)))
         .setLate(millis > source.maxWaitMillis())
         .build();
   }
