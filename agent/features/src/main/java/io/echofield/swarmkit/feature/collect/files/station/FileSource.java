@@ -50,6 +50,9 @@ public final class FileSource implements Source, AutoCloseable {
   /** Maximum size of a carried report or receipt, with room for a failure of every fixed piece. */
   public static final int STATUS_BYTES_MAX = 160 * FixedPieces.COUNT_MAX;
 
+  /** A larger report leaves out its room, because the base ignores one that exceeds a note. */
+  private static final int REPORT_BYTES_FOR_ROOM_MAX = PieceTransport.NOTE_BYTES_MAX - 200;
+
   private final FolderStream stream;
   private final PieceChain chain;
   private final OfferRules offers;
@@ -262,12 +265,15 @@ public final class FileSource implements Source, AutoCloseable {
         chain.hasDataToSend()
             || stream.nextDeleteMillis() != Long.MAX_VALUE
             || summary().hasUnknownPieces();
-    SourceReport report =
+    SourceReport.Builder draft =
         report()
             .addAllLostHashes(stream.lostHashes())
             .addAllRemaining(stream.backlog().remainingAges())
-            .setAwaitsReceipt(awaitsReceipt)
-            .build();
+            .setAwaitsReceipt(awaitsReceipt);
+    if (folderFault.isEmpty() && draft.build().getSerializedSize() < REPORT_BYTES_FOR_ROOM_MAX) {
+      stream.room().ifPresent(draft.getSummaryBuilder()::setRoom);
+    }
+    SourceReport report = draft.build();
     // An unchanged report stays the same parcel, so a drive is not written again.
     ReportOrder order = chain.reportOrder(!report.equals(lastCarried));
     lastCarried = report;

@@ -3,11 +3,13 @@ package io.echofield.swarmkit.feature.collect.files.station;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.data.cargo.Settling;
 import io.echofield.swarmkit.data.clock.MachineClocks;
+import io.echofield.swarmkit.data.delivery.Rooms;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.station.SourceClock;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.feature.collect.setting.FolderSetting;
 import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.Room;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.Closeable;
 import java.io.IOException;
@@ -159,6 +161,15 @@ final class FolderStream implements Closeable {
 
   FolderBacklog backlog() {
     return new FolderBacklog(source, index.tally(), fixed, chain.saved(), now());
+  }
+
+  /** Returns the room for new files; empty if they may go to several disks. */
+  Optional<Room> room() {
+    SourceDisks disks = files.disks();
+    return disks.lastMounted().size() == 1
+        ? Optional.of(
+            Rooms.ofDisk(disks.diskOf("").id(), disks.freeBytes(), index.tally().agingBytes()))
+        : Optional.empty();
   }
 
   /** Returns a summary of the source's backlog and errors. */

@@ -195,6 +195,11 @@ final class RealSourceDisks implements SourceDisks {
   }
 
   @Override
+  public long freeBytes() {
+    return attachedAt("").top().toFile().getUsableSpace();
+  }
+
+  @Override
   public boolean needsRoom(Disk disk, long fileBytes) {
     for (Attached one : diskByPath.values()) {
       if (one.disk().equals(disk) && !one.mount().readOnly()) {

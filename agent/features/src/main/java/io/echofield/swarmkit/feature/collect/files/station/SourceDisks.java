@@ -43,6 +43,9 @@ interface SourceDisks {
   /** Returns the disk of a path as of the last call of {@link #mounted}, without a system call. */
   Disk diskOf(String path);
 
+  /** Returns the bytes that are free on the disk of the folder itself. */
+  long freeBytes();
+
   /**
    * Whether a disk is so full, in bytes or inodes, that a writer of files of this size may soon
    * fail.

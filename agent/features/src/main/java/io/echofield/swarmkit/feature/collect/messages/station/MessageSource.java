@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.cargo.Parcel;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.delivery.NoteSender;
+import io.echofield.swarmkit.data.delivery.Rooms;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
 import io.echofield.swarmkit.data.delivery.station.Source;
@@ -222,10 +223,12 @@ final class MessageSource implements Source, AutoCloseable {
 
   @Override
   public CollectNote carriedReport(Author base) throws IOException {
+    SourceSummary.Builder summary = summary().toBuilder();
+    spool.secondsLeft().ifPresent(seconds -> summary.setRoom(Rooms.ofSpool(seconds)));
     return CollectNote.newBuilder()
         .setReport(
             SourceReport.newBuilder()
-                .setSummary(summary())
+                .setSummary(summary)
                 .setAwaitsReceipt(spool.oldest() < spool.end()))
         .build();
   }

@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongBinaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -211,6 +213,25 @@ final class MessageSpool implements Closeable {
     return diskBytes() + SpoolSegment.FULL_BYTES > capacityBytes / 100 * NEARLY_FULL_PERCENT;
   }
 
+  /**
+   * Returns for how many seconds the spool lasts at the pace of its messages; empty if they span
+   * less than a day. It goes by their dates, because a solar station is off most of the time.
+   */
+  OptionalLong secondsLeft() throws IOException {
+    if (oldest() >= end) {
+      return OptionalLong.empty();
+    }
+    Optional<CollectedMessage> first = read(oldest());
+    Optional<CollectedMessage> last = read(end - 1);
+    long spanMillis =
+        first.isEmpty() || last.isEmpty() ? 0 : last.get().getTime() - first.get().getTime();
+    double leftBytes = (double) Math.max(0, capacityBytes - diskBytes() - SpoolSegment.FULL_BYTES);
+    return spanMillis < TimeUnit.DAYS.toMillis(1)
+        ? OptionalLong.empty()
+        : OptionalLong.of(
+            Math.round(leftBytes / Math.max(1, bytesFrom(oldest())) * spanMillis / 1_000));
+  }
+
   /** Returns what limits the spool, for people. */
   String limitText() {
     return capacityBytes < bytesMax
@@ -343,10 +364,12 @@ final class MessageSpool implements Closeable {
 
   /** Returns when a waiting message came, by {@link #now}. */
   long receivedMillis(long number) throws IOException {
-    return segmentOf(number).read(tree, number, number + 1, 0).stream()
-        .findFirst()
-        .map(CollectedMessage::getClock)
-        .orElse(now());
+    return read(number).map(CollectedMessage::getClock).orElse(now());
+  }
+
+  /** Returns a waiting message; empty if it is damaged. */
+  private Optional<CollectedMessage> read(long number) throws IOException {
+    return segmentOf(number).read(tree, number, number + 1, 0).stream().findFirst();
   }
 
   /** Releases the messages up to a position that the base has signed, however long ago. */

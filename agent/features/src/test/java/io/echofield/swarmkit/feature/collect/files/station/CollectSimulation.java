@@ -21,6 +21,7 @@ import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.KnownSources;
+import io.echofield.swarmkit.wire.collect.Room;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -175,6 +176,10 @@ final class CollectSimulation extends SimulatedPieces {
 
   Settling settling(Optional<Settling> earlier) throws IOException {
     return sender.settling(earlier);
+  }
+
+  Room room() throws IOException {
+    return sender.carriedReport(baseKey).getReport().getSummary().getRoom();
   }
 
   SourceSummary summary() {

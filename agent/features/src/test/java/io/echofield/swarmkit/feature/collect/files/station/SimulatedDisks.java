@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 final class SimulatedDisks implements SourceDisks {
   Disk disk = new Disk(1, false);
   BooleanSupplier isFull = () -> false;
+  long freeBytes = 1L << 30;
   boolean writersVisible = true;
   final Set<String> openPaths = new HashSet<>();
 
@@ -20,6 +21,11 @@ final class SimulatedDisks implements SourceDisks {
   @Override
   public Disk diskOf(String path) {
     return disk;
+  }
+
+  @Override
+  public long freeBytes() {
+    return freeBytes;
   }
 
   @Override

@@ -1,12 +1,15 @@
 package io.echofield.swarmkit.feature.collect.messages.station;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
+import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.clock.SimulatedClocks;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.RealFileTree;
+import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.link.mqtt.BrokerMessage;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.wire.collect.CollectedMessage;
@@ -55,6 +58,34 @@ class MessageSpoolTest {
     large.produce(60, 50_000);
 
     assertThat(large.spool.end() - large.spool.oldest()).isBetween(36L, 42L);
+  }
+
+  @Test
+  void theSpoolIsFullWhenItSaidItWouldBe() throws IOException {
+    SimulatedClocks clocks = new SimulatedClocks();
+    MessageSpool spool =
+        new MessageSpool(
+            new SimulatedTree(world.random),
+            5_000_000,
+            false,
+            clocks,
+            (stream, number) -> 0,
+            world.random);
+    long hours = 0;
+    long expectedHours = 0;
+    while (spool.droppedCount() == 0) {
+      assertThat(spool.secondsLeft().isPresent()).isEqualTo(hours > 24);
+      if (hours == 48) {
+        expectedHours = hours + spool.secondsLeft().orElseThrow() / 3_600;
+      }
+      spool.append(
+          CollectedMessage.newBuilder()
+              .setTime(hours++ * 3_600_000)
+              .setPayload(ByteString.copyFrom(new byte[20_000]))
+              .build());
+    }
+
+    assertThat(hours).isCloseTo(expectedHours, withinPercentage(10));
   }
 
   @Test
