@@ -3,12 +3,11 @@ package io.echofield.swarmkit.feature;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.data.delivery.SourceRow;
+import io.echofield.swarmkit.data.delivery.Sources;
 import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -48,7 +47,7 @@ public interface TransferServices {
   OpenFolder openFolder(String path, boolean needsConsent, boolean writes) throws IOException;
 
   /** Sets who supplies the sources in {@code file.list}. */
-  void setSourceRows(Supplier<List<SourceRow>> rows);
+  void setSources(Supplier<Sources> sources);
 
   /** Returns the file keys of the node's own files and folders, which must never be sent. */
   Set<Object> protectedFileKeys() throws IOException;

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.data.delivery;
 import io.echofield.swarmkit.data.cargo.CarrierRow;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A source of {@code collect}, as {@code file.list} reports it.
@@ -18,6 +19,9 @@ import java.util.Optional;
  * @param carriers the vans and drives to which this node has given data of its own source
  * @param carried whether the latest news of the source came by a van or drive
  * @param text its state in a few words
+ * @param home only on a running base, once it has counted its folder
+ * @param completeUntil all that the source had before this time is at home, or is counted as lost
+ * @param fullAt when the source's disk or spool will be full, unless a carrier comes; an estimate
  */
 public record SourceRow(
     String node,
@@ -35,7 +39,10 @@ public record SourceRow(
     List<String> problems,
     String text,
     Optional<List<CarrierRow>> carriers,
-    Optional<Boolean> carried) {
+    Optional<Boolean> carried,
+    Optional<Home> home,
+    Optional<String> completeUntil,
+    Optional<String> fullAt) {
   /** The value of {@code waits} while a source gets no messages from its broker. */
   public static final String NOT_SUBSCRIBED = "not_subscribed";
 
@@ -57,6 +64,28 @@ public record SourceRow(
       Optional<Boolean> estimated,
       Optional<Boolean> provisional) {}
 
+  /**
+   * The source's files in the base's folder.
+   *
+   * @param earliest the date of the oldest file, in UTC
+   * @param counted when the base counted them
+   */
+  public record Home(
+      long files,
+      long bytes,
+      Optional<String> earliest,
+      Optional<String> latest,
+      String counted,
+      Days days) {}
+
+  /**
+   * The files of each day from the date {@code first} to that of the count, by their own dates.
+   *
+   * @param moved how many more have arrived, but are no longer in the folder
+   */
+  public record Days(
+      String first, List<Long> files, List<Long> bytes, Optional<List<Long>> moved) {}
+
   /** Returns the row of a shared source whose station has not been heard since it was shared. */
   public static SourceRow notReported(SourceKey key) {
     return new SourceRow(
@@ -75,7 +104,38 @@ public record SourceRow(
         List.of(),
         "shared, but has not reported yet",
         Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty());
+  }
+
+  public SourceRow withHome(Optional<Home> counted, Optional<String> until, Optional<String> full) {
+    return new SourceRow(
+        node,
+        source,
+        waitingFiles,
+        waitingMessages,
+        droppedMessages,
+        lostFiles,
+        losses,
+        waitingBytes,
+        oldestAgeS,
+        lastArrival,
+        asOf,
+        waits,
+        problems,
+        text,
+        carriers,
+        carried,
+        counted,
+        until,
+        full);
+  }
+
+  /** Whether the source may have data that its row does not count. */
+  public boolean isInDoubt() {
+    return waits.filter(Set.of("out_of_step", NOT_REPORTED, NOT_SUBSCRIBED)::contains).isPresent();
   }
 
   /** Returns the number of waiting files or messages, if it is known. */
@@ -85,11 +145,6 @@ public record SourceRow(
 
   /** Whether nothing waits and nothing is wrong. */
   public boolean isIdle() {
-    return problems.isEmpty()
-        && losses.isEmpty()
-        && !waits.equals(Optional.of("out_of_step"))
-        && !waits.equals(Optional.of(NOT_REPORTED))
-        && !waits.equals(Optional.of(NOT_SUBSCRIBED))
-        && waiting().orElse(0L) == 0;
+    return problems.isEmpty() && losses.isEmpty() && !isInDoubt() && waiting().orElse(0L) == 0;
   }
 }

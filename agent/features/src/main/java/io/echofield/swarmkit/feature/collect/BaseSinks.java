@@ -13,16 +13,13 @@ import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.driver.Worker;
-import io.echofield.swarmkit.feature.collect.files.RememberedDisk;
 import io.echofield.swarmkit.feature.collect.files.base.FileSink;
 import io.echofield.swarmkit.feature.collect.messages.base.BrokerOutlet;
 import io.echofield.swarmkit.feature.collect.messages.base.MessageOutlet;
 import io.echofield.swarmkit.feature.collect.messages.base.MessageSink;
 import io.echofield.swarmkit.feature.collect.messages.base.RowStore;
 import io.echofield.swarmkit.link.LinkThread;
-import io.echofield.swarmkit.machine.mount.FolderDisk;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -81,31 +78,16 @@ final class BaseSinks {
     };
   }
 
-  private FileTree collectedTree() {
-    Path folder = environment.collectedFolder();
-    RememberedDisk disk = environment.collectedDisk(folder);
-    return new RealFileTree(folder, () -> openIfMounted(folder, disk));
-  }
-
   private SinkRunner startFiles() {
-    FileTree tree = collectedTree();
+    FileTree tree = environment.collectedTree();
     Sink sink =
         new FileSink(
             tree,
-            RealFileTree.creating(environment.arrivalsFolder()),
+            environment.arrivalLogs(),
             environment::quotaBytes,
             registry(),
             LinkThread::monoMillis);
     return new SinkRunner("collect-receiver", tree, DISK_HANGS, exchangeWith(sink));
-  }
-
-  private static RealFileTree.Root openIfMounted(Path folder, RememberedDisk disk)
-      throws IOException {
-    Optional<FolderDisk.MissingDisk> missing = disk.check();
-    if (missing.isPresent()) {
-      throw new IOException(missing.get().reason());
-    }
-    return RealFileTree.create(folder);
   }
 
   private SinkRunner startMessages() {
@@ -132,7 +114,7 @@ final class BaseSinks {
   private Confined<RowStore> rowStoreOn(Worker writer) {
     RowStore store =
         new RowStore(
-            collectedTree(),
+            environment.collectedTree(),
             RealFileTree.creating(environment.positionsFolder()),
             environment::rowLimit,
             LinkThread::monoMillis);

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.data.delivery.VerifiedNote;
 import io.echofield.swarmkit.data.delivery.station.BaseContact;
 import io.echofield.swarmkit.data.delivery.station.SourceInput;
 import io.echofield.swarmkit.data.delivery.station.SourceRunner;
+import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.data.transport.PieceTransport;
@@ -150,8 +151,8 @@ final class CollectEnvironment implements NoteSender {
   }
 
   /** Returns the folder in which the base records which files have arrived. */
-  Path arrivalsFolder() {
-    return node.dataDir().resolve("collected-files");
+  FileTree arrivalLogs() {
+    return RealFileTree.creating(node.dataDir().resolve("collected-files"));
   }
 
   /** Returns the folder in which the base records which messages it has published. */
@@ -180,9 +181,22 @@ final class CollectEnvironment implements NoteSender {
     return Path.of(settings.current().get(CollectModule.FOLDER));
   }
 
-  RememberedDisk collectedDisk(Path folder) {
-    return new RememberedDisk(
-        FolderDisk.strict(folder), RealFileTree.creating(node.dataDir()), "collected-disk");
+  /** Returns a new tree of the collected folder, which fails while its disk is not mounted. */
+  FileTree collectedTree() {
+    Path folder = collectedFolder();
+    RememberedDisk disk =
+        new RememberedDisk(
+            FolderDisk.strict(folder), RealFileTree.creating(node.dataDir()), "collected-disk");
+    return new RealFileTree(folder, () -> openIfMounted(folder, disk));
+  }
+
+  private static RealFileTree.Root openIfMounted(Path folder, RememberedDisk disk)
+      throws IOException {
+    Optional<FolderDisk.MissingDisk> missing = disk.check();
+    if (missing.isPresent()) {
+      throw new IOException(missing.get().reason());
+    }
+    return RealFileTree.create(folder);
   }
 
   Optional<Long> quotaBytes() {

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.data.delivery.ExpectedSources;
 import io.echofield.swarmkit.data.delivery.SourceRow;
+import io.echofield.swarmkit.data.delivery.Sources;
 import io.echofield.swarmkit.data.delivery.base.RegistryFile;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
@@ -61,7 +62,7 @@ final class CollectReporter implements Feature, ExecutionHook {
 
   @Override
   public void start() {
-    transfers.setSourceRows(this::rows);
+    transfers.setSources(this::sources);
   }
 
   @Override
@@ -127,20 +128,29 @@ final class CollectReporter implements Feature, ExecutionHook {
     return new CollectStatus(node.name().text(), false, own, received, System.currentTimeMillis());
   }
 
-  private List<SourceRow> rows() {
+  private Sources sources() {
     boolean isBase =
         node.client()
             .query(
                 core -> core.roster().member(core.self()).filter(Member::hasAuthority).isPresent());
     if (!node.isLive()) {
-      return SourceList.of(withLedger(savedStatus(isBase)), List.of(), collect::carriersOf);
+      return Sources.of(
+          SourceList.of(withLedger(savedStatus(isBase)), List.of(), collect::carriersOf));
     }
+    CollectStatus status = withLedger(status());
     List<SourceRow> reported =
         SourceList.of(
-            withLedger(status()),
+            status,
             isBase ? node.client().query(CollectReporter::members) : List.of(),
             collect::carriersOf);
-    return isBase ? SourceList.withExpected(reported, expected.read()) : reported;
+    List<SourceRow> rows = isBase ? SourceList.withExpected(reported, expected.read()) : reported;
+    return status.received().isEmpty()
+        ? Sources.of(rows)
+        : collect
+            .service()
+            .orElseThrow()
+            .holdings()
+            .describe(rows, status.received(), status.nowMillis());
   }
 
   private static List<PeerView> members(SwarmNode core) {

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.data.delivery.station.RetiredSources;
 import io.echofield.swarmkit.data.delivery.station.RunningSource;
 import io.echofield.swarmkit.data.delivery.station.SourceRunner;
 import io.echofield.swarmkit.driver.Worker;
+import io.echofield.swarmkit.feature.collect.home.Holdings;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.collect.status.SourceLog;
 import io.echofield.swarmkit.link.LinkThread;
@@ -49,6 +50,7 @@ final class CollectService implements AutoCloseable {
 
   private final RetiredSources retired;
   private final RemovedStations removedStations;
+  private final Holdings holdings;
 
   @GuardedBy("this")
   private Optional<Situation> applied = Optional.empty();
@@ -75,6 +77,7 @@ final class CollectService implements AutoCloseable {
     this.carriers = carriers;
     this.environment = environment;
     this.removedStations = new RemovedStations(environment.settings());
+    this.holdings = new Holdings(environment::collectedTree, environment::arrivalLogs);
     this.retired = new RetiredSources(environment::stateOf, environment, LinkThread::monoMillis);
   }
 
@@ -134,6 +137,10 @@ final class CollectService implements AutoCloseable {
   synchronized void applyAgain() {
     applied = Optional.empty();
     timer.schedule(0);
+  }
+
+  Holdings holdings() {
+    return holdings;
   }
 
   SourceLog log() {
@@ -221,6 +228,7 @@ final class CollectService implements AutoCloseable {
   @Override
   public void close() {
     timer.close();
+    holdings.close();
     synchronized (this) {
       closed = true;
       runners.values().forEach(runner -> runner.worker().stop());

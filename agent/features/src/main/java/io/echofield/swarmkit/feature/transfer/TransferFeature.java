@@ -23,7 +23,7 @@ import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.data.cargo.Parcel;
-import io.echofield.swarmkit.data.delivery.SourceRow;
+import io.echofield.swarmkit.data.delivery.Sources;
 import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.PieceTransport;
@@ -67,7 +67,7 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   private final FeatureContext node;
   private final RunningOutputs runningOutputs;
   private final Supplier<TransferParts> partsFactory;
-  private volatile Supplier<List<SourceRow>> sourceRows = List::of;
+  private volatile Supplier<Sources> sources = () -> Sources.of(List.of());
   private final Supplier<Carriers> carriers;
   private final Map<PieceTransport.Subject, BiConsumer<Author, Bytes>> noteListeners =
       new ConcurrentHashMap<>();
@@ -253,8 +253,8 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   }
 
   @Override
-  public void setSourceRows(Supplier<List<SourceRow>> rows) {
-    sourceRows = rows;
+  public void setSources(Supplier<Sources> supplier) {
+    sources = supplier;
   }
 
   @Override
@@ -316,9 +316,11 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   }
 
   private FileList fileList() {
+    Sources collected = sources.get();
     return new FileList(
         list(parts()).all(),
-        sourceRows.get(),
+        collected.rows(),
+        collected.disk(),
         carriers.get().load().map(load -> VanLoad.of(load, node.client())));
   }
 

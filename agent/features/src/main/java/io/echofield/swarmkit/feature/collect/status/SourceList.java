@@ -171,7 +171,10 @@ public final class SourceList {
             + state
             + droppedText(source),
         carriers,
-        Documents.unlessFalse(source.hasCarried()));
+        Documents.unlessFalse(source.hasCarried()),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static Optional<String> waits(KnownSource source) {

@@ -49,6 +49,7 @@ import picocli.CommandLine.Parameters;
       "Lists transfers, or the files in a folder of another machine.",
       "Without arguments, it shows sent and fetched files, and pending log requests.",
       "For each source of collect, it shows what waits, why, and the last arrival.",
+      "The base also shows what is at home, until when it is complete, and its free space.",
       "It names the vans and USB drives that have the data. A van also lists its load.",
       "The sender and the receiver show a transfer's progress. JSON output includes every"
           + " transfer.",
@@ -157,9 +158,7 @@ public final class FileListCommand extends Subcommand {
     }
     List<String> lines =
         new ArrayList<>(
-            answer.sources().isEmpty()
-                ? List.of()
-                : SourceTable.lines(answer.sources(), colours, now));
+            answer.sources().isEmpty() ? List.of() : SourceTable.lines(answer, colours, now));
     if (answer.transfers().stream().anyMatch(FileListCommand::isShown)) {
       if (!lines.isEmpty()) {
         lines.add("");

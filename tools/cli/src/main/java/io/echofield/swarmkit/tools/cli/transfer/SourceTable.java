@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli.transfer;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.data.delivery.SourceRow;
+import io.echofield.swarmkit.feature.transfer.answers.FileList;
 import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.Table;
 import java.time.Duration;
@@ -17,12 +18,13 @@ final class SourceTable {
 
   private SourceTable() {}
 
-  static List<String> lines(List<SourceRow> sources, Colours colours, Instant now) {
+  static List<String> lines(FileList answer, Colours colours, Instant now) {
+    List<SourceRow> sources = answer.sources();
     Table table = new Table(colours, "~SOURCE", ">WAITING", ">SIZE", ">OLDEST", "ARRIVED", "STATE");
-    int shown = 0;
+    List<SourceRow> shown = new ArrayList<>();
     for (SourceRow source : sources) {
-      if (shown < ROWS_MAX || !source.isIdle() || source.asOf().isPresent()) {
-        shown++;
+      if (shown.size() < ROWS_MAX || !source.isIdle() || source.asOf().isPresent()) {
+        shown.add(source);
         table.row(
             source.node() + "/" + source.source(),
             source.waiting().map(String::valueOf).orElse("-"),
@@ -35,16 +37,21 @@ final class SourceTable {
       }
     }
     List<String> lines = new ArrayList<>(table.lines());
-    if (shown < sources.size()) {
-      lines.add("Up to date and not shown: " + (sources.size() - shown) + "; -o json lists all.");
+    if (shown.size() < sources.size()) {
+      lines.add(
+          "Up to date and not shown: " + (sources.size() - shown.size()) + "; -o json lists all.");
     }
     if (sources.stream().anyMatch(source -> !source.problems().isEmpty())) {
       lines.add("For causes and next steps, run: echofield status");
     }
+    if (answer.collected().isPresent()) {
+      lines.add("");
+      lines.addAll(HomeTable.lines(shown, answer.collected().get(), colours, now));
+    }
     return lines;
   }
 
-  private static String ago(String time, Instant now) {
+  static String ago(String time, Instant now) {
     return Spans.approximate(
             1_000 * Math.max(1, Duration.between(Instant.parse(time), now).toSeconds()))
         + " ago";

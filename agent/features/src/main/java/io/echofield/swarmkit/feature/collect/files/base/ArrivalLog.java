@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.LongStream;
 
@@ -28,7 +29,7 @@ import java.util.stream.LongStream;
  * still knows them after a restore of the collected folder. No receipt depends on it. Not
  * thread-safe.
  */
-final class ArrivalLog {
+public final class ArrivalLog {
   /** A full file replaces {@code NAME.old}, whose files are forgotten. */
   static final int SLOTS_MAX = 65_536;
 
@@ -182,6 +183,22 @@ final class ArrivalLog {
         }
       }
     }
+  }
+
+  /**
+   * Visits the modification times, in seconds since 1970, of the files that have arrived and that
+   * no restore has taken. It only reads, so another thread may be adding files.
+   */
+  public static void forEachDate(
+      FileTree collected, FileTree logs, SourceKey key, LongConsumer visitor) throws IOException {
+    new ArrivalLog(logs, key)
+        .forEachFile(
+            new SourceInbox(collected, key.station(), key.source()).position().getNumber(),
+            (file, lowestPosition) -> {
+              if (file.getPiece() <= lowestPosition) {
+                visitor.accept(file.getModified());
+              }
+            });
   }
 
   private long slotsOf(String generation) throws IOException {

@@ -11,7 +11,7 @@ import java.io.IOException;
  * Keeps a {@link RowIndex} in the collected folder, so that a restore takes it back with the rows.
  * An unsynced copy in the data folder then shows what is lost. Not thread-safe.
  */
-final class RowIndexFile {
+public final class RowIndexFile {
   private static final int BYTES_MAX = 1 << 20;
 
   private final FileTree collected;
@@ -26,13 +26,24 @@ final class RowIndexFile {
     this.collected = collected;
     this.data = data;
     this.folder = folder(key);
-    this.path = TreePaths.child(folder, "index");
+    this.path = indexPath(key);
     this.copyPath = TreePaths.child(key.folder(), "rows");
   }
 
   /** It is a subfolder of the inbox, whose own files are deleted when a source is removed. */
   static String folder(SourceKey key) {
     return SourceKey.INBOXES + "/" + key.folder() + "/rows";
+  }
+
+  /** Returns the time of the last row in seconds since 1970, or 0. Any thread may call it. */
+  public static long lastRowSeconds(FileTree collected, SourceKey key) throws IOException {
+    return CheckedRecord.read(collected, indexPath(key), BYTES_MAX, StoredRows.parser())
+        .map(StoredRows::getLastTime)
+        .orElse(0L);
+  }
+
+  private static String indexPath(SourceKey key) {
+    return TreePaths.child(folder(key), "index");
   }
 
   /** Reads the index, and removes the rows of an interrupted append from the files. */
