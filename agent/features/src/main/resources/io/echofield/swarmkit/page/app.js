@@ -37,6 +37,7 @@ const RETRY_MILLIS = 5000;
 /** Views that the first one does not need come when they are opened. */
 const VIEWS = {
   fleet: async () => fleet,
+  data: () => import('./data.js'),
   map: () => import('./map.js'),
   tasks: () => import('./tasks.js'),
   ledger: () => import('./ledger.js'),

@@ -66,10 +66,14 @@ const stops = kept(async () => stopsIn(await ask('health.history')), []);
 export const ownStops = () => stops('', false);
 
 /** @param {any} overview */
-export async function fleetFacts({ nodes, tasks, counts }) {
-  const ledger = nodes.find((node) => node.self)?.ledger;
+export const waitingTasks = ({ nodes, tasks }) =>
+  waiting(JSON.stringify([nodes.find((node) => node.self)?.ledger, tasks]), !tasks || tasks.open > SHORT_MAX);
+
+/** @param {any} overview */
+export async function fleetFacts(overview) {
+  const { nodes, counts } = overview;
   const all = await Promise.all([
-    waiting(JSON.stringify([ledger, tasks]), !tasks || tasks.open > SHORT_MAX),
+    waitingTasks(overview),
     events(JSON.stringify(counts), nodes.length > SHORT_MAX),
     ownStops(),
   ]);

@@ -21,7 +21,7 @@ export function frame({ overview, answered, route }) {
     : html`as <b class="name">${overview.node}</b> sees it, ${age(0, answered)} ago`;
   render(document.getElementById('from'), html`<b>${titleOf(overview)}</b> <small>${seen}</small>`);
   document.getElementById('needs').textContent = overview.needs || '';
-  const shown = { node: 'fleet', schedules: 'fleet', transfers: 'tasks' }[route.view] || route.view;
+  const shown = { node: 'fleet', schedules: 'fleet', transfers: 'tasks', ledger: 'tasks' }[route.view] || route.view;
   for (const link of document.querySelectorAll('nav a')) {
     if (link.hash === '#' + shown) {
       link.setAttribute('aria-current', 'page');

@@ -1,4 +1,4 @@
-// One machine: its facts, its problems, its readings, its last repair, its links and its tasks.
+// One machine: its facts, its problems, its data, its readings, its last repair, its links and its tasks.
 import { Refusal, ask } from './api.js';
 import { button } from './buttons.js';
 import { dated, daysOf, pastDays, withMessage } from './days.js';
@@ -23,10 +23,12 @@ import {
 } from './parts.js';
 import { lastRepair, repair } from './repair.js';
 import { isOfSchedule, scheduleTable } from './schedules.js';
+import { fileList, sourceTable } from './sources.js';
 import { stopButton } from './task-buttons.js';
 import { moment, timed, age } from './time.js';
 import { number, sentence } from './text.js';
 import { troubles } from './troubles.js';
+import { filling, reasonList } from './visits.js';
 
 const TASKS_MAX = 10;
 
@@ -47,13 +49,14 @@ export async function load({ item, query }, overview) {
     throw new Refusal(404, 'No machine with this name or key is known.');
   }
   const who = node.self ? undefined : node.key;
-  const [health, list, days, { schedules = [] }] = await Promise.all([
+  const [health, list, days, { schedules = [] }, { sources = [] }] = await Promise.all([
     node.key ? ask('health.show', { node: who }) : {}, // without a key it has never reported
     ask('task.list', { node: node.node, limit: TASKS_ASKED, hide_internal: 'true' }).catch(() => ({
       tasks: [],
     })),
     daysOf(node),
     node.key ? ask('schedule.list', { node: node.key }).catch(() => ({})) : {},
+    (await overview).has_sources ? fileList().catch(() => ({})) : {},
   ]);
   const readings = shownReadings(
     [...(health.readings || []), ...(health.details || [])].filter((reading) => !isOfSchedule(reading)),
@@ -64,18 +67,19 @@ export async function load({ item, query }, overview) {
     lastRepair(list.tasks, node),
   ]);
   const tasks = list.tasks.filter((task) => !isErrand(task)).slice(0, TASKS_MAX);
-  return { node, health, readings, tasks, past, days, stops, repaired, schedules, chosen: query.reading };
+  const own = sources.filter((source) => source.node === node.node);
+  return { node, sources: own, health, readings, tasks, past, days, stops, repaired, schedules, chosen: query.reading };
 }
 
 /** @param {import('./app.js').Page} page */
 export function show(page) {
   const { overview, data, answered, events } = page;
-  const { node, health, readings, tasks, past, days, repaired, schedules, chosen } = data;
+  const { node, sources, health, readings, tasks, past, days, repaired, schedules, chosen } = data;
   const stories = events.filter((event) => (event.nodes || []).includes(node.node));
   const problems = overview.problems.filter((problem) => (problem.nodes || []).includes(node.node));
   const stops = data.stops.map((stop) => dated(stop, stories));
   const hasSide = problems.length > 0 || stories.length > 0;
-  const rows = 2 + [repaired, node.self, days, schedules.length, node.accepts].filter(Boolean).length;
+  const rows = 2 + [sources.length, repaired, node.self, days, schedules.length, node.accepts].filter(Boolean).length;
   return html`<section class="machine ${hasSide && 'two'}" style="--rows:${rows}">
     <div class="head">
       <p class="small"><a href="#fleet">All machines</a></p>
@@ -98,6 +102,14 @@ export function show(page) {
           stories.length > 0 &&
           html`<div data-key="events"><h2>What happened</h2>${happened(stories.slice(0, EVENTS_MAX), overview)}</div>`
         }
+      </div>`
+    }
+    ${
+      sources.length > 0 &&
+      html`<div data-key="sources">
+        <h2>Data <small><a href="#data">of all machines</a></small></h2>
+        ${reasonList(filling(sources, overview.time))}
+        ${sourceTable(sources, overview, false)}
       </div>`
     }
     <div data-key="readings">

@@ -54,7 +54,8 @@ export function show({ overview, data, route }) {
       ${filters(counts, route)}
       ${tasks.length === 0 ? html`<p>${nothing(route.query, list)}</p>` : table(tasks, overview, route)}
       ${more(list, route)}
-      ${(overview.has_transfers || overview.has_sources) && html`<p class="more"><a href="#transfers">Logs and files, with their progress</a></p>`}
+      ${overview.has_transfers && html`<p class="more"><a href="#transfers">Logs and files, with their progress</a></p>`}
+      <p class="more"><a href="#ledger">Ledger: do all machines have the same tasks?</a></p>
     </div>
   </section>`;
 }

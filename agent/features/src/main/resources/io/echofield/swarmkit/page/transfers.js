@@ -3,11 +3,11 @@ import { ask } from './api.js';
 import { html } from './html.js';
 import { unbroken, whole } from './names.js';
 import { signed } from './parts.js';
-import { counted, number } from './text.js';
-import { moment, short } from './time.js';
+import { sizeText } from './sources.js';
+import { counted } from './text.js';
+import { moment } from './time.js';
 
 const ROWS_MAX = 200;
-const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'];
 const VERBS = { 'file-put': 'to' };
 
 export const load = () => ask('file.list');
@@ -19,14 +19,12 @@ const isOpen = ({ status }) => status === 'open' || status === 'running';
 export function show({ overview, data }) {
   const open = data.transfers.filter(isOpen);
   const rows = [...open, ...data.transfers.filter((one) => !isOpen(one))].slice(0, ROWS_MAX);
-  const { sources = [], carrying } = data;
-  const waiting = sources.reduce((sum, one) => sum + (one.waiting_files || 0), 0);
+  const { carrying } = data;
   return html`<section>
     <div class="head">
       <p class="small"><a href="#tasks">All tasks</a> / Logs and files</p>
-      <h1 tabindex="-1">${counted(open.length, 'transfer')} under way${waiting > 0 && `, ${counted(waiting, 'file')} to collect`}.</h1>
+      <h1 tabindex="-1">${counted(open.length, 'transfer')} under way.</h1>
     </div>
-    ${sources.length > 0 && sourceTable(sources, overview)}
     ${carrying && loadTable(carrying, overview.time)}
     <div>
       ${
@@ -52,61 +50,7 @@ export function show({ overview, data }) {
 }
 
 /**
- * @param {any[]} sources those of file.list, with problems first
- * @param {any} overview
- */
-const sourceTable = (sources, overview) =>
-  html`<div>
-    <table class="rows">
-      <thead>
-        <tr>
-          <th>Source</th>
-          <th>Waiting</th>
-          <th>State</th>
-          <th class="n">Last arrival</th>
-        </tr>
-      </thead>
-      <tbody>
-        ${sources.map((one) => sourceRow(one, overview.time))}
-      </tbody>
-    </table>
-  </div>`;
-
-/**
- * @param {any} source a source of file.list
- * @param {string} today
- */
-const sourceRow = (source, today) =>
-  html`<tr data-key="${source.node}/${source.source}">
-    <td class="wide">${whole(source.node)} / ${source.source}</td>
-    <td class="when" data-lead="Waiting:">${backlog(source)}</td>
-    <td class="wide why">
-      ${source.problems.length > 0 && signed('critical', '')} ${source.text}
-      ${loaded(source, today)}
-      ${source.as_of && `(as of ${moment(source.as_of, today)})`}
-    </td>
-    <td class="n when" data-lead="Last arrival:">
-      ${source.last_arrival ? moment(source.last_arrival, today) : '–'}
-    </td>
-  </tr>`;
-
-/** @param {any} source a source of file.list */
-function backlog({ waiting_files: files, waiting_messages: messages, waiting_bytes: bytes, oldest_age_s: age }) {
-  const count = files ?? messages;
-  if (!count) {
-    return count === 0 ? 'nothing' : 'unknown';
-  }
-  return `${counted(count, messages ? 'message' : 'file')}, ${sizeText(bytes)}, for ${short(age)}`;
-}
-
-/** @param {number} bytes */
-function sizeText(bytes) {
-  const power = Math.min(UNITS.length - 1, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
-  return `${number(bytes / 1000 ** power)}\u00a0${UNITS[power]}`;
-}
-
-/**
- * @param {any} row a transfer or source of file.list
+ * @param {any} row a transfer of file.list
  * @param {string} today
  */
 function loaded({ carriers = [] }, today) {

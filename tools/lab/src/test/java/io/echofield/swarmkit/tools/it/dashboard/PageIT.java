@@ -51,7 +51,15 @@ class PageIT {
       """;
 
   private static final List<String> VIEWS =
-      List.of("fleet", "map", "tasks", "tasks?status=cancelled", "ledger", "log", "node/hills-07");
+      List.of(
+          "fleet",
+          "data",
+          "map",
+          "tasks",
+          "tasks?status=cancelled",
+          "ledger",
+          "log",
+          "node/hills-07");
 
   /** A word without a place to break. */
   private static final String LONG_WORD = "/srv" + "/folder".repeat(14);
@@ -240,7 +248,7 @@ class PageIT {
   void everyViewIsReachedByTheKeyboard() {
     browser.open(link);
     CharSequence step = Keys.TAB;
-    for (String view : List.of("Map", "Tasks", "Ledger", "Log", "Fleet")) {
+    for (String view : List.of("Data", "Map", "Tasks", "Log", "Fleet")) {
       for (int i = 0; !focused().startsWith(view); i++) {
         assertThat(i).as("steps to " + view + ", now at " + focused()).isLessThan(10);
         browser.press(step);
