@@ -36,8 +36,7 @@ final class HomeTable {
           source.home().map(home -> String.valueOf(home.files())).orElse("-"),
           source.home().map(home -> Texts.size(home.bytes())).orElse("-"),
           source.home().map(home -> days(source, home.days())).orElse("not counted"),
-          source.completeUntil().map(time -> until(time, now)).orElse("unknown")
-              + source.fullAt().map(time -> "; " + full(source, time, now)).orElse(""));
+          source.completeUntil().map(time -> until(source, time, now)).orElse("unknown"));
     }
     List<String> lines = new ArrayList<>(table.lines());
     lines.add("Days in UTC, today last: # has data, _ has none, . is not complete yet");
@@ -47,6 +46,10 @@ final class HomeTable {
         .min(String::compareTo)
         .filter(time -> !isFresh(time, now))
         .ifPresent(time -> lines.add("Counted " + SourceTable.ago(time, now) + "."));
+    shown.stream()
+        .flatMap(source -> source.fullAt().map(time -> full(source, time, now)).stream())
+        .distinct()
+        .forEach(lines::add);
     lines.add(
         Table.printable(
             Texts.format(
@@ -81,13 +84,19 @@ final class HomeTable {
     return Duration.between(Instant.parse(time), now).toSeconds() < FRESH_SECONDS;
   }
 
-  private static String until(String time, Instant now) {
-    return isFresh(time, now) ? "now" : SourceTable.ago(time, now);
+  private static String until(SourceRow source, String time, Instant now) {
+    return source.asOf().isEmpty() && source.waiting().orElse(0L) == 0
+        ? "now"
+        : SourceTable.ago(time, now);
   }
 
   private static String full(SourceRow source, String time, Instant now) {
     long millis = Duration.between(now, Instant.parse(time)).toMillis();
-    return (source.waitingMessages().isPresent() ? "its spool " : "its disk ")
-        + (millis > 0 ? "will be full in about " + Spans.approximate(millis) : "may be full");
+    return (source.waitingMessages().isPresent()
+            ? "The spool of " + source.node() + "/" + source.source()
+            : "The disk of " + source.node())
+        + (millis > 0
+            ? " will be full in about " + Spans.approximate(millis) + "."
+            : " may be full by now.");
   }
 }
