@@ -3,7 +3,7 @@ import { waitingTasks } from './fleet-facts.js';
 import { html } from './html.js';
 import { whole } from './names.js';
 import { typed } from './parts.js';
-import { fileList, isCurrent, isSensor, lostOf, sizeText, sourceTable, waitingOf } from './sources.js';
+import { fileList, hasGap, isCurrent, isSensor, lostOf, sizeText, sourceTable, waitingOf } from './sources.js';
 import { counted, joined, naturally } from './text.js';
 import { moment } from './time.js';
 import { visitTable, visitsOf } from './visits.js';
@@ -43,7 +43,7 @@ export function show({ overview, data, route }) {
     ${
       sources.length > 0 &&
       html`<div data-key="sources">
-        <h2>Sources ${sources.length > SOURCES_MAX && html`<small>those with a problem, a loss or a backlog first</small>`}</h2>
+        <h2>Sources ${sources.length > SOURCES_MAX && html`<small>those with a problem, a loss, a backlog or a gap first</small>`}</h2>
         ${sourceTable(all === 'sources' ? sources : sources.slice(0, SOURCES_MAX), overview, true)}
         ${all !== 'sources' && sources.length > SOURCES_MAX && html`<p class="more"><a href="#data?all=sources">All ${sources.length} sources</a></p>`}
       </div>`
@@ -52,7 +52,7 @@ export function show({ overview, data, route }) {
 }
 
 const concern = (source) =>
-  [source.problems.length > 0, lostOf(source) > 0, !source.complete_until, waitingOf(source) > 0, !isCurrent(source), true].indexOf(true);
+  [source.problems.length > 0, lostOf(source) > 0, !source.complete_until, waitingOf(source) > 0, hasGap(source), true].indexOf(true);
 
 const byConcern = (a, b) => concern(a) - concern(b) || naturally(a.node, b.node) || naturally(a.source, b.source);
 

@@ -204,7 +204,8 @@ function facts(node, answered) {
   const all = [
     ['Up for', uptime(node.machine_uptime_s)],
     ['Agent running', uptime(node.uptime_s)],
-    ['Last message', !node.self && heard],
+    [node.visit_state ? 'Last visit' : 'Last message', !node.self && heard],
+    ['Health then', node.visit_state && signed(node.visit_state)],
     ['System', node.os],
     ['Addresses', node.addresses?.join(', ')],
     ['Labels', labels.length > 0 && labels],

@@ -116,8 +116,8 @@ function atHome(source, today) {
     return 'nothing';
   }
   const isOld = Date.parse(today) - Date.parse(home.counted) > FRESH_MILLIS;
-  return html`${counted(home.files, isSensor(source) ? 'CSV file' : 'file')}, ${sizeText(home.bytes)}
-    <small>since ${dayText(Date.parse(home.earliest), today)}${isOld && `; counted at ${moment(home.counted, today)}`}</small>`;
+  return html`${counted(home.files, isSensor(source) ? 'CSV file' : 'file')}
+    <small>${sizeText(home.bytes)} since ${dayText(Date.parse(home.earliest), today)}${isOld && `; counted at ${moment(home.counted, today)}`}</small>`;
 }
 
 function completeUntil(source, today) {
@@ -127,16 +127,18 @@ function completeUntil(source, today) {
     return 'unknown';
   }
   const seconds = (Date.parse(today) - Date.parse(source.complete_until)) / 1000;
-  return html`${moment(source.complete_until, today)} <small>${words(seconds)} ago</small>`;
+  return html`${words(seconds)} ago <small>${moment(source.complete_until, today)}</small>`;
 }
+
+const unitOf = (source) => (isSensor(source) ? 'message' : 'file');
 
 function backlog(source) {
   const count = waitingOf(source);
   if (count === undefined) {
     return 'unknown';
   }
-  return html`${count === 0 ? 'nothing' : `${counted(count, isSensor(source) ? 'message' : 'file')}, ${sizeText(source.waiting_bytes)}`}
-    ${source.as_of && html`<small>at the last ${source.carried ? 'visit' : 'report'}</small>`}`;
+  return html`${count === 0 ? 'nothing' : counted(count, unitOf(source))}
+    <small>${count > 0 && sizeText(source.waiting_bytes)} ${source.as_of && `at the last ${source.carried ? 'visit' : 'report'}`}</small>`;
 }
 
 function lost(source) {
@@ -145,7 +147,7 @@ function lost(source) {
     return waitingOf(source) === undefined ? 'unknown' : 'nothing';
   }
   const isRough = source.losses?.some(({ estimated }) => estimated);
-  return signed('critical', `${isRough ? 'about ' : ''}${counted(count, isSensor(source) ? 'message' : 'file')}`);
+  return signed('critical', `${isRough ? 'about ' : ''}${counted(count, unitOf(source))}`);
 }
 
 const dayText = (millis, today) =>
@@ -168,6 +170,9 @@ function daysOf(source) {
     return { time, amount, kind: count > 0 ? 'data' : 'moved', text: parts.filter(Boolean).join('; ') };
   });
 }
+
+/** @param {any} source a source of file.list */
+export const hasGap = (source) => Boolean(source.home) && daysOf(source).some(({ kind }) => kind === 'gap');
 
 /** Joins the days without data into periods, the latest first. */
 function gapsOf(days) {

@@ -7,7 +7,7 @@ import { isSensor, sizeText, waitingOf } from './sources.js';
 import { counted, few, naturally } from './text.js';
 import { words } from './time.js';
 
-const DAY_SECONDS = 86400;
+const DAY_MILLIS = 86400000;
 
 /** A station that will be full within so many days is urgent; later ones are only mentioned. */
 const SOON_DAYS = 30;
@@ -62,7 +62,7 @@ const problemsOf = (node, { problems }) =>
     .filter(({ code }) => code !== 'collect-lost-in-restore' && code !== 'collect-on-former-disk')
     .map(({ code, state, what, age_s: seconds = 0 }) => {
       const kind = state === 'degraded' ? 'degraded' : 'critical';
-      return reason(code === 'overdue' ? 'overdue' : kind, what, -seconds);
+      return code === 'overdue' ? reason('overdue', `Overdue. ${what}`, -seconds) : reason(kind, what, -seconds);
     });
 
 /**
@@ -72,16 +72,21 @@ const problemsOf = (node, { problems }) =>
  * @param {string} today
  */
 export function filling(sources, today) {
-  const byText = new Map();
+  const groups = new Map();
   for (const source of sources.filter(({ full_at: time }) => time)) {
-    const days = (Date.parse(source.full_at) - Date.parse(today)) / 1000 / DAY_SECONDS;
-    const subject = isSensor(source) ? `The spool of ${source.source}` : 'Its disk';
-    const text = `${subject} ${days < 0.5 ? 'may be full by now' : `will be full in about ${counted(Math.round(days), 'day')}`}.`;
-    if (days <= MENTIONED_DAYS) {
-      byText.set(text, reason(days < 0.5 ? 'critical' : days <= SOON_DAYS ? 'full' : 'later', text, days));
-    }
+    const days = Math.round((Date.parse(source.full_at) - Date.parse(today)) / DAY_MILLIS);
+    const key = isSensor(source) ? source.source : days;
+    const names = [...(groups.get(key)?.names || []), source.source];
+    groups.set(key, { days, names, store: isSensor(source) ? 'spool' : 'disk' });
   }
-  return [...byText.values()];
+  return [...groups.values()]
+    .filter(({ days }) => days <= MENTIONED_DAYS)
+    .map(({ days, names, store }) => {
+      const subject = `The ${store} for ${few(names)}`;
+      return days <= 0
+        ? reason('critical', `${subject} may be full by now.`, days)
+        : reason(days <= SOON_DAYS ? 'full' : 'later', `${subject} will be full in about ${counted(days, 'day')}.`, days);
+    });
 }
 
 function loads(sources, tasks) {

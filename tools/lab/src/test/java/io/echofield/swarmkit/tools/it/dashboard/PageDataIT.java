@@ -44,7 +44,8 @@ class PageDataIT {
 
       fleet.join("hut", "collect: [{folder: '%s', settle: 1s}]\n".formatted(camera));
       fleet.awaitAll();
-      browser.awaitText(".sources", "4 files, 4.01");
+      browser.awaitText(".sources", "4 files");
+      browser.awaitText(".head", "4 files, 4.01");
       browser.awaitText("h1", "All data is at home.");
       assertThat(browser.count(".bars .data")).isEqualTo(4);
       assertThat(browser.text(".gaps")).matches("No data: (.*, )?\\d+ \\w+ to \\d+ \\w+");
@@ -68,7 +69,7 @@ class PageDataIT {
               "params",
               Map.of("command", MARKUP)));
       browser.awaitText(".visits", "1 task waits for it: " + MARKUP);
-      browser.awaitText(".sources", "3 files, 3.01");
+      browser.awaitText(".head", "3 files, 3.01");
       assertThat(browser.text("h1")).startsWith("All data until ");
       assertThat(browser.count(".bars .moved")).isOne();
       assertThat(browser.count("#view img")).isZero();
