@@ -32,6 +32,18 @@ public final class Lists {
   }
 
   static List<String> nodes(List<NodeRow> nodes, Colours colours, Instant now) {
+    Table table = nodeTable(nodes, colours, now);
+    return versions(nodes).size() > 1
+        ? table.dropToFit("SCORE", "SINCE", "OPEN", "LEDGER").lines()
+        : table.keepIf(false, "VERSION").lines();
+  }
+
+  /** Lists the nodes without scores and hashes. A version ends with a hash, too. */
+  static List<String> nodesInBrief(List<NodeRow> nodes, Colours colours, Instant now) {
+    return nodeTable(nodes, colours, now).keepIf(false, "SCORE", "LEDGER", "VERSION").lines();
+  }
+
+  private static Table nodeTable(List<NodeRow> nodes, Colours colours, Instant now) {
     Table table =
         new Table(
             colours, "NODE", "STATE", ">SCORE", "LEDGER", ">OPEN", ">HEARD", ">SINCE", "VERSION",
@@ -52,9 +64,7 @@ public final class Lists {
           orDash(node.version()),
           reasonWithReporter(node, now));
     }
-    return versions(nodes).size() > 1
-        ? table.dropToFit("SCORE", "SINCE", "OPEN", "LEDGER").lines()
-        : table.keepIf(false, "VERSION").lines();
+    return table;
   }
 
   /** Lists the nodes with those readings that at least one of them has. */

@@ -12,18 +12,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Formats the status of a node. Problems come last, where people look first. */
+/**
+ * Formats the status of a node. Problems come last, where people look first.
+ *
+ * <p>Only the verbose form has hashes, scores, the roster's version and the machines' symbols.
+ */
 public final class StatusFormatter {
   private static final int SYMBOL_LINES_MAX = 3;
 
-  private StatusFormatter() {}
+  private final boolean verbose;
+
+  public StatusFormatter(boolean verbose) {
+    this.verbose = verbose;
+  }
 
   /**
    * Formats a running node: its own status, then all machines and links with problems, and the
    * conclusion in the last line.
    */
-  public static List<String> lines(
-      AnswerFields answer, Overview overview, Colours colours, Instant now) {
+  public List<String> lines(AnswerFields answer, Overview overview, Colours colours, Instant now) {
     List<LinkRow> links = overview.links();
     return new Lines()
         .addAll(
@@ -36,7 +43,10 @@ public final class StatusFormatter {
                 : FleetLines.links(links, colours, now))
         .addAll(FleetLines.problems(overview.problems(), colours, now))
         .addSection(nextSteps(answer, colours))
-        .addSection(summaryLines(overview, colours))
+        .addSection(
+            verbose
+                ? summaryLines(overview, colours)
+                : Paragraph.fit(List.of(FleetLines.headline(overview, colours)), colours))
         .toList();
   }
 
@@ -57,33 +67,38 @@ public final class StatusFormatter {
   }
 
   /** Formats a stopped node, or one whose agent is an earlier version. */
-  public static List<String> lines(AnswerFields answer, Colours colours, Instant now) {
+  public List<String> lines(AnswerFields answer, Colours colours, Instant now) {
     NodeStatus status = answer.as(NodeStatus.class);
     Lines lines =
         localNodeLines(answer, status, Optional.empty(), colours)
-            .addSection(
-                status.peers().isEmpty() ? List.of() : Lists.nodes(status.peers(), colours, now))
+            .addSection(status.peers().isEmpty() ? List.of() : peers(status, colours, now))
             .addSection(Lists.links(status.links(), colours, now))
             .addSection(problems(status.problems(), colours, now));
     return new Lines().addAll(lines.fit(colours)).addSection(nextSteps(answer, colours)).toList();
   }
 
-  private static Lines localNodeLines(
+  private List<String> peers(NodeStatus status, Colours colours, Instant now) {
+    return verbose
+        ? Lists.nodes(status.peers(), colours, now)
+        : Lists.nodesInBrief(status.peers(), colours, now);
+  }
+
+  private Lines localNodeLines(
       AnswerFields answer, NodeStatus status, Optional<TaskCounts> tasks, Colours colours) {
     String up =
         status.state().equals("stopped")
             ? ""
             : status.uptimeS().map(seconds -> ", up " + TimeText.seconds(seconds)).orElse("");
+    Optional<Integer> score = verbose ? status.score() : Optional.empty();
     Lines lines =
         new Lines()
-            .addFormatted(
-                HealthFormatter.state(status.node(), status.state(), status.score(), colours) + up)
+            .addFormatted(HealthFormatter.state(status.node(), status.state(), score, colours) + up)
             .add("  swarm   " + swarm(status.swarm(), answer))
             .add("  ledger  " + ledger(status, tasks));
     for (NodeStatus.Fork fork : status.forks()) {
       lines.add(
-          "  fork    log "
-              + fork.log()
+          "  fork    "
+              + (verbose ? "log " + fork.log() : "a log")
               + " of "
               + fork.node()
               + " is forked: "
@@ -101,7 +116,7 @@ public final class StatusFormatter {
     return notices.text() + notices.next().map(next -> " (change it: " + next + ")").orElse("");
   }
 
-  private static String swarm(NodeStatus.Swarm swarm, AnswerFields answer) {
+  private String swarm(NodeStatus.Swarm swarm, AnswerFields answer) {
     if (swarm.open()) {
       return swarm.name()
           + ", open swarm"
@@ -110,19 +125,18 @@ public final class StatusFormatter {
     String title = answer.as(NodeStatus.Standing.class).title().orElse("");
     return (title.isEmpty() ? swarm.name() : "\"" + title + "\"")
         + (answer.as(EncryptionFields.class).encrypted() ? ", encrypted" : ", closed")
-        + ", roster version "
-        + swarm.rosterVersion();
+        + (verbose ? ", roster version " + swarm.rosterVersion() : "");
   }
 
   /** Formats the ledger summary. Expired tasks are open, but do not count as under way. */
-  private static String ledger(NodeStatus status, Optional<TaskCounts> tasks) {
+  private String ledger(NodeStatus status, Optional<TaskCounts> tasks) {
     String open =
         tasks
             .flatMap(TaskCounts::underWay)
             .map(count -> Plural.of(count, "task") + " under way, ")
             .orElse(Plural.of(status.tasksOpen(), "task") + " open, ");
-    String ledger =
-        status.ledger() + ", " + open + Plural.of(status.outbox(), "entry") + " pending";
+    String hash = verbose ? status.ledger() + ", " : "";
+    String ledger = hash + open + Plural.of(status.outbox(), "entry") + " pending";
     // The outbox count excludes links that have no peer to confirm entries.
     long most = status.links().stream().mapToLong(LinkRow::owed).max().orElse(0);
     if (most > status.outbox()) {

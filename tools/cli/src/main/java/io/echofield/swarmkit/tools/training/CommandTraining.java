@@ -42,8 +42,9 @@ public final class CommandTraining {
           new HttpAgentCalls(host, server.getLocalPort(), "", CALL_MILLIS_MAX, call -> true);
       AnswerFields answer = AnswerFields.of(agent, "overview");
       Overview overview = answer.as(Overview.class);
+      StatusFormatter formatter = new StatusFormatter(false);
       System.out.println(
-          JsonText.of(StatusFormatter.lines(answer, overview, new Colours(false), Instant.now())));
+          JsonText.of(formatter.lines(answer, overview, new Colours(false), Instant.now())));
     }
     EchoField.main(arguments);
   }

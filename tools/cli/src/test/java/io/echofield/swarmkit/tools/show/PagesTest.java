@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 class PagesTest {
   private static final Instant NOW = Instant.parse("2026-11-23T08:00:00Z");
   private static final Colours PLAIN = new Colours(false);
+  private static final StatusFormatter BRIEF = new StatusFormatter(false);
+  private static final StatusFormatter VERBOSE = new StatusFormatter(true);
 
   @Test
   void statusEndsWithProblemsAndNextSteps() throws IOException {
@@ -33,7 +35,7 @@ class PagesTest {
              "problems":[{"what":"a is busy.","since":"2026-11-23T07:50:00Z",
                "next":"echofield health show"}]}
             """);
-    assertThat(StatusFormatter.lines(status, PLAIN, NOW))
+    assertThat(VERBOSE.lines(status, PLAIN, NOW))
         .containsExactly(
             "a is degraded, score 80 of 100, up 2 h 30 min",
             "  swarm   swarm, open swarm (close it: echofield keys init)",
@@ -75,7 +77,7 @@ class PagesTest {
                "next":"Cool it."},
               {"state":"running","what":"b repairs itself.","by_itself":true}]}
             """);
-    assertThat(StatusFormatter.lines(status, overview.as(Overview.class), PLAIN, NOW))
+    assertThat(VERBOSE.lines(status, overview.as(Overview.class), PLAIN, NOW))
         .containsExactly(
             "base is ok, score 100 of 100",
             "  swarm   north, closed, roster version 0",
@@ -105,6 +107,29 @@ class PagesTest {
             ">        b repairs itself.",
             "",
             "?||  1 thing needs you; 2 of 3 machines are well.");
+    assertThat(BRIEF.lines(status, overview.as(Overview.class), PLAIN, NOW))
+        .startsWith(
+            "base is ok",
+            "  swarm   north, closed",
+            "  ledger  1 task under way, 11 entries pending for peers, 41 on a link without peers")
+        .endsWith("", "1 thing needs you; 2 of 3 machines are well.");
+  }
+
+  @Test
+  void onlyAVerboseStatusHasTheScoresAndHashesOfPeers() throws IOException {
+    AnswerFields status =
+        doc(
+            """
+            {"peers":[{"node":"a","state":"ok","score":100,"ledger":"9f86d081","tasks_open":1,
+              "version":"0.4.0+1a2b3c4d"},{"node":"b","state":"silent","reason":"never heard"}]}
+            """);
+    assertThat(BRIEF.lines(status, PLAIN, NOW))
+        .containsSequence(
+            "NODE  STATE   OPEN  HEARD  SINCE  REASON",
+            "a     ok         1      -      -",
+            "b     silent     -      -      -  never heard");
+    assertThat(VERBOSE.lines(status, PLAIN, NOW))
+        .contains("a     ok        100  9f86d081     1      -      -  0.4.0+1a2b3c4d");
   }
 
   @Test
@@ -273,7 +298,7 @@ class PagesTest {
              "next_steps":[{"what":"if base dies, nobody can invite machines any more",
                "type":"echofield swarm backup FILE"}]}
             """);
-    assertThat(StatusFormatter.lines(status, PLAIN, NOW))
+    assertThat(VERBOSE.lines(status, PLAIN, NOW))
         .contains("  swarm   \"North Sea\", closed, roster version 3")
         .endsWith(
             "",
@@ -341,9 +366,8 @@ class PagesTest {
         {"node":"a","state":"ok","swarm":{"name":"swarm"},"ledger":"9f86d081","tasks_open":0,
          "outbox":0,"data_dir":"/d","continuity":{"state":"%s"},"peers":[],"links":[],"problems":[]}
         """;
-    assertThat(StatusFormatter.lines(doc(text.formatted("whole")), PLAIN, NOW))
-        .contains("  folder  /d");
-    assertThat(StatusFormatter.lines(doc(text.formatted("elsewhere")), PLAIN, NOW))
+    assertThat(VERBOSE.lines(doc(text.formatted("whole")), PLAIN, NOW)).contains("  folder  /d");
+    assertThat(VERBOSE.lines(doc(text.formatted("elsewhere")), PLAIN, NOW))
         .contains("  folder  /d, elsewhere");
   }
 
@@ -367,19 +391,21 @@ class PagesTest {
   @Test
   void statusCountsDoubleRuns() throws IOException {
     String status = "{\"ledger\":\"9f86d081\",\"tasks_open\":1,\"outbox\":0,\"double_runs\":%d}";
-    assertThat(StatusFormatter.lines(doc(status.formatted(2)), PLAIN, NOW))
+    assertThat(VERBOSE.lines(doc(status.formatted(2)), PLAIN, NOW))
         .contains("  ledger  9f86d081, 1 task open, 0 entries pending, 2 tasks ran on two nodes");
-    assertThat(StatusFormatter.lines(doc(status.formatted(0)), PLAIN, NOW))
+    assertThat(VERBOSE.lines(doc(status.formatted(0)), PLAIN, NOW))
         .contains("  ledger  9f86d081, 1 task open, 0 entries pending");
   }
 
   @Test
   void statusNamesForks() throws IOException {
     String status = "{\"forks\":[{\"node\":\"base\",\"log\":\"0a1b2c3d4e5f/7\",\"entries\":2}]}";
-    assertThat(StatusFormatter.lines(doc(status), PLAIN, NOW))
+    assertThat(VERBOSE.lines(doc(status), PLAIN, NOW))
         .contains(
             "  fork    log 0a1b2c3d4e5f/7 of base is forked: 2 entries share a sequence number with"
                 + " others; all are kept");
+    assertThat(BRIEF.lines(doc(status), PLAIN, NOW))
+        .anyMatch(line -> line.startsWith("  fork    a log of base is forked: 2 entries"));
   }
 
   @Test
@@ -414,7 +440,7 @@ class PagesTest {
 
   @Test
   void incompleteAnswersOfOtherVersionsAreShown() throws IOException {
-    assertThat(StatusFormatter.lines(doc("{}"), PLAIN, NOW)).isNotEmpty();
+    assertThat(VERBOSE.lines(doc("{}"), PLAIN, NOW)).isNotEmpty();
     assertThat(HealthFormatter.lines(doc("{\"readings\":7}"), PLAIN, NOW)).hasSize(1);
     assertThat(TaskFormatter.show(doc("{\"task\":[]}").as(TaskShow.class), PLAIN, NOW))
         .isNotEmpty();

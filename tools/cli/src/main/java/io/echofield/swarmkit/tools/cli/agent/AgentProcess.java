@@ -122,8 +122,8 @@ final class AgentProcess {
       hook.close();
     }
     document.put("schema", "echofield.agent.once/1");
-    return AnswerPrinter.print(
-        globals, new ApiAnswer(Exit.OK, document), "", StatusFormatter::lines);
+    StatusFormatter formatter = new StatusFormatter(globals.isVerbose());
+    return AnswerPrinter.print(globals, new ApiAnswer(Exit.OK, document), "", formatter::lines);
   }
 
   private synchronized Agent start() {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-    customSynopsis = "echofield status [-n NODE] [--need-link] [-o json]",
+    customSynopsis = "echofield status [-n NODE] [--need-link] [-v] [-o json]",
     description = "Shows a node's health, links, peers and pending entries, and what to do.",
     footerHeading =
         "%nExit code 2 when the node is not ok or ledgers of peers differ. A node without a%n"
@@ -31,6 +31,7 @@ import picocli.CommandLine.Option;
             + " --need-link.%n%nExamples%n",
     footer = {
       "  echofield status                      the agent on this machine",
+      "  echofield status -v                   also score, hash and roster version",
       "  echofield status -n node-a -o json    for programs",
       "  echofield status --need-link          also fail if no link is up"
     })
@@ -48,13 +49,14 @@ public final class NodeStatusCommand extends Subcommand {
       boolean needsOverview = globals.format() == Format.TABLE && status.running();
       Optional<Overview> overview = needsOverview ? overview(agent) : Optional.empty();
       boolean unlinked = needLink && status.links().stream().noneMatch(LinkRow::isUp);
+      StatusFormatter formatter = new StatusFormatter(globals.isVerbose());
       int exit =
           print(
               answer,
               (doc, colours, now) ->
                   overview.isPresent()
-                      ? StatusFormatter.lines(doc, overview.get(), colours, now)
-                      : StatusFormatter.lines(doc, colours, now));
+                      ? formatter.lines(doc, overview.get(), colours, now)
+                      : formatter.lines(doc, colours, now));
       printOutOfMemoryHint(status);
       return unlinked && exit == Exit.OK ? Exit.DEGRADED : exit;
     }
