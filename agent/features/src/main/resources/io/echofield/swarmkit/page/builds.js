@@ -6,6 +6,9 @@ function release(version) {
   return [...parts.slice(0, 3).map(Number), parts[3] ? 0 : 1];
 }
 
+/** "0.2.0-dev+1a2b" without its commit: "0.2.0-dev". */
+export const withoutCommit = (version) => version.split('+')[0];
+
 /** Compares two versions by their releases. */
 export function byRelease(one, other) {
   const theirs = release(other);

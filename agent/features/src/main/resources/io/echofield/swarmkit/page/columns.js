@@ -1,5 +1,5 @@
 // The columns of the table of machines: what each shows, and how it sorts.
-import { byRelease } from './builds.js';
+import { byRelease, withoutCommit } from './builds.js';
 import { html } from './html.js';
 import { STATES, addressOf, isNamedLink, labelsOf, signed } from './parts.js';
 import { label, valued } from './readings.js';
@@ -24,6 +24,7 @@ import { age, moment } from './time.js';
  * @property {(row: Row) => unknown} value undefined if the machine has none
  * @property {(a: any, b: any) => number} order of two values; the one that needs a look comes first
  * @property {(row: Row) => boolean} [isUsual] whether a phone can leave the value out
+ * @property {(row: Row) => boolean} [isNeeded] whether a machine is a reason to show the column; by default, if it has a value
  * @property {boolean} [descends] whether that order is from high to low
  * @property {(row: Row, page: import('./app.js').Page) => unknown} cell
  */
@@ -93,6 +94,12 @@ function waiting({ node, waiting: actions }, { data }) {
   return html`<a href="${address}" title="${[...new Set(actions)].join(', ')}">${number(actions.length)}${data.waiting.isPartial && '+'}</a>`;
 }
 
+/** The machine's own page has the commit. */
+function version({ node, lag }) {
+  const lead = { older: 'older: ', other: 'other build of ' }[lag];
+  return html`<small class="${lag && 'lags'}">${lead}${withoutCommit(node.version)}</small>`;
+}
+
 /** @type {Column[]} */
 const BUILT_IN = [
   {
@@ -160,13 +167,13 @@ const BUILT_IN = [
   },
   {
     id: 'build',
-    title: 'Build',
+    title: 'Version',
     isUsual: ({ lag }) => !lag,
+    isNeeded: ({ lag }) => Boolean(lag),
     value: (row) => (row.node.version ? row : undefined),
     order: (a, b) =>
       byRelease(a.node.version, b.node.version) || b.lag.length - a.lag.length,
-    cell: ({ node, lag }) =>
-      html`<small class="${lag && 'lags'}" title="${node.version}">${lag && `${lag}: `}${node.version}</small>`,
+    cell: version,
   },
 ];
 
@@ -182,14 +189,14 @@ const named = (name, rows) => ({
 });
 
 /**
- * Returns the columns in which any machine has a value. The readings that owners have named come before the built-in ones.
+ * Returns the columns that any machine needs. The readings that owners have named come before the built-in ones.
  *
  * @param {Row[]} rows
  */
 export function columnsOf(rows) {
   const names = [...new Set(rows.flatMap(({ node }) => Object.keys(node.named ?? {})))].sort(naturally);
   return BUILT_IN.flatMap((column) => (column.id === 'measured' ? [column, ...names.map((name) => named(name, rows))] : [column])).filter(
-    ({ value }) => rows.some((row) => value(row) !== undefined),
+    ({ value, isNeeded = (row) => value(row) !== undefined }) => rows.some(isNeeded),
   );
 }
 

@@ -1,4 +1,5 @@
 // Answers to the usual questions about a fleet, for which one would have to sort the table.
+import { withoutCommit } from './builds.js';
 import { html } from './html.js';
 import { listAddress, nodeLink } from './parts.js';
 import { during, isOutage } from './strip.js';
@@ -45,9 +46,10 @@ export function glance(rows, overview) {
     spells.filter(isDown).sort((a, b) => b.to - b.from - (a.to - a.from))[0];
   const length = (row) => longest(row).to - longest(row).from;
   down.sort((a, b) => length(b) - length(a));
+  const older = rows.filter((row) => row.lag === 'older');
   return html`<dl class="glance">
     ${answer('Fullest disk', 'disk', fullest.slice(0, 1), (row) => `${Math.round(disk(row))}%`)}
-    ${answer('Not upgraded', 'build', rows.filter((row) => row.lag === 'older'), (row) => row.node.version)}
+    ${older.length > 0 && answer('Not upgraded', 'build', older, (row) => withoutCommit(row.node.version))}
     ${answer('Tasks wait for', 'waiting', waiting, actions)}
     ${answer('Down in the last 24 h', 'day', down, (row) => during(longest(row), end))}
   </dl>`;

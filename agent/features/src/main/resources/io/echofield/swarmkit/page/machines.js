@@ -76,7 +76,7 @@ export function machines(page) {
       <input
         type="search"
         name="search"
-        aria-label="Find machines by name, state, label, link or build"
+        aria-label="Find machines by name, state, label, link or version"
         placeholder="Name, state, label or link"
       />
       ${labelChoice(page.overview.nodes, label)} ${orderChoice(columns, isReversed && by)}

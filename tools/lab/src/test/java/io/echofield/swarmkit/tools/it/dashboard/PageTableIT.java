@@ -51,6 +51,9 @@ class PageTableIT extends InLab {
               build -> assertThat(build).isEqualTo("ws-04 0.1.0"),
               tasks -> assertThat(tasks).contains("van-2", "notify", "collect-diagnostics"),
               down -> assertThat(down).matches("van-1 \\d\\d:\\d\\d to \\d\\d:\\d\\d.*"));
+      assertThat(browser.texts("td.c-build"))
+          .contains("older: 0.1.0")
+          .noneMatch(version -> version.contains("+"));
       assertThat(browser.texts(".old .name")).contains("ship-aurora", "ship-petrel");
       assertThat(browser.texts("td.c-measured")).anyMatch(age -> age.matches("\\d+.h ago"));
       assertThat(browser.stumblingBlocks()).isEmpty();
