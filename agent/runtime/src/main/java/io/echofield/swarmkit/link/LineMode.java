@@ -9,8 +9,7 @@ import io.echofield.swarmkit.core.sync.SlowLine;
  */
 public final class LineMode {
   /** Advice for operators about a slow connection. */
-  public static final String ADVICE =
-      "the node keeps trying; if the other end runs EchoField 0.2.0 or earlier, upgrade it";
+  public static final String ADVICE = "the node keeps trying";
 
   /** Time needed to send a shutdown notice and its acknowledgement at 1,200 bit/s. */
   private static final long SLOW_GRACE_MILLIS = 15_000;

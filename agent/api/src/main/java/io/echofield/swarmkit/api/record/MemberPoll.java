@@ -1,12 +1,15 @@
 package io.echofield.swarmkit.api.record;
 
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -79,6 +82,23 @@ public final class MemberPoll {
         .map(member -> member.author())
         .filter(member -> !member.equals(node.self()) && !responders.contains(member))
         .toList();
+  }
+
+  /**
+   * Returns the {@link #membersWithoutAnswer} with the likely reason: {@code van-1 and van-2: no
+   * answer yet}. Empty if all have answered.
+   */
+  public Optional<String> describeUnanswered() {
+    List<Author> members = membersWithoutAnswer();
+    if (members.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> names = members.stream().map(node::nameOf).sorted(NaturalOrder.NAMES).toList();
+    boolean mayBeTooOld =
+        members.stream().anyMatch(member -> new PeerAbilities(node, member).isFirstRelease());
+    return Optional.of(
+        MessageCatalog.joinNames(names)
+            + (mayBeTooOld ? ": unreachable, or running an earlier version" : ": no answer yet"));
   }
 
   /**

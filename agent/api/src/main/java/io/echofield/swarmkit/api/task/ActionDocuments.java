@@ -47,7 +47,7 @@ final class ActionDocuments {
     } else if (!self && profile.isEmpty()) {
       throw new CallRefusal(
           Exit.FAILED,
-          name + " has not reported its actions: it was never reachable, or runs an older version",
+          name + " has not reported its actions yet",
           "type on " + name + ": echofield task actions");
     }
     ActionCatalog catalog =

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.feature.encryption;
 
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
@@ -14,7 +13,6 @@ import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -143,13 +141,9 @@ final class EncryptionFeature implements Feature {
     if (!poll.isAsked()) {
       return "brokers, shared folders and USB drives can read this swarm's tasks";
     }
-    List<String> names =
-        poll.membersWithoutAnswer().stream().map(core::nameOf).sorted(NaturalOrder.NAMES).toList();
-    return names.isEmpty()
-        ? "all members can read encrypted messages now"
-        : "encryption is waiting for "
-            + MessageCatalog.joinNames(names)
-            + ": unreachable, or running an earlier version";
+    return poll.describeUnanswered()
+        .map("encryption is waiting for "::concat)
+        .orElse("all members can read encrypted messages now");
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.echofield.swarmkit.api.node.NodeStatus.Suggestion;
 import io.echofield.swarmkit.api.node.PolledMember;
 import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -147,17 +146,12 @@ final class RetentionFeature implements Feature {
               "the ledger is large, and every machine keeps all finished tasks for ever",
               "echofield swarm keep 100000"));
     }
-    List<String> names =
-        KeepPoll.of(core).membersWithoutAnswer().stream()
-            .map(core::nameOf)
-            .sorted(NaturalOrder.NAMES)
-            .toList();
-    if (names.isEmpty() || KeepPoll.taskLimit(core) == KeepPoll.ALL) {
-      return Optional.empty();
-    }
-    String cause = MessageCatalog.joinNames(names) + ": unreachable, or running an earlier version";
-    return Optional.of(
-        new Suggestion("old tasks are kept because of " + cause, "echofield swarm keep"));
+    return KeepPoll.of(core)
+        .describeUnanswered()
+        .filter(cause -> KeepPoll.taskLimit(core) != KeepPoll.ALL)
+        .map(
+            cause ->
+                new Suggestion("old tasks are kept because of " + cause, "echofield swarm keep"));
   }
 
   @Override

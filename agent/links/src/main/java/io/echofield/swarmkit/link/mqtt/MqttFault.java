@@ -104,7 +104,7 @@ record MqttFault(String reason, String advice, boolean isPersistent, Optional<St
     }
     return temporary(
         LineMode.explain(reason, trip.get()),
-        LineMode.ADVICE + "; otherwise check the port, and the broker's login timeout");
+        LineMode.ADVICE + "; if this lasts, check the port and the broker's login timeout");
   }
 
   /** How a link logs in. */

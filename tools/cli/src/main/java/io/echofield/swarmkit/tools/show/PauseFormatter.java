@@ -20,7 +20,7 @@ public final class PauseFormatter {
           switch (machine.text("state")) {
             case "applied" -> appliedText;
             case "away" -> "away; applies when it returns";
-            case "sent" -> "no answer yet, and older versions ignore this; see: echofield status";
+            case "sent" -> "no answer yet; see: echofield status";
             default -> "refused: " + machine.text("detail");
           };
       byAnswer.computeIfAbsent(words, any -> new ArrayList<>()).add(machine.text("node"));

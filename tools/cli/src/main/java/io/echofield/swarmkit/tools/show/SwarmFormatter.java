@@ -87,8 +87,7 @@ public final class SwarmFormatter {
         answer.keep().isPresent(),
         Texts.format(
             "It keeps its newest %,d finished tasks, and archives older ones here.",
-            answer.keep().orElse(0L)),
-        "Once it has forgotten some, release 0.1.0 cannot join.");
+            answer.keep().orElse(0L)));
     answer.brokerStart().broker().flatMap(SwarmFormatter::endpoint).ifPresent(lines::add);
     lines.addIf(
         answer.brokerStart().brokerProblem().isPresent(),
@@ -166,7 +165,6 @@ public final class SwarmFormatter {
             "and delete it afterwards. On the new machine, without any network:",
             "  " + command,
             "If it is lost: echofield swarm remove " + answer.node())
-        .addIf(answer.encrypted(), "The swarm is encrypted, so release 0.1.0 refuses the file.")
         .addAll(missingRoster(answer.node(), roster))
         .toList();
   }
@@ -527,7 +525,7 @@ public final class SwarmFormatter {
     String reachable = String.join(", ", unansweredMembers(members, true));
     return new Lines()
         .addLabelled("  away, so they answer when they return: ", absent)
-        .addLabelled("  of an earlier version, or on a slow link: ", reachable)
+        .addLabelled("  reachable, but without an answer so far: ", reachable)
         .toList();
   }
 

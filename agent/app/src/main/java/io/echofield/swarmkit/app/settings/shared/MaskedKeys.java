@@ -80,7 +80,7 @@ public final class MaskedKeys {
         faults.add(
             Origin.file(file),
             String.join(", ", mask.foundIn(text))
-                + " cannot be hidden from earlier releases; begin a line with each top-level key, and use no anchors across them");
+                + " cannot be shared in this form; begin a line with each top-level key, and use no anchors across them");
         return;
       }
       text = mask.apply(text);

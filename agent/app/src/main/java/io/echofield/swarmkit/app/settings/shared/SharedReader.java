@@ -232,7 +232,7 @@ public final class SharedReader {
         faults.add(
             given.origin(),
             check.name()
-                + ": after: release 0.2.0 has no mqtt checks and would refuse the whole file; remove after");
+                + ": after: in a shared file, only an mqtt check can depend on another; remove after");
       }
     }
   }

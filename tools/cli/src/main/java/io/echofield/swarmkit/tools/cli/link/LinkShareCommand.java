@@ -104,11 +104,7 @@ public final class LinkShareCommand extends Subcommand {
         "An earlier address stays on %s until a listed one works there.");
     addNodeSentence(lines, doc, "refused", "Refused by %s, because of `keep: [links]`.");
     addNodeSentence(
-        lines,
-        doc,
-        "waiting_for",
-        "No answer yet from %s: offline, or running an older version. Check again: echofield"
-            + " link share");
+        lines, doc, "waiting_for", "No answer yet from %s. Check again: echofield link share");
     return lines;
   }
 

@@ -74,7 +74,7 @@ final class SwarmClosing {
         && askUser(
             "Encrypt the swarm?",
             "With encryption, brokers, shared folders and USB drives cannot read tasks.",
-            "It is recommended, unless machines with release 0.1.0 must join.")) {
+            "It is recommended, and cannot be switched off.")) {
       chosen.put("encrypt", true);
     }
     if (!chosen.containsKey("keep")
@@ -82,7 +82,7 @@ final class SwarmClosing {
         && askUser(
             "Keep only the newest 100,000 finished tasks?",
             "Each machine stores all finished tasks, unless the swarm forgets old ones; this",
-            "machine then archives them. Recommended, unless release 0.1.0 must join.")) {
+            "machine then archives them. This is recommended.")) {
       chosen.put("keep", DEFAULT_KEEP_TASKS);
     }
     ApiAnswer result =

@@ -53,8 +53,7 @@ public final class SwarmCreateCommand extends Subcommand {
   @Option(
       names = "--encrypt",
       negatable = true,
-      description =
-          "only members can read tasks and files, and release 0.1.0 cannot join (default: ask at a terminal, else no)")
+      description = "only members can read tasks and files (default: ask at a terminal, else no)")
   private Boolean encrypt;
 
   @Option(

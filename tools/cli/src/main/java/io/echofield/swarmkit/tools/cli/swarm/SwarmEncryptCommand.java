@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
       "Encrypts the swarm, so that only members can read its tasks and files.",
       "It asks all members whether they can read encrypted messages, and waits up to 30 s.",
       "If one has not answered, nothing changes: repeat the command when it is back or",
-      "upgraded. Encryption cannot be undone, and release 0.1.0 can no longer take part."
+      "upgraded. Encryption cannot be undone."
     },
     footerHeading =
         "%nExit code 0 if the swarm is encrypted, 1 while members have not answered.%n%nExamples%n",
@@ -33,8 +33,6 @@ public final class SwarmEncryptCommand extends Subcommand {
   private static final String CALL = "swarm.encrypt";
   private static final long WAIT_SECONDS = 30;
   private static final long POLL_MILLIS = 500;
-  private static final String WARNING =
-      "Afterwards, machines with release 0.1.0 cannot join, and members cannot";
 
   @Override
   public Integer call() throws InterruptedException {
@@ -45,9 +43,7 @@ public final class SwarmEncryptCommand extends Subcommand {
           return DryRun.print(globals, "encrypt the swarm once all members can read it");
         }
         Prompt.confirm(
-            globals,
-            List.of(WARNING, "downgrade to it. Encryption cannot be switched off."),
-            "Encrypt the swarm?");
+            globals, List.of("Encryption cannot be switched off."), "Encrypt the swarm?");
         answer = poll(agent);
       }
       int exit = state(answer).encrypted() ? Exit.OK : Exit.FAILED;

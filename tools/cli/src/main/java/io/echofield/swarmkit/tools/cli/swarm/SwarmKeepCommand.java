@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
       "This limits disk use, heap use and the time to join. The base archives the older"
           + " tasks. Unfinished",
       "tasks and shared settings stay. Nothing is forgotten until all members have confirmed",
-      "that they support it; after that, release 0.1.0 can no longer take part.",
+      "that they support it.",
       "Without N it shows what the swarm keeps."
     },
     footer = {
@@ -95,9 +95,7 @@ public final class SwarmKeepCommand extends Subcommand {
   private void confirm(long number) {
     Prompt.confirm(
         globals,
-        List.of(
-            "Older tasks will only be in the archive on this machine. Once the first are",
-            "forgotten, release 0.1.0 cannot join, and members cannot downgrade to it."),
+        List.of("Older tasks will only be in the archive on this machine."),
         Texts.format("Keep only the newest %,d finished tasks?", number));
   }
 

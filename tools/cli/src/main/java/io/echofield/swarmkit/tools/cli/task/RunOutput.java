@@ -195,7 +195,7 @@ final class RunOutput {
 
   private String whyNoExitCode() {
     return FailureText.read(task.reason()).is(FailureText.Kind.UNSUPPORTED)
-        ? "it does not accept commands, or has an earlier release; on that machine, run:"
+        ? "it does not accept commands; on that machine, run:"
             + " sudo echofield config accept scripts"
         : task.why();
   }

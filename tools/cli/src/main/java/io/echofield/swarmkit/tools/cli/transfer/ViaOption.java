@@ -70,7 +70,7 @@ public final class ViaOption {
           Paragraph.lines(
               "As last reported, "
                   + via.node()
-                  + " does not carry files. It needs version 0.3.0, and there: sudo echofield config accept carry"));
+                  + " does not carry files. Type there: sudo echofield config accept carry"));
     }
     List<String> earlier =
         checked.machines().stream()

@@ -48,7 +48,7 @@ class RetentionIT extends InLab {
     Lab.Node old = released(released, "old");
     Lab.Node away = member(base, "away");
     assertThat(type("swarm keep 5 --yes -n base").exit()).isEqualTo(Exit.USAGE);
-    assertThat(type("swarm keep 100 -n base").err()).contains("release 0.1.0", "--yes");
+    assertThat(type("swarm keep 100 -n base").err()).contains("only be in the archive", "--yes");
     assertThat(type("swarm keep 100 --yes -n van").exit()).isEqualTo(Exit.DENIED);
     assertThat(base.ask("swarm.keep", Map.of("tasks", 100)).number("keep")).isEqualTo(100);
     await("only old is missing", Lab.START_MAX)
@@ -164,7 +164,8 @@ class RetentionIT extends InLab {
     Lab.Node base = start("base");
     assertThat(
             run("swarm create Depot --keep 100000 --yes -n base --port " + FreePort.find()).out())
-        .contains("newest 100,000", "release 0.1.0");
+        .contains("newest 100,000")
+        .doesNotContain("release");
     List<String> all = fill(base, 3_000);
     base.ask("swarm.keep", Map.of("tasks", 2_000));
     await("the first tasks are archived", Lab.START_MAX)
