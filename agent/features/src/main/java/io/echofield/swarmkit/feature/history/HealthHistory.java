@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.history;
 
+import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -261,14 +262,28 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   /** Visits the samples, using the finest resolution available for each period. */
   @Override
   void forEach(Consumer<Sample> visitor) throws IOException {
+    forEachSince(Long.MIN_VALUE, visitor);
+  }
+
+  @Override
+  void forEachSince(long sinceMillis, Consumer<Sample> visitor) throws IOException {
     load();
     Consumer<Sample> consumer = correcting(visitor);
-    long firstCycle = firstCycle(cycles, bufferedCycles);
-    long firstTen = Math.min(firstCycle(minutes, tenMinuteSampler.completed()), firstCycle);
+    Optional<Sample> oldestCycle = oldest(cycles, bufferedCycles);
+    Optional<Sample> oldestTen = oldest(minutes, tenMinuteSampler.completed());
+    long firstCycle = oldestCycle.map(Sample::firstCycle).orElse(Long.MAX_VALUE);
+    long firstTen = Math.min(oldestTen.map(Sample::firstCycle).orElse(firstCycle), firstCycle);
     long[] lastVisited = {0};
-    forEachInRing(hours, hourSampler.completed(), firstTen, lastVisited, consumer);
+    if (oldestTen.filter(sample -> beginsBefore(sample, sinceMillis)).isEmpty()) {
+      forEachInRing(hours, hourSampler.completed(), firstTen, lastVisited, consumer);
+    }
     forEachInRing(minutes, tenMinuteSampler.completed(), firstCycle, lastVisited, consumer);
     forEachInRing(cycles, bufferedCycles, Long.MAX_VALUE, lastVisited, consumer);
+  }
+
+  private boolean beginsBefore(Sample sample, long millis) {
+    long from = sample.fromMillis() + corrections().millis(sample.run(), sample.firstCycle());
+    return WallTime.isPlausible(from) && from < millis;
   }
 
   /**
@@ -293,11 +308,8 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
     reader.read(unwritten);
   }
 
-  private static long firstCycle(Ring ring, List<Sample> unwritten) throws IOException {
-    return ring.oldest()
-        .or(() -> unwritten.stream().findFirst())
-        .map(Sample::firstCycle)
-        .orElse(Long.MAX_VALUE);
+  private static Optional<Sample> oldest(Ring ring, List<Sample> unwritten) throws IOException {
+    return ring.oldest().or(() -> unwritten.stream().findFirst());
   }
 
   /** Writes the buffered samples, waiting at most two seconds for the disk. */

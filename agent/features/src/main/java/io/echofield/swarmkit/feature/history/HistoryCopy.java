@@ -162,7 +162,15 @@ public final class HistoryCopy extends SampleStore {
    */
   @Override
   void forEach(Consumer<Sample> consumer) throws IOException {
-    List<Window> parts = windows(PART_PREFIX);
+    forEachSince(Long.MIN_VALUE, consumer);
+  }
+
+  @Override
+  void forEachSince(long sinceMillis, Consumer<Sample> consumer) throws IOException {
+    List<Window> parts =
+        windows(PART_PREFIX).stream()
+            .filter(part -> part.until() + TimeUnit.HOURS.toMillis(1) > sinceMillis)
+            .toList();
     for (int i = 0; i < parts.size(); i++) {
       long next = i + 1 < parts.size() ? parts.get(i + 1).from() : Long.MAX_VALUE;
       samples(parts.get(i)).stream().filter(sample -> sample.fromMillis() < next).forEach(consumer);

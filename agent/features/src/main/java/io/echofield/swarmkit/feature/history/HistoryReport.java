@@ -72,25 +72,6 @@ public final class HistoryReport {
     return since;
   }
 
-  /** Collects the reading names and sample times of a history. */
-  private static final class ReadingIndex {
-    final SampleTimes times = new SampleTimes();
-    final SortedSet<String> names = new TreeSet<>();
-    long first = Long.MAX_VALUE;
-
-    void collectNames(Sample sample, String name, long sinceMillis) {
-      for (ReadingSummary span : sample.summaries()) {
-        names.add(span.name());
-        long from = times.startMillis(sample);
-        if (span.name().equals(name)
-            && from != SampleTimes.UNKNOWN
-            && times.endMillis(sample) >= sinceMillis) {
-          first = Math.min(first, Math.max(from, sinceMillis));
-        }
-      }
-    }
-  }
-
   /**
    * Adds the values of one reading over a period to a document, oldest first.
    *
@@ -99,19 +80,19 @@ public final class HistoryReport {
   public Optional<SortedSet<String>> addPoints(
       String name, long spanMillis, int pointsMax, Map<String, Object> document)
       throws IOException {
-    ReadingIndex index = new ReadingIndex();
-    List<Map<String, Object>> rows =
+    Points points = new Points(name, nowMillis - spanMillis, pointsMax);
+    SortedSet<String> names =
         history.read(
             () -> {
-              history.forEach(index.times::observe);
-              history.forEach(sample -> index.collectNames(sample, name, nowMillis - spanMillis));
-              long from = Math.min(index.first, nowMillis);
-              Points points = new Points(index.times, name, from, nowMillis, pointsMax);
-              history.forEach(points::add);
-              return points.documents();
+              SortedSet<String> known = new TreeSet<>();
+              history.forEachSince(nowMillis - spanMillis, points::add);
+              if (!points.hasSeenReading()) {
+                history.forEach(sample -> sample.summaries().forEach(one -> known.add(one.name())));
+              }
+              return known;
             });
     document.put("reading", name);
-    document.put("points", rows);
-    return index.names.contains(name) ? Optional.empty() : Optional.of(index.names);
+    document.put("points", points.documents());
+    return points.hasSeenReading() || names.contains(name) ? Optional.empty() : Optional.of(names);
   }
 }

@@ -53,7 +53,11 @@ final class Periods {
       }
     }
     Map<String, ReadingSummary> spans = new TreeMap<>();
-    sample.summaries().forEach(span -> spans.put(span.name(), span));
+    for (ReadingSummary span : sample.summaries()) {
+      if (span.isBad() || openByReading.containsKey(span.name())) {
+        spans.put(span.name(), span);
+      }
+    }
     for (Iterator<Map.Entry<String, Period>> each = openByReading.entrySet().iterator();
         each.hasNext(); ) {
       Map.Entry<String, Period> period = each.next();

@@ -38,7 +38,10 @@ record Sample(
 
   Sample {
     summaries = List.copyOf(summaries);
-    reasons = Collections.unmodifiableSortedMap(new TreeMap<>(reasons));
+    reasons =
+        reasons.isEmpty()
+            ? Collections.emptySortedMap()
+            : Collections.unmodifiableSortedMap(new TreeMap<>(reasons));
   }
 
   static Sample of(long lastCycle, long run, long wallMillis, long monoMillis, Findings findings) {
@@ -60,10 +63,27 @@ record Sample(
     return new Sample(lastCycle, lastCycle, run, wallMillis, wallMillis, monoMillis, all, reasons);
   }
 
+  long cycleCount() {
+    return lastCycle - firstCycle + 1;
+  }
+
   /** Returns a copy that begins at another time. */
   Sample startingAt(long millis) {
     long to = millis + toMillis - fromMillis;
     return new Sample(firstCycle, lastCycle, run, millis, to, monoMillis, summaries, reasons);
+  }
+
+  /** Returns a copy with one reading, and no reasons. */
+  Sample withOnly(ReadingSummary summary) {
+    return new Sample(
+        firstCycle,
+        lastCycle,
+        run,
+        fromMillis,
+        toMillis,
+        monoMillis,
+        List.of(summary),
+        Collections.emptySortedMap());
   }
 
   /**

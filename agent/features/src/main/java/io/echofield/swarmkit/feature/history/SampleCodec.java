@@ -7,6 +7,8 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,30 +114,41 @@ final class SampleCodec {
   static List<Sample> decode(byte[] bytes, int inflatedBytesMax) throws IOException {
     Inflater inflater = new Inflater(true);
     try (InputStream packed = new InflaterInputStream(new ByteArrayInputStream(bytes), inflater)) {
-      DataInputStream in =
-          new DataInputStream(new ByteArrayInputStream(packed.readNBytes(inflatedBytesMax)));
-      String[] texts = new String[readCount(in)];
-      for (int i = 0; i < texts.length; i++) {
-        texts[i] = in.readUTF();
-      }
+      byte[] inflated = packed.readNBytes(inflatedBytesMax);
+      ByteBuffer in = ByteBuffer.wrap(inflated);
+      String[] texts = readTexts(inflated, in);
       int count = readCount(in);
       List<Sample> samples = new ArrayList<>();
-      SortedMap<String, Long> means = new TreeMap<>();
+      long[] means = new long[texts.length];
       Sample previous = NONE;
       for (int i = 0; i < count; i++) {
         previous = readSample(in, texts, means, previous);
         samples.add(previous);
       }
       return samples;
-    } catch (IndexOutOfBoundsException e) {
+    } catch (IndexOutOfBoundsException | BufferUnderflowException e) {
       throw new IOException("not a health history", e);
     } finally {
       inflater.end();
     }
   }
 
-  private static Sample readSample(
-      DataInputStream in, String[] texts, SortedMap<String, Long> means, Sample previous)
+  private static String[] readTexts(byte[] bytes, ByteBuffer in) throws IOException {
+    int count = readCount(in);
+    if (count > in.remaining()) {
+      throw new IOException("invalid count: " + count);
+    }
+    String[] texts = new String[count];
+    DataInputStream rest =
+        new DataInputStream(new ByteArrayInputStream(bytes, in.position(), in.remaining()));
+    for (int i = 0; i < count; i++) {
+      texts[i] = rest.readUTF();
+    }
+    in.position(in.limit() - rest.available());
+    return texts;
+  }
+
+  private static Sample readSample(ByteBuffer in, String[] texts, long[] means, Sample previous)
       throws IOException {
     long first = previous.lastCycle() + readSigned(in);
     long number = first + readSigned(in);
@@ -146,9 +159,9 @@ final class SampleCodec {
     int count = readCount(in);
     List<ReadingSummary> spans = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      String name = texts[readCount(in)];
-      ReadingSummary span = readSummary(in, name, means.getOrDefault(name, 0L));
-      means.put(name, span.mean());
+      int name = readCount(in);
+      ReadingSummary span = readSummary(in, texts[name], means[name]);
+      means[name] = span.mean();
       spans.add(span);
     }
     SortedMap<String, String> reasons = new TreeMap<>();
@@ -159,9 +172,9 @@ final class SampleCodec {
     return new Sample(first, number, run, from, to, mono, spans, reasons);
   }
 
-  private static ReadingSummary readSummary(DataInputStream in, String name, long previous)
+  private static ReadingSummary readSummary(ByteBuffer in, String name, long previous)
       throws IOException {
-    int flags = in.readUnsignedByte();
+    int flags = Byte.toUnsignedInt(in.get());
     HealthState state = STATES.get(flags & 3);
     long mean = previous + readSigned(in);
     if ((flags & SINGLE_VALUE_FLAG) != 0) {
@@ -184,7 +197,7 @@ final class SampleCodec {
     writeVarint(out, (value << 1) ^ (value >> 63));
   }
 
-  private static long readSigned(DataInputStream in) throws IOException {
+  private static long readSigned(ByteBuffer in) throws IOException {
     long value = readVarint(in);
     return (value >>> 1) ^ -(value & 1);
   }
@@ -198,10 +211,10 @@ final class SampleCodec {
     out.writeByte((int) rest);
   }
 
-  private static long readVarint(DataInputStream in) throws IOException {
+  private static long readVarint(ByteBuffer in) throws IOException {
     long value = 0;
     for (int shift = 0; shift < 64; shift += 7) {
-      int next = in.readUnsignedByte();
+      int next = Byte.toUnsignedInt(in.get());
       value |= (long) (next & 0x7F) << shift;
       if (next < 0x80) {
         return value;
@@ -210,7 +223,7 @@ final class SampleCodec {
     throw new IOException("unterminated varint");
   }
 
-  private static int readCount(DataInputStream in) throws IOException {
+  private static int readCount(ByteBuffer in) throws IOException {
     long value = readVarint(in);
     if (value < 0 || value > COUNT_MAX) {
       throw new IOException("invalid count: " + value);

@@ -18,6 +18,9 @@ public abstract class SampleStore {
   /** Visits all samples in time order. Call only from {@link #read}. */
   abstract void forEach(Consumer<Sample> consumer) throws IOException;
 
+  /** Like {@link #forEach}, but may skip samples that end before the given time. */
+  abstract void forEachSince(long sinceMillis, Consumer<Sample> consumer) throws IOException;
+
   /**
    * Returns the longest expected interval between two cycles of one process, given the value for
    * the local node.

@@ -99,6 +99,22 @@ class HealthHistoryTest {
   }
 
   @Test
+  void pointsHaveRoundStepsAndLeaveOutAGap() throws IOException {
+    HealthHistory history = new HealthHistory(folder);
+    wall += 17 * 60_000;
+    for (int i = 0; i < 360; i++) {
+      wall += i == 100 ? 3 * 3_600_000 : 0;
+      feed(history, web(true));
+    }
+    Map<String, Object> document = new LinkedHashMap<>();
+    assertThat(report(history).addPoints("web_up", DAY, 10, document)).isEmpty();
+    assertThat(rows(document, "points"))
+        .extracting(point -> point.get("from").toString().substring(11))
+        .containsExactly("00:17:30Z", "01:00:00Z", "04:07:30Z", "05:00:00Z", "06:00:00Z");
+    history.close();
+  }
+
+  @Test
   void aNewFaultIsOnDiskWithinAMinute() throws IOException {
     HealthHistory killed = new HealthHistory(folder);
     for (boolean up : List.of(true, false, false, false)) {

@@ -198,7 +198,7 @@ class HistorySliceTest {
             input -> {
               SampleTimes times = new SampleTimes();
               Periods periods = new Periods(times, 0, 1, 1, 10);
-              Points points = new Points(times, "load1", WEEK.from(), NOW, 10);
+              Points points = new Points("load1", WEEK.from(), 10);
               Bytes bytes = Bytes.copyOf(HistoryFuzzTest.deflated(input));
               for (Sample sample : new HistorySlice(WEEK, bytes).samples()) {
                 periods.add(sample);
