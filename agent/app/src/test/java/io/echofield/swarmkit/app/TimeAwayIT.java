@@ -196,7 +196,7 @@ class TimeAwayIT {
                 fetch -> fetch.copy().completeOnTimeout(null, 2, TimeUnit.SECONDS).join() == null);
     Bytes nothing = Bytes.ofHex("63600000"); // no texts, no summaries
     HistoryMessage answer =
-        new HistoryMessage(Kind.ANSWER, key(base), key(van), true, now, 0, now, nothing);
+        new HistoryMessage(Kind.ANSWER, key(base), key(van), true, 600, now, 0, now, nothing);
     Bytes genuine = wire(van).sign(answer);
     Bytes byRover = wire(rover).sign(answer);
     deliver(rover, byRover, base);
@@ -206,7 +206,9 @@ class TimeAwayIT {
     deliver(
         rover,
         wire(van)
-            .sign(new HistoryMessage(Kind.ANSWER, key(base), key(van), true, old, 0, old, nothing)),
+            .sign(
+                new HistoryMessage(
+                    Kind.ANSWER, key(base), key(van), true, 600, old, 0, old, nothing)),
         base);
     assertThat(ok(base, "health.history", Map.of("node", "van", "wait_s", 1)).rows("missing"))
         .singleElement()
@@ -235,7 +237,7 @@ class TimeAwayIT {
       long from = before < 950_000 ? 0 : now - PastDays.DAY / 2;
       HistoryMessage request =
           new HistoryMessage(
-              Kind.REQUEST, key(van), key(van), true, clock, from, clock, Bytes.EMPTY);
+              Kind.REQUEST, key(van), key(van), true, 600, clock, from, clock, Bytes.EMPTY);
       deliver(rover, wire(rover).sign(request), van);
       IdleTimeout refusal = new IdleTimeout(Duration.ofSeconds(3));
       await(TIMEOUT)

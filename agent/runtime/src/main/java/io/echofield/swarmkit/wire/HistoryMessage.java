@@ -12,6 +12,7 @@ public record HistoryMessage(
     Author recipient,
     Author subject,
     boolean paid,
+    int summarySeconds,
     long clockMillis,
     long fromMillis,
     long untilMillis,
@@ -32,6 +33,14 @@ public record HistoryMessage(
   /** Returns the reply to this request, covering its period from {@code sinceMillis} onwards. */
   public HistoryMessage reply(Kind reply, Author requester, long sinceMillis, Bytes content) {
     return new HistoryMessage(
-        reply, requester, subject, paid, clockMillis, sinceMillis, untilMillis, content);
+        reply,
+        requester,
+        subject,
+        paid,
+        summarySeconds,
+        clockMillis,
+        sinceMillis,
+        untilMillis,
+        content);
   }
 }

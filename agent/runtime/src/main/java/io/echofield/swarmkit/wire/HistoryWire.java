@@ -62,6 +62,7 @@ public final class HistoryWire {
                 .setTo(Limits.proto(message.recipient().bytes()))
                 .setAbout(Limits.proto(message.subject().bytes()))
                 .setPaid(message.paid())
+                .setSummarySeconds(message.summarySeconds())
                 .setClockSeconds(message.clockMillis() / 1_000)
                 .setFromSeconds(message.fromMillis() / 1_000)
                 .setUntilSeconds(message.untilMillis() / 1_000)
@@ -100,6 +101,7 @@ public final class HistoryWire {
             to,
             about,
             proto.getPaid(),
+            proto.getSummarySeconds(),
             clock * 1_000,
             from * 1_000,
             until * 1_000,

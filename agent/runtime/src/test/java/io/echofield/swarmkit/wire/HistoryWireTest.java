@@ -93,7 +93,15 @@ class HistoryWireTest {
   private HistoryMessage answer(int bytes) {
     Bytes summaries = Bytes.copyOf(new byte[bytes]);
     return new HistoryMessage(
-        HistoryMessage.Kind.ANSWER, BASE, van.author(), true, NOW, NOW - 1_000, NOW, summaries);
+        HistoryMessage.Kind.ANSWER,
+        BASE,
+        van.author(),
+        true,
+        3_600,
+        NOW,
+        NOW - 1_000,
+        NOW,
+        summaries);
   }
 
   private static SwarmHash hash(String hexByte) {

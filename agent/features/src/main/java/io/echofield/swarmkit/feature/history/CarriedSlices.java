@@ -19,33 +19,54 @@ final class CarriedSlices {
   /** A smaller error of a clock cannot be told from the age of a report that a van has relayed. */
   private static final long CLOCK_ERROR_MILLIS_MIN = 3 * HistorySlice.CLOCK_SKEW_MILLIS_MAX;
 
+  /** Maximum size of the hourly summaries on a carrier. The oldest ones stay behind. */
+  static final int HOURS_BYTES_MAX = 1 << 20;
+
   private CarriedSlices() {}
 
   /** Slices begin at midnight, so that a later one replaces an earlier one of its day. */
   static CarriedHealth.Builder pack(HealthHistory history, long nowMillis) throws IOException {
     CarriedHealth.Builder packed =
-        CarriedHealth.newBuilder().setPresentClockSince(presentClockSince(history, nowMillis));
+        CarriedHealth.newBuilder()
+            .setPresentClockSince(
+                Math.min(
+                    presentClockSince(history, Resolution.TEN_MINUTES, nowMillis),
+                    presentClockSince(history, Resolution.HOUR, nowMillis)));
     long oldest = Math.max(0, nowMillis - HistoryExchange.RETENTION_MILLIS);
     long until = nowMillis;
     while (until > oldest) {
       Window day = new Window((until - 1) / DAY_MILLIS * DAY_MILLIS, until);
       HistorySlice slice =
-          HistorySlice.of(history, day, nowMillis, nowMillis, HistoryMessenger.SUMMARIES_BYTES_MAX);
+          HistorySlice.of(
+              history,
+              Resolution.TEN_MINUTES,
+              day,
+              nowMillis,
+              nowMillis,
+              HistoryMessenger.SUMMARIES_BYTES_MAX);
       until = slice.window().from();
-      packed.addHistory(
-          CarriedHistory.newBuilder()
-              .setFrom(until)
-              .setUntil(slice.window().until())
-              .setSummaries(ProtoBytes.proto(slice.summaries())));
+      packed.addHistory(proto(slice));
     }
+    Window year = new Window(Math.max(0, nowMillis - Resolution.YEAR_MILLIS), nowMillis);
+    HistorySlice.hours(history, year, HOURS_BYTES_MAX)
+        .forEach(slice -> packed.addHours(proto(slice)));
     return packed;
   }
 
-  private static long presentClockSince(HealthHistory history, long nowMillis) throws IOException {
+  private static CarriedHistory.Builder proto(HistorySlice slice) {
+    return CarriedHistory.newBuilder()
+        .setFrom(slice.window().from())
+        .setUntil(slice.window().until())
+        .setSummaries(ProtoBytes.proto(slice.summaries()));
+  }
+
+  private static long presentClockSince(
+      HealthHistory history, Resolution resolution, long nowMillis) throws IOException {
     return history.read(
         () -> {
           long[] since = {nowMillis};
           history.forEachSummary(
+              resolution,
               sample ->
                   since[0] =
                       history.isByPresentClock(sample)
@@ -63,9 +84,21 @@ final class CarriedSlices {
    */
   static void store(CarriedHealth carried, long behindMillis, HistoryCopy copy, long nowMillis)
       throws IOException {
+    store(carried, Resolution.TEN_MINUTES, behindMillis, copy, nowMillis);
+    store(carried, Resolution.HOUR, behindMillis, copy, nowMillis);
+  }
+
+  private static void store(
+      CarriedHealth carried,
+      Resolution resolution,
+      long behindMillis,
+      HistoryCopy copy,
+      long nowMillis)
+      throws IOException {
     long latest = nowMillis + CLOCK_ERROR_MILLIS_MIN;
-    copy.clearIfAfter(latest);
-    for (CarriedHistory part : carried.getHistoryList()) {
+    copy.clearIfAfter(resolution, latest);
+    boolean isHourly = resolution == Resolution.HOUR;
+    for (CarriedHistory part : isHourly ? carried.getHoursList() : carried.getHistoryList()) {
       HistorySlice slice =
           new HistorySlice(
               new Window(part.getFrom(), part.getUntil()), ProtoBytes.bytes(part.getSummaries()));
@@ -75,11 +108,11 @@ final class CarriedSlices {
         slice = shifted(slice, carried.getPresentClockSince(), behindMillis);
       }
       Window window = slice.window();
-      if (WallTime.isPlausible(window.from())
+      if (WallTime.isPlausible(window.from() + (isHourly ? Resolution.YEAR_MILLIS : 0))
           && window.from() < window.until()
           && window.until() <= latest
-          && !copy.missing(window).isEmpty()) {
-        copy.add(slice);
+          && !copy.missing(resolution, window).isEmpty()) {
+        copy.add(resolution, slice);
       }
     }
   }

@@ -14,9 +14,6 @@ import java.util.concurrent.TimeUnit;
  * the peer's name, and {@code command} is the command that fetches the period over a metered link.
  */
 public final class CopyReport {
-  /** Transfer size of one day of summaries with about 30 readings; see HistorySliceTest. */
-  static final long BYTES_PER_DAY = 37_000;
-
   /** Minimum length of a gap that is reported. The latest minute is nearly always missing. */
   private static final long MISSING_MILLIS_MIN = TimeUnit.MINUTES.toMillis(1);
 
@@ -46,21 +43,22 @@ public final class CopyReport {
     copy.absences().stream().filter(period::overlaps).forEach(each -> away.add(0, row(each)));
     document.put("away", away);
 
-    long keptFrom = Math.max(period.from(), nowMillis - HistoryExchange.RETENTION_MILLIS);
-    List<Window> lacking = copy.missing(new Window(keptFrom, nowMillis));
+    List<Window> lacking = copy.missing(period);
     // As far as the peer has answered, it has no history before its first summary.
     long emptyUntil =
         Math.min(first.orElse(nowMillis), lacking.isEmpty() ? nowMillis : lacking.get(0).from());
-    List<Window> gone = new ArrayList<>(List.of(new Window(period.from(), emptyUntil)));
-    gone.addAll(copy.missing(new Window(Math.max(period.from(), emptyUntil), keptFrom)));
     List<Object> rows = new ArrayList<>();
-    add(rows, gone, HistoryGap.NOT_KEPT);
-    add(rows, lacking, gapReason);
+    add(rows, List.of(new Window(period.from(), emptyUntil)), HistoryGap.NOT_KEPT, period);
+    add(rows, lacking, gapReason, period);
     document.put("missing", rows);
   }
 
-  private void add(List<Object> rows, List<Window> missing, HistoryGap gapReason) {
-    long bytes = missing.stream().mapToLong(CopyReport::estimateBytes).sum();
+  private void add(List<Object> rows, List<Window> missing, HistoryGap gapReason, Window period) {
+    Resolution resolution = Resolution.of(period.until() - period.from());
+    long bytes =
+        copy.missing(resolution, period).stream()
+            .mapToLong(gap -> estimateBytes(resolution, gap))
+            .sum();
     for (Window window : missing) {
       if (window.until() - window.from() >= MISSING_MILLIS_MIN) {
         Map<String, Object> row = row(window);
@@ -69,11 +67,11 @@ public final class CopyReport {
         if (gapReason == HistoryGap.METERED) {
           String cost =
               Texts.format(
-                  " Each day costs up to about 37 kB; use --since to fetch fewer days. To"
+                  " Each day costs up to about %d kB; use --since to fetch fewer days. To"
                       + " fetch up to %d kB:",
-                  bytes / 1_000);
+                  resolution.bytesPerDay() / 1_000, bytes / 1_000);
           row.put("why", gapReason.sentence(name) + cost);
-          row.put("bytes", estimateBytes(window));
+          row.put("bytes", estimateBytes(resolution, window));
           row.put("command", command);
         }
         rows.add(0, row);
@@ -82,12 +80,12 @@ public final class CopyReport {
   }
 
   /**
-   * Estimates the transfer size of a gap. A request begins up to 75 minutes before the missing
+   * Estimates the transfer size of a gap. A request begins about 75 minutes before the missing
    * time.
    */
-  private static long estimateBytes(Window missing) {
+  private static long estimateBytes(Resolution resolution, Window missing) {
     long minutes = TimeUnit.MILLISECONDS.toMinutes(missing.until() - missing.from()) + 75;
-    return BYTES_PER_DAY * minutes / TimeUnit.DAYS.toMinutes(1);
+    return resolution.bytesPerDay() * minutes / TimeUnit.DAYS.toMinutes(1);
   }
 
   private static Map<String, Object> row(Window window) {

@@ -45,8 +45,9 @@ final class HealthCargo implements Cargo, AfterCommitHook {
    */
   private static final long LINKED_LOOK_MILLIS = 5_000;
 
-  /** A larger status is discarded. The base would not keep more of a history anyway. */
-  private static final int STATUS_BYTES_MAX = 2 * HistoryCopy.BYTES_MAX;
+  /** A larger status is discarded. No station packs as much. */
+  private static final int STATUS_BYTES_MAX =
+      2 * HistoryCopy.BYTES_MAX + CarriedSlices.HOURS_BYTES_MAX;
 
   private final FeatureContext node;
   private final HealthHistory history;

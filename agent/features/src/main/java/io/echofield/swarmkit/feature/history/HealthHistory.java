@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.feature.history;
 
-import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.data.clock.ClockCorrections;
 import io.echofield.swarmkit.data.clock.MachineClocks;
 import io.echofield.swarmkit.machine.Daemons;
@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores health cycle results in at most 3 MB: individual cycles for about a day, ten-minute
+ * Stores health cycle results in at most 5 MB: individual cycles for about a day, ten-minute
  * summaries for two weeks, and hourly summaries for a year.
  *
  * <p>Cycles are written every few minutes, to reduce wear on SD cards; a crash loses the unwritten
@@ -94,7 +94,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
     this.clocks = clocks;
     this.cycles = new Ring(folder, "cycles", 3 << 19);
     this.minutes = new Ring(folder, "minutes", 1 << 19);
-    this.hours = new Ring(folder, "hours", 1 << 20);
+    this.hours = new Ring(folder, "hours", 3 << 20);
     this.executor =
         new ThreadPoolExecutor(
             0,
@@ -250,6 +250,27 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
     Consumer<Sample> consumer = correcting(visitor);
     forEachInRing(minutes, tenMinuteSampler.completed(), Long.MAX_VALUE, new long[1], consumer);
     tenMinuteSampler.current().ifPresent(consumer);
+  }
+
+  /** Visits the summaries of one resolution. Call only from {@link #read}. */
+  void forEachSummary(Resolution resolution, Consumer<Sample> visitor) throws IOException {
+    if (resolution == Resolution.HOUR) {
+      forEachHour(visitor);
+    } else {
+      forEachSummary(visitor);
+    }
+  }
+
+  /** Visits the hourly summaries, ending with the incomplete one. */
+  private void forEachHour(Consumer<Sample> visitor) throws IOException {
+    load();
+    Downsampler newest = new Downsampler(TimeUnit.HOURS.toMillis(1));
+    hourSampler.current().ifPresent(newest::add);
+    tenMinuteSampler.current().ifPresent(newest::add);
+    List<Sample> unwritten = new ArrayList<>(hourSampler.completed());
+    unwritten.addAll(newest.completed());
+    newest.current().ifPresent(unwritten::add);
+    forEachInRing(hours, unwritten, Long.MAX_VALUE, new long[1], correcting(visitor));
   }
 
   /**

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.feature.history;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.store.AtomicFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,20 +13,26 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Stores the summaries that another node has sent, in a folder named by its key ID.
  *
- * <p>Each excerpt is written atomically to a file {@code part-FROM-UNTIL}, so the file names show
- * which periods are covered, even after a crash. Empty {@code away-FROM-UNTIL} files record when
- * the node was unreachable, and a {@code wanted} file marks a pending fetch. Thread-safe.
+ * <p>Files {@code part-FROM-UNTIL} have ten-minute summaries, and {@code hours-FROM-UNTIL} hourly
+ * ones; release 0.3.0 ignores the latter. Empty {@code away-FROM-UNTIL} files record when the node
+ * was unreachable, and a {@code wanted} file marks a pending fetch. Thread-safe.
  */
 public final class HistoryCopy extends SampleStore {
-  /** Maximum size of one node's history. The oldest excerpts are deleted first. */
+  /** Maximum size of one node's ten-minute summaries. The oldest are deleted first. */
   static final int BYTES_MAX = 1 << 20;
+
+  /** The same for its hourly summaries: a year of about 30 changing readings; see YearTest. */
+  static final int HOURS_BYTES_MAX = 3 << 20;
+
+  /** A summary may still have been growing if it began this long before the end of its slice. */
+  static final long GROWING_HOUR_MILLIS =
+      TimeUnit.HOURS.toMillis(1) + 3 * HistorySlice.CLOCK_SKEW_MILLIS_MAX;
 
   static final int PARTS_MAX = 500;
   static final int ABSENCES_MAX = 32;
@@ -35,19 +40,22 @@ public final class HistoryCopy extends SampleStore {
   /** Maximum number of nodes whose history is stored. The least recently updated one is evicted. */
   static final int NODES_MAX = 100;
 
-  private static final String PART_PREFIX = "part";
-  private static final String AWAY_PREFIX = "away";
   private static final String PENDING_MARKER = "wanted";
-  private static final Pattern NAME = Pattern.compile("([a-z]+)-([0-9]{1,16})-([0-9]{1,16})");
   private static final Pattern KEY = Pattern.compile("[0-9a-f]{12}");
 
   private final Path folder;
   private final Object lock;
+  private final SliceFiles minutes;
+  private final SliceFiles hours;
+  private final SliceFiles absences;
 
   /** Creates the copy for one node. All copies in {@code root} must share {@code lock}. */
   HistoryCopy(Path root, Author peer, Object lock) {
     this.folder = root.resolve(peer.bytes().hex());
     this.lock = lock;
+    this.minutes = new SliceFiles(folder, "part");
+    this.hours = new SliceFiles(folder, "hours");
+    this.absences = new SliceFiles(folder, "away");
   }
 
   /** Returns the nodes whose history is still to be fetched. */
@@ -63,11 +71,8 @@ public final class HistoryCopy extends SampleStore {
     synchronized (lock) {
       create();
       Files.write(folder.resolve(PENDING_MARKER), new byte[0]);
-      Files.write(file(AWAY_PREFIX, away), new byte[0]);
-      List<Window> all = windows(AWAY_PREFIX);
-      for (Window old : all.subList(0, Math.max(0, all.size() - ABSENCES_MAX))) {
-        Files.delete(file(AWAY_PREFIX, old));
-      }
+      Files.write(absences.file(away), new byte[0]);
+      absences.shrink(Long.MAX_VALUE, ABSENCES_MAX);
     }
   }
 
@@ -77,56 +82,88 @@ public final class HistoryCopy extends SampleStore {
 
   /** Returns when the node was out of contact, oldest first. */
   List<Window> absences() {
-    return windows(AWAY_PREFIX);
-  }
-
-  /** Returns the parts of a period about which the node has sent nothing, oldest first. */
-  List<Window> missing(Window period) {
-    List<Window> missing = new ArrayList<>();
-    long known = period.from();
-    for (Window part : windows(PART_PREFIX)) {
-      if (part.from() > known && part.from() < period.until()) {
-        missing.add(new Window(known, part.from()));
-      }
-      known = part.from() < period.until() ? Math.max(known, part.until()) : known;
-    }
-    if (known < period.until()) {
-      missing.add(new Window(known, period.until()));
-    }
-    return missing;
-  }
-
-  /** Stores an excerpt, replacing any excerpts that it covers. */
-  void add(HistorySlice excerpt) throws IOException {
     synchronized (lock) {
-      create();
-      try (AtomicFile draft = new AtomicFile(folder.resolve("draft"))) {
-        draft.out().write(excerpt.summaries().toArray());
-        draft.commitWithoutFolderSync(file(PART_PREFIX, excerpt.window()));
-      }
-      List<Window> parts = windows(PART_PREFIX);
-      long bytes = 0;
-      int count = 0;
-      for (int i = parts.size() - 1; i >= 0; i--) {
-        Window part = parts.get(i);
-        boolean replaced = excerpt.window().contains(part) && !part.equals(excerpt.window());
-        bytes += replaced ? 0 : Files.size(file(PART_PREFIX, part));
-        if (replaced || ++count > PARTS_MAX || bytes > BYTES_MAX) {
-          Files.delete(file(PART_PREFIX, part));
-        }
-      }
+      return absences.windows();
     }
+  }
+
+  /** Returns the parts of a period about which the node has sent nothing at all, oldest first. */
+  List<Window> missing(Window period) {
+    synchronized (lock) {
+      List<Window> known = hours.windows();
+      return minutes.missing(period).stream().flatMap(gap -> gap.without(known).stream()).toList();
+    }
+  }
+
+  /** Returns the parts of a period that are missing in one resolution, oldest first. */
+  List<Window> missing(Resolution resolution, Window period) {
+    synchronized (lock) {
+      return (resolution == Resolution.HOUR ? hours : minutes).missing(period);
+    }
+  }
+
+  /** Whether something can be stored without evicting another node. */
+  boolean hasRoom() {
+    return Files.isDirectory(folder) || nodes(folder.getParent()).count() < NODES_MAX;
   }
 
   /**
-   * Deletes all excerpts if one ends after this time: they were fetched while the clock was wrong.
+   * Stores a slice. Ten-minute summaries replace the slices that they cover. Hourly ones only fill
+   * gaps, because the node itself may have lost what this copy has.
    */
-  void clearIfAfter(long millis) {
+  void add(Resolution resolution, HistorySlice slice) throws IOException {
     synchronized (lock) {
-      List<Window> parts = windows(PART_PREFIX);
-      if (parts.stream().anyMatch(part -> part.until() > millis)) {
-        parts.forEach(part -> file(PART_PREFIX, part).toFile().delete());
+      create();
+      if (resolution == Resolution.HOUR) {
+        for (Window gap : hours.missing(slice.window())) {
+          fillHours(gap, slice.samples());
+        }
+        hours.shrink(HOURS_BYTES_MAX, PARTS_MAX);
+      } else {
+        minutes.write(slice);
+        minutes.shrink(BYTES_MAX, PARTS_MAX);
       }
+    }
+  }
+
+  /** Continues the file before the gap while it has room, so that a year needs few files. */
+  private void fillHours(Window gap, List<Sample> samples) throws IOException {
+    Optional<Window> before =
+        hours.windows().stream().filter(one -> one.until() == gap.from()).findFirst();
+    long from =
+        before
+            .map(one -> Math.max(one.from(), gap.from() - GROWING_HOUR_MILLIS))
+            .orElse(gap.from());
+    List<Sample> added =
+        samples.stream()
+            .filter(one -> new Window(from, gap.until()).has(one.fromMillis()))
+            .toList();
+    long start = added.isEmpty() ? gap.from() : Math.min(gap.from(), added.get(0).fromMillis());
+    HistorySlice slice = HistorySlice.of(new Window(start, gap.until()), added);
+    if (before.isPresent()) {
+      List<Sample> all = new ArrayList<>(hours.samples(before.get()));
+      all.removeIf(one -> one.fromMillis() >= start);
+      all.addAll(added);
+      HistorySlice joined = HistorySlice.of(new Window(before.get().from(), gap.until()), all);
+      // Reading deletes a damaged file, whose period must stay missing.
+      if (joined.isValid() && Files.exists(hours.file(before.get()))) {
+        slice = joined;
+      }
+    }
+    hours.write(slice);
+  }
+
+  /**
+   * Deletes what was fetched while the clock was wrong, as a slice that ends after this time shows:
+   * all ten-minute summaries, but of the hourly ones only such slices.
+   */
+  void clearIfAfter(Resolution resolution, long millis) {
+    synchronized (lock) {
+      SliceFiles files = resolution == Resolution.HOUR ? hours : minutes;
+      List<Window> all = files.windows();
+      List<Window> late = all.stream().filter(one -> one.until() > millis).toList();
+      (late.isEmpty() || resolution == Resolution.HOUR ? late : all)
+          .forEach(one -> files.file(one).toFile().delete());
     }
   }
 
@@ -156,51 +193,37 @@ public final class HistoryCopy extends SampleStore {
     }
   }
 
-  /**
-   * Visits all samples. Where two excerpts overlap, the later one wins, because the earlier one may
-   * end in an incomplete summary.
-   */
   @Override
   void forEach(Consumer<Sample> consumer) throws IOException {
     forEachSince(Long.MIN_VALUE, consumer);
   }
 
+  /**
+   * Visits the ten-minute summaries of each hour that has all of them, otherwise the hourly one.
+   */
   @Override
   void forEachSince(long sinceMillis, Consumer<Sample> consumer) throws IOException {
-    List<Window> parts =
-        windows(PART_PREFIX).stream()
-            .filter(part -> part.until() + TimeUnit.HOURS.toMillis(1) > sinceMillis)
-            .toList();
-    for (int i = 0; i < parts.size(); i++) {
-      long next = i + 1 < parts.size() ? parts.get(i + 1).from() : Long.MAX_VALUE;
-      samples(parts.get(i)).stream().filter(sample -> sample.fromMillis() < next).forEach(consumer);
+    SliceFiles.Cursor fine = minutes.since(sinceMillis);
+    SliceFiles.Cursor coarse = hours.since(sinceMillis);
+    for (Optional<Sample> next = coarse.nextBefore(Long.MAX_VALUE);
+        next.isPresent();
+        next = coarse.nextBefore(Long.MAX_VALUE)) {
+      Sample hour = next.get();
+      fine.forEachBefore(hour.fromMillis(), consumer);
+      List<Sample> parts = new ArrayList<>();
+      fine.forEachBefore(hour.toMillis() + 1, parts::add);
+      boolean isComplete = parts.stream().mapToLong(Sample::cycleCount).sum() >= hour.cycleCount();
+      (isComplete ? parts : List.of(hour)).forEach(consumer);
     }
+    fine.forEachBefore(Long.MAX_VALUE, consumer);
   }
 
   /** Returns when the oldest summary begins. */
   Optional<Long> firstMillis() throws IOException {
     synchronized (lock) {
-      for (Window part : windows(PART_PREFIX)) {
-        Optional<Long> first = samples(part).stream().findFirst().map(Sample::fromMillis);
-        if (first.isPresent()) {
-          return first;
-        }
-      }
-      return Optional.empty();
-    }
-  }
-
-  /** Reads an excerpt's samples. Deletes a damaged file, so that its period is fetched again. */
-  private List<Sample> samples(Window part) throws IOException {
-    Path file = file(PART_PREFIX, part);
-    boolean small = Files.size(file) <= HistoryMessenger.SUMMARIES_BYTES_MAX;
-    HistorySlice excerpt =
-        new HistorySlice(part, small ? Bytes.copyOf(Files.readAllBytes(file)) : Bytes.EMPTY);
-    try {
-      return excerpt.samples();
-    } catch (IOException e) {
-      Files.delete(file);
-      return List.of();
+      Optional<Sample> fine = minutes.since(Long.MIN_VALUE).nextBefore(Long.MAX_VALUE);
+      long before = fine.map(Sample::fromMillis).orElse(Long.MAX_VALUE);
+      return hours.since(Long.MIN_VALUE).nextBefore(before).or(() -> fine).map(Sample::fromMillis);
     }
   }
 
@@ -208,22 +231,6 @@ public final class HistoryCopy extends SampleStore {
   @Override
   long maxCycleGapMillis(long ownMillis) {
     return Math.max(ownMillis, TimeUnit.HOURS.toMillis(1));
-  }
-
-  private Path file(String kind, Window window) {
-    return folder.resolve(kind + "-" + window.from() + "-" + window.until());
-  }
-
-  private List<Window> windows(String kind) {
-    synchronized (lock) {
-      return list(folder.toFile())
-          .map(file -> NAME.matcher(file.getName()))
-          .filter(Matcher::matches)
-          .filter(name -> name.group(1).equals(kind))
-          .map(name -> new Window(Long.parseLong(name.group(2)), Long.parseLong(name.group(3))))
-          .sorted(Comparator.comparingLong(Window::from).thenComparingLong(Window::until))
-          .toList();
-    }
   }
 
   private static Stream<File> nodes(Path root) {

@@ -13,6 +13,8 @@ import io.echofield.swarmkit.wire.FrameWire;
 import io.echofield.swarmkit.wire.HistoryWire;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,13 +24,15 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exchanges health history summaries with peers, outside the ledger: when a peer returns, and when
- * a user requests them. Its thread exists only while there is work. Thread-safe.
+ * Exchanges health history summaries with peers, outside the ledger: when a peer returns, when a
+ * user requests them, and on the base once a day. Its thread exists only while there is work.
+ * Thread-safe.
  */
 public final class HistoryExchange implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryExchange.class);
@@ -56,6 +60,7 @@ public final class HistoryExchange implements AutoCloseable {
   private final Supplier<HistoryWire> wire;
   private final HealthHistory history;
   private final long maxAgeMillis;
+  private final DailyFetches dailyFetches;
   private final SilenceTracker silenceTracker = new SilenceTracker();
   private final Semaphore inbox = new Semaphore(INBOX_BYTES_MAX);
   private final long startNanos = System.nanoTime();
@@ -68,7 +73,7 @@ public final class HistoryExchange implements AutoCloseable {
 
   // Confined to the executor's thread, and created on first use.
   private HistoryMessenger messenger;
-  private HistoryFetcher fetcher;
+  private final Map<Resolution, HistoryFetcher> fetchers = new EnumMap<>(Resolution.class);
   private Optional<Future<?>> timer = Optional.empty();
 
   /** Creates an exchange without accessing the folder yet. */
@@ -83,6 +88,7 @@ public final class HistoryExchange implements AutoCloseable {
     this.wire = wire;
     this.history = history;
     this.maxAgeMillis = maxAgeMillis;
+    this.dailyFetches = new DailyFetches(maxAgeMillis);
     this.executor =
         new ScheduledThreadPoolExecutor(
             1, Daemons.threadFactory("health-exchange"), new ThreadPoolExecutor.DiscardPolicy());
@@ -104,12 +110,12 @@ public final class HistoryExchange implements AutoCloseable {
     return new HistoryCopy(folder, peer, this);
   }
 
-  /** Checks for peers that have returned. Call on the driver thread; never blocks. */
+  /** Checks for peers whose history is to be fetched. Call on the driver thread; never blocks. */
   public void checkForReturns(SwarmNode node, Now now) {
-    silenceTracker.poll(node, now, this::onPeerSeen);
+    silenceTracker.poll(node, now, (peer, silence) -> onPeerSeen(node, peer, silence));
   }
 
-  private void onPeerSeen(Author peer, Window silence) {
+  private void onPeerSeen(SwarmNode node, Author peer, Window silence) {
     boolean returned =
         silence.until() - silence.from() >= AWAY_MAX_AGE_FACTOR * maxAgeMillis
             && WallTime.isPlausible(silence.from());
@@ -124,8 +130,25 @@ public final class HistoryExchange implements AutoCloseable {
             // behind also satisfies this one.
             long now = System.currentTimeMillis();
             long until = now - Math.min(maxAgeMillis, HistorySlice.CLOCK_SKEW_MILLIS_MAX);
-            fetcher.fetchAfterReturn(peer, new Window(now - RETENTION_MILLIS, until), monoMillis());
+            fetchers
+                .get(Resolution.TEN_MINUTES)
+                .fetchUnasked(peer, new Window(now - RETENTION_MILLIS, until), monoMillis());
           });
+    }
+    if (node.roster().base().filter(base -> base.author().equals(self)).isPresent()
+        && dailyFetches.begin(peer, returned, monoMillis())) {
+      submit(() -> fetchYear(peer));
+    }
+  }
+
+  private void fetchYear(Author peer) {
+    long now = System.currentTimeMillis();
+    if (!copy(peer).hasRoom()) {
+      dailyFetches.onFinished(peer, monoMillis());
+    } else if (WallTime.isPlausible(now)) {
+      // A base that restarts often does not ask for each new minute.
+      Window year = new Window(now - Resolution.YEAR_MILLIS, now - DailyFetches.RETRY_MILLIS);
+      fetchers.get(Resolution.HOUR).fetchUnasked(peer, year, monoMillis());
     }
   }
 
@@ -138,16 +161,26 @@ public final class HistoryExchange implements AutoCloseable {
             () -> {
               inbox.release(bytes);
               messenger
-                  .onFrame(link, incoming.payload(), fetcher::isFetching, monoMillis())
+                  .onFrame(link, incoming.payload(), this::isFetching, monoMillis())
                   .ifPresent(
-                      reply -> fetcher.onReply(reply, System.currentTimeMillis(), monoMillis()));
+                      reply ->
+                          fetchers
+                              .values()
+                              .forEach(
+                                  fetcher ->
+                                      fetcher.onReply(
+                                          reply, System.currentTimeMillis(), monoMillis())));
             });
       }
     }
   }
 
+  private boolean isFetching(Author peer) {
+    return fetchers.values().stream().anyMatch(fetcher -> fetcher.isFetching(peer));
+  }
+
   /**
-   * Fetches the missing parts of a peer's recent history.
+   * Fetches the missing parts of a peer's history, in the {@link Resolution} for that span.
    *
    * @param allowMetered whether a user has accepted the cost of metered links
    * @return a future for the reason why part of the history may still be missing
@@ -158,9 +191,14 @@ public final class HistoryExchange implements AutoCloseable {
       return CompletableFuture.completedFuture(
           driver.isEmpty() ? HistoryGap.STOPPED : HistoryGap.NO_CLOCK);
     }
-    Window period = new Window(now - Math.min(spanMillis, RETENTION_MILLIS), now - FRESH_MILLIS);
+    Window period = new Window(now - spanMillis, now - FRESH_MILLIS);
     CompletableFuture<CompletableFuture<HistoryGap>> outcome = new CompletableFuture<>();
-    submit(() -> outcome.complete(fetcher.fetchForUser(peer, period, allowMetered, monoMillis())));
+    submit(
+        () ->
+            outcome.complete(
+                fetchers
+                    .get(Resolution.of(spanMillis))
+                    .fetchForUser(peer, period, allowMetered, monoMillis())));
     return outcome.thenCompose(result -> result);
   }
 
@@ -173,7 +211,8 @@ public final class HistoryExchange implements AutoCloseable {
   private void run(FileStep work) {
     if (messenger == null) {
       messenger = new HistoryMessenger(self, wire.get(), driver.orElseThrow(), history);
-      fetcher = new HistoryFetcher(self, messenger, this::copy, this::onFetchFinished);
+      addFetcher(Resolution.TEN_MINUTES, this::onFetchFinished);
+      addFetcher(Resolution.HOUR, peer -> dailyFetches.onFinished(peer, monoMillis()));
     }
     try {
       work.run();
@@ -181,13 +220,22 @@ public final class HistoryExchange implements AutoCloseable {
       LOG.debug("health-history=not-exchanged reason=\"{}\"", e.toString());
     }
     timer.ifPresent(pending -> pending.cancel(false));
-    long dueMono = fetcher.sendDueRequests(System.currentTimeMillis(), monoMillis());
+    long dueMono = Long.MAX_VALUE;
+    for (HistoryFetcher fetcher : fetchers.values()) {
+      dueMono =
+          Math.min(dueMono, fetcher.sendDueRequests(System.currentTimeMillis(), monoMillis()));
+    }
     timer =
         dueMono == Long.MAX_VALUE
             ? Optional.empty()
             : Optional.of(
                 executor.schedule(
                     () -> run(() -> {}), dueMono - monoMillis(), TimeUnit.MILLISECONDS));
+  }
+
+  private void addFetcher(Resolution resolution, Consumer<Author> onFinished) {
+    fetchers.put(
+        resolution, new HistoryFetcher(self, resolution, messenger, this::copy, onFinished));
   }
 
   private void onFetchFinished(Author peer) {

@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the missing parts of peers' histories, newest first, and stores them. It also uses
- * replies addressed to other nodes, and sends no requests while those arrive. Not thread-safe.
+ * Fetches the missing parts of peers' histories in one resolution, newest first, and stores them.
+ * It also uses replies addressed to other nodes, and sends no requests while those arrive. Not
+ * thread-safe.
  */
 final class HistoryFetcher {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryFetcher.class);
@@ -34,12 +35,12 @@ final class HistoryFetcher {
   private static final long METERED_RETRY_MILLIS = 10_000;
 
   /**
-   * Maximum number of consecutive unanswered requests for a user (14 s in total). After a peer's
-   * return, the limit is higher (17 minutes).
+   * Maximum number of consecutive unanswered requests for a user (14 s in total). If no user waits,
+   * the limit is higher (17 minutes).
    */
   private static final int ATTEMPTS_MAX = 3;
 
-  private static final int ATTEMPTS_AFTER_RETURN_MAX = 9;
+  private static final int ATTEMPTS_UNASKED_MAX = 9;
 
   /**
    * Time within which all nodes notice a peer's return. Waiting for it lets them share the same
@@ -47,10 +48,21 @@ final class HistoryFetcher {
    */
   private static final long RETURN_DETECTION_MILLIS = 2 * SilenceTracker.POLL_INTERVAL_MILLIS;
 
+  /**
+   * Maximum number of answers, of 16 kB each, to a daily fetch. The next day's fetch continues, so
+   * a base that is new to 100 stations does not ask for 100 years at once.
+   */
+  private static final int DAILY_ANSWERS_MAX = 16;
+
+  /** No request for ten-minute summaries reaches back this far. */
+  private static final long BEYOND_RETENTION_MILLIS =
+      HistoryExchange.RETENTION_MILLIS + TimeUnit.DAYS.toMillis(1);
+
   private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
 
   // Set at construction.
   private final Author self;
+  private final Resolution resolution;
   private final HistoryMessenger messenger;
   private final Function<Author, HistoryCopy> copies;
   private final Consumer<Author> onFinished;
@@ -60,33 +72,36 @@ final class HistoryFetcher {
   /** A period that is being fetched. */
   private static final class Fetch {
     final boolean allowMetered;
-    final boolean afterReturn;
+    final boolean unasked;
     Window period;
     long dueMono;
     int attempts;
     int answers;
+    int answersMax = HistoryCopy.PARTS_MAX;
 
     /** Completes with the reason for any remaining gap, or with ASKING if there is no gap. */
     CompletableFuture<HistoryGap> outcome = new CompletableFuture<>();
 
-    Fetch(Window period, boolean allowMetered, boolean afterReturn, long dueMono) {
+    Fetch(Window period, boolean allowMetered, boolean unasked, long dueMono) {
       this.period = period;
       this.allowMetered = allowMetered;
-      this.afterReturn = afterReturn;
+      this.unasked = unasked;
       this.dueMono = dueMono;
     }
   }
 
   /**
-   * Creates a fetcher. {@code onFinished} is called for each reconnected peer that need not be
-   * asked again.
+   * Creates a fetcher. {@code onFinished} is called for each peer that need not be asked again
+   * after {@link #fetchUnasked}.
    */
   HistoryFetcher(
       Author self,
+      Resolution resolution,
       HistoryMessenger messenger,
       Function<Author, HistoryCopy> copies,
       Consumer<Author> onFinished) {
     this.self = self;
+    this.resolution = resolution;
     this.messenger = messenger;
     this.copies = copies;
     this.onFinished = onFinished;
@@ -96,11 +111,15 @@ final class HistoryFetcher {
     return fetchByPeer.containsKey(peer);
   }
 
-  /** Schedules a fetch from a peer that has returned, unless one is already in progress. */
-  void fetchAfterReturn(Author peer, Window period, long nowMono) {
+  /** Schedules a fetch for which no user waits, unless one is already in progress. */
+  void fetchUnasked(Author peer, Window period, long nowMono) {
     long spread = RETURN_DETECTION_MILLIS + 500L * fetchByPeer.size();
     long dueMono = nowMono + RETURN_DETECTION_MILLIS + ThreadLocalRandom.current().nextLong(spread);
-    fetchByPeer.putIfAbsent(peer, new Fetch(period, false, true, dueMono));
+    Fetch fetch = new Fetch(period, false, true, dueMono);
+    if (resolution == Resolution.HOUR) {
+      fetch.answersMax = DAILY_ANSWERS_MAX;
+    }
+    fetchByPeer.putIfAbsent(peer, fetch);
   }
 
   /** Fetches a period for a waiting user. */
@@ -114,6 +133,7 @@ final class HistoryFetcher {
       // A request that does not allow metered links must not widen one that does.
     } else if (allowMetered == fetch.allowMetered) {
       fetch.period = new Window(Math.min(period.from(), fetch.period.from()), period.until());
+      fetch.answersMax = HistoryCopy.PARTS_MAX;
       if (fetch.outcome.isDone() || fetch.answers + fetch.attempts == 0) {
         fetch.outcome = fetch.outcome.isDone() ? new CompletableFuture<>() : fetch.outcome;
         fetch.attempts = 0;
@@ -123,15 +143,18 @@ final class HistoryFetcher {
     return fetch.outcome;
   }
 
-  /** Handles a verified reply about a node for which {@link #fetchByPeer} returns true. */
+  /** Handles a verified reply about any node. */
   void onReply(HistoryMessage reply, long nowMillis, long nowMono) {
     Author peer = reply.subject();
     Fetch fetch = fetchByPeer.get(peer);
+    if (fetch == null) {
+      return;
+    }
     boolean mine = reply.recipient().equals(self);
     if (Math.abs(reply.clockMillis() - nowMillis) >= HistorySlice.CLOCK_SKEW_MILLIS_MAX) {
       return; // The reply is stale, or its times refer to a different clock.
     } else if (reply.kind() != Kind.ANSWER) {
-      if (mine) {
+      if (mine && reply.paid() == fetch.allowMetered) {
         finish(peer, HistoryGap.valueOf(reply.kind().name()), reply.kind() != Kind.UNREACHABLE);
       }
       return;
@@ -139,22 +162,36 @@ final class HistoryFetcher {
     HistoryCopy copy = copies.apply(peer);
     HistorySlice excerpt =
         new HistorySlice(new Window(reply.fromMillis(), reply.untilMillis()), reply.summaries());
-    if (copy.missing(fetch.period).stream().noneMatch(excerpt.window()::overlaps)
+    // Release 0.3.0 answers every request with ten-minute summaries.
+    boolean isTooFine = resolution == Resolution.HOUR && reply.summarySeconds() == 0;
+    if ((isTooFine ? !mine : Resolution.of(reply) != resolution)
+        || copy.missing(resolution, fetch.period).stream().noneMatch(excerpt.window()::overlaps)
         || !excerpt.isValid()) {
       return;
     }
     try {
-      copy.add(excerpt);
+      if (isTooFine && reply.fromMillis() < nowMillis - BEYOND_RETENTION_MILLIS) {
+        // It has older summaries than it sends, so their time must stay missing until it is
+        // updated.
+        List<Sample> sent = excerpt.samples();
+        if (sent.isEmpty()) {
+          finish(peer, HistoryGap.EARLIER_RELEASE, true);
+          return;
+        }
+        long from = sent.get(0).fromMillis() / 1_000 * 1_000;
+        excerpt = new HistorySlice(new Window(from, reply.untilMillis()), reply.summaries());
+      }
+      copy.add(resolution, isTooFine ? excerpt.inHours() : excerpt);
     } catch (IOException e) {
       LOG.info("health-history=not-kept of={} reason=\"{}\"", peer, e.toString());
       finish(peer, HistoryGap.DISK, true);
       return;
     }
     fetch.attempts = 0;
-    boolean complete = copy.missing(fetch.period).isEmpty();
+    boolean complete = copy.missing(resolution, fetch.period).isEmpty();
     long pause = RETRY_MILLIS + ThreadLocalRandom.current().nextLong(RETRY_MILLIS);
     fetch.dueMono = nowMono + (mine || complete ? 0 : pause);
-    if (++fetch.answers > HistoryCopy.PARTS_MAX) {
+    if (++fetch.answers >= fetch.answersMax && !complete) {
       finish(peer, HistoryGap.LIMIT, true);
     }
   }
@@ -174,12 +211,15 @@ final class HistoryFetcher {
 
   private void sendRequest(Author peer, Fetch fetch, long nowMillis, long nowMono) {
     HistoryCopy copy = copies.apply(peer);
-    copy.clearIfAfter(nowMillis + 2 * HistorySlice.CLOCK_SKEW_MILLIS_MAX);
-    List<Window> missing = copy.missing(fetch.period);
+    // If it is the present clock that is wrong, only the peer can replace what is deleted.
+    if (resolution == Resolution.TEN_MINUTES || hasRoute(peer, fetch)) {
+      copy.clearIfAfter(resolution, nowMillis + 2 * HistorySlice.CLOCK_SKEW_MILLIS_MAX);
+    }
+    List<Window> missing = copy.missing(resolution, fetch.period);
     if (missing.isEmpty()) {
       finish(peer, HistoryGap.ASKING, true);
       return;
-    } else if (fetch.attempts >= (fetch.afterReturn ? ATTEMPTS_AFTER_RETURN_MAX : ATTEMPTS_MAX)) {
+    } else if (fetch.attempts >= (fetch.unasked ? ATTEMPTS_UNASKED_MAX : ATTEMPTS_MAX)) {
       finish(peer, HistoryGap.NO_ANSWER, true);
       return;
     } else if (fetch.attempts == ATTEMPTS_MAX - 1) {
@@ -188,16 +228,17 @@ final class HistoryFetcher {
     Window newest = missing.get(missing.size() - 1);
     // Refetch the last known summary, which has grown since. Start at a full hour, so that frequent
     // requests replace each other's files.
-    long from =
-        Math.max(0, newest.from() - 3 * HistorySlice.CLOCK_SKEW_MILLIS_MAX)
-            / HOUR_MILLIS
-            * HOUR_MILLIS;
+    long growing =
+        resolution == Resolution.HOUR
+            ? HistoryCopy.GROWING_HOUR_MILLIS
+            : 3 * HistorySlice.CLOCK_SKEW_MILLIS_MAX;
+    long from = Math.max(0, newest.from() - growing) / HOUR_MILLIS * HOUR_MILLIS;
     long until = newest.until() == fetch.period.until() ? nowMillis : newest.until();
     fetch.dueMono =
         nowMono + ((fetch.allowMetered ? METERED_RETRY_MILLIS : RETRY_MILLIS) << fetch.attempts++);
     try {
       if (messenger.isSlowToReach(peer)) {
-        if (fetch.afterReturn) {
+        if (fetch.unasked) {
           // The slow link is needed for the backlog of tasks.
           finish(peer, HistoryGap.METERED, false);
           return;
@@ -211,6 +252,7 @@ final class HistoryFetcher {
                   peer,
                   peer,
                   fetch.allowMetered,
+                  resolution.seconds(),
                   nowMillis,
                   from,
                   until,
@@ -222,13 +264,18 @@ final class HistoryFetcher {
     }
   }
 
-  /**
-   * Ends a fetch. Unless {@code permanently} is set, a reconnected peer is asked again when it is
-   * next seen.
-   */
+  private boolean hasRoute(Author peer, Fetch fetch) {
+    try {
+      return messenger.hasRoute(peer, fetch.allowMetered);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Ends a fetch. Unless {@code permanently} is set, an unasked fetch is repeated later. */
   private void finish(Author peer, HistoryGap why, boolean permanently) {
     Fetch fetch = fetchByPeer.remove(peer);
-    if (fetch.afterReturn && permanently) {
+    if (fetch.unasked && permanently) {
       onFinished.accept(peer);
     }
     fetch.outcome.complete(why);

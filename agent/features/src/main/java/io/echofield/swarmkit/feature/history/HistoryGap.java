@@ -9,6 +9,8 @@ public enum HistoryGap {
       "NODE is reachable, but does not answer."
           + " Earlier versions neither send nor forward history. Update NODE and any gateway"
           + " on the way, or view the history there."),
+  EARLIER_RELEASE(
+      "NODE runs an earlier release, which sends only about 14 days. Update it, or view the history there."),
   METERED("The route to NODE uses a metered link."),
   RADIO("NODE is reachable only by radio, which never carries a history. It needs another link."),
   UNREACHABLE("NODE is not reachable. Try again when it is back."),

@@ -177,6 +177,7 @@ final class HistoryMessenger {
       HistorySlice excerpt =
           HistorySlice.of(
               history,
+              Resolution.of(request),
               new Window(request.fromMillis(), request.untilMillis()),
               request.clockMillis(),
               System.currentTimeMillis(),
@@ -193,7 +194,8 @@ final class HistoryMessenger {
 
   /** Whether a response covers the most recent part of the requested period. */
   private static boolean satisfies(HistoryMessage answer, HistoryMessage request) {
-    return Math.abs(answer.clockMillis() - request.clockMillis())
+    return Resolution.of(answer) == Resolution.of(request)
+        && Math.abs(answer.clockMillis() - request.clockMillis())
             < HistorySlice.CLOCK_SKEW_MILLIS_MAX
         && answer.fromMillis() < request.untilMillis()
         && request.untilMillis() < answer.untilMillis() + HistorySlice.CLOCK_SKEW_MILLIS_MAX;
@@ -212,6 +214,11 @@ final class HistoryMessenger {
   /** Sends this node's own request. Returns the reason if it cannot. */
   Optional<Kind> request(HistoryMessage request, long nowMono) throws IOException {
     return send(request, wire.sign(request), 0, nowMono);
+  }
+
+  /** Whether a request could be sent now. */
+  boolean hasRoute(Author member, boolean allowMetered) throws IOException {
+    return query(node -> Route.to(member, node)).refusal(allowMetered).isEmpty();
   }
 
   boolean isSlowToReach(Author member) throws IOException {

@@ -78,7 +78,7 @@ final class PeerHistoryView {
             .completeOnTimeout(HistoryGap.ASKING, waitMillis, TimeUnit.MILLISECONDS)
             .join();
     String since =
-        spanMillis < HistoryExchange.RETENTION_MILLIS ? " --since " + formatDuration(seconds) : "";
+        spanMillis != HistoryExchange.RETENTION_MILLIS ? " --since " + formatDuration(seconds) : "";
     HistoryCopy copy = exchange.copy(author);
     new CopyReport(copy, name, "echofield health history --on " + name + since + " --fetch")
         .add(

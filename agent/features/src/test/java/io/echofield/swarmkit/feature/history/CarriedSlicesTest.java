@@ -53,7 +53,10 @@ class CarriedSlicesTest {
     CarriedSlices.store(early, 0, copy, NOW);
 
     assertThat(times()).hasSize(48).startsWith(NOW - 2 * DAY).endsWith(NOW - HOUR);
-    assertThat(copy.missing(new Window(NOW - HistoryExchange.RETENTION_MILLIS, NOW))).isEmpty();
+    assertThat(
+            copy.missing(
+                Resolution.TEN_MINUTES, new Window(NOW - HistoryExchange.RETENTION_MILLIS, NOW)))
+        .isEmpty();
   }
 
   @ParameterizedTest(name = "{0} hours")

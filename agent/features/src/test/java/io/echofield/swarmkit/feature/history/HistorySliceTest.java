@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.history;
 
+import static io.echofield.swarmkit.feature.history.Resolution.TEN_MINUTES;
 import static io.echofield.swarmkit.fixtures.PastDays.DAY;
 import static io.echofield.swarmkit.fixtures.PastDays.HOUR;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -68,7 +69,7 @@ class HistorySliceTest {
           return 0;
         });
     assertThat(samples()).hasSize(144 * days).isEqualTo(own);
-    assertThat(bytes / days).isLessThan(CopyReport.BYTES_PER_DAY);
+    assertThat(bytes / days).isLessThan(TEN_MINUTES.bytesPerDay());
   }
 
   /** The last clock was never set. */
@@ -118,7 +119,7 @@ class HistorySliceTest {
     Files.write(middle, new byte[] {1, 2, 3});
     Files.write(middle.resolveSibling("draft"), new byte[] {4}); // as a crash leaves it
     assertThat(periods()).extracting(period -> period.get("state")).containsExactly("critical");
-    assertThat(copy.missing(WEEK)).hasSize(1);
+    assertThat(copy.missing(TEN_MINUTES, WEEK)).hasSize(1);
     fetch(NOW, 2_000);
     assertThat(samples()).hasSize(3 * 144);
   }
@@ -126,39 +127,43 @@ class HistorySliceTest {
   @Test
   void aGrownSummaryReplacesItsEarlierVersion() throws IOException {
     feed(history, 1, NOW);
-    Sample last = HistorySlice.of(history, WEEK, NOW, NOW, 1).samples().get(0);
+    Sample last = HistorySlice.of(history, TEN_MINUTES, WEEK, NOW, NOW, 1).samples().get(0);
     Sample begun = sample(last.fromMillis(), "load1");
-    copy.add(excerpt(new Window(NOW - 2 * HOUR, last.fromMillis() + 1_000), List.of(begun)));
-    copy.add(HistorySlice.of(history, new Window(NOW - HOUR, NOW), NOW, NOW, 16_384));
+    copy.add(
+        TEN_MINUTES,
+        excerpt(new Window(NOW - 2 * HOUR, last.fromMillis() + 1_000), List.of(begun)));
+    copy.add(
+        TEN_MINUTES,
+        HistorySlice.of(history, TEN_MINUTES, new Window(NOW - HOUR, NOW), NOW, NOW, 16_384));
     assertThat(samples()).hasSize(6).endsWith(last);
   }
 
   @Test
   void aShortenedExcerptBeginsWithItsFirstSummary() throws IOException {
     feed(history, 1, NOW);
-    assertThat(HistorySlice.of(history, WEEK, NOW, NOW, 1).window())
+    assertThat(HistorySlice.of(history, TEN_MINUTES, WEEK, NOW, NOW, 1).window())
         .isEqualTo(new Window(NOW - 600_000, NOW));
   }
 
   @Test
   void aCopyFetchedWithAClockFarAheadIsFetchedAgain() throws IOException {
     fetch(NOW, 16_384);
-    copy.clearIfAfter(NOW);
-    assertThat(copy.missing(WEEK)).isEmpty();
-    copy.clearIfAfter(NOW - HOUR);
-    assertThat(copy.missing(WEEK)).containsExactly(WEEK);
+    copy.clearIfAfter(TEN_MINUTES, NOW);
+    assertThat(copy.missing(TEN_MINUTES, WEEK)).isEmpty();
+    copy.clearIfAfter(TEN_MINUTES, NOW - HOUR);
+    assertThat(copy.missing(TEN_MINUTES, WEEK)).containsExactly(WEEK);
   }
 
   @Test
   void storedExcerptsAreBounded() throws IOException {
     byte[] large = new byte[30_000];
     for (int i = 1; i <= 40; i++) {
-      copy.add(new HistorySlice(new Window(i, i + 1), Bytes.copyOf(large)));
+      copy.add(TEN_MINUTES, new HistorySlice(new Window(i, i + 1), Bytes.copyOf(large)));
       copy.recordAbsence(new Window(i, i + 1));
     }
     assertThat(files(1).stream().mapToLong(file -> file.toFile().length()).sum())
         .isBetween(HistoryCopy.BYTES_MAX - 30_000L, (long) HistoryCopy.BYTES_MAX);
-    assertThat(copy.missing(new Window(1, 41))).containsExactly(new Window(1, 7));
+    assertThat(copy.missing(TEN_MINUTES, new Window(1, 41))).containsExactly(new Window(1, 7));
     assertThat(copy.absences()).hasSize(HistoryCopy.ABSENCES_MAX);
     for (int i = 2; i < HistoryCopy.NODES_MAX + 5; i++) {
       copy(i).recordAbsence(WEEK);
@@ -189,7 +194,8 @@ class HistorySliceTest {
   void damagedSummariesAreRefusedOrCanBeShown() throws IOException {
     feed(history, 1, NOW - DAY + 2 * HOUR);
     Window first = new Window(WEEK.from(), NOW - 2 * DAY + 4 * HOUR);
-    byte[] valid = HistorySlice.of(history, first, NOW, NOW, 16_384).summaries().toArray();
+    byte[] valid =
+        HistorySlice.of(history, TEN_MINUTES, first, NOW, NOW, 16_384).summaries().toArray();
     Fuzzer.test(
         new Fuzzer.Target(
             "the content of an excerpt",
@@ -212,15 +218,16 @@ class HistorySliceTest {
   /** Asks for the newest missing time until there is none; returns the bytes of all answers. */
   private long fetch(long ownClock, int bytesMax) throws IOException {
     long bytes = 0;
-    for (List<Window> missing = copy.missing(WEEK);
+    for (List<Window> missing = copy.missing(TEN_MINUTES, WEEK);
         !missing.isEmpty();
-        missing = copy.missing(WEEK)) {
+        missing = copy.missing(TEN_MINUTES, WEEK)) {
       HistorySlice excerpt =
-          HistorySlice.of(history, missing.get(missing.size() - 1), NOW, ownClock, bytesMax);
+          HistorySlice.of(
+              history, TEN_MINUTES, missing.get(missing.size() - 1), NOW, ownClock, bytesMax);
       assertThat(excerpt.isValid()).isTrue();
       assertThat(excerpt.samples().size() <= 1 || excerpt.summaries().size() <= bytesMax).isTrue();
       bytes += excerpt.summaries().size();
-      copy.add(excerpt);
+      copy.add(TEN_MINUTES, excerpt);
     }
     return bytes;
   }

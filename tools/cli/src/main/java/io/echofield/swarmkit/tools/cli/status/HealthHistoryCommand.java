@@ -19,8 +19,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Shows what was wrong with a machine and when, or one reading over time.",
       "The node keeps every health check for about a day, 10-minute summaries for two",
-      "weeks, and hourly summaries for a year. Times are UTC. Other machines send their",
-      "10-minute summaries, up to about 37 kB a day; never by radio."
+      "weeks, and hourly summaries for a year. Times are UTC. Other machines send",
+      "10-minute summaries (about 37 kB a day), or hourly ones (8 kB) if you look back",
+      "more than 14 days; never by radio. The base keeps a year of each machine."
     },
     footer = {
       "  echofield health history                       what was wrong today",
