@@ -35,9 +35,10 @@ import picocli.CommandLine.Option;
     },
     description = {
       "Runs a swarm on this machine that is partitioned and converges again.",
-      "Each node is a separate process; the first one has a broker. They share tasks. Then",
-      "one node is disconnected, tasks are added on both sides, the connection returns, and the",
-      "ledgers converge. Everything is in a temporary folder, which is deleted at the end."
+      "Each node is a separate process. They share tasks, and the first one collects from a",
+      "sensor and a camera on the last. Then that node is disconnected, and tasks are added on",
+      "both sides. When it returns, the ledgers converge and its backlog comes home. Everything",
+      "is in a temporary folder, which is deleted at the end."
     },
     footerHeading =
         "%nExit code 0 only when all ledgers are equal, 2 when nothing progressed for"

@@ -9,6 +9,8 @@ import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskHistory;
 import io.echofield.swarmkit.api.task.TaskList;
 import io.echofield.swarmkit.core.text.Tails;
+import io.echofield.swarmkit.data.delivery.SourceRow;
+import io.echofield.swarmkit.feature.transfer.answers.FileList;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -148,18 +150,42 @@ final class DemoNode {
     arguments.put("action", "notify");
     arguments.put("on", targetNode);
     arguments.put("params", Map.of("text", text));
+    return request("task.add", arguments, "a task")
+        .flatMap(added -> added.as(TaskAdded.class).id());
+  }
+
+  /**
+   * Adds an account that may publish on a topic of the node's broker, and returns its password;
+   * empty if the node did not answer.
+   *
+   * @throws Failure if the node refuses it
+   */
+  Optional<String> addAccount(String account, String topic) {
+    Map<String, Object> arguments = Map.of("name", account, "write", List.of(topic));
+    return request("broker.account.add", arguments, "an account")
+        .map(added -> added.text("password"));
+  }
+
+  /** Returns the node's rows of {@code file list}; none if it did not answer. */
+  List<SourceRow> sources() {
+    return query("file.list", Map.of()).as(FileList.class).sources();
+  }
+
+  private Optional<AnswerFields> request(String verb, Map<String, Object> arguments, String what) {
     ApiAnswer answer =
         connection()
             .orElseThrow(() -> new Failure(Exit.FAILED, name + " cannot be found", ""))
-            .call("task.add", arguments);
+            .call(verb, arguments);
     if (answer.isUnanswered() || answer.exit() == Exit.UNAVAILABLE) {
       return Optional.empty();
     }
     if (answer.isError()) {
       throw new Failure(
-          Exit.FAILED, name + " refused a task: " + AnswerFields.of(answer).text("error"), "");
+          Exit.FAILED,
+          name + " refused " + what + ": " + AnswerFields.of(answer).text("error"),
+          "");
     }
-    return AnswerFields.of(answer).as(TaskAdded.class).id();
+    return Optional.of(AnswerFields.of(answer));
   }
 
   /** Signals the process to stop, and does not wait. */

@@ -4,7 +4,8 @@ package io.echofield.swarmkit.tools.demo;
  * Options of a demo.
  *
  * @param nodes the number of nodes, 2 to {@value #NODES_MAX}; each is a process
- * @param brokerPerNode whether each node runs a broker; otherwise only the first one does
+ * @param brokerPerNode whether each node runs a broker; otherwise only the first and the last one
+ *     do
  * @param cutMillis length of the partition
  * @param stallMillisMax maximum time without progress, as measured by {@link StepTimeout}; 0 for no
  *     limit

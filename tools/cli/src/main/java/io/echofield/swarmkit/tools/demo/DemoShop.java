@@ -76,22 +76,21 @@ final class DemoShop implements AutoCloseable {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 
-  /**
-   * Writes the configuration of the node that monitors the service: a health check and a rule that
-   * restarts it.
-   */
-  Path writeConfiguration() throws IOException {
-    String text =
-        """
-            plugin: {shop: "'%s'"}
+  /** Returns the item of {@code health.checks} that monitors the service. */
+  String check() {
+    return "    plugin: {shop: \"'%s'\"}\n".formatted(folder.resolve("check-shop"));
+  }
+
+  /** Returns the setting {@code remediation}, with a rule that restarts the service. */
+  String remediation() {
+    return """
         remediation:
           mode: auto
           rules:
             - when: shop down for 2 cycles
               do: {command: "'%s'", daemon: true, disruptive: false}
         """
-            .formatted(folder.resolve("check-shop"), folder.resolve("start-shop"));
-    return Files.writeString(folder.resolve("echo_config.yaml"), DemoSwarm.CONFIGURATION + text);
+        .formatted(folder.resolve("start-shop"));
   }
 
   private void placeOrder() {

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.Paragraph;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,6 +27,7 @@ import java.util.regex.Pattern;
  */
 final class DemoStory {
   private static final long POLL_MILLIS = 250;
+  private static final String CHART_INDENT = " ".repeat(9);
   private static final String START_SHOP = "start-shop";
   private static final Pattern BROKER = Pattern.compile("\\S*:(\\d{1,5})(?:\\s.*)?");
 
@@ -40,6 +43,9 @@ final class DemoStory {
   private Runnable changeListener = () -> {};
 
   private boolean hasExplainedDegraded;
+
+  /** Whether the cut has ended. The report counts only the data from before that. */
+  private boolean isHealed;
 
   DemoStory(DemoSwarm swarm, DemoOptions options, Screen screen, Colours colours) {
     this.swarm = swarm;
@@ -64,6 +70,7 @@ final class DemoStory {
   void run() throws InterruptedException {
     start();
     addInitialTasks();
+    startDevices();
     repair();
     partition();
     heal();
@@ -74,19 +81,19 @@ final class DemoStory {
     narrate(
         "The demo continues until Ctrl-C, which removes everything. Try: echofield status -n demo-a");
     while (true) {
-      poll(this::hasConverged);
+      poll();
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
   }
 
   private void start() throws InterruptedException {
     int count = swarm.nodes().size();
-    String brokers = options.brokerPerNode() ? "each" : "the first";
+    String brokers = options.brokerPerNode() ? "each" : "the first and the last";
     narrate("Starting " + count + " nodes on this machine, " + brokers + " with a broker.");
     swarm.createKeys();
     swarm.startFirst();
-    List<DemoSnapshot> first = await("the broker starts", snapshots -> port(snapshots) > 0);
-    report.brokerPort = port(first);
+    List<DemoSnapshot> first = await("the broker starts", snapshots -> port(snapshots.get(0)) > 0);
+    report.brokerPort = port(first.get(0));
     swarm.startOthers(report.brokerPort);
     List<DemoSnapshot> all = await("all nodes are connected", DemoStory::allConnected);
     report.startMillis = elapsedMillis();
@@ -152,7 +159,58 @@ final class DemoStory {
         .findFirst();
   }
 
+  /** Switches the station's devices on. */
+  private void startDevices() throws InterruptedException {
+    DemoNode node = swarm.last();
+    // A message that is published before the node has subscribed is not collected.
+    List<DemoSnapshot> ready =
+        awaitData(
+            node.name() + " has subscribed", all -> port(last(all)) > 0 && isSubscribed(node));
+    String password =
+        retry(
+            node.name() + " accepts an account",
+            () -> node.addAccount(DemoStation.ACCOUNT, DemoStation.TOPIC));
+    swarm.station().start(port(last(ready)), password);
+    narrate(
+        "On %s, a sensor publishes a tank's level and a camera takes pictures. %s collects both."
+            .formatted(node.name(), swarm.first().name()));
+  }
+
+  private static boolean isSubscribed(DemoNode node) {
+    return node.sources().stream()
+        .anyMatch(row -> row.waitingMessages().isPresent() && row.waits().isEmpty());
+  }
+
+  private static DemoSnapshot last(List<DemoSnapshot> snapshots) {
+    return snapshots.get(snapshots.size() - 1);
+  }
+
+  /** Like {@link #await}, but also returns if the data is held up, as on a nearly full disk. */
+  private List<DemoSnapshot> awaitData(String what, Predicate<List<DemoSnapshot>> condition)
+      throws InterruptedException {
+    return await(what, condition.or(snapshots -> dataProblem().isPresent()));
+  }
+
+  private Optional<SourceRow> dataProblem() {
+    return swarm.last().sources().stream().filter(row -> !row.problems().isEmpty()).findFirst();
+  }
+
+  /** Narrates how much of the station's data the base has, and draws the chart. */
+  private void showData(String remark) {
+    narrate(report.describeData(swarm.first().name()) + " " + remark);
+    report
+        .chart()
+        .ifPresent(
+            chart ->
+                screen.narrate(
+                    columns ->
+                        chart.lines(columns - CHART_INDENT.length()).stream()
+                            .map(line -> (CHART_INDENT + line).stripTrailing())
+                            .toList()));
+  }
+
   private void partition() throws InterruptedException {
+    awaitData("the first picture arrives", all -> report.collected.pictures() > 0);
     String name = swarm.last().name();
     long endMillis = elapsedMillis() + options.cutMillis();
     swarm.partition();
@@ -174,22 +232,23 @@ final class DemoStory {
     List<DemoSnapshot> split = await("the cut ends", snapshots -> elapsedMillis() >= endMillis);
     report.ledgersDiffered = countDistinctHashes(split) > 1;
     DemoSnapshot near = split.get(0);
-    DemoSnapshot far = split.get(split.size() - 1);
+    DemoSnapshot far = last(split);
     narrate(
         "The ledgers differ: %s here, %s on %s; %s sees %s as %s."
             .formatted(
                 shortHash(near), shortHash(far), name, near.node(), name, near.stateOf(name)));
     showMilestone(split);
+    showData("The rest waits on " + name + ", and leaves a gap in the tank's chart.");
   }
 
   private void heal() throws InterruptedException {
     swarm.heal();
+    isHealed = true;
     report.cutMillis = options.cutMillis();
     long healed = elapsedMillis();
     narrate("Restored the connection.");
     List<DemoSnapshot> same = await("the ledgers are equal", this::hasConverged);
     report.convergeMillis = elapsedMillis() - healed;
-    report.update(same, true, elapsedMillis());
     narrate(
         Texts.format(
             "Converged %s after reconnecting: %d nodes with one ledger, %s, and all %d tasks"
@@ -199,17 +258,51 @@ final class DemoStory {
             shortHash(same.get(0)),
             report.tasks.size()));
     showMilestone(same);
+    List<DemoSnapshot> end = awaitData("the backlog is home", snapshots -> isBacklogHome());
+    report.update(end, true, elapsedMillis());
+    if (isBacklogHome()) {
+      report.backlogMillis = elapsedMillis() - healed;
+      showData("The backlog is home, and has filled the gap.");
+    } else {
+      showData(dataProblem().map(row -> "The rest waits: " + row.text() + ".").orElse(""));
+    }
+  }
+
+  private boolean isBacklogHome() {
+    return report.collected.counts().covers(report.produced);
+  }
+
+  /** Updates the station's data in the report, until its backlog is home. */
+  private void readData() {
+    if (report.backlogMillis > 0) {
+      return;
+    }
+    try {
+      report.collected = CollectedData.read(swarm.stationFolderOnBase());
+    } catch (IOException e) {
+      throw new Failure(Exit.FAILED, "cannot read the collected data: " + e.getMessage(), "", e);
+    }
+    if (!isHealed) {
+      report.produced = swarm.station().produced();
+      report.chartUntilMillis = System.currentTimeMillis();
+    }
   }
 
   private void add(DemoNode from, DemoNode target, String side, String text)
       throws InterruptedException {
+    String id = retry(from.name() + " accepts a task", () -> from.addNotify(target.name(), text));
+    report.tasks.add(new DemoTask(id, "notify", from.name(), target.name(), side));
+  }
+
+  /** Repeats a call until its node answers. */
+  private String retry(String what, Supplier<Optional<String>> call) throws InterruptedException {
     StepTimeout progress = new StepTimeout(elapsedMillis());
-    Optional<String> id = from.addNotify(target.name(), text);
-    while (id.isEmpty()) {
-      pause(progress, poll(snapshots -> false), from.name() + " accepts a task");
-      id = from.addNotify(target.name(), text);
+    Optional<String> answer = call.get();
+    while (answer.isEmpty()) {
+      pause(progress, poll(), what);
+      answer = call.get();
     }
-    report.tasks.add(new DemoTask(id.get(), "notify", from.name(), target.name(), side));
+    return answer.get();
   }
 
   /**
@@ -247,9 +340,9 @@ final class DemoStory {
         .anyMatch(snapshot -> snapshot.node().equals(name) && snapshot.isLinkUp());
   }
 
-  /** Returns the port of the first node's broker; 0 if it has not started. */
-  private static int port(List<DemoSnapshot> snapshots) {
-    Matcher matcher = BROKER.matcher(snapshots.get(0).status().broker().orElse(""));
+  /** Returns the port of a node's broker; 0 if it has not started. */
+  private static int port(DemoSnapshot snapshot) {
+    Matcher matcher = BROKER.matcher(snapshot.status().broker().orElse(""));
     return matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
   }
 
@@ -257,7 +350,7 @@ final class DemoStory {
       throws InterruptedException {
     StepTimeout progress = new StepTimeout(elapsedMillis());
     while (true) {
-      List<DemoSnapshot> snapshots = poll(any -> false);
+      List<DemoSnapshot> snapshots = poll();
       if (condition.test(snapshots)) {
         return snapshots;
       }
@@ -265,9 +358,10 @@ final class DemoStory {
     }
   }
 
-  private List<DemoSnapshot> poll(Predicate<List<DemoSnapshot>> isConverged) {
+  private List<DemoSnapshot> poll() {
     List<DemoSnapshot> snapshots = swarm.snapshots();
-    report.update(snapshots, isConverged.test(snapshots), elapsedMillis());
+    report.update(snapshots, isHealed && hasConverged(snapshots), elapsedMillis());
+    readData();
     changeListener.run();
     screen.refresh(DemoTable.of(snapshots, colours));
     return snapshots;

@@ -44,12 +44,14 @@ final class DemoSwarm implements AutoCloseable {
    * The start of each node's configuration, ending inside {@code health.checks}. The nodes share
    * one machine and cause much of its load themselves, so the load thresholds are out of reach.
    */
-  static final String CONFIGURATION =
+  private static final String CONFIGURATION =
       """
       health:
         checks:
           load: {degraded: 999, critical: 999}
       """;
+
+  private static final String COLLECTED = "collected";
 
   private static final long STOP_MILLIS_MAX = 10_000;
 
@@ -61,8 +63,9 @@ final class DemoSwarm implements AutoCloseable {
   private final Path folder;
   private final List<DemoNode> nodes = new ArrayList<>();
   private final List<String> program;
+  private final DemoStation station;
 
-  /** Broker port of each node; empty if only the first node runs a broker. */
+  /** Broker port of each node; empty if only the first node runs a broker for the swarm. */
   private final List<Integer> ports = new ArrayList<>();
 
   // State of the running swarm.
@@ -79,8 +82,7 @@ final class DemoSwarm implements AutoCloseable {
         ports.add(FreePort.find());
       }
       folder = Files.createTempDirectory("echofield-demo-");
-      // The agents find this file first, so they ignore the links of this machine's own node.
-      Files.writeString(folder.resolve("echo_config.yaml"), CONFIGURATION);
+      station = new DemoStation(folder);
     } catch (IOException e) {
       throw new Failure(Exit.FAILED, "cannot create a temporary folder: " + e.getMessage(), "", e);
     }
@@ -93,6 +95,7 @@ final class DemoSwarm implements AutoCloseable {
     return nodes;
   }
 
+  /** Returns the base, which has the swarm's broker and collects the station's data. */
   DemoNode first() {
     return nodes.get(0);
   }
@@ -106,15 +109,24 @@ final class DemoSwarm implements AutoCloseable {
     return shop;
   }
 
-  /** Returns the node that is disconnected during the demo. */
+  DemoStation station() {
+    return station;
+  }
+
+  /** Returns the folder in which the base stores the station's data. */
+  Path stationFolderOnBase() {
+    return folder.resolve(COLLECTED).resolve(last().name());
+  }
+
+  /** Returns the node that has the {@link #station}, and is disconnected during the demo. */
   DemoNode last() {
     return nodes.get(nodes.size() - 1);
   }
 
   /**
    * Creates a swarm key, an authority and a key for each node, and installs them in the data
-   * folders. The roster lets every member run harmless actions on every other one. The authority's
-   * key is not stored.
+   * folders. The roster lets every member run harmless actions on every other one, and makes the
+   * first one the base. The authority's key is not stored.
    */
   void createKeys() {
     SecureRandom random = new SecureRandom();
@@ -125,7 +137,9 @@ final class DemoSwarm implements AutoCloseable {
             new Member(
                 new NodeId(node.name()),
                 NodeKeyFile.loadOrCreate(keys(node), random).publicKey(),
-                List.of(Capability.R0, Capability.R1),
+                node == first()
+                    ? List.of(Capability.R0, Capability.R1, Capability.OPERATOR)
+                    : List.of(Capability.R0, Capability.R1),
                 List.of(),
                 0));
       }
@@ -173,12 +187,13 @@ final class DemoSwarm implements AutoCloseable {
     return flags;
   }
 
-  /** Starts the other nodes. Only the last one connects through the proxy. */
+  /**
+   * Starts the other nodes. Only the last one connects through the proxy. It always has a broker of
+   * its own, for its sensor.
+   */
   void startOthers(int brokerPort) throws InterruptedException {
-    Path shopConfig;
     try {
       shop = DemoShop.open(folder);
-      shopConfig = shop.writeConfiguration();
     } catch (IOException e) {
       throw new Failure(Exit.FAILED, "cannot start the shop service: " + e.getMessage(), "", e);
     }
@@ -188,11 +203,11 @@ final class DemoSwarm implements AutoCloseable {
       if (ports.isEmpty()) {
         int port = node == last() ? proxyPort : brokerPort;
         flags.addAll(List.of("--link", "mqtt://127.0.0.1:" + port + "?swarm=true"));
+        if (node == last()) {
+          flags.add("--broker");
+        }
       } else {
         flags.addAll(brokerAndLinks(node));
-      }
-      if (node == shopNode()) {
-        flags.addAll(List.of("--config", shopConfig.toString()));
       }
       start(node, flags);
     }
@@ -234,6 +249,7 @@ final class DemoSwarm implements AutoCloseable {
 
   @Override
   public synchronized void close() {
+    station.close();
     // Stop the node with the broker last, so that the others can send their shutdown notices.
     for (int i = nodes.size() - 1; i >= 0; i--) {
       nodes.get(i).requestStop();
@@ -251,10 +267,30 @@ final class DemoSwarm implements AutoCloseable {
 
   private void start(DemoNode node, List<String> flags) {
     try {
-      node.start(program, Stream.concat(FLAGS.stream(), flags.stream()).toList());
+      Path file = Files.writeString(folder.resolve(node.name() + ".yaml"), configuration(node));
+      List<String> config = List.of("--config", file.toString());
+      node.start(program, Stream.of(FLAGS, config, flags).flatMap(List::stream).toList());
     } catch (IOException e) {
       throw new Failure(Exit.FAILED, "cannot start " + node.name() + ": " + e.getMessage(), "", e);
     }
+  }
+
+  /** Returns a node's settings. Of two nodes, the last one has both the shop and the station. */
+  private String configuration(DemoNode node) {
+    StringBuilder checks = new StringBuilder(CONFIGURATION);
+    StringBuilder rest = new StringBuilder();
+    if (node == first()) {
+      rest.append("collected: {folder: \"%s\"}\n".formatted(folder.resolve(COLLECTED)));
+    }
+    if (node == shopNode()) {
+      checks.append(shop.check());
+      rest.append(shop.remediation());
+    }
+    if (node == last()) {
+      checks.append(DemoStation.CHECK);
+      rest.append(station.sources());
+    }
+    return checks.append(rest).toString();
   }
 
   private static Path keys(DemoNode node) {

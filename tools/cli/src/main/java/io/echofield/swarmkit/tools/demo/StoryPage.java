@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The demo as a web page: the tasks of each node, and what happened so far. One document without
- * external files, in the style of the dashboard.
+ * The demo as a web page: the tasks of each node, the station's data, and what happened so far. One
+ * document without external files, in the style of the dashboard.
  */
 final class StoryPage {
   /** The dashboard's style sheets. */
@@ -26,6 +26,8 @@ final class StoryPage {
       font-weight:650;border:2px solid var(--ok);background:var(--ok);color:var(--bg)}
       .swarm i.some{background:none;border-color:var(--act);color:var(--act)}
       .swarm i.none{background:none;border:2px dotted var(--line);color:transparent}
+      .tank{display:block;width:100%;max-width:46rem;height:8rem;margin:.5rem 0;fill:var(--act);\
+      border-bottom:2px dotted var(--edge);shape-rendering:crispEdges}
       .story li{display:grid;grid-template-columns:4.5rem minmax(0,1fr);gap:1rem;padding:.2rem 0}
       .story time{text-align:right;color:var(--dim)}
       """;
@@ -78,8 +80,9 @@ final class StoryPage {
     List<TaskRow> tasks = DemoSnapshot.tasksOf(snapshots);
     snapshots.forEach(snapshot -> appendNode(page, snapshot, snapshots, tasks));
     page.append("</ul>\n<p class=\"small\">A box is a task. Filled: all nodes have it. ");
-    page.append("Outlined: only some have it so far.</p></div>\n<div><h2>What happened</h2>\n");
-    page.append("<ol class=\"story\">\n");
+    page.append("Outlined: only some have it so far.</p></div>\n");
+    report.chart().ifPresent(chart -> appendData(page, report, chart, cutNode));
+    page.append("<div><h2>What happened</h2>\n<ol class=\"story\">\n");
     report.story.forEach(sentence -> appendSentence(page, sentence));
     page.append("</ol></div></section></main>\n");
     page.append(live ? REFRESH_SCRIPT : "").append("</body></html>\n");
@@ -123,6 +126,19 @@ final class StoryPage {
           Texts.format("<i class=\"%s\" title=\"%s\">%d</i>", kind, escapeHtml(title), i + 1));
     }
     page.append("</p></li>\n");
+  }
+
+  private void appendData(StringBuilder page, DemoReport report, TankChart chart, String station) {
+    String base = report.snapshots().get(0).node();
+    page.append("<div><h2>The tank at ").append(escapeHtml(station)).append("</h2>\n<p>");
+    page.append(escapeHtml(report.describeData(base))).append("</p>\n").append(chart.svg());
+    page.append("\n<p class=\"small\">Its level over time, from the CSV file on ");
+    page.append(escapeHtml(base)).append('.');
+    if (links.containsKey(base)) {
+      page.append(" <a href=\"").append(escapeHtml(links.get(base)));
+      page.append("\">That node's dashboard</a> has more under Data.");
+    }
+    page.append("</p></div>\n");
   }
 
   private static void appendSentence(StringBuilder page, DemoReport.Sentence sentence) {

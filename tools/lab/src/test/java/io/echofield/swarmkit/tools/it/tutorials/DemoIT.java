@@ -56,11 +56,15 @@ class DemoIT extends InLab {
         .contains("together", "repair", "cut-off", "rest");
     assertThat(demo.number("repair_ms")).isBetween(1L, demo.number("total_ms"));
     assertThat(demo.doc("cut").flag("ledgers_differed")).isTrue();
+    AnswerFields data = demo.doc("data");
+    assertThat(data.number("messages_home")).isPositive().isEqualTo(data.number("messages"));
+    assertThat(data.number("pictures_home")).isPositive().isEqualTo(data.number("pictures"));
+    assertThat(result.err()).containsSubsequence("rest waits on demo-c", "The backlog is home");
     assertThat(result.err()).contains("mosquitto_sub -h 127.0.0.1 -p").contains("Converged");
     assertThat(result.err()).contains("Watch it in a browser: http://127.0.0.1:");
     assertThat(page)
         .content()
-        .contains("All 3 nodes have the same tasks again.", "cured: shop is up");
+        .contains("All 3 nodes have the same tasks again.", "cured: shop is up", "class=\"tank\"");
     assertThat(result.err().lines()).allMatch(line -> line.length() <= 80);
     nothingIsLeft();
   }
