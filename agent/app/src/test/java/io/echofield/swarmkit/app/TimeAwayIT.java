@@ -196,7 +196,8 @@ class TimeAwayIT {
                 fetch -> fetch.copy().completeOnTimeout(null, 2, TimeUnit.SECONDS).join() == null);
     Bytes nothing = Bytes.ofHex("63600000"); // no texts, no summaries
     HistoryMessage answer =
-        new HistoryMessage(Kind.ANSWER, key(base), key(van), true, 600, now, 0, now, nothing);
+        new HistoryMessage(
+            Kind.ANSWER, key(base), key(van), true, 600, now, 0, now, nothing, Bytes.EMPTY);
     Bytes genuine = wire(van).sign(answer);
     Bytes byRover = wire(rover).sign(answer);
     deliver(rover, byRover, base);
@@ -208,7 +209,16 @@ class TimeAwayIT {
         wire(van)
             .sign(
                 new HistoryMessage(
-                    Kind.ANSWER, key(base), key(van), true, 600, old, 0, old, nothing)),
+                    Kind.ANSWER,
+                    key(base),
+                    key(van),
+                    true,
+                    600,
+                    old,
+                    0,
+                    old,
+                    nothing,
+                    Bytes.EMPTY)),
         base);
     assertThat(ok(base, "health.history", Map.of("node", "van", "wait_s", 1)).rows("missing"))
         .singleElement()
@@ -237,7 +247,16 @@ class TimeAwayIT {
       long from = before < 950_000 ? 0 : now - PastDays.DAY / 2;
       HistoryMessage request =
           new HistoryMessage(
-              Kind.REQUEST, key(van), key(van), true, 600, clock, from, clock, Bytes.EMPTY);
+              Kind.REQUEST,
+              key(van),
+              key(van),
+              true,
+              600,
+              clock,
+              from,
+              clock,
+              Bytes.EMPTY,
+              Bytes.EMPTY);
       deliver(rover, wire(rover).sign(request), van);
       IdleTimeout refusal = new IdleTimeout(Duration.ofSeconds(3));
       await(TIMEOUT)

@@ -16,7 +16,8 @@ public record HistoryMessage(
     long clockMillis,
     long fromMillis,
     long untilMillis,
-    Bytes summaries) {
+    Bytes summaries,
+    Bytes scales) {
   /**
    * The message types, named as in the schema. All except {@code REQUEST} and {@code ANSWER} are
    * refusals.
@@ -41,6 +42,21 @@ public record HistoryMessage(
         clockMillis,
         sinceMillis,
         untilMillis,
-        content);
+        content,
+        Bytes.EMPTY);
+  }
+
+  public HistoryMessage withScales(Bytes encoded) {
+    return new HistoryMessage(
+        kind,
+        recipient,
+        subject,
+        paid,
+        summarySeconds,
+        clockMillis,
+        fromMillis,
+        untilMillis,
+        summaries,
+        encoded);
   }
 }

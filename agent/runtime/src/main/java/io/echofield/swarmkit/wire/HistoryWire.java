@@ -67,6 +67,7 @@ public final class HistoryWire {
                 .setFromSeconds(message.fromMillis() / 1_000)
                 .setUntilSeconds(message.untilMillis() / 1_000)
                 .setSummaries(Limits.proto(message.summaries()))
+                .setScales(Limits.proto(message.scales()))
                 .build()
                 .toByteArray());
     return content.concat(signer.sign(hash.historySignInput(content)));
@@ -105,7 +106,8 @@ public final class HistoryWire {
             clock * 1_000,
             from * 1_000,
             until * 1_000,
-            Limits.bytes(proto.getSummaries()));
+            Limits.bytes(proto.getSummaries()),
+            Limits.bytes(proto.getScales()));
     return new SignedMessage(message, author, key, bytes);
   }
 

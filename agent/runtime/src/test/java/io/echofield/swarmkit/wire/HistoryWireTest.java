@@ -101,7 +101,8 @@ class HistoryWireTest {
         NOW,
         NOW - 1_000,
         NOW,
-        summaries);
+        summaries,
+        Bytes.ofHex("0a00"));
   }
 
   private static SwarmHash hash(String hexByte) {

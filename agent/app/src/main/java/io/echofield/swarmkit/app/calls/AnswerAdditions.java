@@ -11,6 +11,7 @@ import io.echofield.swarmkit.app.membership.calls.OwnerAdvice;
 import io.echofield.swarmkit.app.membership.calls.SoleDuties;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
+import io.echofield.swarmkit.app.node.ReadingLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

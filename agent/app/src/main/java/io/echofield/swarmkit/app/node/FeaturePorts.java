@@ -41,6 +41,7 @@ import io.echofield.swarmkit.feature.collect.FolderRights;
 import io.echofield.swarmkit.feature.collect.setting.SourceSetting;
 import io.echofield.swarmkit.feature.collect.setting.TopicSetting;
 import io.echofield.swarmkit.feature.encryption.EncryptionSwitch;
+import io.echofield.swarmkit.feature.history.ReadingScale;
 import io.echofield.swarmkit.feature.homeassistant.Brokers;
 import io.echofield.swarmkit.feature.pause.PauseTargets;
 import io.echofield.swarmkit.feature.retention.RetentionPort;
@@ -104,6 +105,11 @@ final class FeaturePorts extends AbstractModule {
   @Provides
   UpgradeHost upgradeHost() {
     return new NodeUpgradeHost(node);
+  }
+
+  @Provides
+  ReadingScale.Source readingScales() {
+    return () -> ReadingLimits.scales(node.settings().checks());
   }
 
   @Provides

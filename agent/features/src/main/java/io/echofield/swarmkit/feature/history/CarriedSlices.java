@@ -84,6 +84,14 @@ final class CarriedSlices {
    */
   static void store(CarriedHealth carried, long behindMillis, HistoryCopy copy, long nowMillis)
       throws IOException {
+    // A drive that arrives after a later one has outdated scales.
+    long packedMillis =
+        carried.getHistoryList().stream().mapToLong(CarriedHistory::getUntil).max().orElse(0);
+    long visitMillis =
+        packedMillis + (Math.abs(behindMillis) < CLOCK_ERROR_MILLIS_MIN ? 0 : behindMillis);
+    if (!copy.missing(new Window(visitMillis - 1, visitMillis)).isEmpty()) {
+      copy.storeScales(ProtoBytes.bytes(carried.getScales()));
+    }
     store(carried, Resolution.TEN_MINUTES, behindMillis, copy, nowMillis);
     store(carried, Resolution.HOUR, behindMillis, copy, nowMillis);
   }

@@ -232,7 +232,10 @@ final class HealthCargo implements Cargo, AfterCommitHook {
       if (self.isEmpty()) {
         self = Optional.of(node.client().query(SwarmNode::asPeer));
         try {
-          slices = CarriedSlices.pack(history, self.get().lastSeenWallMillis()).build();
+          slices =
+              CarriedSlices.pack(history, self.get().lastSeenWallMillis())
+                  .setScales(ProtoBytes.proto(ReadingScale.encode(exchange.ownScales())))
+                  .build();
         } catch (IOException e) {
           // A damaged disk must not keep its own report from the base.
         }

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.api.node.HealthExplanation;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.setting.Wording;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -60,19 +61,26 @@ final class HistoryCalls {
     document.put("node", other.map(PeerHistoryView::name).orElse(node.name().text()));
     document.put("since_s", seconds);
     long waitSeconds = arguments.number("wait_s", WAIT_SECONDS, 0, WAIT_SECONDS_MAX);
-    HistoryReport report =
-        report(
-            other.isPresent()
-                ? other.get().fetch(seconds, allowMetered, waitSeconds, document)
-                : history);
+    Optional<HistoryCopy> copy =
+        other.isPresent()
+            ? Optional.of(other.get().fetch(seconds, allowMetered, waitSeconds, document))
+            : Optional.empty();
+    HistoryReport report = report(copy.isPresent() ? copy.get() : history);
+    List<ReadingScale> scales = copy.map(HistoryCopy::scales).orElseGet(exchange::ownScales);
+    document.put("scales", scales.stream().map(ReadingScale::toDocument).toList());
     Optional<String> reading = arguments.optionalText("reading");
     if (reading.isEmpty()) {
       report.addPeriods(seconds * 1_000, document);
       return document;
     }
     int points = (int) arguments.number("points", POINTS_MAX, 1, POINTS_MAX);
+    Optional<ReadingScale> scale =
+        scales.stream().filter(one -> one.reading().equals(reading.get())).findFirst();
+    // A sensor that has never sent a value is no typing error.
     Optional<SortedSet<String>> others =
-        report.addPoints(reading.get(), seconds * 1_000, points, document);
+        report
+            .addPoints(reading.get(), seconds * 1_000, points, document)
+            .filter(names -> scale.filter(ReadingScale::isSensor).isEmpty());
     if (others.isPresent() && other.isEmpty()) {
       throw unknownReading("this node has never recorded", reading.get(), "", others.get());
     } else if (others.isPresent() && !others.get().isEmpty()) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.history;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,6 +41,7 @@ public final class HistoryCopy extends SampleStore {
   /** Maximum number of nodes whose history is stored. The least recently updated one is evicted. */
   static final int NODES_MAX = 100;
 
+  private static final String SCALES = "scales";
   private static final String PENDING_MARKER = "wanted";
   private static final Pattern KEY = Pattern.compile("[0-9a-f]{12}");
 
@@ -164,6 +166,29 @@ public final class HistoryCopy extends SampleStore {
       List<Window> late = all.stream().filter(one -> one.until() > millis).toList();
       (late.isEmpty() || resolution == Resolution.HOUR ? late : all)
           .forEach(one -> files.file(one).toFile().delete());
+    }
+  }
+
+  /**
+   * Returns the scales that the node sent last; none if it has sent none, or the file is damaged.
+   */
+  List<ReadingScale> scales() {
+    try {
+      return ReadingScale.decode(Bytes.copyOf(Files.readAllBytes(folder.resolve(SCALES))));
+    } catch (IOException e) {
+      return List.of();
+    }
+  }
+
+  /** Stores the scales of a message, if it has any. */
+  void storeScales(Bytes encoded) throws IOException {
+    List<ReadingScale> sent = ReadingScale.decode(encoded);
+    synchronized (lock) {
+      if (!sent.isEmpty() && !sent.equals(scales())) {
+        create();
+        AtomicFile.write(
+            folder.resolve("draft"), folder.resolve(SCALES), ReadingScale.encode(sent).toArray());
+      }
     }
   }
 

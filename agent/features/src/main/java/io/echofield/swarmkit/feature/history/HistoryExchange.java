@@ -14,6 +14,7 @@ import io.echofield.swarmkit.wire.HistoryWire;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +60,7 @@ public final class HistoryExchange implements AutoCloseable {
   private final Author self;
   private final Supplier<HistoryWire> wire;
   private final HealthHistory history;
+  private final ReadingScale.Source scales;
   private final long maxAgeMillis;
   private final DailyFetches dailyFetches;
   private final SilenceTracker silenceTracker = new SilenceTracker();
@@ -82,11 +84,13 @@ public final class HistoryExchange implements AutoCloseable {
       Author self,
       Supplier<HistoryWire> wire,
       HealthHistory history,
+      ReadingScale.Source scales,
       long maxAgeMillis) {
     this.folder = folder;
     this.self = self;
     this.wire = wire;
     this.history = history;
+    this.scales = scales;
     this.maxAgeMillis = maxAgeMillis;
     this.dailyFetches = new DailyFetches(maxAgeMillis);
     this.executor =
@@ -103,6 +107,10 @@ public final class HistoryExchange implements AutoCloseable {
     if (folder.toFile().isDirectory()) {
       pendingPeers.addAll(HistoryCopy.pendingNodes(folder));
     }
+  }
+
+  List<ReadingScale> ownScales() {
+    return scales.scales();
   }
 
   /** Returns the local copy of a peer's history. */
@@ -210,7 +218,7 @@ public final class HistoryExchange implements AutoCloseable {
 
   private void run(FileStep work) {
     if (messenger == null) {
-      messenger = new HistoryMessenger(self, wire.get(), driver.orElseThrow(), history);
+      messenger = new HistoryMessenger(self, wire.get(), driver.orElseThrow(), history, scales);
       addFetcher(Resolution.TEN_MINUTES, this::onFetchFinished);
       addFetcher(Resolution.HOUR, peer -> dailyFetches.onFinished(peer, monoMillis()));
     }

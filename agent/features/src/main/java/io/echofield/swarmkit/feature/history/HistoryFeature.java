@@ -43,7 +43,8 @@ final class HistoryFeature implements Feature {
             CallSignature.of("health.history", ARGUMENTS)
                 .supported(
                     "`periods` with a problem, newest first; the data points of a reading,"
-                        + " if one is given; for another node, also the gaps in its history")
+                        + " if one is given; `scales` with the limits and units of readings;"
+                        + " for another node, also the gaps in its history")
                 .forReaders(),
             given -> calls.answer(given, false)),
         Call.of(

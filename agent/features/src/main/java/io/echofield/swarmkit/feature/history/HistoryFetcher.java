@@ -182,6 +182,7 @@ final class HistoryFetcher {
         excerpt = new HistorySlice(new Window(from, reply.untilMillis()), reply.summaries());
       }
       copy.add(resolution, isTooFine ? excerpt.inHours() : excerpt);
+      copy.storeScales(reply.scales());
     } catch (IOException e) {
       LOG.info("health-history=not-kept of={} reason=\"{}\"", peer, e.toString());
       finish(peer, HistoryGap.DISK, true);
@@ -256,6 +257,7 @@ final class HistoryFetcher {
                   nowMillis,
                   from,
                   until,
+                  Bytes.EMPTY,
                   Bytes.EMPTY),
               nowMono)
           .ifPresent(why -> finish(peer, HistoryGap.valueOf(why.name()), false));

@@ -67,6 +67,7 @@ final class HistoryMessenger {
   private final HistoryWire wire;
   private final NodeDriver driver;
   private final HealthHistory history;
+  private final ReadingScale.Source scales;
 
   // Rate limits for work that peers trigger.
   private final TokenBucket signatureBudget = new TokenBucket(256, 16);
@@ -81,11 +82,17 @@ final class HistoryMessenger {
 
   private record SentReply(HistoryMessage answer, long atMono) {}
 
-  HistoryMessenger(Author self, HistoryWire wire, NodeDriver driver, HealthHistory history) {
+  HistoryMessenger(
+      Author self,
+      HistoryWire wire,
+      NodeDriver driver,
+      HealthHistory history,
+      ReadingScale.Source scales) {
     this.self = self;
     this.wire = wire;
     this.driver = driver;
     this.history = history;
+    this.scales = scales;
   }
 
   /**
@@ -183,13 +190,23 @@ final class HistoryMessenger {
               System.currentTimeMillis(),
               Math.min(ANSWER_BYTES, ANSWER_FRAMES * hop.frameBytesMax()));
       HistoryMessage answer =
-          request.reply(Kind.ANSWER, requester, excerpt.window().from(), excerpt.summaries());
+          withScales(
+              request.reply(Kind.ANSWER, requester, excerpt.window().from(), excerpt.summaries()));
       if (send(wire.sign(answer), hop, 0, budget(hop), nowMono)) {
         lastReplyByLink.put(hop.link(), new SentReply(answer, nowMono));
         return Optional.empty();
       }
     }
     return Optional.of(Kind.LIMIT);
+  }
+
+  /** Adds the scales to the first answer of a fetch, which is the one that reaches the present. */
+  private HistoryMessage withScales(HistoryMessage answer) {
+    Bytes encoded = ReadingScale.encode(scales.scales());
+    return answer.untilMillis() == answer.clockMillis()
+            && answer.summaries().size() + encoded.size() <= SUMMARIES_BYTES_MAX
+        ? answer.withScales(encoded)
+        : answer;
   }
 
   /** Whether a response covers the most recent part of the requested period. */

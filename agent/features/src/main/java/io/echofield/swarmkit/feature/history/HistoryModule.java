@@ -33,7 +33,8 @@ public final class HistoryModule extends FeatureModule {
 
   @Provides
   @Singleton
-  HistoryExchange exchange(FeatureContext node, FrameWire frames, HealthHistory history) {
+  HistoryExchange exchange(
+      FeatureContext node, FrameWire frames, HealthHistory history, ReadingScale.Source scales) {
     return new HistoryExchange(
         node.dataDir().resolve(FOLDER).resolve("others"),
         node.signer().author(),
@@ -41,6 +42,7 @@ public final class HistoryModule extends FeatureModule {
             new HistoryWire(
                 new SwarmHash(node.swarmId()), frames, node.signer(), new Ed25519Verifier()),
         history,
+        scales,
         node.maxAgeMillis());
   }
 

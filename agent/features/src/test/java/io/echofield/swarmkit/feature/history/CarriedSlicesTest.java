@@ -5,9 +5,11 @@ import static io.echofield.swarmkit.fixtures.PastDays.HOUR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.clock.SimulatedClocks;
+import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.wire.carry.CarriedHealth;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +62,22 @@ class CarriedSlicesTest {
         .isEmpty();
   }
 
+  @Test
+  @Shows("P-10")
+  void theNewestVisitGivesTheScalesAndIllegalOnesAreLeftOut() throws IOException {
+    ReadingScale.Limit low = new ReadingScale.Limit(HealthState.CRITICAL, true, -2_500);
+    ReadingScale tank = new ReadingScale("tank", true, Optional.of("cm"), List.of(low));
+    ReadingScale illegal = new ReadingScale("=1+1", true, Optional.empty(), List.of());
+    boot(NOW - DAY);
+    CarriedHealth early = packWith(new ReadingScale("tank", true, Optional.empty(), List.of()));
+    measure(1);
+
+    CarriedSlices.store(packWith(illegal, tank), 0, copy, NOW);
+    CarriedSlices.store(early, 0, copy, NOW);
+
+    assertThat(copy.scales()).containsExactly(tank);
+  }
+
   @ParameterizedTest(name = "{0} hours")
   @ValueSource(longs = {-490_000, -72, 5})
   @Shows("N-13")
@@ -91,6 +110,12 @@ class CarriedSlicesTest {
 
   private CarriedHealth pack() throws IOException {
     return CarriedSlices.pack(history, clocks.wallMillis()).build();
+  }
+
+  private CarriedHealth packWith(ReadingScale... scales) throws IOException {
+    return pack().toBuilder()
+        .setScales(ProtoBytes.proto(ReadingScale.encode(List.of(scales))))
+        .build();
   }
 
   private List<Long> times() throws IOException {

@@ -35,7 +35,7 @@ public record MqttSensor(
   }
 
   /** Returns the {@link Reading#unit} of the value. Only two endings of a name imply a unit. */
-  Optional<String> unitOf(String name) {
+  public Optional<String> unitOf(String name) {
     boolean mayMislead = name.contains("_") && !name.endsWith("_pct") && !name.endsWith("_c");
     return unit.isEmpty() && mayMislead ? Optional.of("") : unit;
   }

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.feature.history.HealthHistory;
+import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
@@ -31,12 +32,21 @@ class YearIT {
   @TempDir Path folder;
 
   @Test
-  @Shows({"P-7", "P-9"})
+  @Shows({"P-7", "P-9", "P-10"})
   void theBaseFetchesTheYearUnaskedExceptOverAMeteredLink() throws Exception {
     try (OrderedFleet fleet = new OrderedFleet(folder, 1, "")) {
       writeOldLevel(fleet.file("station", "data"));
       writeOldLevel(fleet.file("van", "data"));
       fleet.join("station", "");
+      Path own = fleet.file("station", "config.yaml");
+      String tank =
+          "{topic: tank, unit: cm, critical: below 10, broker: 'mqtt://127.0.0.1:"
+              + FreePort.find()
+              + "'}";
+      Files.writeString(
+          own,
+          Files.readString(own)
+              .replace("health: {", "health: {checks: {mqtt: {tank: " + tank + "}}, "));
       fleet.join(
           "van",
           "",
@@ -53,7 +63,12 @@ class YearIT {
 
       await("the base has fetched", OrderedFleet.TIMEOUT).until(() -> hasHours(fleet, "station"));
       fleet.stop("station");
-      assertThat(levels(month(fleet, "health.history", "station"))).containsExactly(11L);
+      AnswerFields kept = month(fleet, "health.history", "station");
+      assertThat(levels(kept)).containsExactly(11L);
+      assertThat(kept.docs("scales").stream().filter(scale -> scale.flag("sensor")))
+          .singleElement()
+          .hasToString(
+              "AnswerFields[fields={reading=tank, sensor=true, unit=cm, limits=[{state=critical, side=below, value=10}]}]");
 
       AnswerFields unpaid = month(fleet, "health.history", "van");
       assertThat(levels(unpaid)).isEmpty();
