@@ -84,6 +84,9 @@ final class CarriedSlices {
    */
   static void store(CarriedHealth carried, long behindMillis, HistoryCopy copy, long nowMillis)
       throws IOException {
+    if (!WallTime.isPlausible(nowMillis)) {
+      return; // By an unset clock, the whole copy would lie in the future, and be deleted.
+    }
     // A drive that arrives after a later one has outdated scales.
     long packedMillis =
         carried.getHistoryList().stream().mapToLong(CarriedHistory::getUntil).max().orElse(0);

@@ -90,6 +90,14 @@ class YearTest {
   }
 
   @Test
+  void aDriveAtABaseWithAnUnsetClockDoesNotDeleteTheYear() throws IOException {
+    measure(20 * DAY, 1);
+    fetch(Resolution.HOUR, year());
+    CarriedSlices.store(CarriedSlices.pack(history, now).build(), 0, copy, HOUR);
+    assertThat(cycles()).isEqualTo(20 * DAY / CYCLE);
+  }
+
+  @Test
   void aClockThatIsSetBackDoesNotDeleteTheYear() throws IOException {
     measure(20 * DAY, 1);
     fetch(Resolution.HOUR, year());
