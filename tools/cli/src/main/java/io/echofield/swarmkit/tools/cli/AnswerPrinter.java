@@ -29,7 +29,8 @@ public final class AnswerPrinter {
     AnswerFields doc = check(answer);
     PrintStream out = globals.terminal().out();
     switch (globals.format()) {
-      case TABLE -> formatter.lines(doc, globals.colours(), Instant.now()).forEach(out::println);
+      case TABLE, CSV ->
+          formatter.lines(doc, globals.colours(), Instant.now()).forEach(out::println);
       case JSON -> out.println(JsonText.of(answer.document()));
       case JSONL -> {
         List<List<?>> lists = new ArrayList<>();
@@ -72,7 +73,7 @@ public final class AnswerPrinter {
    * format is JSON.
    */
   public static int print(Globals globals, Failure failure) {
-    if (globals.format() != Format.TABLE) {
+    if (globals.format().isJson()) {
       globals.terminal().out().println(JsonText.of(failure.answer().document()));
     }
     String next = failure.next().isEmpty() ? "" : "; " + failure.next();

@@ -24,7 +24,7 @@ public final class DryRun {
   /** Prints the planned change and the affected machines, one per line. */
   public static int print(Globals globals, String change, List<String> machines) {
     PrintStream out = globals.terminal().out();
-    if (globals.format() == Format.TABLE) {
+    if (!globals.format().isJson()) {
       out.println("would " + change + "; nothing was changed");
       machines.forEach(machine -> out.println("  " + Table.printable(machine)));
     } else {

@@ -7,5 +7,11 @@ public enum Format {
   /** The whole answer as one JSON document. */
   JSON,
   /** One JSON document per line for each element of a list. */
-  JSONL
+  JSONL,
+  /** Comma-separated values, for a command that {@link Subcommand#printsCsv}. */
+  CSV;
+
+  boolean isJson() {
+    return this == JSON || this == JSONL;
+  }
 }

@@ -37,7 +37,7 @@ final class ListPrinter {
       return true; // Defer the heading until a page has rows.
     }
     switch (globals.format()) {
-      case TABLE -> table(answer, rows, hasMore).forEach(out::println);
+      case TABLE, CSV -> table(answer, rows, hasMore).forEach(out::println);
       case JSON -> json(out, answer, rows, hasMore);
       case JSONL -> rows.forEach(row -> out.println(JsonText.of(row)));
     }

@@ -15,6 +15,11 @@ public abstract class Subcommand implements Callable<Integer> {
   /** The global options. Set by {@code CommandEntry}, before picocli parses the arguments. */
   public Globals globals;
 
+  /** Whether the command takes {@code -o csv}. Its formatter then returns those lines. */
+  public boolean printsCsv() {
+    return false;
+  }
+
   /** Creates a request for the named agent call, such as {@code task.list}. */
   public final AgentRequest request(String name) {
     return new AgentRequest(globals, name);

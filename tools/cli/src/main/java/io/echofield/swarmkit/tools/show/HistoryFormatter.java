@@ -4,10 +4,13 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Formats the history of a node's health. */
 public final class HistoryFormatter {
   private static final int BAR_WIDTH = 14;
+  private static final List<String> CSV_COLUMNS =
+      List.of("from", "to", "low", "mean", "high", "state");
 
   private HistoryFormatter() {}
 
@@ -16,8 +19,23 @@ public final class HistoryFormatter {
     return new Lines().addAll(known).addAll(gapLines(answer)).toList();
   }
 
+  /**
+   * Returns the points of a reading as CSV; the dashboard offers the same table. Times are UTC
+   * without the {@code Z}, with which spreadsheets would read them as text.
+   */
+  public static List<String> csv(AnswerFields answer) {
+    Lines lines = new Lines().add(String.join(",", CSV_COLUMNS));
+    for (AnswerFields point : answer.docs("points")) {
+      lines.add(
+          CSV_COLUMNS.stream()
+              .map(column -> point.text(column).replace("Z", ""))
+              .collect(Collectors.joining(",")));
+    }
+    return lines.toList();
+  }
+
   /** Lists the gaps in another node's history, giving the reason once for consecutive gaps. */
-  private static List<String> gapLines(AnswerFields answer) {
+  public static List<String> gapLines(AnswerFields answer) {
     Lines lines = new Lines();
     List<AnswerFields> missing = answer.docs("missing");
     for (int i = 0; i < missing.size(); i++) {

@@ -20,7 +20,7 @@ class PlainWordsTest {
         "task add | echofield: task add needs ACTION; see echofield task add --help",
         "task add x --priority y | echofield: --priority: 'y' is not a whole number in range; see"
             + " echofield task add --help",
-        "status -o xml | echofield: --output must be table, json or jsonl, not \"xml\"; see"
+        "status -o xml | echofield: --output must be table, json, jsonl or csv, not \"xml\"; see"
             + " echofield status --help"
       })
   void reportsWrongUsageInPlainWords(String words, String line) {

@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  echofield health history                       what was wrong today",
       "  echofield health history disk_pct --since 7d   how full the disk was",
-      "  echofield health history --on van-2            what happened to van-2"
+      "  echofield health history --on van-2            what happened to van-2",
+      "  echofield health history tank --on hut --since 30d -o csv > tank.csv"
     })
 public final class HealthHistoryCommand extends Subcommand {
   /** Number of data points in table output, chosen to fit a small terminal. */
@@ -57,6 +58,11 @@ public final class HealthHistoryCommand extends Subcommand {
   private boolean fetch;
 
   @Override
+  public boolean printsCsv() {
+    return reading != null;
+  }
+
+  @Override
   public Integer call() {
     Duration wait = node == null ? Duration.ZERO : FETCH_WAIT;
     return request(fetch ? "health.fetch" : "health.history")
@@ -71,6 +77,10 @@ public final class HealthHistoryCommand extends Subcommand {
   }
 
   private List<String> lines(AnswerFields answer, Colours colours) {
+    if (globals.format() == Format.CSV) {
+      HintPrinter.printInAnyFormat(globals, HistoryFormatter.gapLines(answer));
+      return HistoryFormatter.csv(answer);
+    }
     if (since != null) {
       HintPrinter.print(
           globals, List.of("The last " + DurationArgument.formatRounded(since) + ":"));

@@ -7,9 +7,11 @@ import io.echofield.swarmkit.tools.cli.AgentOptions;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DurationArgument;
 import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.PathArgument;
 import io.echofield.swarmkit.tools.cli.SizeArgument;
+import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.cli.Terminal;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -96,13 +98,25 @@ public final class CommandLineRun {
         parsed -> {
           RepeatedOptions.check(parsed);
           return printHelpIfRequested(globals.terminal(), parsed)
-              .orElseGet(() -> new CommandLine.RunLast().execute(parsed));
+              .orElseGet(() -> runLast(globals, parsed));
         });
     int exit = root.execute(words.toArray(String[]::new));
     if (exit != Exit.OK) {
       warnOfOddCharacter(globals.terminal(), arguments);
     }
     return exit;
+  }
+
+  private static int runLast(Globals globals, ParseResult parsed) {
+    List<CommandLine> commands = parsed.asCommandLineList();
+    Object last = commands.get(commands.size() - 1).getCommand();
+    if (globals.format() == Format.CSV
+        && !(last instanceof Subcommand command && command.printsCsv())) {
+      return AnswerPrinter.print(
+          globals,
+          new Failure(Exit.USAGE, "-o csv is only for health history READING", "use -o json"));
+    }
+    return new CommandLine.RunLast().execute(parsed);
   }
 
   /**
