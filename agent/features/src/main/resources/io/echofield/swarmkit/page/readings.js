@@ -22,6 +22,7 @@ const UNITS = {
   kb: 'kB',
   gb: 'GB',
   ms: 'ms',
+  min: 'min',
   m: 'm',
   v: 'V',
   bps: 'bit/s',

@@ -24,7 +24,7 @@ export function now() {
 }
 
 /**
- * An age in one unit: "5 s", "3 m", "2 h", "4 d".
+ * An age in one unit: "5 s", "3 min", "2 h", "4 d".
  *
  * @param {number} seconds
  */
@@ -33,14 +33,14 @@ export function short(seconds) {
   return s < MINUTE
     ? `${s}\u00a0s`
     : s < HOUR
-      ? `${Math.floor(s / MINUTE)}\u00a0m`
+      ? `${Math.floor(s / MINUTE)}\u00a0min`
       : s < 2 * DAY
         ? `${Math.floor(s / HOUR)}\u00a0h`
         : `${Math.floor(s / DAY)}\u00a0d`;
 }
 
 /**
- * An age in up to two units: "1 h 25 m".
+ * An age in up to two units: "1 h 25 min".
  *
  * @param {number} seconds
  */
