@@ -59,7 +59,8 @@ class DemoIT extends InLab {
     AnswerFields data = demo.doc("data");
     assertThat(data.number("messages_home")).isPositive().isEqualTo(data.number("messages"));
     assertThat(data.number("pictures_home")).isPositive().isEqualTo(data.number("pictures"));
-    assertThat(result.err()).containsSubsequence("rest waits on demo-c", "The backlog is home");
+    assertThat(result.err().replaceAll("\\s+", " "))
+        .containsSubsequence("rest waits on demo-c", "The backlog is home");
     assertThat(result.err()).contains("mosquitto_sub -h 127.0.0.1 -p").contains("Converged");
     assertThat(result.err()).contains("Watch it in a browser: http://127.0.0.1:");
     assertThat(page)
