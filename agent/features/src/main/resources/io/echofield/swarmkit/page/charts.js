@@ -1,9 +1,10 @@
 // The readings of one machine: a strip for each service, and a chart for each disk and other value.
 import { html } from './html.js';
+import { largeChart } from './large-chart.js';
 import { unbroken } from './names.js';
 import { STATES, addressOf, signed } from './parts.js';
 import { isUpOrDown, label, scaled, valued } from './readings.js';
-import { GAP_MILLIS } from './past.js';
+import { GAP_MILLIS, isKept } from './past.js';
 import { strip } from './strip.js';
 import { sentence } from './text.js';
 import { clock } from './time.js';
@@ -16,6 +17,7 @@ const TICKS_MAX = 4;
 const MAIN = ['cpu_pct', 'load1', 'mem_pct', 'swap_pct', 'disk_free_pct', 'temp_c', 'battery_pct'];
 
 const diskOf = (name) => !name.endsWith('_inodes_free_pct') && /^(.+)_free_pct$/.exec(name)?.[1];
+const rest = (percent) => (percent === undefined ? undefined : 100 - percent);
 const rank = ({ state }) => STATES.indexOf(STATES.includes(state) ? state : 'ok');
 const place = ({ name }) => (MAIN.indexOf(diskOf(name) ? 'disk_free_pct' : name) + 1 || MAIN.length + 1);
 
@@ -23,18 +25,25 @@ const place = ({ name }) => (MAIN.indexOf(diskOf(name) ? 'disk_free_pct' : name)
  * Returns the readings to show, the worst first. Those of a disk become one: the part in use, under
  * the name of the free part, which all nodes report and keep.
  *
- * @param {any[]} all rows of health.show
+ * @param {any[]} reported rows of health.show
+ * @param {any[]} scales those of health.history, which also has the sensors without a value
  */
-export function shownReadings(all) {
+export function shownReadings(reported, scales) {
+  // A sensor that only says whether it is up never has a number.
+  const speaks = (sensor) => reported.some(({ name, value }) => name === sensor || (name === sensor + '_up' && value > 0));
+  const silent = scales
+    .filter(({ sensor, reading }) => sensor && !speaks(reading))
+    .map(({ reading, unit }) => ({ name: reading, unit, state: 'silent' }));
+  const all = [...reported, ...silent];
   const byName = new Map(all.map((reading) => [reading.name, reading]));
-  const rest = (limit) => (limit === undefined ? undefined : 100 - limit);
   const parts = new Set(['links', 'links_up', 'pause']);
   const readings = all.map((reading) => {
     const disk = diskOf(reading.name);
+    const limits = scales.find((scale) => scale.reading === reading.name)?.limits ?? [];
     if (reading.name === 'load1') {
-      return { ...reading, degraded: undefined, critical: undefined }; // its limits are for each CPU
+      return { ...reading, limits, degraded: undefined, critical: undefined }; // its limits are for each CPU
     } else if (!disk) {
-      return reading;
+      return { ...reading, limits };
     }
     ['pct', 'free_mb', 'up', 'inodes_free_pct'].forEach((end) => parts.add(`${disk}_${end}`));
     const free = byName.get(disk + '_free_mb');
@@ -44,6 +53,7 @@ export function shownReadings(all) {
       value: rest(reading.value),
       degraded: rest(reading.degraded),
       critical: rest(reading.critical),
+      limits: limits.map((limit) => ({ ...limit, side: limit.side === 'below' ? 'above' : 'below', value: rest(limit.value) })),
       note: free && `${free.value < 10000 ? valued('_mb', free.value) : valued('_gb', Math.round(free.value / 1000))} free`,
     };
   });
@@ -54,7 +64,7 @@ export function shownReadings(all) {
 
 /** The past of a reading as {@link shownReadings} has it. */
 export const shownPoints = (name, points) =>
-  diskOf(name) ? points.map((point) => ({ ...point, mean: 100 - point.mean })) : points;
+  diskOf(name) ? points.map((point) => ({ ...point, low: rest(point.high), mean: rest(point.mean), high: rest(point.low) })) : points;
 
 /** Each point lasts until the next, unless the node stopped, or a long time passed without a reading. */
 function periods(points) {
@@ -103,7 +113,7 @@ function chart(reading, points, time) {
   }
   const lines = runs.filter((run) => run.length > 0);
   const areas = lines.map((run) => `M${run[0][0]} 100L${run.join('L')}V100Z`);
-  const limits = [reading.degraded, reading.critical].filter((limit) => limit > low && limit < high);
+  const limits = reading.limits.map(({ value }) => value).filter((limit) => limit > low && limit < high);
   return html`<div class="plot">
     <span class="scale" aria-hidden="true"><span>${valued(reading.name, high, reading.unit)}</span><span>${valued(reading.name, low, reading.unit)}</span></span>
     <svg class="day" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
@@ -116,7 +126,7 @@ function chart(reading, points, time) {
 }
 
 function gauge(reading) {
-  const scale = scaled(reading);
+  const scale = reading.value !== undefined && scaled(reading);
   return (
     scale &&
     html`<span class="gauge" style="--v:${scale.value.toFixed(1)}"
@@ -126,30 +136,34 @@ function gauge(reading) {
 }
 
 function valueOf({ name, value, state, unit }, isOld) {
+  if (value === undefined) {
+    return 'no value';
+  }
   const warns = isUpOrDown(name) && value > 0 && state !== 'ok';
   const text = warns ? 'warning' : valued(name, name.endsWith('_pct') ? Math.round(value) : value, unit);
   return isOld ? `was ${text}` : text;
 }
 
-function card(reading, { past, time, node, isOld, chosen }) {
+/** A link that opens the large chart of a reading, or closes it. */
+function toggle({ name }, content, { node, chosen }) {
+  const isOpen = chosen?.reading.name === name;
+  const address = `${addressOf(node)}${isOpen ? '' : '?reading=' + encodeURIComponent(name)}`;
+  return isKept(name) ? html`<a href="${address}" aria-expanded="${String(isOpen)}">${content}</a>` : content;
+}
+
+function card(reading, about) {
+  const { past, time, isOld, chosen } = about;
   const points = past.get(reading.name);
-  const isOpen = Boolean(points) && chosen === reading.name;
-  const address = `${addressOf(node)}${isOpen ? '' : '?reading=' + encodeURIComponent(reading.name)}`;
+  const isOpen = chosen?.reading.name === reading.name;
   const state = isOld ? 'silent' : reading.state;
   const name = signed(state, reading.title || label(reading.name, reading.unit));
   return html`<li class="card ${state} ${isOpen && 'large'}" data-key="${reading.name}">
     <p>
-      ${points ? html`<a href="${address}" aria-expanded="${String(isOpen)}">${name}</a>` : name}
+      ${toggle(reading, name, about)}
       <small>${reading.note}</small> <b>${valueOf(reading, isOld)}</b>
     </p>
     ${reading.reason && html`<p class="small">${unbroken(sentence(reading.reason))}</p>`}
-    ${
-      isOpen
-        ? html`<div class="chart" data-own data-key="chart"></div>`
-        : points
-          ? chart(reading, points, time)
-          : gauge(reading)
-    }
+    ${isOpen ? largeChart(chosen) : points ? chart(reading, points, time) : gauge(reading)}
   </li>`;
 }
 
@@ -178,7 +192,7 @@ function service(reading, { past, time, isOld, stops }) {
 
 /**
  * @param {any[]} readings those of {@link shownReadings}
- * @param {{past: Map<string, any[]>, node: any, isOld: boolean, stops: any[], chosen?: string}} about
+ * @param {{past: Map<string, any[]>, node: any, isOld: boolean, stops: any[], chosen?: import('./large-chart.js').Chart}} about
  */
 export function readingCards(readings, about) {
   const times = [...about.past.values()].flatMap(periods);
@@ -191,7 +205,8 @@ export function readingCards(readings, about) {
   const services = readings.filter(({ name }) => isUpOrDown(name));
   const values = readings.filter(({ name }) => !isUpOrDown(name));
   const isNamed = ({ name }) => Object.hasOwn(about.node.named ?? {}, name);
-  const hasCard = (each) => hasPast(each) || isNamed(each) || each.state !== 'ok' || place(each) <= MAIN.length;
+  const isChosen = ({ name }) => about.chosen?.reading.name === name;
+  const hasCard = (each) => hasPast(each) || isNamed(each) || isChosen(each) || each.state !== 'ok' || place(each) <= MAIN.length;
   const others = values.filter((each) => !hasCard(each));
   return html`<ul class="readings">
       ${
@@ -208,7 +223,7 @@ export function readingCards(readings, about) {
       html`<details data-key="others">
         <summary>Other readings</summary>
         <dl class="parameters">
-          ${others.map((each) => html`<div><dt>${each.name}</dt><dd>${valueOf(each, about.isOld)}</dd></div>`)}
+          ${others.map((each) => html`<div><dt>${toggle(each, each.name, about)}</dt><dd>${valueOf(each, about.isOld)}</dd></div>`)}
         </dl>
       </details>`
     }`;

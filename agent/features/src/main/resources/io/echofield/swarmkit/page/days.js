@@ -46,7 +46,7 @@ export async function daysOf(node) {
   return kept.days;
 }
 
-const isComing = (days) => Boolean(days) && days.missing.some(({ code }) => code === 'asking');
+export const isComing = (days) => Boolean(days) && days.missing.some(({ code }) => code === 'asking');
 
 /**
  * A node that is killed loses its last readings, so its history dates the stop too early. If this
@@ -124,7 +124,7 @@ export function pastDays(days, today, events) {
         <ol class="log tight">${rest}</ol>
       </details>`
     }
-    ${days.missing.map((row, i) => missing(row, days.missing[i + 1], today))}
+    ${missingTimes(days.missing, today)}
   </div>`;
 }
 
@@ -138,6 +138,12 @@ function fault({ reading, state, value, why, seconds, lasting }) {
       ${unbroken(sentence(why || valued(reading, value)))}`,
   };
 }
+
+/**
+ * @param {any[]} rows `missing` of an answer of health.history
+ * @param {string} today
+ */
+export const missingTimes = (rows, today) => rows.map((row, i) => missing(row, rows[i + 1], today));
 
 /** The last of several times with the same reason says it. */
 function missing(row, next, today) {

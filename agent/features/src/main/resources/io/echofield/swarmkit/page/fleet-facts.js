@@ -61,9 +61,10 @@ export const stopsIn = ({ periods }) =>
     .filter(({ reading, from, to }) => !reading && from && to)
     .map(({ from, to }) => ({ from: Date.parse(from), to: Date.parse(to) }));
 
-const stops = kept(async () => stopsIn(await ask('health.history')), []);
+const history = kept(() => ask('health.history'), { periods: [] });
 
-export const ownStops = () => stops('', false);
+/** The answer of health.history about this node's last day. */
+export const ownDay = () => history('', false);
 
 /** @param {any} overview */
 export const waitingTasks = ({ nodes, tasks }) =>
@@ -75,7 +76,7 @@ export async function fleetFacts(overview) {
   const all = await Promise.all([
     waitingTasks(overview),
     events(JSON.stringify(counts), nodes.length > SHORT_MAX),
-    ownStops(),
+    ownDay().then(stopsIn),
   ]);
   return { waiting: all[0], events: all[1], stops: all[2] };
 }

@@ -5,8 +5,9 @@ import { dated, daysOf, pastDays, withMessage } from './days.js';
 import { askedMarkup, isErrand } from './asked.js';
 import { readingCards, shownPoints, shownReadings } from './charts.js';
 import { isGone, isPause, servicesDown } from './columns.js';
-import { ownStops, stopsIn } from './fleet-facts.js';
-import { drawChart, pastOf } from './past.js';
+import { ownDay, stopsIn } from './fleet-facts.js';
+import { chartOf, drawChart } from './large-chart.js';
+import { pastOf, withStops } from './past.js';
 import { html, webAddress } from './html.js';
 import { isOperator } from './login.js';
 import { unbroken, whole } from './names.js';
@@ -58,17 +59,21 @@ export async function load({ item, query }, overview) {
     node.key ? ask('schedule.list', { node: node.key }).catch(() => ({})) : {},
     (await overview).has_sources ? fileList().catch(() => ({})) : {},
   ]);
+  const history = (node.self ? await ownDay() : days) || { periods: [] };
   const readings = shownReadings(
     [...(health.readings || []), ...(health.details || [])].filter((reading) => !isOfSchedule(reading)),
+    history.scales || [],
   );
-  const stops = node.self ? await ownStops() : stopsIn(days || { periods: [] });
-  const [past, repaired] = await Promise.all([
-    pastOf(readings, node, days, query.reading, stops),
+  const stops = stopsIn(history);
+  const open = readings.find(({ name }) => name === query.reading);
+  const [past, chosen, repaired] = await Promise.all([
+    pastOf(readings, node, days, stops),
+    open && chartOf(open, node, query.span, (await overview).time, (points) => withStops(shownPoints(open.name, points), stops)),
     lastRepair(list.tasks, node),
   ]);
   const tasks = list.tasks.filter((task) => !isErrand(task)).slice(0, TASKS_MAX);
   const own = sources.filter((source) => source.node === node.node);
-  return { node, sources: own, health, readings, tasks, past, days, stops, repaired, schedules, chosen: query.reading };
+  return { node, sources: own, health, readings, tasks, past, days, stops, repaired, schedules, chosen };
 }
 
 /** @param {import('./app.js').Page} page */
@@ -255,7 +260,6 @@ const links = (overview) =>
 export function shown(element, { data }) {
   const place = element.querySelector('.chart');
   if (place) {
-    const unit = data.readings.find(({ name }) => name === data.chosen)?.unit;
-    drawChart(place, data.chosen, shownPoints(data.chosen, data.past.whole || data.past.get(data.chosen)), unit);
+    drawChart(place, data.chosen);
   }
 }
