@@ -90,10 +90,23 @@ final class PieceHistory {
             .findFirst();
   }
 
+  /** Whether an earlier branch had a piece with this number whose ID a full disk has kept out. */
+  boolean hasLeftOut(StreamPosition position, int present) {
+    return IntStream.range(0, present).anyMatch(branch -> hasLeftOut(pathOf(branch), position));
+  }
+
+  private boolean hasLeftOut(String path, StreamPosition position) {
+    try (FileTree.Handle file = tree.openToRead(path)) {
+      Bytes rest = file.read(offset(position), (int) Math.max(0, file.size() - offset(position)));
+      return rest.startsWith(NO_ID) && !rest.equals(Bytes.copyOf(new byte[rest.size()]));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   /** Durably sets the pieces of the present branch aside, before their numbers are used again. */
   void endBranch(int present) throws IOException {
     if (tree.stat(FILE).isPresent()) {
-
       tree.rename(FILE, pathOf(present));
     }
     for (int branch = 0; present == BRANCHES_MAX - 1 && branch <= present; branch++) {

@@ -60,7 +60,8 @@ final class Rewinder {
     // A piece that a full disk has kept out of the history may be of any earlier branch.
     // If the history has another piece in its place, the receiver lacks at least that one.
     long guess =
-        losses.branch() > 0 && position.getNumber() <= own
+        (losses.branch() > 0 && position.getNumber() <= own)
+                || history.hasLeftOut(position, losses.branch())
             ? 0
             : Math.min(own, position.getNumber() - (history.hasNumberOf(position) ? 1 : 0));
     StreamFork fork =

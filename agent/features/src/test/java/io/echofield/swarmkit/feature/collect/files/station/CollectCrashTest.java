@@ -156,6 +156,11 @@ class CollectCrashTest {
     eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(2_400_146);
   }
 
+  @Test
+  void aFormerDiskAtAPieceThatTheHistoryLacksHidesNoLoss() {
+    eachFileArrivesOrIsCountedAndNoneIsDeletedThatTheReceiverLacks(2_600_070);
+  }
+
   private void afterStep() {
     if (sim.base.session != baseSession) {
       beforeLastPiece.ifPresent(copies::onCrash);
