@@ -13,13 +13,23 @@ import java.util.stream.Stream;
  * @param details additional readings for local rules and operators; never rated, and published only
  *     if {@code health.readings} names them
  * @param reasons the cause of a reading in one line, by the reading's name: {@code no process}
+ * @param remembered the details whose values are from before the agent started
  */
 public record Findings(
-    List<Reading> readings, List<Reading> details, SortedMap<String, String> reasons) {
+    List<Reading> readings,
+    List<Reading> details,
+    SortedMap<String, String> reasons,
+    List<Reading> remembered) {
   public Findings {
     readings = List.copyOf(readings);
     details = List.copyOf(details);
     reasons = Collections.unmodifiableSortedMap(new TreeMap<>(reasons));
+    remembered = List.copyOf(remembered);
+  }
+
+  public Findings(
+      List<Reading> readings, List<Reading> details, SortedMap<String, String> reasons) {
+    this(readings, details, reasons, List.of());
   }
 
   public static Findings of(List<Reading> readings) {
@@ -30,7 +40,22 @@ public record Findings(
   public Findings and(Findings other) {
     SortedMap<String, String> why = new TreeMap<>(reasons);
     why.putAll(other.reasons);
-    return new Findings(concat(readings, other.readings), concat(details, other.details), why);
+    return new Findings(
+        concat(readings, other.readings),
+        concat(details, other.details),
+        why,
+        concat(remembered, other.remembered));
+  }
+
+  /** Returns these findings with all details {@link #remembered}. */
+  public Findings asRemembered() {
+    return new Findings(readings, details, reasons, details);
+  }
+
+  /** Returns these findings without the {@link #remembered} details. */
+  public Findings measured() {
+    return new Findings(
+        readings, details.stream().filter(one -> !remembered.contains(one)).toList(), reasons);
   }
 
   private static List<Reading> concat(List<Reading> one, List<Reading> other) {

@@ -24,7 +24,8 @@ public final class RecordedJobs implements Jobs {
 
   private Event recordIfHealthCycle(Event event) {
     if (event instanceof Event.CheckFinished checked) {
-      history.add(checked.now().wallMillis(), checked.now().monoMillis(), checked.findings());
+      history.add(
+          checked.now().wallMillis(), checked.now().monoMillis(), checked.findings().measured());
     }
     return event;
   }

@@ -42,10 +42,12 @@ final class SensorCheck implements DetailedCheck {
 
   @Override
   public synchronized Findings look(long deadlineNanos) {
+    boolean hasSpoken = states.apply(sensor.source()).hasSpoken();
     SensorState.Status status = update();
     if (status.milli().isPresent() && !downFile.isDown()) {
+      Findings value = rate(status.milli().get());
       return NamedFindings.of(new Reading(name + "_up", 1_000, HealthState.OK), status.reason())
-          .and(rate(status.milli().get()));
+          .and(hasSpoken ? value : value.asRemembered());
     }
     if (downFile.isDown()) {
       return NamedFindings.of(new Reading(name + "_up", 0, HealthState.CRITICAL), status.reason());

@@ -99,6 +99,11 @@ public final class SensorState {
     }
   }
 
+  /** Whether the sensor has said anything about its field since the agent started. */
+  synchronized boolean hasSpoken() {
+    return lastMessage.isPresent();
+  }
+
   synchronized boolean isConnected() {
     return brokerError.isEmpty();
   }

@@ -202,6 +202,18 @@ class SensorCheckTest {
   }
 
   @Test
+  void aGoodValueFromBeforeARestartIsNoMeasurement() {
+    startWith(Optional.empty());
+    receive("50", false);
+    assertThat(check.look(0).measured().details()).hasSize(1);
+    startWith(Optional.empty());
+    assertThat(results()).contains("tank 50 ok");
+    assertThat(check.look(0).measured().details()).isEmpty();
+    receive("50", true);
+    assertThat(check.look(0).measured().details()).hasSize(1);
+  }
+
+  @Test
   void otherFieldsAreAFaultOnlyUntilTheFieldWasSeenAlsoAcrossRestarts() {
     String other = "{\"a\":{\"energy\":3}}";
     startWithField();
