@@ -59,7 +59,7 @@ public final class SourceRegistry {
   /** How a carried report compares with the recorded one. */
   enum Recency {
     LATEST,
-    /** It is older, but recorded, because it may await a receipt. */
+    /** It seems older, but is recorded, because only a clock says so. */
     OUTDATED,
     IGNORED
   }
@@ -207,8 +207,7 @@ public final class SourceRegistry {
     KnownSource before = get(key);
     ReportOrder newest = before.getCarried().getOrder();
     boolean outdated = isOutdated(key, parcel, note.getReport());
-    boolean precedes = ReportOrders.precedes(report.getOrder(), newest);
-    if (precedes && !report.getAwaitsReceipt()) {
+    if (ReportOrders.precedes(report.getOrder(), newest)) {
       return Recency.IGNORED;
     } else if (outdated) {
       report.getSummaryBuilder().addAllLosses(before.getSummary().getLossesList());
@@ -242,8 +241,7 @@ public final class SourceRegistry {
                 CarriedContact.newBuilder()
                     .setStation(ProtoBytes.proto(parcel.origin().bytes()))
                     .setSerial(note.getSerial())
-                    .setOrder(
-                        precedes || (outdated && !report.hasOrder()) ? newest : report.getOrder())
+                    .setOrder(outdated && !report.hasOrder() ? newest : report.getOrder())
                     .setAwaitsReceipt(report.getAwaitsReceipt())
                     .setCounted(report.getConfirmed().getNumber()))
             .build());

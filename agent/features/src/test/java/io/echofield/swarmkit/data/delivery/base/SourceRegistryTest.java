@@ -303,7 +303,7 @@ class SourceRegistryTest {
   @Test
   void aLateReportDoesNotMakeALostFileWaitAgain() {
     KnownSource latest = carry(lost(1).setOrder(order(0, 7, 8)), 20);
-    SourceReport.Builder late = lost(0).setOrder(order(5, 7));
+    SourceReport.Builder late = lost(0).setOrder(order(5, 7)).setAwaitsReceipt(true);
     late.getSummaryBuilder().setWaitingFiles(1);
     CollectNote note = CollectNote.newBuilder().setSerial(20).setReport(late).build();
 

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.feature.collect.files.PieceFailures;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.wire.collect.FileLoss;
+import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
 import java.io.IOException;
@@ -46,6 +47,19 @@ class CarriedLossesTest {
     sim.drive(van, station, sim.base, station);
 
     assertThat(station.sender.summary().getLossesList()).isEmpty();
+  }
+
+  @Test
+  void aVanThatIsOvertakenLeavesTheNewerRow() throws IOException {
+    station.write("early", sim.randomBytes(100));
+    sim.drive(van, station);
+    station.write("later", sim.randomBytes(100));
+    sim.drive(sim.vans.get(1), station, sim.base);
+    List<KnownSource> newer = sim.base.receivedSources();
+
+    sim.drive(van, sim.base);
+
+    assertThat(sim.base.receivedSources()).isEqualTo(newer);
   }
 
   private void reinstallStationWithOneOfTwoFiles() throws IOException {
