@@ -142,7 +142,7 @@ final class MissingFiles {
         TrackedFile.UNKNOWN
             .withSighting(Sighting.of(stat, 0, 0))
             .with(Mark.COMPRESSED, NameConventions.isCompressed(path));
-    renames.find(path, file).ifPresent(this::addUnlessMissing);
+    find(path, file).ifPresent(this::addUnlessMissing);
   }
 
   private void addUnlessMissing(RenameDetector.Sought sought) {
@@ -163,7 +163,7 @@ final class MissingFiles {
    * name.
    */
   TrackedFile recognise(String path, TrackedFile file) {
-    Optional<RenameDetector.Sought> found = renames.find(path, file);
+    Optional<RenameDetector.Sought> found = find(path, file);
     if (found.isEmpty()) {
       return file;
     }
@@ -184,6 +184,10 @@ final class MissingFiles {
     offered.onRenamed(sought.key(), FileIndex.Key.of(path), earlier);
     // A crash within an earlier rename may have left a second record.
     return recognise(path, renamed);
+  }
+
+  private Optional<RenameDetector.Sought> find(String path, TrackedFile file) {
+    return renames.find(path, file, other -> index.get(FileIndex.Key.of(other)).seen());
   }
 
   private void syncRename() {

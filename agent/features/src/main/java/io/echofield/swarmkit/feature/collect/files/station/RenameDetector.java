@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -113,8 +114,10 @@ final class RenameDetector {
   /**
    * Returns the file that has become the one at a path. A file that has been there for long needs
    * the same inode.
+   *
+   * @param recorded how the file at a path was last seen
    */
-  Optional<Sought> find(String path, TrackedFile file) {
+  Optional<Sought> find(String path, TrackedFile file, Function<String, Sighting> recorded) {
     if (soughtByKey.isEmpty()) {
       return Optional.empty();
     }
@@ -127,9 +130,15 @@ final class RenameDetector {
     if (found.isPresent() || !file.is(Mark.COMPRESSED)) {
       return found;
     }
-    return Optional.ofNullable(
-            soughtByKey.get(FileIndex.Key.of(NameConventions.uncompressed(path))))
-        .or(() -> first(ClueKind.TIME, seen, sought -> mayBeCompressed(sought.file().seen(), seen)))
+    String original = NameConventions.uncompressed(path);
+    found = Optional.ofNullable(soughtByKey.get(FileIndex.Key.of(original)));
+    Sighting remaining = recorded.apply(original);
+    // Its own original is deleted next. Another file of that second has its own copy, or is lost.
+    if (found.isPresent()
+        || (remaining.hasDisk() && remaining.modifiedSeconds() == seen.modifiedSeconds())) {
+      return found;
+    }
+    return first(ClueKind.TIME, seen, sought -> mayBeCompressed(sought.file().seen(), seen))
         .or(
             () ->
                 first(

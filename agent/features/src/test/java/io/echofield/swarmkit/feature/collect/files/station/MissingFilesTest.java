@@ -191,6 +191,24 @@ class MissingFilesTest extends SourceStory {
   }
 
   @Test
+  void filesOfOneSecondThatAreCompressedInTurnAreNoLoss() {
+    sim.linkUp = false;
+    for (int i = 1; i <= 6; i++) {
+      sim.folder.put(i + ".csv", sim.randomBytes(1_000), 1_000_000_000L + i * 10_000_000L);
+      sim.announce(i + ".csv");
+    }
+    sim.run(60);
+    for (int i = 1; i <= 6; i++) {
+      sim.folder.put(i + ".csv.gz", sim.randomBytes(100), 1_000_000_000L + i * 10_000_000L);
+      sim.announce(i + ".csv.gz");
+      sim.remove(i + ".csv");
+    }
+    reconnect();
+
+    assertThat(losses()).isEmpty();
+  }
+
+  @Test
   void rotationLosesALogOnlyIfItWasNeverDelivered() {
     take("log.2", "log.1", "log");
     sim.run(60);
