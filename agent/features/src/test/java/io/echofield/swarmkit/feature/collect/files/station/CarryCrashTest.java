@@ -223,6 +223,11 @@ class CarryCrashTest {
     allDataArrivesOnceAndAllCarriersEndEmpty(2_110_281);
   }
 
+  @Test
+  void anEmptyFileThatBothEndsMissIsLostOnce() throws IOException {
+    allDataArrivesOnceAndAllCarriersEndEmpty(2_800_415);
+  }
+
   private void addJourneyEvents() {
     events.add(3, "a carrier fetches a report", () -> fetchReport(carrier(), station()));
     events.add(4, "disks and quota recover", this::heal);
