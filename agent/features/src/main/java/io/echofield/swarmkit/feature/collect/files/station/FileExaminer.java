@@ -35,6 +35,7 @@ final class FileExaminer {
   private final FileTree folder;
   private final SourceDisks disks;
   private final MissingFiles missing;
+  private final LossRecord losses;
   private final OfferedFiles offered;
   private final Consumer<String> onNewFile;
   private final LongSupplier clock;
@@ -45,6 +46,7 @@ final class FileExaminer {
     this.folder = files.folder();
     this.disks = files.disks();
     this.missing = files.missing();
+    this.losses = files.losses();
     this.offered = files.offered();
     this.onNewFile = onNewFile;
     this.clock = files.clock();
@@ -76,6 +78,7 @@ final class FileExaminer {
     }
     if (known.equals(TrackedFile.UNKNOWN)) {
       onNewFile.accept(path);
+      losses.onNewFile(FileIndex.Key.of(path), file);
       return withNewContent(file);
     } else if (!seen.endsLike(before) || !(hasSameAttributes || seen.looksLike(before))) {
       return afterWrite(path, known, withOfferedHash(path, known, file));

@@ -128,6 +128,25 @@ final class LossRecord {
     } else if (hasOwnSighting && !hasReceipt) {
       state.addHashesAtStart(gone.sightingHash(key));
     }
+    if (hasOwnSighting && gone.packedHash().isEmpty() && !precedesRestore) {
+      state.addUnlistedHashes(gone.sightingHash(key));
+    }
+  }
+
+  /** Names a deleted file that was put back to the receiver, which finds it when it arrives. */
+  void onNewFile(FileIndex.Key key, TrackedFile file) {
+    if (state.getUnlistedHashesCount() == 0) {
+      return;
+    }
+    List<Long> unlisted = new ArrayList<>(state.getUnlistedHashesList());
+    Long hash = file.sightingHash(key);
+    if (unlisted.remove(hash)) {
+      state.clearUnlistedHashes().addAllUnlistedHashes(unlisted);
+      List<Long> atStart = new ArrayList<>(state.getHashesAtStartList());
+      atStart.remove(hash);
+      state.clearHashesAtStart().addAllHashesAtStart(atStart).addLostHashes(hash);
+      save();
+    }
   }
 
   private static long tag(FileIndex.Key key, TrackedFile file) {
@@ -153,6 +172,9 @@ final class LossRecord {
           .setEstimated(true)
           .setDoubtful(state.getMissingAtStart().getFiles());
     }
+    List<Long> unlisted = new ArrayList<>(state.getUnlistedHashesList());
+    state.getHashesAtStartList().forEach(unlisted::remove);
+    state.clearUnlistedHashes().addAllUnlistedHashes(unlisted);
     state.addAllLostHashes(state.getHashesAtStartList()).clearHashesAtStart();
     state.setRestoredClock(nowMillis);
     save();
@@ -371,7 +393,10 @@ final class LossRecord {
     state.clearDelivered().addAllDelivered(ranges.all());
     List<Long> lost = FileLosses.listedHashes(state.getLostHashesList());
     List<Long> atStart = FileLosses.listedHashes(state.getHashesAtStartList());
+    List<Long> unlisted = FileLosses.listedHashes(state.getUnlistedHashesList());
     state
+        .clearUnlistedHashes()
+        .addAllUnlistedHashes(unlisted)
         .clearLostHashes()
         .addAllLostHashes(lost)
         .clearHashesAtStart()

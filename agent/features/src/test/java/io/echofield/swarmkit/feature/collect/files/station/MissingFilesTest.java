@@ -208,6 +208,23 @@ class MissingFilesTest extends SourceStory {
     assertThat(losses()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void waitingFilesThatArePutBackAreNoLossOnceTheyArrive(int absences) {
+    letWait("day/a", "day/b", "deleted");
+    sim.remove("deleted");
+    for (int i = 0; i < absences; i++) {
+      sim.folder.move("day", ".day");
+      sim.run(180);
+      assertThat(losses()).containsExactly("DELETED " + (3 + 2 * i) + " 1..3");
+      sim.folder.move(".day", "day");
+      sim.run(180);
+    }
+    reconnect();
+
+    assertThat(lossesOnBase()).containsExactly("DELETED 1 1..3");
+  }
+
   @Test
   void rotationLosesALogOnlyIfItWasNeverDelivered() {
     take("log.2", "log.1", "log");
