@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -112,8 +111,7 @@ final class DemoStation implements AutoCloseable {
             TANK_HEIGHT_CM, TANK_HEIGHT_CM - level, level);
     Path file = cameraFolder.resolve(Texts.format("tank-%04d.svg", pictures.get() + 1));
     try {
-      Path draft = Files.writeString(cameraFolder.resolve("next.tmp"), picture);
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+      Files.writeString(file, picture);
       pictures.incrementAndGet();
     } catch (IOException e) {
       // The disk is full. The picture is not counted, and the camera tries again.
