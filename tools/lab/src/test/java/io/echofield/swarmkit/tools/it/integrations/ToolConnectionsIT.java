@@ -81,11 +81,11 @@ class ToolConnectionsIT extends InLab {
   }
 
   @Test
-  void theLogSaysWhyAConnectionIsClosed() throws Exception {
+  void theLogSaysWhyAMessageOrAConnectionIsRefused() throws Exception {
     publish("-P", password, "-t", "pumps/1");
-    awaitLogged("account=\"bridge\" from=127.0.0.1", "pumps/1");
+    awaitLogged("message=dropped account=\"bridge\" topic=\"pumps/1\"", "may not write");
     publish("-P", password, "-t", "sensors/" + "x".repeat(200));
-    awaitLogged("account=\"bridge\"", "topic length");
+    awaitLogged("account=\"bridge\"", "the topic is too long");
     publish("-P", "mistyped", "-t", "sensors/1");
     awaitLogged("from=127.0.0.1", "password is wrong");
     lab.runProgram(List.of("mosquitto_pub", "-h", "127.0.0.1", "-p", "" + port, "-t", "x", "-n"));

@@ -185,11 +185,12 @@ abstract class WithEarlierRelease extends InLab {
   final Map<String, String> applyMasked(MaskedKeys keys, String text) throws Exception {
     Path sources = Files.createDirectory(folder.resolve("sources"));
     String yaml = text.replace("SOURCES", sources.toString());
+    boolean collects = release.equals(PreviousReleaseIT.RELEASE);
+    String collected = "collected: {folder: '%s'}".formatted(folder.resolve("collected"));
     Path config =
         Files.writeString(
             folder.resolve("base.yaml"),
-            "accept: {files: ['%s']}\ncollected: {folder: '%s'}"
-                .formatted(sources, folder.resolve("collected")));
+            "accept: {files: ['%s']}\n".formatted(sources) + (collects ? collected : ""));
     Lab.Node base = start(then, "base", " --config " + config);
     base.ask("swarm.create", Map.of("title", "Sea", "no_broker", true));
     assertThat(base.calls().call("config.share", Map.of("text", yaml)).rows("faults")).isNotEmpty();

@@ -154,7 +154,8 @@ class FullDiskIT {
     Files.setPosixFilePermissions(data.getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
     script(
         Files.createDirectory(data.resolve("actions.d")).resolve("make-room"),
-        "rm " + data.resolveSibling("filler"));
+        // Btrfs frees the space with its next commit, which may be 30 s away.
+        "rm " + data.resolveSibling("filler") + " && sync -f " + data);
     Path config =
         Files.writeString(
             folder.resolve("small.yaml"),
