@@ -68,6 +68,8 @@ class EncryptionIT extends InLab {
         .contains("visible")
         .doesNotContain("swarm/health/");
     useEverything(base, van);
+    // Unasked, the base may take seconds to write to the drive.
+    run("sync inbox --wait -n base");
     run("sync export drive/old.bundle -n base");
 
     // A machine that joins after a change of keys reads the earlier file; a removed one no later
