@@ -130,7 +130,10 @@ class SourceRegistryTest {
     carry(lost(2).setOrder(order(2, 7)), future);
     for (int number : List.of(0, 1)) {
       SourceReport.Builder late = lost(1).setOrder(order(number, 7)).setAwaitsReceipt(true);
-      assertThat(carry(late, future).getSummary().getLosses(0).getFiles()).isEqualTo(2);
+      CollectNote note = CollectNote.newBuilder().setReport(late).build();
+      assertThat(registry.recordCarriedReport(KEY, loadedAt(future), note))
+          .isEqualTo(Recency.IGNORED);
+      assertThat(registry.get(KEY).getSummary().getLosses(0).getFiles()).isEqualTo(2);
     }
   }
 
