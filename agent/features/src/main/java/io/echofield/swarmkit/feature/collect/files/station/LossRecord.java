@@ -119,10 +119,11 @@ final class LossRecord {
       state.setMissingAtStart(FileLosses.sum(state.getMissingAtStart(), one.build()));
     }
     // Without a clock, a file that was edited in place has the sighting of its delivered version.
-    boolean hasOwnSighting = gone.delivered().size() != gone.seen().size();
+    boolean isEmpty = gone.seen().size() == 0;
+    boolean hasOwnSighting = !isEmpty && gone.delivered().size() != gone.seen().size();
     if (gone.packedHash().isPresent()) {
       state.addLostHashes(gone.packedHash().get().longAt(0));
-    } else if (gone.seen().size() == 0 || (hasOwnSighting && precedesRestore)) {
+    } else if (isEmpty || (hasOwnSighting && precedesRestore)) {
       // No hash of its content identifies an empty file, which may have been in a piece too.
       state.addLostHashes(gone.sightingHash(key));
     } else if (hasOwnSighting && !hasReceipt) {
