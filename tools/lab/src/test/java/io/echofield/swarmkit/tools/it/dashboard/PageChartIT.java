@@ -46,7 +46,7 @@ class PageChartIT {
       fleet.join("hut", "");
       Path config = fleet.file("hut", "config.yaml");
       String tank =
-          "{topic: tank, unit: cm, critical: below 10, broker: 'mqtt://127.0.0.1:%d'}"
+          "{topic: tank, unit: cm, critical: below 10, broker: 'mqtt://127.0.0.1:%s'}"
               .formatted(FreePort.find());
       Files.writeString(
           config,
