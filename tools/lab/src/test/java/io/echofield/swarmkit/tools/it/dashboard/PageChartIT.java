@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it.dashboard;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
@@ -62,7 +62,7 @@ class PageChartIT {
       browser.show("node/hut?reading=tank");
       browser.awaitText(".large", "No value is known for the last day.");
       browser.click(".spans a[href$=month]");
-      await("the chart").until(() -> browser.count(".chart canvas") == 1);
+      await("the chart", OrderedFleet.TIMEOUT).until(() -> browser.count(".chart canvas") == 1);
       assertThat(facts(browser)).contains("Lowest 4 cm", "Highest 80 cm", "critical below 10 cm");
       assertThat(browser.run(BREAKS)).isEqualTo(List.of(15L, 2L));
       inspect(browser, "month", 390);
@@ -80,7 +80,8 @@ class PageChartIT {
 
       browser.look(1_440, "dark");
       browser.show("node/hut?reading=tank&span=year");
-      await("the year").until(() -> facts(browser).contains("Highest 120 cm"));
+      await("the year", OrderedFleet.TIMEOUT)
+          .until(() -> facts(browser).contains("Highest 120 cm"));
       inspect(browser, "year", 1_440);
     }
   }
