@@ -44,10 +44,10 @@ final class LibraryPacker {
    * megabyte that this saves in the package costs 2.5 MB of disk; other jars cost more.
    */
   private static final String UNCOMPRESSED =
-      "{elsa,guava,guice,jackson-core,jmdns,kotlin-stdlib,logback,lz4-java,snakeyaml}-*";
+      "{elsa,guava,jackson-core,jmdns,kotlin-stdlib,logback,lz4-java,snakeyaml}-*";
 
-  /** Other large jars, which only lose the names of their local variables. */
-  private static final String COMPRESSED = "protobuf-java-*";
+  /** Other large jars, which only lose what {@link #parse} drops. */
+  private static final String COMPRESSED = "{guice,protobuf-java}-*";
 
   /** Jars compiled for Java 5. Java puts such classes into no second class archive. */
   private static final String OUTDATED = "{picocli,javax.inject}-*";
@@ -149,11 +149,22 @@ final class LibraryPacker {
     return writer.toByteArray();
   }
 
-  /** Drops the names of local variables, which only debuggers need. Line numbers stay. */
+  /**
+   * Drops what only debuggers and compilers read: the names of local variables, and annotations
+   * that a running program cannot see. Line numbers stay.
+   */
   private static ClassNode parse(byte[] bytes) {
     ClassNode type = new ClassNode();
     new ClassReader(bytes).accept(type, 0);
-    type.methods.forEach(method -> method.localVariables = null);
+    type.sourceDebug = null;
+    type.invisibleAnnotations = null;
+    type.fields.forEach(field -> field.invisibleAnnotations = null);
+    for (MethodNode method : type.methods) {
+      method.localVariables = null;
+      method.visibleLocalVariableAnnotations = null;
+      method.invisibleAnnotations = null;
+      method.invisibleParameterAnnotations = null;
+    }
     return type;
   }
 
