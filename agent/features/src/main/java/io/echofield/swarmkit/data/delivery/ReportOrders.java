@@ -18,6 +18,11 @@ public final class ReportOrders {
         .build();
   }
 
+  /** Returns an order after all reports of these runs, and before those of the next one. */
+  public static ReportOrder after(List<Long> runs) {
+    return ReportOrder.newBuilder().addAllRuns(runs).setNumber(Long.MAX_VALUE).build();
+  }
+
   /** Whether two reports are of different pasts, as after a restore of their source. */
   public static boolean diverge(ReportOrder one, ReportOrder other) {
     return one.getRunsCount() > 0

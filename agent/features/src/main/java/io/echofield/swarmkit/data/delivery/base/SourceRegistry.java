@@ -111,6 +111,10 @@ public final class SourceRegistry {
             .clearLacking()
             .setSummary(ReportedSummaries.sanitised(report.getSummary()))
             .setReported(wallClock.getAsLong());
+    ReportOrder order = report.hasOrder() ? report.getOrder() : report.getLinkOrder();
+    if (order.getRunsCount() > 0 && !ReportOrders.precedes(order, known.getOrder())) {
+      known.setOrder(order);
+    }
     followLosses(known, get(key), report, isFresh);
     put((known.getHold() == CollectHold.OUT_OF_STEP ? known.clearHold() : known).build());
     return true;
@@ -181,7 +185,7 @@ public final class SourceRegistry {
    * the clocks decide, which may be wrong.
    */
   private boolean isOutdated(SourceKey key, Parcel parcel, SourceReport report) {
-    ReportOrder recorded = get(key).getCarried().getOrder();
+    ReportOrder recorded = get(key).getOrder();
     return ReportOrders.precedes(report.getOrder(), recorded)
         || (!ReportOrders.precedes(recorded, report.getOrder())
             && hasPlausibleTime(parcel)
@@ -205,7 +209,7 @@ public final class SourceRegistry {
   synchronized Recency recordCarriedReport(SourceKey key, Parcel parcel, CollectNote note) {
     SourceReport.Builder report = note.getReport().toBuilder();
     KnownSource before = get(key);
-    ReportOrder newest = before.getCarried().getOrder();
+    ReportOrder newest = before.getOrder();
     boolean outdated = isOutdated(key, parcel, note.getReport());
     if (ReportOrders.precedes(report.getOrder(), newest)) {
       return Recency.IGNORED;
@@ -235,13 +239,15 @@ public final class SourceRegistry {
     if (ReportOrders.diverge(newest, report.getOrder())) {
       known.setForgetful(true);
     }
+    if (!outdated && !report.hasOrder()) {
+      known.clearOrder(); // The station has gone back to 0.3.0.
+    }
     put(
         known
             .setCarried(
                 CarriedContact.newBuilder()
                     .setStation(ProtoBytes.proto(parcel.origin().bytes()))
                     .setSerial(note.getSerial())
-                    .setOrder(outdated && !report.hasOrder() ? newest : report.getOrder())
                     .setAwaitsReceipt(report.getAwaitsReceipt())
                     .setCounted(report.getConfirmed().getNumber()))
             .build());

@@ -8,8 +8,10 @@ import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.ReportOrder;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
@@ -36,6 +38,7 @@ public final class SourceExchange<T> {
   private final PieceTransport transport;
   private final NoteSender notes;
   private final LongSupplier clock;
+  private final ReportCounter counter;
 
   private Optional<BaseContact> base = Optional.empty();
   private Optional<OpenReport> pending = Optional.empty();
@@ -44,6 +47,9 @@ public final class SourceExchange<T> {
   private boolean hasNews;
   private long lastSerial;
   private long reportedSerial;
+
+  /** The order that the base is known to have from a report over a link. */
+  private Optional<ReportOrder> answeredOrder = Optional.empty();
 
   /** Whether an earlier report may have reached the base after the latest one. */
   private boolean mayBeOvertaken;
@@ -58,6 +64,7 @@ public final class SourceExchange<T> {
 
     private final long startMillis = clock.getAsLong();
     private final Optional<T> offer;
+    private final Optional<ReportOrder> firstOrder = counter.forLink();
     private Runnable stopServing = () -> {};
 
     // Also written by the thread that serves the data.
@@ -85,11 +92,13 @@ public final class SourceExchange<T> {
       PieceTransport transport,
       NoteSender notes,
       LongSupplier clock,
+      ReportRuns runs,
       RandomGenerator random) {
     this.source = source;
     this.transport = transport;
     this.notes = notes;
     this.clock = clock;
+    this.counter = new ReportCounter(runs, random);
     this.lastSerial = random.nextLong() | 1;
     // The clock sums the time of all runs, so at 0 there has been none before.
     this.formerRunEndMillis = clock.getAsLong() == 0 ? OptionalLong.of(0) : OptionalLong.empty();
@@ -109,8 +118,14 @@ public final class SourceExchange<T> {
   public void setBase(Optional<BaseContact> contact) {
     if (!contact.equals(base)) {
       restart();
+      answeredOrder = Optional.empty();
     }
     base = contact;
+  }
+
+  /** Returns a report with its order among all others, also those over links. */
+  public SourceReport orderForCarrier(SourceReport report) throws IOException {
+    return report.toBuilder().setOrder(counter.forCarrier(report)).build();
   }
 
   /** Whether the base is reachable by a route that the source's data may use. */
@@ -169,6 +184,7 @@ public final class SourceExchange<T> {
     Optional<OpenReport> answered =
         pending.filter(open -> open.serial == serial && base.orElseThrow().author().equals(from));
     answered.ifPresent(open -> open.hold = source.kind().known(hold));
+    answered.ifPresent(open -> answeredOrder = open.firstOrder);
     mayBeOvertaken |= serial != reportedSerial;
     return answered.isPresent();
   }
@@ -204,12 +220,17 @@ public final class SourceExchange<T> {
     reportedSerial = open.serial;
     hasNews = false;
 
+    SourceReport.Builder ordered = report.toBuilder();
+    Optional<ReportOrder> order = counter.forLink();
+    if (!order.equals(answeredOrder)) {
+      order.ifPresent(ordered::setLinkOrder);
+    }
     notes.send(
         base.get().author(),
         CollectNote.newBuilder()
             .setSource(source.name())
             .setSerial(open.serial)
-            .setReport(report)
+            .setReport(ordered)
             .build());
     return repeatMillis(open);
   }

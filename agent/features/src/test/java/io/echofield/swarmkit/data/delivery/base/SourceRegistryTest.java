@@ -141,7 +141,7 @@ class SourceRegistryTest {
   void aLateReportFromBeforeAnUpgradeLeavesTheOrderOfTheOthers() {
     carry(lost(2).setOrder(order(2, 7)), 20);
 
-    assertThat(carry(lost(0), 10).getCarried().getOrder()).isEqualTo(order(2, 7));
+    assertThat(carry(lost(0), 10).getOrder()).isEqualTo(order(2, 7));
   }
 
   @Test

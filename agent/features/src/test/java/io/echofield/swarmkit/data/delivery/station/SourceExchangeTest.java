@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.delivery.ReportOrders;
 import io.echofield.swarmkit.data.delivery.SourceKind;
 import io.echofield.swarmkit.data.delivery.SourceOptions;
 import io.echofield.swarmkit.data.io.Manifest;
@@ -11,6 +12,7 @@ import io.echofield.swarmkit.data.transport.PacketRoute;
 import io.echofield.swarmkit.data.transport.PieceTransport;
 import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.ReportOrder;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,11 +23,12 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class SourceExchangeTest implements PieceTransport {
+class SourceExchangeTest implements PieceTransport, ReportRuns {
   private static final Author BASE = new Author(Bytes.ofHex("0000000000bb"));
 
   private final List<CollectNote> sent = new ArrayList<>();
   private final List<Manifest.Content> served = new ArrayList<>();
+  private List<Long> runs = List.of();
   private long now = 60_000; // The source has run before.
   private final SourceExchange<String> exchange =
       new SourceExchange<>(
@@ -33,6 +36,7 @@ class SourceExchangeTest implements PieceTransport {
           this,
           (to, note) -> sent.add(note),
           () -> now,
+          this,
           new SplittableRandom(1));
 
   private record Options(
@@ -128,6 +132,39 @@ class SourceExchangeTest implements PieceTransport {
 
     assertThat(exchange.mayOffer()).isFalse();
     assertThat(exchange.hold()).isEqualTo(CollectHold.METERED);
+  }
+
+  @Test
+  void aLinkPaysForTheOrderOnlyAfterACarrierAndUntilItsReceipt() throws IOException {
+    assertThat(lastReport().hasLinkOrder()).isFalse();
+
+    ReportOrder carried = exchange.orderForCarrier(SourceReport.getDefaultInstance()).getOrder();
+    exchange.restart();
+    pass(0);
+    ReportOrder linked = lastReport().getLinkOrder();
+    assertThat(ReportOrders.precedes(carried, linked)).isTrue();
+
+    assertThat(exchange.accept(BASE, sent.get(1).getSerial(), CollectHold.NOT_HELD)).isTrue();
+    exchange.restart();
+    pass(0);
+    assertThat(lastReport().hasLinkOrder()).isFalse();
+
+    ReportOrder again = exchange.orderForCarrier(SourceReport.getDefaultInstance()).getOrder();
+    assertThat(ReportOrders.precedes(linked, again)).isTrue();
+  }
+
+  private SourceReport lastReport() {
+    return sent.get(sent.size() - 1).getReport();
+  }
+
+  @Override
+  public List<Long> reportRuns() {
+    return runs;
+  }
+
+  @Override
+  public void saveReportRuns(List<Long> latest) {
+    runs = latest;
   }
 
   @Override

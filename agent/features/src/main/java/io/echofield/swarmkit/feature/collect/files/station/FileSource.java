@@ -21,7 +21,6 @@ import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceOffer;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
-import io.echofield.swarmkit.wire.collect.ReportOrder;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceReport;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
@@ -71,7 +70,6 @@ public final class FileSource implements Source, AutoCloseable {
   private List<Long> lostHashes = List.of();
 
   private boolean baseHasLostHashes;
-  private SourceReport lastCarried = SourceReport.getDefaultInstance();
 
   /** {@code folderForServing} returns a tree of the source's folder for use on another thread. */
   FileSource(
@@ -86,7 +84,7 @@ public final class FileSource implements Source, AutoCloseable {
     this.offers = stream.offers();
     this.receipts = stream.receipts();
     this.folderForServing = folderForServing;
-    this.exchange = new SourceExchange<>(source, transport, notes, stream::now, random);
+    this.exchange = new SourceExchange<>(source, transport, notes, stream::now, chain, random);
   }
 
   /**
@@ -273,14 +271,8 @@ public final class FileSource implements Source, AutoCloseable {
     if (folderFault.isEmpty() && draft.build().getSerializedSize() < REPORT_BYTES_FOR_ROOM_MAX) {
       stream.room().ifPresent(draft.getSummaryBuilder()::setRoom);
     }
-    SourceReport report = draft.build();
-    // An unchanged report stays the same parcel, so a drive is not written again.
-    ReportOrder order = chain.reportOrder(!report.equals(lastCarried));
-    lastCarried = report;
-    return CollectNote.newBuilder()
-        .setSerial(chain.serial())
-        .setReport(report.toBuilder().setOrder(order))
-        .build();
+    SourceReport report = exchange.orderForCarrier(draft.build());
+    return CollectNote.newBuilder().setSerial(chain.serial()).setReport(report).build();
   }
 
   @Override

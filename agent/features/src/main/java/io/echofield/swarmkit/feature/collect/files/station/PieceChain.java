@@ -2,8 +2,8 @@ package io.echofield.swarmkit.feature.collect.files.station;
 
 import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.data.delivery.ReportOrders;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.delivery.station.ReportRuns;
 import io.echofield.swarmkit.data.delivery.station.SourceClock;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
@@ -12,7 +12,6 @@ import io.echofield.swarmkit.wire.collect.CollectHold;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import io.echofield.swarmkit.wire.collect.PieceReceipt;
 import io.echofield.swarmkit.wire.collect.PlannedPiece;
-import io.echofield.swarmkit.wire.collect.ReportOrder;
 import io.echofield.swarmkit.wire.collect.SourceCheckpoint;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import io.echofield.swarmkit.wire.collect.StreamPosition;
@@ -28,7 +27,7 @@ import java.util.random.RandomGenerator;
  * a carrier, the chain runs ahead of its receipts. Those pieces are <i>fixed</i>: later ones build
  * on them, so the receiver moves past their failures and lists them.
  */
-final class PieceChain {
+final class PieceChain implements ReportRuns {
   private final CheckpointFile checkpoint;
   private final FixedPieces fixed;
   private final SourceClock clock;
@@ -42,7 +41,6 @@ final class PieceChain {
   private final Rewinder rewinder;
   private Optional<PlannedPiece> outstanding = Optional.empty();
   private boolean reusesContent;
-  private ReportOrder reportOrder = ReportOrder.getDefaultInstance();
 
   /** The last file that was too large for the receiver's room, and the receiver's reason. */
   private String tooLarge = "";
@@ -108,16 +106,14 @@ final class PieceChain {
     return checkpoint.get().getSerial();
   }
 
-  /** Returns the order of a report on a carrier, which may equal the one before it. */
-  ReportOrder reportOrder(boolean hasChanged) throws IOException {
-    if (reportOrder.getRunsCount() == 0) {
-      ReportOrder first = ReportOrders.begin(saved().getReportRunsList(), random.nextLong());
-      save(changed().clearReportRuns().addAllReportRuns(first.getRunsList()));
-      reportOrder = first;
-    } else if (hasChanged) {
-      reportOrder = reportOrder.toBuilder().setNumber(reportOrder.getNumber() + 1).build();
-    }
-    return reportOrder;
+  @Override
+  public List<Long> reportRuns() {
+    return saved().getReportRunsList();
+  }
+
+  @Override
+  public void saveReportRuns(List<Long> runs) throws IOException {
+    save(changed().clearReportRuns().addAllReportRuns(runs));
   }
 
   boolean isLastReceiver(Author receiver) {

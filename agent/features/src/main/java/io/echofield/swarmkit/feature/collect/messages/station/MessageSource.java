@@ -75,7 +75,7 @@ final class MessageSource implements Source, AutoCloseable {
     this.source = source;
     this.spool = spool;
     this.summaries = new SpoolSummaries(source, spool);
-    this.exchange = new SourceExchange<>(source, transport, notes, spool::now, random);
+    this.exchange = new SourceExchange<>(source, transport, notes, spool::now, spool, random);
   }
 
   /**
@@ -225,12 +225,12 @@ final class MessageSource implements Source, AutoCloseable {
   public CollectNote carriedReport(Author base) throws IOException {
     SourceSummary.Builder summary = summary().toBuilder();
     spool.secondsLeft().ifPresent(seconds -> summary.setRoom(Rooms.ofSpool(seconds)));
-    return CollectNote.newBuilder()
-        .setReport(
-            SourceReport.newBuilder()
-                .setSummary(summary)
-                .setAwaitsReceipt(spool.oldest() < spool.end()))
-        .build();
+    SourceReport report =
+        SourceReport.newBuilder()
+            .setSummary(summary)
+            .setAwaitsReceipt(spool.oldest() < spool.end())
+            .build();
+    return CollectNote.newBuilder().setReport(exchange.orderForCarrier(report)).build();
   }
 
   @Override

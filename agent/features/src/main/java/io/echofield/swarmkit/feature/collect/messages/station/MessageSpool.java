@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.data.clock.MachineClocks;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
+import io.echofield.swarmkit.data.delivery.station.ReportRuns;
 import io.echofield.swarmkit.data.delivery.station.SourceClock;
 import io.echofield.swarmkit.data.io.ByteRanges;
 import io.echofield.swarmkit.data.io.CheckedRecord;
@@ -36,7 +37,7 @@ import java.util.random.RandomGenerator;
  * <p>Messages may be sent before they are synced, so a power cut lets numbers be used again, as a
  * restore does. Each instance therefore writes a new stream.
  */
-final class MessageSpool implements Closeable {
+final class MessageSpool implements ReportRuns, Closeable {
 
   private static final String CHECKPOINT = "spool-state";
 
@@ -202,6 +203,17 @@ final class MessageSpool implements Closeable {
 
   SpoolCheckpoint state() {
     return state.build();
+  }
+
+  @Override
+  public List<Long> reportRuns() {
+    return List.copyOf(state.getReportRunsList());
+  }
+
+  @Override
+  public void saveReportRuns(List<Long> runs) throws IOException {
+    state.clearReportRuns().addAllReportRuns(runs);
+    save(true);
   }
 
   /** Estimates the size of the messages from this one on. */

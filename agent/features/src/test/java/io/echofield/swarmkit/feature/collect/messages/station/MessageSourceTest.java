@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.data.delivery.SourceFaults;
 import io.echofield.swarmkit.feature.collect.status.SourceProblems;
 import io.echofield.swarmkit.wire.collect.CollectHold;
+import io.echofield.swarmkit.wire.collect.KnownSource;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import java.io.IOException;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MessageSourceTest {
@@ -35,6 +37,32 @@ class MessageSourceTest {
     assertThat(world.published).hasSize(61);
     assertThat(world.longestDelayMillis).isLessThan(2_000);
     syncedStates.forEach(states -> assertThat(states.size()).isBetween(6, 7));
+  }
+
+  @ParameterizedTest(name = "by link: {0}, after a power cut: {1}")
+  @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+  void aForgottenDriveLeavesTheNewerRow(boolean byLink, boolean powerCut) {
+    MessageSimulation.Courier forgotten = world.new Courier();
+    forgotten.visitStation(0);
+    if (powerCut) {
+      world.station.stop(true);
+    }
+    world.linkUp = byLink;
+    world.brokerUp = false;
+    world.run(1_000);
+    world.produce(3, 20);
+    world.run(400_000);
+    if (!byLink) {
+      MessageSimulation.Courier next = world.new Courier();
+      next.visitStation(0);
+      next.visitBase(0);
+    }
+    KnownSource newer = world.known();
+    assertThat(newer.getSummary().getWaitingFiles()).isEqualTo(3);
+
+    forgotten.visitBase(0);
+
+    assertThat(world.known()).isEqualTo(newer);
   }
 
   @Test
