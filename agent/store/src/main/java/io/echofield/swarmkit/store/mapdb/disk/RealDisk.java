@@ -3,12 +3,14 @@ package io.echofield.swarmkit.store.mapdb.disk;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +21,7 @@ final class RealDisk implements Disk {
   static final Disk INSTANCE = new RealDisk();
 
   private static final long CHATTR_TIMEOUT_SECONDS = 5;
+  private static final Path FULL_DEVICE = Path.of("/dev/full");
 
   private RealDisk() {}
 
@@ -137,7 +140,8 @@ final class RealDisk implements Disk {
    * Returns the exception for a refused write. Java reports a full disk only by a translated
    * message, so this tries a change that needs no space: if the time stamp of a file or folder can
    * still be changed, the disk is full. A failed or read-only disk refuses that too (measured on
-   * ext4, xfs and btrfs).
+   * ext4, xfs and btrfs). Btrfs may be too full even for that, and then gives the same message as
+   * {@code /dev/full}.
    *
    * @param existingPath a file or folder on that disk which belongs to this user
    */
@@ -149,7 +153,17 @@ final class RealDisk implements Disk {
       Files.setLastModifiedTime(existingPath, FileTime.from(Instant.now()));
       return new NoSpaceException(e.getMessage(), e);
     } catch (IOException alsoRefused) {
-      return e;
+      return hasMessageOfFullDevice(e) ? new NoSpaceException(e.getMessage(), e) : e;
+    }
+  }
+
+  private static boolean hasMessageOfFullDevice(IOException e) {
+    try (OutputStream full = Files.newOutputStream(FULL_DEVICE, StandardOpenOption.WRITE)) {
+      full.write(0);
+      return false;
+    } catch (IOException refused) {
+      return refused.getClass() == IOException.class
+          && String.valueOf(e.getMessage()).contains(refused.getMessage());
     }
   }
 }
