@@ -74,6 +74,9 @@ class VisitReportIT {
       visit(base);
 
       assertThat(readings(base, station)).contains(LAST_CYCLE).doesNotContain(LATE);
+      assertThat(ok(base, "health.history", Map.of("node", "station")).rows("periods"))
+          .extracting(period -> period.get("reading"))
+          .contains(LATE.name());
     }
   }
 

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.RemediationHandler;
@@ -29,12 +30,18 @@ public interface ExecutionHook {
   }
 
   /**
-   * Returns what the feature adds to a health cycle that has just ended. The health history does
-   * not record it. Called on the driver thread, also when a carrier takes the health report.
+   * Returns what the feature adds to a health cycle that has just ended. Called on the driver
+   * thread, also when a carrier takes the health report.
    */
   default Optional<Findings> findings() {
     return Optional.empty();
   }
+
+  /**
+   * Takes note of a health cycle, with those {@link #findings} of features that are problems.
+   * Called on the driver thread.
+   */
+  default void onHealthCycle(Now now, Findings findings) {}
 
   /** Returns the runner of checks and actions to use in place of {@code jobs}. */
   default Jobs jobs(Jobs jobs) {

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -33,11 +34,12 @@ public final class JobsWithFindings implements Jobs {
     if (!(event instanceof Event.CheckFinished checked)) {
       return event;
     }
-    return hooks.stream()
-        .flatMap(hook -> hook.findings().stream())
-        .reduce(Findings::and)
-        .map(added -> with(checked, added))
-        .orElse(checked);
+    Optional<Findings> added =
+        hooks.stream().flatMap(hook -> hook.findings().stream()).reduce(Findings::and);
+    Findings noted =
+        added.map(Findings::problems).map(checked.findings()::and).orElse(checked.findings());
+    hooks.forEach(hook -> hook.onHealthCycle(checked.now(), noted));
+    return added.map(more -> with(checked, more)).orElse(checked);
   }
 
   private static Event with(Event.CheckFinished checked, Findings added) {

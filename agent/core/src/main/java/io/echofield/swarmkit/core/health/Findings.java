@@ -58,6 +58,14 @@ public record Findings(
         readings, details.stream().filter(one -> !remembered.contains(one)).toList(), reasons);
   }
 
+  /** Returns only the readings that are not ok, with their reasons. */
+  public Findings problems() {
+    return new Findings(
+        readings.stream().filter(one -> one.state() != HealthState.OK).toList(),
+        List.of(),
+        reasons);
+  }
+
   private static List<Reading> concat(List<Reading> one, List<Reading> other) {
     return Stream.concat(one.stream(), other.stream()).toList();
   }

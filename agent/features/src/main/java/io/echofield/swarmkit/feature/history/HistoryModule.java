@@ -3,13 +3,14 @@ package io.echofield.swarmkit.feature.history;
 import com.google.inject.Provider;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Carriers;
 import io.echofield.swarmkit.data.clock.MachineClocks;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.FrameInterceptor;
-import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -76,8 +77,8 @@ public final class HistoryModule extends FeatureModule {
   ExecutionHook recordCycles(HealthHistory history) {
     return new ExecutionHook() {
       @Override
-      public Jobs jobs(Jobs jobs) {
-        return new RecordedJobs(jobs, history);
+      public void onHealthCycle(Now now, Findings findings) {
+        history.add(now.wallMillis(), now.monoMillis(), findings.measured());
       }
     };
   }
