@@ -26,6 +26,7 @@ final class CarriedSlices {
 
   /** Slices begin at midnight, so that a later one replaces an earlier one of its day. */
   static CarriedHealth.Builder pack(HealthHistory history, long nowMillis) throws IOException {
+    history.flush();
     CarriedHealth.Builder packed =
         CarriedHealth.newBuilder()
             .setPresentClockSince(

@@ -30,8 +30,9 @@ import org.slf4j.LoggerFactory;
  * summaries for two weeks, and hourly summaries for a year.
  *
  * <p>Cycles are written every few minutes, to reduce wear on SD cards; a crash loses the unwritten
- * ones. Summaries are rebuilt from the finer samples, so a crash does not affect them further.
- * While the disk refuses writes, the history has a gap.
+ * ones. A run's first cycles are written sooner, because a timer may cut its power within minutes.
+ * Summaries are rebuilt from the finer samples, so a crash does not affect them further. While the
+ * disk refuses writes, the history has a gap.
  *
  * <p>Thread-safe. Only its own thread uses the files, and a health cycle never waits for it.
  */
@@ -47,11 +48,16 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
    */
   static final long URGENT_WRITE_INTERVAL_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
+  private static final long WRITE_INTERVAL_MILLIS_MIN = 20_000;
+
   /** Number of buffered cycles that triggers a write. */
   static final int CYCLES_PER_WRITE = 200;
 
   /** Maximum number of cycles buffered while the disk refuses writes; older ones are dropped. */
   static final int BUFFERED_CYCLES_MAX = 1_000;
+
+  /** That is a sixth more ten-minute summaries at most. */
+  private static final int RELAPSES_PER_DAY_MAX = 24;
 
   /** Summaries are written in groups of this size. */
   private static final int SUMMARIES_PER_WRITE = 6;
@@ -72,13 +78,15 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
 
   // Confined to the executor's thread.
   private final List<Sample> bufferedCycles = new ArrayList<>();
-  private final Downsampler tenMinuteSampler = new Downsampler(TimeUnit.MINUTES.toMillis(10));
-  private final Downsampler hourSampler = new Downsampler(TimeUnit.HOURS.toMillis(1));
+  private final Downsampler tenMinuteSampler =
+      new Downsampler(TimeUnit.MINUTES.toMillis(10), RELAPSES_PER_DAY_MAX);
+  private final Downsampler hourSampler = new Downsampler(TimeUnit.HOURS.toMillis(1), 0);
   private Optional<ClockCorrections> corrections = Optional.empty();
   private boolean loaded;
   private boolean writeFailing;
   private long lastCycle;
   private long run;
+  private long runStartMono;
   private long lastWriteAttemptMono;
   private Set<String> criticalReadings = Set.of();
   private boolean criticalChanged;
@@ -115,6 +123,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
     load();
     if (run == 0) {
       run = lastCycle + 1;
+      runStartMono = monoMillis;
       lastWriteAttemptMono = monoMillis;
     }
     observeClocks();
@@ -133,13 +142,30 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
     criticalChanged |= !nowCritical.equals(criticalReadings);
     criticalReadings = nowCritical;
     boolean many = bufferedCycles.size() >= CYCLES_PER_WRITE && !writeFailing;
-    if (many
-        || monoMillis - lastWriteAttemptMono
-            >= (criticalChanged ? URGENT_WRITE_INTERVAL_MILLIS : WRITE_INTERVAL_MILLIS)) {
+    if (many || monoMillis - lastWriteAttemptMono >= writeIntervalMillis()) {
       lastWriteAttemptMono = monoMillis;
       criticalChanged = false;
       write();
     }
+  }
+
+  /** A run's first cycle is written immediately. Then the interval grows with the run's age. */
+  private long writeIntervalMillis() {
+    long ageMillis = lastWriteAttemptMono - runStartMono;
+    long longest = criticalChanged ? URGENT_WRITE_INTERVAL_MILLIS : WRITE_INTERVAL_MILLIS;
+    return lastCycle == run
+        ? 0
+        : Math.min(Math.max(ageMillis / 2, WRITE_INTERVAL_MILLIS_MIN), longest);
+  }
+
+  /** Writes the buffered cycles soon, so that a power cut does not take back what has been told. */
+  void flush() {
+    executor.execute(
+        () -> {
+          if (run > 0) {
+            write();
+          }
+        });
   }
 
   private ClockCorrections corrections() {
@@ -264,7 +290,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   /** Visits the hourly summaries, ending with the incomplete one. */
   private void forEachHour(Consumer<Sample> visitor) throws IOException {
     load();
-    Downsampler newest = new Downsampler(TimeUnit.HOURS.toMillis(1));
+    Downsampler newest = new Downsampler(TimeUnit.HOURS.toMillis(1), 0);
     hourSampler.current().ifPresent(newest::add);
     tenMinuteSampler.current().ifPresent(newest::add);
     List<Sample> unwritten = new ArrayList<>(hourSampler.completed());
@@ -336,12 +362,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   /** Writes the buffered samples, waiting at most two seconds for the disk. */
   @Override
   public void close() {
-    executor.execute(
-        () -> {
-          if (run > 0) {
-            write();
-          }
-        });
+    flush();
     executor.shutdown();
     boolean unused = Daemons.awaitEnd(executor, CLOSE_TIMEOUT_MILLIS);
   }

@@ -67,6 +67,16 @@ record Sample(
     return lastCycle - firstCycle + 1;
   }
 
+  /** Whether a reading was unhealthy in this sample, but no longer in its last cycle. */
+  boolean hasRecovered(String reading) {
+    return summaries.stream()
+        .anyMatch(
+            one ->
+                one.name().equals(reading)
+                    && one.isBad()
+                    && one.badToMillis() != toMillis - fromMillis);
+  }
+
   /** Returns a copy that begins at another time. */
   Sample startingAt(long millis) {
     long to = millis + toMillis - fromMillis;

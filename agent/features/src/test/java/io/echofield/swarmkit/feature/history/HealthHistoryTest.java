@@ -130,6 +130,50 @@ class HealthHistoryTest {
   }
 
   @Test
+  void aRunOfTwoMinutesOutlastsItsPowerCut() throws IOException {
+    HealthHistory killed = new HealthHistory(folder);
+    for (int i = 0; i < 4; i++) {
+      feed(killed, usual());
+    }
+    barrier(killed);
+
+    assertThat(samples(new HealthHistory(folder))).hasSize(4);
+  }
+
+  @Test
+  void whatACarrierHasTakenOutlastsAPowerCut() throws IOException {
+    HealthHistory killed = new HealthHistory(folder);
+    for (int i = 0; i < 100; i++) {
+      feed(killed, usual());
+    }
+    barrier(killed);
+    assertThat(samples(new HealthHistory(folder))).hasSizeLessThan(100);
+
+    assertThat(CarriedSlices.pack(killed, wall).getHistoryList()).isNotEmpty();
+
+    assertThat(samples(new HealthHistory(folder))).hasSize(100);
+  }
+
+  @Test
+  void summariesKeepTwoFaultsApartUnlessAReadingFlapsAllDay() throws IOException {
+    HealthHistory history = new HealthHistory(folder);
+    for (int i = 1; i < DAY / CYCLE; i++) {
+      feed(history, web(i % 4 != 1));
+    }
+    List<Sample> summaries = new ArrayList<>();
+    history.read(
+        () -> {
+          history.forEachSummary(summaries::add);
+          return true;
+        });
+
+    assertThat(summaries).hasSize(144 + 24);
+    assertThat(summaries.subList(0, 3))
+        .allMatch(one -> one.cycleCount() == 4 && one.summaries().get(0).badToMillis() == 0);
+    history.close();
+  }
+
+  @Test
   void aKilledNodeLosesOnlyUnwrittenSamples() throws IOException {
     HealthHistory killed = new HealthHistory(folder);
     for (int i = 0; i < 500; i++) {
