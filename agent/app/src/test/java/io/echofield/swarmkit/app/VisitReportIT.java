@@ -75,8 +75,8 @@ class VisitReportIT {
 
       assertThat(readings(base, station)).contains(LAST_CYCLE).doesNotContain(LATE);
       assertThat(ok(base, "health.history", Map.of("node", "station")).rows("periods"))
-          .extracting(period -> period.get("reading"))
-          .contains(LATE.name());
+          .extracting(period -> period.get("why"))
+          .contains("camera has overdue data");
     }
   }
 

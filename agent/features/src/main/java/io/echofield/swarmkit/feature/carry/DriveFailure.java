@@ -15,7 +15,9 @@ import io.echofield.swarmkit.wire.carry.FailedDrive;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -34,7 +36,7 @@ final class DriveFailure implements ExecutionHook {
   private final Supplier<Now> clock;
   private volatile Optional<Shown> shown = Optional.empty();
 
-  private record Shown(Reason problem, long untilMonoMillis) {}
+  private record Shown(Reason problem, String cause, long untilMonoMillis) {}
 
   DriveFailure(NodeId self, Path dataDir, Supplier<Now> clock) {
     this.self = self;
@@ -78,18 +80,24 @@ final class DriveFailure implements ExecutionHook {
               .with("advice", failure.getAdvice())
               .with("journal", "echofield-drive");
       long lastsMillis = failure.getCutOff() ? CUT_OFF_PROBLEM_MILLIS : PROBLEM_MILLIS;
-      shown = Optional.of(new Shown(problem, now.monoMillis() + lastsMillis - ageMillis));
+      shown =
+          Optional.of(
+              new Shown(problem, failure.getCause(), now.monoMillis() + lastsMillis - ageMillis));
     }
   }
 
   @Override
   public Optional<Findings> findings() {
-    return problem().map(any -> Findings.of(List.of(READING)));
+    return current()
+        .map(one -> new TreeMap<>(Map.of(READING.name(), one.cause())))
+        .map(reasons -> new Findings(List.of(READING), List.of(), reasons));
   }
 
   Optional<Reason> problem() {
-    return shown
-        .filter(one -> clock.get().monoMillis() < one.untilMonoMillis())
-        .map(Shown::problem);
+    return current().map(Shown::problem);
+  }
+
+  private Optional<Shown> current() {
+    return shown.filter(one -> clock.get().monoMillis() < one.untilMonoMillis());
   }
 }

@@ -1,11 +1,13 @@
 package io.echofield.swarmkit.feature.history;
 
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.health.CollectReading;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -86,7 +88,17 @@ final class Period {
       document.put("state", state.word());
       document.put("value", new BigDecimal(Reading.decimal(valueMilli)));
     }
-    return document.withNonEmpty("why", why);
+    return document.withNonEmpty("why", why.isEmpty() ? problemOfSource() : why);
+  }
+
+  /** The value of such a reading says nothing. */
+  private String problemOfSource() {
+    return Optional.of(name)
+        .filter(Reading::isLegalName)
+        .map(legal -> new Reading(legal, valueMilli, state))
+        .flatMap(
+            one -> CollectReading.kindOf(one).map(kind -> kind.source(one) + " " + kind.text()))
+        .orElse("");
   }
 
   static void putTime(Map<String, Object> document, String name, long millis) {
