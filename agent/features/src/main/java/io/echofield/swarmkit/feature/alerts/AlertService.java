@@ -86,7 +86,7 @@ public final class AlertService implements AutoCloseable {
   private Optional<Declarations> declarations = Optional.of(new Declarations());
 
   /** The setting {@code presence} at the last commit. Confined to the driver thread. */
-  private Availability seenPresence;
+  private Availability seenPresence = Availability.ALWAYS;
 
   /** The message being sent. No other message is sent until its result is known. */
   private Optional<InFlightMessage> inFlight = Optional.empty();
@@ -99,7 +99,6 @@ public final class AlertService implements AutoCloseable {
   private AlertService(FeatureContext context, AlertOptions options, AlertDispatcher dispatcher) {
     this.brokerStarting = options.brokerStarting();
     this.presence = options.presence();
-    this.seenPresence = presence.get();
     this.context = context;
     this.node = context.name().text();
     this.driver = context.driver();
@@ -137,7 +136,7 @@ public final class AlertService implements AutoCloseable {
     }
   }
 
-  /** Declares a new presence immediately, because the drive that has brought it soon leaves. */
+  /** Declares a presence immediately, also at a start, because a drive soon leaves again. */
   private void followPresence() {
     Availability current = presence.get();
     if (!current.equals(seenPresence)) {
