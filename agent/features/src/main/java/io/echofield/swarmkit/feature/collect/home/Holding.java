@@ -6,6 +6,7 @@ import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.feature.collect.files.base.ArrivalLog;
 import io.echofield.swarmkit.feature.collect.messages.base.RowIndexFile;
+import io.echofield.swarmkit.wire.collect.StoredRows;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.LocalDate;
@@ -32,7 +33,7 @@ final class Holding {
   private final LongSummaryStatistics days = new LongSummaryStatistics();
   private long bytes;
   private long arrived;
-  private long lastRowSeconds;
+  private StoredRows rows = StoredRows.getDefaultInstance();
 
   private Holding(long countedMillis) {
     this.countedMillis = countedMillis;
@@ -47,7 +48,7 @@ final class Holding {
     if (kind == SourceKind.FILES) {
       ArrivalLog.forEachDate(collected, arrivalLogs, key, holding::addArrival);
     } else {
-      holding.lastRowSeconds = RowIndexFile.lastRowSeconds(collected, key);
+      holding.rows = RowIndexFile.read(collected, key);
     }
     holding.visit(collected, key.folder(), kind);
     return holding;
@@ -134,7 +135,7 @@ final class Holding {
 
   /** Returns the time of a sensor's last stored message, or 0. */
   long lastRowSeconds() {
-    return lastRowSeconds;
+    return rows.getLastTime();
   }
 
   long filesOn(long day) {
@@ -150,6 +151,9 @@ final class Holding {
    * disk may not keep the files' dates.
    */
   long movedOn(long day) {
+    if (rows.getDaysList().contains(day)) {
+      return filesOn(day) == 0 ? 1 : 0;
+    }
     return arrived > files() ? Math.max(0, on(arrivedByAge, day) - filesOn(day)) : 0;
   }
 }

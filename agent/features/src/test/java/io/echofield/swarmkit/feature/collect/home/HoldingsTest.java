@@ -8,6 +8,7 @@ import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.SourceKind;
 import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.data.delivery.Sources;
+import io.echofield.swarmkit.data.io.CheckedRecord;
 import io.echofield.swarmkit.data.io.RealFileTree;
 import io.echofield.swarmkit.data.io.SimulatedTree;
 import io.echofield.swarmkit.feature.collect.status.CollectStatus;
@@ -19,6 +20,7 @@ import io.echofield.swarmkit.wire.collect.MessageCounts;
 import io.echofield.swarmkit.wire.collect.Room;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
+import io.echofield.swarmkit.wire.collect.StoredRows;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,6 +128,17 @@ class HoldingsTest {
     SourceRow.Home home = row(source("camera", summary())).home().orElseThrow();
     assertThat(home.files()).isEqualTo(3);
     assertThat(home.days().files()).hasSize(Holding.DAYS).containsOnlyOnce(1L).endsWith(1L, 0L);
+  }
+
+  @Test
+  void aFileOfMessagesThatWasMovedAwayLeavesNoGap() throws IOException {
+    long today = Holding.dayOf(NOW.getEpochSecond());
+    StoredRows index = StoredRows.newBuilder().addDays(today - 3).addDays(today - 1).build();
+    collected.put(SourceKey.INBOXES + "/hut/tank/rows/index", CheckedRecord.encode(index), 0);
+    put("tank/2027-03-19.csv", 50, 0);
+
+    SourceRow row = row(source("tank", summary().setMessages(MessageCounts.getDefaultInstance())));
+    assertThat(row.home().orElseThrow().days().moved()).contains(List.of(1L, 0L, 0L, 0L));
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.wire.collect.MessagePosition;
 import io.echofield.swarmkit.wire.collect.Overflow;
 import io.echofield.swarmkit.wire.collect.RowRange;
 import io.echofield.swarmkit.wire.collect.StoredRows;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
 final class RowIndex {
   /** Maximum length of each list. The item that has not changed for longest is forgotten. */
   private static final int ITEMS_MAX = 4_096;
+
+  private static final int DAYS_MAX = 128;
 
   private final StoredRows.Builder state;
 
@@ -112,6 +115,14 @@ final class RowIndex {
     ranges.add(joined.build());
     state.clearRanges().addAllRanges(newest(ranges)).setLastTime(lastSeconds);
     setLost(subtract(state.getLostList(), range));
+  }
+
+  /** Records that a day has rows, so that it is not shown as a gap once its file is moved away. */
+  void addDay(LocalDate day) {
+    if (!state.getDaysList().contains(day.toEpochDay())) {
+      List<Long> kept = List.copyOf(Tails.last(state.getDaysList(), DAYS_MAX - 1));
+      state.clearDays().addAllDays(kept).addDays(day.toEpochDay());
+    }
   }
 
   private static <T> List<T> newest(List<T> items) {

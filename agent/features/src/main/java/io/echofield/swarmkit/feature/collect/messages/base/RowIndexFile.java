@@ -35,11 +35,10 @@ public final class RowIndexFile {
     return SourceKey.INBOXES + "/" + key.folder() + "/rows";
   }
 
-  /** Returns the time of the last row in seconds since 1970, or 0. Any thread may call it. */
-  public static long lastRowSeconds(FileTree collected, SourceKey key) throws IOException {
+  /** Returns the index as it is in the collected folder. Any thread may call it. */
+  public static StoredRows read(FileTree collected, SourceKey key) throws IOException {
     return CheckedRecord.read(collected, indexPath(key), BYTES_MAX, StoredRows.parser())
-        .map(StoredRows::getLastTime)
-        .orElse(0L);
+        .orElse(StoredRows.getDefaultInstance());
   }
 
   private static String indexPath(SourceKey key) {

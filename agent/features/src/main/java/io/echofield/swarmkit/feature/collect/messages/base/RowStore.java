@@ -152,6 +152,7 @@ public final class RowStore {
         return;
       }
       Map<RowAppend, Bytes> plan = files.plan(rowsByDay);
+      rowsByDay.keySet().forEach(index::addDay);
       rowsByDay.clear();
       quota.charge(plan.keySet());
       files.append(plan, indexFile.revision());

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.data.delivery.SourceKey;
 import io.echofield.swarmkit.data.delivery.SourceRow;
 import io.echofield.swarmkit.data.delivery.base.SourceRegistry;
+import io.echofield.swarmkit.feature.collect.messages.base.RowIndexFile;
 import io.echofield.swarmkit.feature.collect.setting.RowLimit;
 import io.echofield.swarmkit.feature.collect.status.CollectStatus;
 import io.echofield.swarmkit.feature.collect.status.SourceList;
@@ -14,6 +16,7 @@ import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.wire.collect.KnownSources;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +57,16 @@ class MessageRowsTest {
 
   private long unconfirmed() {
     return world.spool.end() - world.spool.oldest();
+  }
+
+  @Test
+  void theIndexNamesEachDayWithRowsOnce() throws IOException {
+    send(1);
+    send(7);
+
+    assertThat(RowIndexFile.read(world.collected, SourceKey.of(world.known())).getDaysList())
+        .hasSize(7)
+        .startsWith(0L);
   }
 
   private CollectStatus status() {
