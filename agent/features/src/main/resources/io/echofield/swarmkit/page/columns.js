@@ -3,9 +3,9 @@ import { byRelease, withoutCommit } from './builds.js';
 import { html } from './html.js';
 import { STATES, addressOf, isNamedLink, labelsOf, signed } from './parts.js';
 import { label, valued } from './readings.js';
-import { DAY_MILLIS, strip } from './strip.js';
+import { strip } from './strip.js';
 import { naturally, number } from './text.js';
-import { age, moment } from './time.js';
+import { DAY_MILLIS, age, moment } from './time.js';
 
 /**
  * A machine with what the table knows about it.

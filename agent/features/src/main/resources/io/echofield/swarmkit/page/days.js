@@ -6,11 +6,10 @@ import { margin, sign, typed } from './parts.js';
 import { label, valued } from './readings.js';
 import { isOfSchedule } from './schedules.js';
 import { sentence } from './text.js';
-import { moment, now, words } from './time.js';
+import { DAY_SECONDS, moment, now, words } from './time.js';
 
 const FRESH_SECONDS = 60;
 const ROWS_MAX = 8;
-const DAY_SECONDS = 86400;
 const UNSAVED_MILLIS_MAX = 15 * 60 * 1000;
 
 /** The view waits this long for the other machine; a later answer shows with the next look. */

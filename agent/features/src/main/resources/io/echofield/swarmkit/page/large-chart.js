@@ -6,7 +6,7 @@ import { addressOf } from './parts.js';
 import { GAP_MILLIS } from './past.js';
 import { valued } from './readings.js';
 import { sentence } from './text.js';
-import { clock, moment, now } from './time.js';
+import { DATE, DAY_SECONDS, clock, moment, now } from './time.js';
 
 /**
  * @typedef {object} Chart
@@ -18,7 +18,6 @@ import { clock, moment, now } from './time.js';
  * @property {any[]} points those to draw
  */
 
-const DAY_SECONDS = 86400;
 const SPAN_SECONDS = new Map(Object.entries({ day: 1, week: 7, month: 30, year: 365 }).map(([name, days]) => [name, days * DAY_SECONDS]));
 const FRESH_SECONDS = 60;
 const HEIGHT = 260;
@@ -29,7 +28,6 @@ const VISIBLE_PIXELS = 3;
 /** As `health history -o csv` has them. */
 const CSV_COLUMNS = ['from', 'to', 'low', 'mean', 'high', 'state'];
 
-const DATE = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });
 const MONTH = new Intl.DateTimeFormat('en-GB', { month: 'short' });
 
 /** Of the chart that was shown last. */

@@ -1,9 +1,8 @@
 // Asks for the readings of the last day.
 import { ask } from './api.js';
-import { now } from './time.js';
+import { DAY_SECONDS, now } from './time.js';
 import { without } from './strip.js';
 
-const DAY_SECONDS = 86400;
 const POINTS = 144;
 const FRESH_SECONDS = 60;
 const READINGS_MAX = 16;

@@ -3,10 +3,9 @@ import { ask } from './api.js';
 import { html } from './html.js';
 import { nodeLink, signed } from './parts.js';
 import { counted, number, sentence } from './text.js';
-import { moment, now, words } from './time.js';
+import { DAY_MILLIS, moment, now, words } from './time.js';
 
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'];
-const DAY_MILLIS = 86400000;
 const DAYS_MIN = 7;
 const FRESH_MILLIS = 60000;
 const GAPS_NAMED_MAX = 3;

@@ -1,8 +1,6 @@
 // States over time, as a strip. Bad times are taller than good ones, so that colour is not needed.
 import { html } from './html.js';
-import { clock } from './time.js';
-
-export const DAY_MILLIS = 86400000;
+import { DAY_MILLIS, clock } from './time.js';
 
 /** The most events that the node returns. */
 export const EVENTS_MAX = 1000;

@@ -3,7 +3,8 @@ import { html } from './html.js';
 
 const MINUTE = 60;
 const HOUR = 3600;
-const DAY = 86400;
+export const DAY_SECONDS = 86400;
+export const DAY_MILLIS = 1000 * DAY_SECONDS;
 
 let steady = performance.now();
 let wall = Date.now();
@@ -34,9 +35,9 @@ export function short(seconds) {
     ? `${s}\u00a0s`
     : s < HOUR
       ? `${Math.floor(s / MINUTE)}\u00a0min`
-      : s < 2 * DAY
+      : s < 2 * DAY_SECONDS
         ? `${Math.floor(s / HOUR)}\u00a0h`
-        : `${Math.floor(s / DAY)}\u00a0d`;
+        : `${Math.floor(s / DAY_SECONDS)}\u00a0d`;
 }
 
 /**
@@ -46,7 +47,7 @@ export function short(seconds) {
  */
 export function long(seconds) {
   const s = Math.floor(seconds);
-  if (s >= HOUR && s < DAY && s % HOUR >= MINUTE) {
+  if (s >= HOUR && s < DAY_SECONDS && s % HOUR >= MINUTE) {
     return `${short(s)} ${short(s % HOUR)}`;
   }
   return short(s);
@@ -64,9 +65,9 @@ export function words(seconds) {
       ? [s, 'second']
       : s < HOUR
         ? [Math.floor(s / MINUTE), 'minute']
-        : s < 2 * DAY
+        : s < 2 * DAY_SECONDS
           ? [Math.floor(s / HOUR), 'hour']
-          : [Math.floor(s / DAY), 'day'];
+          : [Math.floor(s / DAY_SECONDS), 'day'];
   return `${count} ${unit}${count === 1 ? '' : 's'}`;
 }
 
@@ -101,7 +102,7 @@ export function tick() {
 }
 
 const CLOCK = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' });
-const DATE = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });
+export const DATE = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });
 const YEAR = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric' });
 
 /**

@@ -5,9 +5,7 @@ import { unbroken } from './names.js';
 import { nodeLink, signed } from './parts.js';
 import { isSensor, sizeText, waitingOf } from './sources.js';
 import { counted, few, naturally } from './text.js';
-import { words } from './time.js';
-
-const DAY_MILLIS = 86400000;
+import { DAY_MILLIS, words } from './time.js';
 
 /** A station that will be full within so many days is urgent; later ones are only mentioned. */
 const SOON_DAYS = 30;
@@ -61,6 +59,9 @@ const problemsOf = (node, { problems }) =>
     .filter(({ nodes = [], by_itself: isQuiet, known }) => nodes.includes(node.node) && !isQuiet && !known)
     .filter(({ code }) => code !== 'collect-lost-in-restore' && code !== 'collect-on-former-disk')
     .map(({ code, state, what, age_s: seconds = 0 }) => {
+      if (code === 'only-visited') {
+        return reason('degraded', 'Its link is down, or it lacks the setting “presence”.');
+      }
       const kind = state === 'degraded' ? 'degraded' : 'critical';
       return code === 'overdue' ? reason('overdue', `Overdue. ${what}`, -seconds) : reason(kind, what, -seconds);
     });
