@@ -38,15 +38,11 @@ class YearIT {
       writeOldLevel(fleet.file("station", "data"));
       writeOldLevel(fleet.file("van", "data"));
       fleet.join("station", "");
-      Path own = fleet.file("station", "config.yaml");
       String tank =
           "{topic: tank, unit: cm, critical: below 10, broker: 'mqtt://127.0.0.1:"
               + FreePort.find()
               + "'}";
-      Files.writeString(
-          own,
-          Files.readString(own)
-              .replace("health: {", "health: {checks: {mqtt: {tank: " + tank + "}}, "));
+      fleet.addChecks("station", "mqtt: {tank: " + tank + "}");
       fleet.join(
           "van",
           "",

@@ -3,10 +3,6 @@ package io.echofield.swarmkit.tools.it.dashboard;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.health.Findings;
-import io.echofield.swarmkit.core.health.HealthState;
-import io.echofield.swarmkit.core.health.Reading;
-import io.echofield.swarmkit.feature.history.HealthHistory;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
@@ -14,10 +10,7 @@ import io.echofield.swarmkit.tools.it.harness.PageBrowser;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -26,9 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The base draws the past of a tank whose sensor and station are both silent now. */
 @Needs.Browser
 class PageChartIT {
-  private static final long DAY = Duration.ofDays(1).toMillis();
-  private static final long CYCLE = Duration.ofMinutes(2).toMillis();
-
   /** Returns the days before now on which the chart's line is broken. */
   private static final String BREAKS =
       """
@@ -42,16 +32,12 @@ class PageChartIT {
   void aMonthAndAYearHaveLimitsExtremesGapsAndATable() throws Exception {
     try (OrderedFleet fleet = new OrderedFleet(folder, 1, "");
         PageBrowser browser = new PageBrowser(folder)) {
-      writeLevels(fleet.file("hut", "data"));
+      LevelHistory.write(fleet.file("hut", "data"), 60, 2, 0);
       fleet.join("hut", "");
-      Path config = fleet.file("hut", "config.yaml");
       String tank =
           "{topic: tank, unit: cm, critical: below 10, broker: 'mqtt://127.0.0.1:%s'}"
               .formatted(FreePort.find());
-      Files.writeString(
-          config,
-          Files.readString(config)
-              .replace("health: {", "health: {checks: {mqtt: {tank: " + tank + "}}, "));
+      fleet.addChecks("hut", "mqtt: {tank: " + tank + "}");
       fleet.awaitAll();
       fleet.ask("health.history", Map.of("node", "hut", "since_s", 365 * 86_400, "wait_s", 40));
       fleet.stop("hut");
@@ -94,26 +80,5 @@ class PageChartIT {
     assertThat(browser.layoutFaults()).isEmpty();
     assertThat(browser.stumblingBlocks()).isEmpty();
     browser.wholePicture(Path.of("target/page/chart-" + name + ".png"), width);
-  }
-
-  /** Writes the days from 60 to 2 before now, without those from 15 to 12. */
-  private static void writeLevels(Path data) throws IOException {
-    Files.createDirectories(
-        data, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    long now = System.currentTimeMillis();
-    try (HealthHistory history = new HealthHistory(data.resolve("health-history"))) {
-      for (long ago = 60 * DAY; ago > 2 * DAY; ago -= CYCLE) {
-        long level = Math.round(60 + 20 * Math.sin(0.7 * ago / DAY));
-        level = ago == 20 * DAY ? 4 : ago == 50 * DAY ? 120 : level;
-        HealthState state = level < 10 ? HealthState.CRITICAL : HealthState.OK;
-        if (ago > 15 * DAY || ago < 12 * DAY) {
-          Reading reading = new Reading("tank", 1_000 * level, state);
-          history.add(now - ago, 60 * DAY - ago, Findings.of(List.of(reading)));
-        }
-        if (ago % (DAY / 2) == 0) {
-          assertThat(history.read(() -> true)).isTrue(); // The queue is short.
-        }
-      }
-    }
   }
 }

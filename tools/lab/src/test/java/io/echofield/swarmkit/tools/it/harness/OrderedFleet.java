@@ -146,6 +146,14 @@ public final class OrderedFleet implements AutoCloseable {
         common.formatted(name, file(name, "data"), syncSeconds, 3 * syncSeconds) + config);
   }
 
+  /** Adds health checks to the settings of a machine that is off. */
+  public void addChecks(String name, String checks) throws IOException {
+    Path config = file(name, "config.yaml");
+    Files.writeString(
+        config,
+        Files.readString(config).replace("health: {", "health: {checks: {" + checks + "}, "));
+  }
+
   public void start(String name) throws AgentException {
     Path config = file(name, "config.yaml");
     Surroundings here = new Surroundings(Map.of(), folder, file(name, "home"), name, config);

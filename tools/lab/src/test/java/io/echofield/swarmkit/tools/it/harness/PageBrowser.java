@@ -49,6 +49,7 @@ public final class PageBrowser implements AutoCloseable {
 
   private final ChromeDriver driver;
   private final String axe;
+  private String colours = "light";
 
   /** A browser whose files lie in this folder. */
   public PageBrowser(Path folder) throws IOException {
@@ -121,6 +122,7 @@ public final class PageBrowser implements AutoCloseable {
   }
 
   public void look(int width, int height, String colours) {
+    this.colours = colours;
     driver.executeCdpCommand("Emulation.setScrollbarsHidden", Map.of("hidden", true));
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",
@@ -132,7 +134,7 @@ public final class PageBrowser implements AutoCloseable {
 
   /** Changes the window's width, and returns when the page has adapted. */
   public void resize(int width) {
-    look(width, "light");
+    look(width, colours);
     driver.executeAsyncScript("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
   }
 
@@ -198,7 +200,7 @@ public final class PageBrowser implements AutoCloseable {
   /** Keeps the whole page, or the first screens of a very long one. */
   public void wholePicture(Path file, int width) throws IOException {
     long height = (Long) run("return document.documentElement.scrollHeight");
-    look(width, (int) Math.min(height, PICTURE_HEIGHT_MAX), "light");
+    look(width, (int) Math.min(height, PICTURE_HEIGHT_MAX), colours);
     picture(file);
     resize(width);
   }

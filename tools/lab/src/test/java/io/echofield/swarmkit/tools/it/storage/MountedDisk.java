@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A small disk of its own, mounted for a test. */
-final class MountedDisk {
+public final class MountedDisk {
   private static final int BLOCK_BYTES = 4_096;
 
   private final Path folder;
@@ -25,7 +25,7 @@ final class MountedDisk {
   }
 
   /** One in memory. */
-  static MountedDisk inMemory(Path folder, int megabytes) throws Exception {
+  public static MountedDisk inMemory(Path folder, int megabytes) throws Exception {
     return new MountedDisk(folder, "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs");
   }
 
@@ -80,7 +80,7 @@ final class MountedDisk {
     return filler;
   }
 
-  void unmount() throws Exception {
+  public void unmount() throws Exception {
     for (; mounts > 0; mounts--) {
       asRoot("umount", "-l", folder.toString());
     }
