@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.regex.Pattern;
 
 /**
  * A base and stations that are all real agents. Only {@code ridge} has a link, and a year of a
@@ -103,16 +104,11 @@ final class DataScene implements AutoCloseable {
     takePictures("hut", 30, 50_000);
     join("hut", "presence: 10s\n");
     fleet.start("hut");
-    await("hut's files have settled", OrderedFleet.TIMEOUT)
-        .until(
-            () ->
-                fleet
-                    .type("hut", "file list -o json", Optional.empty())
-                    .out()
-                    .matches("(?s).*\"oldest_age_s\":([3-9]|\\d\\d).*"));
+    awaitListed("hut", "\"oldest_age_s\":([3-9]|\\d\\d)");
     for (String picture : List.of("1-0.jpg", "2-0.jpg")) {
       Files.delete(fleet.file("hut", "camera").resolve(picture));
     }
+    awaitListed("hut", "\"lost_files\":2");
     plugIn("hut");
     fleet.stop("hut");
   }
@@ -131,6 +127,14 @@ final class DataScene implements AutoCloseable {
   private void join(String name, String config) throws Exception {
     String alone = "{name: alone, files: '%s'}".formatted(fleet.file(name, "alone"));
     fleet.join(name, config + "collect: [%s]\n".formatted(camera(name)), alone);
+  }
+
+  private void awaitListed(String name, String regex) {
+    await(name + " lists " + regex, OrderedFleet.TIMEOUT)
+        .pollInterval(Duration.ofMillis(500))
+        .until(
+            () -> fleet.type(name, "file list -o json", Optional.empty()).out(),
+            Pattern.compile(regex).asPredicate()::test);
   }
 
   private void plugIn(String name) {
