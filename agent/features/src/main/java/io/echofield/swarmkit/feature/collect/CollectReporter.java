@@ -114,7 +114,7 @@ final class CollectReporter implements Feature, ExecutionHook {
         System.currentTimeMillis());
   }
 
-  /** Returns what a stopped node knows from its settings and its disk. */
+  /** Returns what a stopped or starting node knows from its settings and its disk. */
   private CollectStatus savedStatus(boolean isBase) {
     Map<SourceSetting, KnownSource> own = new LinkedHashMap<>();
     for (SourceSetting source : settings.current().get(CollectModule.SOURCES)) {
@@ -137,7 +137,8 @@ final class CollectReporter implements Feature, ExecutionHook {
       return Sources.of(
           SourceList.of(withLedger(savedStatus(isBase)), List.of(), collect::carriersOf));
     }
-    CollectStatus status = withLedger(status());
+    boolean isStarting = collect.service().filter(service -> !service.hasStarted()).isPresent();
+    CollectStatus status = withLedger(isStarting ? savedStatus(isBase) : status());
     List<SourceRow> reported =
         SourceList.of(
             status,
