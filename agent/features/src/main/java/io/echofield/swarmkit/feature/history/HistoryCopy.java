@@ -35,6 +35,8 @@ public final class HistoryCopy extends SampleStore {
   static final long GROWING_HOUR_MILLIS =
       TimeUnit.HOURS.toMillis(1) + 3 * HistorySlice.CLOCK_SKEW_MILLIS_MAX;
 
+  private static final int CYCLES_BEHIND_MAX = 2;
+
   static final int PARTS_MAX = 500;
   static final int ABSENCES_MAX = 32;
 
@@ -237,7 +239,9 @@ public final class HistoryCopy extends SampleStore {
       fine.forEachBefore(hour.fromMillis(), consumer);
       List<Sample> parts = new ArrayList<>();
       fine.forEachBefore(hour.toMillis() + 1, parts::add);
-      boolean isComplete = parts.stream().mapToLong(Sample::cycleCount).sum() >= hour.cycleCount();
+      long lacking = hour.cycleCount() - parts.stream().mapToLong(Sample::cycleCount).sum();
+      // A cycle may have ended while a carrier got the two kinds of summaries.
+      boolean isComplete = lacking <= (parts.isEmpty() ? 0 : CYCLES_BEHIND_MAX);
       (isComplete ? parts : List.of(hour)).forEach(consumer);
     }
     fine.forEachBefore(Long.MAX_VALUE, consumer);

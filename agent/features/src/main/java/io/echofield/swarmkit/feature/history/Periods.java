@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.history;
 
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.Map;
@@ -10,6 +11,9 @@ import java.util.TreeMap;
 
 /** Finds the periods with problems. Samples must be added in order. */
 final class Periods {
+  /** A restart of the agent takes no longer than this, and is not listed as an absence. */
+  private static final long RESTART_MILLIS_MAX = 20_000;
+
   private final SampleTimes times;
   private final long sinceMillis;
   private final long gapMillis;
@@ -21,6 +25,10 @@ final class Periods {
 
   private final SortedMap<String, Period> openByReading = new TreeMap<>();
   private long omittedCount;
+
+  /** The latest known time between two cycles; 0 if there is none. */
+  private long intervalMillis;
+
   private Optional<Sample> previous = Optional.empty();
 
   /**
@@ -44,14 +52,14 @@ final class Periods {
     if (last != SampleTimes.UNKNOWN && from != SampleTimes.UNKNOWN) {
       // A gap in the cycle numbers means that the node was running but its samples were lost.
       boolean follows = sample.firstCycle() <= previous.get().lastCycle() + 1;
-      if (from - last
-          > (follows && sample.run() == previous.get().run() ? sameProcessGapMillis : gapMillis)) {
+      if (from - last > longestGapMillis(sample, follows)) {
         openByReading.clear();
         if (follows) {
           addPeriod(new Period("", last, from));
         }
       }
     }
+    observeInterval(sample);
     Map<String, ReadingSummary> spans = new TreeMap<>();
     for (ReadingSummary span : sample.summaries()) {
       if (span.isBad() || openByReading.containsKey(span.name())) {
@@ -62,15 +70,37 @@ final class Periods {
         each.hasNext(); ) {
       Map.Entry<String, Period> period = each.next();
       ReadingSummary span = spans.get(period.getKey());
-      if (span == null) {
-        each.remove(); // the check no longer runs
-      } else if (!span.isBad() || span.badFromMillis() > 0) {
+      // Some readings exist only while they are bad.
+      if (span == null || !span.isBad() || span.badFromMillis() > 0) {
         period.getValue().end(from);
         each.remove();
       }
     }
-    spans.values().stream().filter(ReadingSummary::isBad).forEach(span -> add(sample, span, from));
+    spans.values().stream()
+        .filter(ReadingSummary::isBad)
+        .sorted(Comparator.comparingLong(ReadingSummary::badFromMillis))
+        .forEach(span -> add(sample, span, from));
     previous = Optional.of(sample);
+  }
+
+  /** Returns the longest time before a sample that is no absence. */
+  private long longestGapMillis(Sample sample, boolean follows) {
+    if (follows && sample.run() == previous.orElseThrow().run()) {
+      return sameProcessGapMillis;
+    }
+    return follows && intervalMillis > 0
+        ? Math.min(gapMillis, intervalMillis + RESTART_MILLIS_MAX)
+        : gapMillis;
+  }
+
+  private void observeInterval(Sample sample) {
+    if (sample.cycleCount() > 1) {
+      intervalMillis = (sample.toMillis() - sample.fromMillis()) / (sample.cycleCount() - 1);
+    } else if (previous.filter(last -> last.run() == sample.run()).isPresent()) {
+      // A cycle may be an extra one, so the interval shrinks only slowly.
+      intervalMillis =
+          Math.max(intervalMillis / 2, sample.monoMillis() - previous.get().monoMillis());
+    }
   }
 
   private void add(Sample sample, ReadingSummary span, long from) {
@@ -85,6 +115,8 @@ final class Periods {
     }
     period.extend(span, sample.reasons().getOrDefault(span.name(), ""), badTo);
     if (span.badToMillis() != sample.toMillis() - sample.fromMillis()) {
+      // It was well again in the summary's next cycle.
+      period.end(known ? Math.min(badTo + intervalMillis, times.endMillis(sample)) : badTo);
       openByReading.remove(span.name());
     }
   }

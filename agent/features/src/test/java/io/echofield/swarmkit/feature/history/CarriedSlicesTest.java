@@ -63,6 +63,18 @@ class CarriedSlicesTest {
   }
 
   @Test
+  void aCycleThatOnlyTheHourHasDoesNotHideItsSummaries() throws IOException {
+    for (long mono = 0; mono <= 20 * 60_000; mono += 60_000) {
+      history.add(NOW - HOUR + mono, mono, Findings.of(List.of()));
+    }
+
+    CarriedSlices.store(
+        CarriedSlices.pack(history, NOW - HOUR + 20 * 60_000).build(), 0, copy, NOW);
+
+    assertThat(times()).containsExactly(NOW - HOUR, NOW - HOUR + 10 * 60_000);
+  }
+
+  @Test
   @Shows("P-10")
   void theNewestVisitGivesTheScalesAndIllegalOnesAreLeftOut() throws IOException {
     ReadingScale.Limit low = new ReadingScale.Limit(HealthState.CRITICAL, true, -2_500);

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.health.CollectReading;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -26,6 +27,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HealthHistoryTest {
   private static final long START = Instant.parse("2026-11-02T00:00:00Z").toEpochMilli();
@@ -171,6 +174,45 @@ class HealthHistoryTest {
     assertThat(summaries.subList(0, 3))
         .allMatch(one -> one.cycleCount() == 4 && one.summaries().get(0).badToMillis() == 0);
     history.close();
+  }
+
+  @ParameterizedTest(name = "{0} s")
+  @CsvSource({"10, 1", "45, 3"})
+  void aShortPowerCutIsAnAbsenceAndEndsAFaultButARestartIsNot(long seconds, int periods)
+      throws IOException {
+    try (HealthHistory before = new HealthHistory(folder)) {
+      feed(before, web(true));
+      feed(before, web(false));
+    }
+    wall += 1_000 * seconds;
+    try (HealthHistory after = new HealthHistory(folder)) {
+      feed(after, web(false));
+
+      assertThat(periods(after, DAY)).hasSize(periods);
+    }
+  }
+
+  @Test
+  void aSummaryGivesTheSameFaultsAsItsCycles() {
+    List<Sample> cycles = new ArrayList<>();
+    for (int i = 1; i <= 8; i++) {
+      List<Reading> readings = new ArrayList<>(web(i != 2).readings());
+      if (i == 4 || i == 5) {
+        readings.add(CollectReading.UNREADABLE.of("camera"));
+      }
+      cycles.add(Sample.of(i, 1, START + i * CYCLE, i * CYCLE, Findings.of(readings)));
+    }
+
+    assertThat(faults(cycles.stream().reduce(Sample::merge).stream().toList()))
+        .isEqualTo(faults(cycles))
+        .extracting(fault -> fault.get("reading") + " " + fault.get("seconds"))
+        .containsExactly("camera_unreadable 60", "web_up 30");
+  }
+
+  private static List<Map<String, Object>> faults(List<Sample> samples) {
+    Periods periods = new Periods(new SampleTimes(), 0, GAP, GAP, 10);
+    samples.forEach(periods::add);
+    return periods.all(false, START).stream().map(Period::toDocument).toList();
   }
 
   @Test
