@@ -13,11 +13,14 @@ import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.api.record.Records;
 import io.echofield.swarmkit.core.alert.Announcement;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.data.cargo.Sealing;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
@@ -47,6 +50,9 @@ class RecordsIT {
   private static final RecordType<Note> MOOD =
       RecordType.of(
           "mood-" + "x".repeat(27), Note.parser(), RecordType.Writers.MEMBERS, Note::getText);
+
+  /** The records in which the base and the van describe themselves. */
+  private static final int INSTALLATIONS = 2;
 
   @TempDir Path folder;
   private final List<Agent> agents = new ArrayList<>();
@@ -127,20 +133,25 @@ class RecordsIT {
     assertThatThrownBy(() -> write(van, MOOD, subject, largest + "y"))
         .isInstanceOf(CallRefusal.class);
     assertThatThrownBy(() -> write(van, MOOD, subject + "s", "")).isInstanceOf(CallRefusal.class);
-    await(WAIT).until(() -> recordTasks(base) == 6 + 86 + 1);
+    await(WAIT).until(() -> recordTasks(base) == INSTALLATIONS + 6 + 86 + 1);
     assertThat(summaries(base))
-        .hasSize(4)
+        .hasSize(INSTALLATIONS + 4)
         .contains(
             MOOD.name() + " small: a record that this node cannot read",
             "the swarm keeps 100 finished tasks");
-    assertThat(van.node().features().records().tasksToRetain(client(van))).hasSize(86 + 1);
+    assertThat(van.node().features().records().tasksToRetain(client(van)))
+        .hasSize(INSTALLATIONS + 86 + 1);
     IntStream.range(0, 200)
         .forEach(
             number ->
                 client(base)
                     .write(new Command.RecordTask(new ActionName("notify"), new TreeMap<>())));
 
-    await(WAIT).until(() -> recordTasks(base) == 86 + 1 && recordTasks(van) == 86 + 1);
+    await(WAIT)
+        .until(
+            () ->
+                recordTasks(base) == INSTALLATIONS + 86 + 1
+                    && recordTasks(van) == INSTALLATIONS + 86 + 1);
     for (Agent agent : List.of(base, van)) {
       assertThat(values(agent, MOOD))
           .containsExactly("van small: calm", "van " + subject + ": " + largest);
@@ -148,30 +159,38 @@ class RecordsIT {
   }
 
   @Test
-  @Shows("G-7")
+  @Shows({"G-7", "Y-33"})
   void aMemberRecordsItsPackagesAndItsTrial() throws Exception {
     Agent base = start("base");
     ok(base, "swarm.create", Map.of("title", "North Sea"));
     Agent van = join(base, start("van"));
-    await(WAIT).until(() -> client(van).query(node -> node.ledger().mayWrite(node.self())));
+    await(WAIT)
+        .until(() -> recordTasks(base) == INSTALLATIONS && recordTasks(van) == INSTALLATIONS);
     Installations ofVan = new Installations(van.node().component(FeatureContext.class));
     Installations ofBase = new Installations(base.node().component(FeatureContext.class));
     List<String> packages = List.of("echofield", "echofield-lab");
 
-    ofVan.publish(List.of(), Optional.empty());
-    assertThat(recordTasks(van)).as("it accepts no upgrades").isZero();
+    Author vanKey = client(van).query(SwarmNode::self);
+    assertThat(ofBase.by(vanKey)).isEqualTo(Sealing.OWN_KEY);
+    assertThat(ofVan.by(client(base).query(SwarmNode::self)))
+        .isEqualTo(Sealing.OWN_AND_AUTHORITY_KEY);
+    assertThat(installations(base)).as("they accept no upgrades").isEmpty();
 
     TaskKey key =
         client(van).write(new Command.RecordTask(UpgradeConsent.ACTION, new TreeMap<>())).key();
     TaskView task = client(van).query(node -> node.ledger().task(key)).orElseThrow();
     assertThat(ofBase.onTrial()).rejects(task);
-    ofVan.publish(packages, Optional.of(Installations.trial(key, task.gen(), task.term())));
-    ofVan.publish(packages, Optional.empty());
-    assertThat(recordTasks(van)).as("a restart writes nothing").isOne();
+    ofVan.publish(
+        packages, Optional.of(Installations.trial(key, task.gen(), task.term())), Sealing.OWN_KEY);
+    ofVan.publish(packages, Optional.empty(), Sealing.OWN_KEY);
+    assertThat(recordTasks(van)).as("a restart writes nothing").isEqualTo(INSTALLATIONS + 1);
     await(WAIT).until(() -> installations(base).equals(List.of("van " + packages)));
     assertThat(ofBase.onTrial()).accepts(task);
 
-    ofVan.publish(List.of(), Optional.of(Installations.trial(key, task.gen(), task.term() + 1)));
+    ofVan.publish(
+        List.of(),
+        Optional.of(Installations.trial(key, task.gen(), task.term() + 1)),
+        Sealing.OWN_KEY);
     await(WAIT).until(() -> installations(base).isEmpty());
     assertThat(ofBase.onTrial()).as("another attempt").rejects(task);
 
@@ -182,6 +201,7 @@ class RecordsIT {
                 Map.of("type", "installation", "subject", "", "number", "9", "value", "CgE5EgF4")));
     assertThat(summaries(van)).contains("installation: 9");
     assertThat(installations(van)).isEmpty();
+    await(WAIT).until(() -> ofBase.by(vanKey) == Sealing.NONE);
   }
 
   private static List<String> installations(Agent agent) {
@@ -250,6 +270,7 @@ class RecordsIT {
     ok(base, "swarm.encrypt", Map.of());
 
     assertThat(ok(base, "task.list", Map.of()).rows("tasks"))
+        .filteredOn(row -> !row.get("action").equals("swarm-settings-part"))
         .extracting(row -> row.get("action"), row -> row.get("parameters"))
         .containsExactly(
             tuple("swarm-encrypt", Map.of()),

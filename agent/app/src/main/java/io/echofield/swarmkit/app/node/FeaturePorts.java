@@ -27,6 +27,7 @@ import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.SensorTopic;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.data.cargo.Sealing;
 import io.echofield.swarmkit.data.clock.MachineClocks;
 import io.echofield.swarmkit.data.clock.RealClocks;
 import io.echofield.swarmkit.driver.AfterCommitHook;
@@ -210,6 +211,12 @@ final class FeaturePorts extends AbstractModule {
   @Provides
   CarryKeys carryKeys() {
     return new NodeCarryKeys(node);
+  }
+
+  @Provides
+  @Singleton
+  Sealing.Keys sealingKeys() {
+    return new NodeSealingKeys(node);
   }
 
   @Provides

@@ -8,17 +8,21 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.data.cargo.Sealing;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.wire.records.Installation;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Writes and reads the record in which each member names its packages and its latest trial (G-7).
- * Thread-safe, but must not be called on the driver thread.
+ * Writes and reads the record in which each member names its packages, its latest trial (G-7) and
+ * the sealed parcels that it opens (Y-33). Thread-safe, but must not be called on the driver
+ * thread.
  */
-public final class Installations {
+public final class Installations implements Sealing.Declared {
   static final RecordType<Installation> TYPE =
       RecordType.of(
           "installation",
@@ -30,6 +34,10 @@ public final class Installations {
   private static final int RECENT_MAX = 256;
 
   private final FeatureContext node;
+  private volatile Declarations declarations = new Declarations(-1, Map.of());
+
+  /** What the members had declared when the ledger had so many arrivals. */
+  private record Declarations(long arrivals, Map<Author, Sealing> byMember) {}
 
   public Installations(FeatureContext node) {
     this.node = node;
@@ -41,7 +49,7 @@ public final class Installations {
    * @param packages the installed packages; empty if the machine accepts no upgrades
    * @param trial the attempt in which this version is on trial
    */
-  public void publish(List<String> packages, Optional<Installation.Trial> trial) {
+  public void publish(List<String> packages, Optional<Installation.Trial> trial, Sealing sealing) {
     Author self = node.signer().author();
     if (!node.client().query(core -> core.ledger().mayWrite(self))) {
       return;
@@ -52,14 +60,34 @@ public final class Installations {
             .map(one -> one.value().toBuilder())
             .findFirst()
             .orElseGet(Installation::newBuilder);
-    if (packages.isEmpty() && next.getPackagesList().isEmpty()) {
-      return;
-    }
     next.setVersion(node.client().query(SwarmNode::version))
+        .setOpensSealed(sealing != Sealing.NONE)
+        .setHasAuthorityKey(sealing == Sealing.OWN_AND_AUTHORITY_KEY)
         .clearPackages()
         .addAllPackages(packages);
     trial.ifPresent(next::setTrial);
     node.records().write(TYPE, "", next.build());
+  }
+
+  /** Ignores the version in a member's beacons, because a van could relay a false one. */
+  @Override
+  public Sealing by(Author member) {
+    long arrivals = node.client().query(core -> core.ledger().arrivals());
+    Declarations known = declarations;
+    if (known.arrivals() != arrivals) {
+      Map<Author, Sealing> byMember = new HashMap<>();
+      node.records().current(TYPE).forEach(one -> byMember.put(one.author(), sealing(one.value())));
+      known = new Declarations(arrivals, byMember);
+      declarations = known;
+    }
+    return known.byMember().getOrDefault(member, Sealing.NONE);
+  }
+
+  private static Sealing sealing(Installation record) {
+    if (!record.getOpensSealed()) {
+      return Sealing.NONE;
+    }
+    return record.getHasAuthorityKey() ? Sealing.OWN_AND_AUTHORITY_KEY : Sealing.OWN_KEY;
   }
 
   /** Returns the trial identifier for a task attempt. */

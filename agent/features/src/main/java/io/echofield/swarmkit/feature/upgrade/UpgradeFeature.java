@@ -1,31 +1,47 @@
 package io.echofield.swarmkit.feature.upgrade;
 
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.api.task.OrderCommands;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.data.cargo.Sealing;
+import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.Worker;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.wire.records.Installation;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reports on this machine's installation, to the guard of an upgrade and to other members. */
 final class UpgradeFeature implements Feature, OrderCommands {
+  private static final Logger LOG = LoggerFactory.getLogger(UpgradeFeature.class);
+
   /**
-   * Delay between startup and publishing the installation record, so that an upgrade trial usually
-   * needs only one record.
+   * Delay of the installation record during an upgrade's trial, so that this usually needs only one
+   * record.
    */
   private static final long PUBLISH_DELAY_MILLIS = 10_000;
 
   private final FeatureContext node;
   private final UpgradeHost host;
+  private final Sealing.Keys keys;
+
+  /** This file says that release 0.3.0 runs after the next stop. */
+  private final Path downgradeMarker;
+
   private final Installations installations;
   private final boolean isService;
   private final UpgradeGuard guard = new UpgradeGuard(Path.of("/"));
@@ -33,8 +49,13 @@ final class UpgradeFeature implements Feature, OrderCommands {
   private final Worker publisher = new Worker("installation", this::publish);
   private volatile Optional<Installation.Trial> trial = Optional.empty();
 
-  UpgradeFeature(FeatureContext node, UpgradeHost host) {
+  // Confined to the driver thread.
+  private Optional<Member> publishedAs = Optional.empty();
+
+  UpgradeFeature(FeatureContext node, UpgradeHost host, Sealing.Keys keys) {
     this.node = node;
+    this.keys = keys;
+    this.downgradeMarker = node.dataDir().resolve("downgrade");
     this.host = host;
     this.installations = new Installations(node);
     this.isService = node.isLive() && ThisUser.name().equals(ThisUser.SERVICE_USER);
@@ -45,7 +66,19 @@ final class UpgradeFeature implements Feature, OrderCommands {
   public void start() {
     if (isService) {
       report.start();
-      publisher.schedule(PUBLISH_DELAY_MILLIS);
+    }
+    if (node.isLive() && node.swarmTitle().isPresent()) {
+      long delayMillis = isService && guard.isTrial() ? PUBLISH_DELAY_MILLIS : 0;
+      node.driver().addHook(AfterCommitHook.of((core, now) -> followRoster(core, delayMillis)));
+    }
+  }
+
+  /** A machine that has just joined gets the roster later, and any member may take over. */
+  private void followRoster(SwarmNode core, long delayMillis) {
+    Optional<Member> self = core.roster().member(core.self());
+    if (!self.equals(publishedAs)) {
+      publishedAs = self;
+      publisher.schedule(delayMillis);
     }
   }
 
@@ -56,8 +89,33 @@ final class UpgradeFeature implements Feature, OrderCommands {
 
   private void publish() {
     if (node.swarmTitle().isPresent()) {
-      boolean accepts = !UpgradeOrder.keys(host.orders()).isEmpty();
-      installations.publish(accepts ? UpgradeOrder.packages() : List.of(), trial);
+      boolean accepts = isService && !UpgradeOrder.keys(host.orders()).isEmpty();
+      installations.publish(accepts ? UpgradeOrder.packages() : List.of(), trial, sealing());
+    }
+  }
+
+  /** A first declaration waits for the trial, because a rollback would then cost a journey. */
+  private Sealing sealing() {
+    if (Files.exists(downgradeMarker)) {
+      return Sealing.NONE;
+    } else if (isService
+        && guard.isTrial()
+        && installations.by(node.signer().author()) == Sealing.NONE) {
+      publisher.schedule(PUBLISH_DELAY_MILLIS);
+      return Sealing.NONE;
+    }
+    return keys.authority().isPresent() ? Sealing.OWN_AND_AUTHORITY_KEY : Sealing.OWN_KEY;
+  }
+
+  /** Release 0.3.0 replaces the record itself only if it accepts upgrades. */
+  private void announceDowngrade() {
+    try {
+      if (node.isLive() && Files.exists(downgradeMarker)) {
+        publish();
+        Files.delete(downgradeMarker);
+      }
+    } catch (IOException | CallRefusal e) {
+      LOG.warn("downgrade=not-announced reason=\"{}\"", e.getMessage());
     }
   }
 
@@ -89,6 +147,7 @@ final class UpgradeFeature implements Feature, OrderCommands {
   @Override
   public void stop() {
     report.stop();
-    publisher.close();
+    boolean unused = publisher.stop();
+    announceDowngrade();
   }
 }

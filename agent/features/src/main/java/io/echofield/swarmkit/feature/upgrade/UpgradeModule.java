@@ -1,7 +1,9 @@
 package io.echofield.swarmkit.feature.upgrade;
 
+import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.data.cargo.Sealing;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -13,8 +15,13 @@ import java.util.Optional;
 /** Upgrades of EchoField by signed packages. */
 public final class UpgradeModule extends FeatureModule {
   @ProvidesIntoSet
-  Feature feature(FeatureContext node, UpgradeHost host) {
-    return new UpgradeFeature(node, host);
+  Feature feature(FeatureContext node, UpgradeHost host, Sealing.Keys keys) {
+    return new UpgradeFeature(node, host, keys);
+  }
+
+  @Provides
+  Sealing.Declared sealing(FeatureContext node) {
+    return new Installations(node);
   }
 
   @ProvidesIntoSet

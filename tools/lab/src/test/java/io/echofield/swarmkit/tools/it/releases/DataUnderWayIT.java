@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 /**
  * A station without a link, its van and the base change between the previous release and today's
  * program during each journey. So each release continues from the other's state, and unloads the
- * parcels and receipts that the other has left on the van and on a drive.
+ * parcels and receipts that the other has left on the van and on a drive. Each rollback is
+ * announced, so these are not sealed; {@link SealedParcelsIT} shows the other case.
  */
 @Needs.Releases
 @Needs.Mosquitto
@@ -260,6 +261,9 @@ class DataUnderWayIT extends WithEarlierRelease {
     base.stop();
     assertNoFileIsLost();
     program = next;
+    for (String name : next.equals(now) ? List.of("base", "station") : List.<String>of()) {
+      Files.createFile(lab.data(name).resolve("downgrade"));
+    }
     startBaseAndStation(stationLinks);
   }
 
@@ -308,7 +312,7 @@ class DataUnderWayIT extends WithEarlierRelease {
     Files.move(mounted, folder.resolve("drive"));
   }
 
-  /** A van does not encrypt its parcels, so they show the lines of {@link #write}. */
+  /** Without a seal, the parcels on a van show the lines of {@link #write}. */
   private void awaitOnVan(String name, boolean expected) {
     await("the van has a part of " + name + ": " + expected, Lab.START_MAX)
         .ignoreException(NoSuchFileException.class)
