@@ -25,7 +25,11 @@ public interface Shipment {
    *     usually empty
    */
   record Heading(
-      Author destination, String name, String title, Optional<TaskView> task, String via) {}
+      Author destination, String name, String title, Optional<TaskView> task, String via) {
+    public Heading withName(String other) {
+      return new Heading(destination, other, title, task, via);
+    }
+  }
 
   /**
    * A range, ready to be loaded. Its content is read on another thread, and {@code details} has at

@@ -6,12 +6,14 @@ import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Carriers;
+import io.echofield.swarmkit.data.cargo.Sealing;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.TransferServices;
+import io.echofield.swarmkit.feature.carry.parcel.ParcelSealer;
 import io.echofield.swarmkit.feature.carry.van.CarryLimit;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.setting.Setting;
@@ -38,9 +40,16 @@ public final class CarryModule extends FeatureModule {
       FeatureContext node,
       TransferServices transfers,
       Provider<Set<Cargo>> cargoes,
-      CarryKeys keys) {
+      CarryKeys keys,
+      Sealing.Keys sealKeys,
+      Sealing.Declared declarations) {
     return new ParcelFeature(
-        node, transfers, cargoes::get, keys, node.setting(LIMIT).stream().findFirst());
+        node,
+        transfers,
+        cargoes::get,
+        keys,
+        () -> new ParcelSealer(node.swarmId(), sealKeys, declarations),
+        node.setting(LIMIT).stream().findFirst());
   }
 
   @Provides

@@ -24,6 +24,7 @@ import io.echofield.swarmkit.feature.carry.parcel.CarrierStop;
 import io.echofield.swarmkit.feature.carry.parcel.Depot;
 import io.echofield.swarmkit.feature.carry.parcel.LedgerFacts;
 import io.echofield.swarmkit.feature.carry.parcel.LoadRecords;
+import io.echofield.swarmkit.feature.carry.parcel.ParcelSealer;
 import io.echofield.swarmkit.feature.carry.parcel.ParcelSigner;
 import io.echofield.swarmkit.feature.carry.parcel.SignedParcel;
 import io.echofield.swarmkit.feature.carry.parcel.Staging;
@@ -67,6 +68,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
   private final TransferServices transfers;
   private final Supplier<Set<Cargo>> cargoes;
   private final DriveKeys keys;
+  private final Supplier<ParcelSealer> sealer;
   private final Optional<CarryLimit> limit;
   private final LoadTimes loadTimes = new LoadTimes();
   private volatile boolean running;
@@ -96,11 +98,13 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
       TransferServices transfers,
       Supplier<Set<Cargo>> cargoes,
       DriveKeys keys,
+      Supplier<ParcelSealer> sealer,
       Optional<CarryLimit> limit) {
     this.node = node;
     this.transfers = transfers;
     this.cargoes = cargoes;
     this.keys = keys;
+    this.sealer = sealer;
     this.limit = limit;
     this.running = node.isLive() && node.swarmTitle().isPresent();
   }
@@ -267,6 +271,7 @@ public final class ParcelFeature implements Feature, Carriers, AfterCommitHook {
           Optional.of(
               new Depot(
                   new ParcelSigner(node.swarmId(), node.signer()),
+                  sealer.get(),
                   new LedgerFacts(node),
                   cargoes.get(),
                   this::nearOnes,

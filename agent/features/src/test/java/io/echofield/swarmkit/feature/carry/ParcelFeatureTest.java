@@ -31,7 +31,7 @@ class ParcelFeatureTest {
     new StateFile<>(FileTrees.REAL, folder.resolve("carry/loaded"), LoadedShipments.parser())
         .save(LoadedShipments.newBuilder().addShipments(load).build());
 
-    Carriers started = new ParcelFeature(node, null, Set::of, null, Optional.empty());
+    Carriers started = new ParcelFeature(node, null, Set::of, null, null, Optional.empty());
 
     assertThat(started.carrying(station, "task/1"))
         .containsExactly(new Carriers.Loaded(Optional.of("van-1"), 0, false));

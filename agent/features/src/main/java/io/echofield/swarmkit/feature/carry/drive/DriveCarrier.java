@@ -25,9 +25,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The parcels on a USB drive, for as long as it stays mounted. They are encrypted, because a drive
- * gets lost more easily than a machine. Nothing stays open between two calls, so that the drive can
- * be unmounted.
+ * The parcels on a USB drive, for as long as it stays mounted. What is not sealed is encrypted with
+ * the swarm's key, so that a finder reads nothing. Nothing stays open between two calls, so that
+ * the drive can be unmounted.
  */
 public final class DriveCarrier implements Carrier {
   /** The mode of a new file, before the umask applies. */
@@ -187,12 +187,15 @@ public final class DriveCarrier implements Carrier {
           !parcel.isInline() && at < packed.manifest().size();
           at += ParcelFile.BLOCK_BYTES) {
         drive.onProgress();
-        Optional<Bytes> block = ParcelFile.intactBlock(packed, at);
+        Optional<Bytes> block =
+            parcel.isSealed()
+                ? ParcelFile.block(packed, at)
+                : ParcelFile.intactBlock(packed, at).map(one -> cipher.encrypt(Bytes.EMPTY, one));
         if (block.isEmpty()) {
           return false;
         }
-        file.write(written, cipher.encrypt(Bytes.EMPTY, block.get()));
-        written += block.get().size() + AesSiv.TAG_BYTES;
+        file.write(written, block.get());
+        written += block.get().size();
       }
       Bytes stored =
           ProtoBytes.encode(
@@ -245,13 +248,14 @@ public final class DriveCarrier implements Carrier {
     try (tree;
         FileTree.Handle file = tree.openToRead(path)) {
       Manifest.Builder manifest = new Manifest.Builder(parcel.label().getSize());
-      for (long at = 0; manifest.remaining() > 0; at += ParcelFile.BLOCK_BYTES + AesSiv.TAG_BYTES) {
+      int tagBytes = parcel.isSealed() ? 0 : AesSiv.TAG_BYTES;
+      for (long at = 0; manifest.remaining() > 0; at += ParcelFile.BLOCK_BYTES + tagBytes) {
         drive.onProgress();
-        int length =
-            (int) Math.min(ParcelFile.BLOCK_BYTES, manifest.remaining()) + AesSiv.TAG_BYTES;
+        int length = (int) Math.min(ParcelFile.BLOCK_BYTES, manifest.remaining()) + tagBytes;
         Optional<Bytes> block = Optional.empty();
         try {
-          block = cipher.decrypt(Bytes.EMPTY, file.read(at, length));
+          Bytes read = file.read(at, length);
+          block = parcel.isSealed() ? Optional.of(read) : cipher.decrypt(Bytes.EMPTY, read);
         } catch (IOException e) {
           ParcelFile.rethrowUnlessDamaged(tree, path, e);
         }

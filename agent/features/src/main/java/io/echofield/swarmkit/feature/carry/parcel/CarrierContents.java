@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.wire.carry.StoredParcel;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -30,6 +32,8 @@ final class CarrierContents {
   private final Depot depot;
   private final Map<ShipmentKey, Map<Bytes, SignedParcel>> byShipment = new LinkedHashMap<>();
   private final Set<ShipmentKey> forOtherBases = new LinkedHashSet<>();
+  private final Map<Bytes, ParcelSealer.Opened> openedById = new HashMap<>();
+  private final List<SignedParcel> locked = new ArrayList<>();
   private Set<Author> removedOrigins = Set.of();
   private boolean hasUnknownOrigins;
 
@@ -62,6 +66,11 @@ final class CarrierContents {
         origin -> depot.facts().formerMember(origin).ifPresent(one -> signers.put(origin, one)));
     byShipment.clear();
     forOtherBases.clear();
+    locked.clear();
+    openedById
+        .keySet()
+        .retainAll(listed.stream().map(SignedParcel::id).collect(Collectors.toSet()));
+    boolean isHeir = !listed.isEmpty() && depot.facts().isNewestBase(depot.self());
     hasUnknownOrigins = false;
     for (SignedParcel parcel : listed) {
       Member origin = signers.get(parcel.origin());
@@ -70,16 +79,43 @@ final class CarrierContents {
       } else if (origin == null) {
         hasUnknownOrigins = true;
       } else if (verified.contains(parcel.stored()) || depot.signer().isSignedBy(origin, parcel)) {
-        add(parcel);
         // An unknown destination may be a newer base.
         boolean isKnown = ended.contains(parcel) || members.containsKey(parcel.destination());
-        if (isKnown && parcel.isForAnyBase(members) && !parcel.destination().equals(depot.self())) {
+        boolean isForSelf = parcel.destination().equals(depot.self());
+        boolean isInherited = isHeir && isKnown && !isForSelf && parcel.isForAnyBase(members);
+        Optional<SignedParcel> usable =
+            isInherited || parcel.concerns(depot.self()) ? open(parcel) : Optional.of(parcel);
+        usable.ifPresent(this::index);
+        if (usable.isEmpty() && isForSelf) {
+          locked.add(parcel);
+        } else if (usable.isPresent() && isInherited) {
           forOtherBases.add(parcel.shipment());
         }
       } else {
         carrier.remove(parcel);
       }
     }
+  }
+
+  /** Returns a parcel with what its seal hides; empty if this node cannot open that. */
+  private Optional<SignedParcel> open(SignedParcel parcel) {
+    if (!parcel.isSealed()) {
+      return Optional.of(parcel);
+    }
+    return Optional.ofNullable(
+            openedById.computeIfAbsent(
+                parcel.id(), id -> depot.sealer().open(parcel, this::member).orElse(null)))
+        .map(parcel::withOpened);
+  }
+
+  private Optional<Member> member(Author author) {
+    return Optional.ofNullable(depot.facts().members().get(author))
+        .or(() -> depot.facts().formerMember(author));
+  }
+
+  /** Returns the parcels for this node that it cannot open. */
+  List<SignedParcel> locked() {
+    return List.copyOf(locked);
   }
 
   /** Whether some parcels cannot be verified until a newer roster arrives. */
@@ -89,9 +125,7 @@ final class CarrierContents {
 
   /** Returns the shipments that this node unloads in place of a former base. */
   List<ShipmentKey> inherited() {
-    return forOtherBases.isEmpty() || !depot.facts().isNewestBase(depot.self())
-        ? List.of()
-        : List.copyOf(forOtherBases);
+    return List.copyOf(forOtherBases);
   }
 
   boolean isFromRemoved(SignedParcel parcel) {
@@ -115,7 +149,12 @@ final class CarrierContents {
     return of(shipment).stream().filter(parcel -> !parcel.isStatus()).toList();
   }
 
+  /** Adds a parcel that this node has loaded. */
   void add(SignedParcel parcel) {
+    open(parcel).ifPresent(this::index);
+  }
+
+  private void index(SignedParcel parcel) {
     byShipment
         .computeIfAbsent(parcel.shipment(), key -> new LinkedHashMap<>())
         .put(parcel.id(), parcel);

@@ -115,7 +115,11 @@ public final class CarrierStop {
     boolean hasNews = false;
     for (Shipment shipment : waiting) {
       ShipmentKey key = ShipmentKey.of(depot.self(), shipment);
-      current.put(key, shipment.revision());
+      // The destination's word may arrive after the first parcels have been loaded.
+      current.put(
+          key,
+          31 * shipment.revision()
+              + depot.sealer().declaredBy(key.destination()).name().hashCode());
       hasNews |=
           !current.get(key).equals(revisions.get(key))
               && (!shipment.isContinuous() || now >= topUpMillis);

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 public final class Depot {
 
   private final ParcelSigner signer;
+  private final ParcelSealer sealer;
   private final SwarmFacts facts;
   private final List<Cargo> cargoes;
   private final UnaryOperator<Set<Author>> nearOnes;
@@ -28,12 +29,14 @@ public final class Depot {
   /** {@code nearOnes} returns those of some members that need no carrier. */
   public Depot(
       ParcelSigner signer,
+      ParcelSealer sealer,
       SwarmFacts facts,
       Collection<Cargo> cargoes,
       UnaryOperator<Set<Author>> nearOnes,
       LoadRecords records,
       Consumer<Optional<Author>> supplyListener) {
     this.signer = signer;
+    this.sealer = sealer;
     this.facts = facts;
     this.cargoes = List.copyOf(cargoes);
     this.nearOnes = nearOnes;
@@ -47,6 +50,16 @@ public final class Depot {
 
   ParcelSigner signer() {
     return signer;
+  }
+
+  ParcelSealer sealer() {
+    return sealer;
+  }
+
+  /** Returns for whom one of this node's shipments is sealed; empty if it travels plain. */
+  Optional<ParcelSealer.Recipient> recipientOf(ShipmentKey shipment) {
+    return Optional.ofNullable(facts.members().get(shipment.destination()))
+        .flatMap(to -> sealer.recipientOf(shipment.name(), to));
   }
 
   public SwarmFacts facts() {

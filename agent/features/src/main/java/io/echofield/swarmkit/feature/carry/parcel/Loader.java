@@ -12,8 +12,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +43,7 @@ final class Loader {
   private final StopResult result = new StopResult();
   private final Set<Parcel> superseded = new HashSet<>();
   private final Set<Bytes> supersededFileIds = new HashSet<>();
+  private final Map<ShipmentKey, Optional<ParcelSealer.Recipient>> recipients = new HashMap<>();
   private long reservedBytes;
 
   /** The shipments that may have more to load, the next one first. */
@@ -70,7 +73,12 @@ final class Loader {
     }
   }
 
-  private record Range(Cursor cursor, Shipment.Packed packed) {}
+  /** {@code carried} is what the carrier gets; it is empty if the content has changed. */
+  private record Range(Cursor cursor, Shipment.Packed packed, Optional<Shipment.Packed> carried) {
+    long bytes() {
+      return carried.orElse(packed).manifest().size();
+    }
+  }
 
   Loader(Carrier carrier, CarrierContents contents, Depot depot) {
     this.carrier = carrier;
@@ -150,12 +158,23 @@ final class Loader {
           if (obsolete.contains(parcel.parcel())) {
             contents.remove(parcel);
           } else if (superseded.contains(parcel.parcel())) {
-            supersededFileIds.add(parcel.fileId());
+            supersededFileIds.add(parcel.plainFileId());
+          } else if (isUnreadable(parcel) && roomBytes() < parcel.diskBytes()) {
+            contents.remove(parcel); // Its plain copy needs the room.
           }
         }
         removeExpired(key);
       }
     }
+  }
+
+  /** Whether a parcel is sealed for a destination that has gone back to release 0.3.0. */
+  private boolean isUnreadable(SignedParcel parcel) {
+    return parcel.isSealed() && recipientOf(parcel.shipment()).isEmpty();
+  }
+
+  private Optional<ParcelSealer.Recipient> recipientOf(ShipmentKey key) {
+    return recipients.computeIfAbsent(key, depot::recipientOf);
   }
 
   /** Age alone deletes nothing, because the clock may have been wrong. */
@@ -173,7 +192,7 @@ final class Loader {
 
   private List<SignedParcel> currentRanges(ShipmentKey key) {
     return contents.rangesOf(key).stream()
-        .filter(parcel -> !superseded.contains(parcel.parcel()))
+        .filter(parcel -> !superseded.contains(parcel.parcel()) && !isUnreadable(parcel))
         .toList();
   }
 
@@ -199,8 +218,10 @@ final class Loader {
     List<SignedParcel> earlier =
         new ArrayList<>(contents.of(ShipmentKey.of(depot.self(), shipment)));
     earlier.removeIf(parcel -> !parcel.isStatus());
-    boolean present = earlier.removeIf(parcel -> parcel.fileId().equals(packed.manifest().id()));
-    if (present || begin(shipment, packed).await() == Carrier.LoadResult.STORED) {
+    boolean present =
+        earlier.removeIf(
+            parcel -> parcel.plainFileId().equals(packed.manifest().id()) && !isUnreadable(parcel));
+    if (present || begin(shipment, seal(shipment, packed)).await() == Carrier.LoadResult.STORED) {
       for (SignedParcel parcel : earlier) {
         contents.remove(parcel);
       }
@@ -212,11 +233,11 @@ final class Loader {
     Optional<Range> next = pack(roomBytes());
     while (next.isPresent()) {
       Range range = next.get();
-      long roomAfter = roomBytes() - range.packed().manifest().size() - SignedParcel.OVERHEAD_BYTES;
+      long roomAfter = roomBytes() - range.bytes() - SignedParcel.OVERHEAD_BYTES;
       if (roomAfter < 0) {
         conclude(range, Carrier.LoadResult.NO_ROOM);
       } else {
-        Carrier.Loading loading = begin(range.cursor().shipment, range.packed());
+        Carrier.Loading loading = begin(range.cursor().shipment, range.carried());
         next = pack(roomAfter);
         conclude(range, loading.await());
       }
@@ -227,8 +248,8 @@ final class Loader {
   }
 
   private Optional<Range> pack(long roomBytes) {
-    int bytesMax =
-        (int) Math.max(0, Math.min(PARCEL_BYTES, roomBytes - SignedParcel.OVERHEAD_BYTES));
+    long contentRoom = roomBytes - SignedParcel.OVERHEAD_BYTES - ParcelSealer.OVERHEAD_BYTES;
+    int bytesMax = (int) Math.max(0, Math.min(PARCEL_BYTES, contentRoom));
     while (!queue.isEmpty()) {
       Cursor cursor = queue.remove();
       cursor.skipPresent();
@@ -242,7 +263,8 @@ final class Loader {
         } else {
           queue.addFirst(cursor);
         }
-        return Optional.of(new Range(cursor, substituteIfKept(cursor, packed.get())));
+        Shipment.Packed chosen = substituteIfKept(cursor, packed.get());
+        return Optional.of(new Range(cursor, chosen, seal(cursor.shipment, chosen)));
       }
       cursor.exhausted = answer.isPresent();
     }
@@ -258,12 +280,24 @@ final class Loader {
         : packed;
   }
 
-  private Carrier.Loading begin(Shipment shipment, Shipment.Packed packed) throws IOException {
-    Optional<SignedParcel> parcel = depot.signer().sign(shipment.heading(), packed);
+  /** Returns a range as the carrier gets it; empty if its content has changed. */
+  private Optional<Shipment.Packed> seal(Shipment shipment, Shipment.Packed packed) {
+    ShipmentKey key = ShipmentKey.of(depot.self(), shipment);
+    return recipientOf(key)
+        .map(recipient -> depot.sealer().seal(key.name(), packed, recipient))
+        .orElse(Optional.of(packed));
+  }
+
+  private Carrier.Loading begin(Shipment shipment, Optional<Shipment.Packed> carried)
+      throws IOException {
+    ShipmentKey key = ShipmentKey.of(depot.self(), shipment);
+    String name = recipientOf(key).isPresent() ? SignedParcel.sealedName(key.name()) : key.name();
+    Optional<SignedParcel> parcel =
+        carried.flatMap(packed -> depot.signer().sign(shipment.heading().withName(name), packed));
     if (parcel.isEmpty()) {
       return () -> Carrier.LoadResult.CHANGED;
     }
-    Carrier.Loading loading = carrier.load(parcel.get(), packed);
+    Carrier.Loading loading = carrier.load(parcel.get(), carried.get());
     return () -> {
       Carrier.LoadResult ended = loading.await();
       if (ended == Carrier.LoadResult.STORED) {
@@ -282,7 +316,9 @@ final class Loader {
                 .orElse(Optional.empty())
             : Optional.empty();
     Carrier.LoadResult ended =
-        substitute.isPresent() ? begin(cursor.shipment, substitute.get()).await() : first;
+        substitute.isPresent()
+            ? begin(cursor.shipment, seal(cursor.shipment, substitute.get())).await()
+            : first;
     if (ended == Carrier.LoadResult.STORED) {
       cursor.hasLoaded = true;
       depot.records().add(carrier.vanName(), cursor.key);
@@ -294,7 +330,7 @@ final class Loader {
       result.setDelay("reading " + cursor.shipment.heading().title() + " again");
     } else {
       long loaded =
-          currentRanges(cursor.key).stream().mapToLong(parcel -> parcel.label().getSize()).sum();
+          currentRanges(cursor.key).stream().mapToLong(parcel -> parcel.parcel().size()).sum();
       Author to = cursor.key.destination();
       String name =
           Optional.ofNullable(depot.facts().members().get(to))

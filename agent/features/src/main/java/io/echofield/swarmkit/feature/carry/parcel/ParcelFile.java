@@ -101,11 +101,18 @@ public final class ParcelFile {
    */
   public static Optional<Bytes> intactBlock(Shipment.Packed packed, long offset) {
     Manifest manifest = packed.manifest();
+    return block(packed, offset)
+        .filter(
+            block ->
+                block.isEmpty()
+                    || manifest.matches(offset, SwarmHash.sha256().digest(block.toArray())));
+  }
+
+  /** Like {@link #intactBlock} for sealed content, which cannot be read once it has changed. */
+  public static Optional<Bytes> block(Shipment.Packed packed, long offset) {
     try {
-      Bytes block = packed.content().read(offset, (int) (manifest.pieceEnd(offset) - offset));
-      return block.isEmpty() || manifest.matches(offset, SwarmHash.sha256().digest(block.toArray()))
-          ? Optional.of(block)
-          : Optional.empty();
+      int length = (int) (packed.manifest().pieceEnd(offset) - offset);
+      return Optional.of(packed.content().read(offset, length));
     } catch (IOException e) {
       return Optional.empty();
     }

@@ -7,16 +7,23 @@ import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.wire.carry.ParcelLabel;
 import io.echofield.swarmkit.wire.carry.ParcelRoute;
 import io.echofield.swarmkit.wire.carry.StoredParcel;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** A parcel's well-formed label, with a signature that may not be verified yet. */
-public record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
+/**
+ * A parcel's well-formed label, with a signature that may not be verified yet.
+ *
+ * @param label as carriers see it
+ * @param opened what a sealed parcel hides, once its origin or destination has opened it
+ */
+public record SignedParcel(
+    Bytes id, ParcelLabel label, StoredParcel stored, Optional<ParcelSealer.Opened> opened) {
   /**
    * Content up to this size is part of the label, so that receipts reach a station whose disk is
    * full.
@@ -29,6 +36,7 @@ public record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
   /** The space that a parcel takes beside its content. */
   static final int OVERHEAD_BYTES = 8_192;
 
+  private static final String SEALED = "sealed/";
   private static final int LABEL_BYTES_MAX = 2_560;
   private static final int ID_BYTES = 8;
   private static final int FILE_ID_BYTES = 32;
@@ -40,7 +48,7 @@ public record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
       Bytes id =
           Bytes.copyOf(SwarmHash.sha256().digest(stored.getLabel().toByteArray()), 0, ID_BYTES);
       return stored.getLabel().size() <= LABEL_BYTES_MAX && isValid(label)
-          ? Optional.of(new SignedParcel(id, label, stored))
+          ? Optional.of(new SignedParcel(id, label, stored, Optional.empty()))
           : Optional.empty();
     } catch (InvalidProtocolBufferException e) {
       return Optional.empty();
@@ -80,11 +88,31 @@ public record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
     Member to = members.get(destination());
     return (to == null || to.hasAuthority())
         && !(isStatus() && (from == null || from.hasAuthority()))
-        && List.of(Parcel.COLLECT, Parcel.MESSAGES, Parcel.HEALTH).contains(parcel().kind());
+        && isInheritable(shipment().name());
   }
 
+  /** Whether a later base takes a shipment in place of a former one. */
+  static boolean isInheritable(String shipment) {
+    return Stream.of(Parcel.COLLECT, Parcel.MESSAGES, Parcel.HEALTH)
+        .anyMatch(kind -> shipment.startsWith(kind + "/"));
+  }
+
+  /** Returns the name under which carriers get the sealed parcels of a shipment. */
+  static String sealedName(String shipment) {
+    return SEALED + shipment.replace('/', '.');
+  }
+
+  public boolean isSealed() {
+    return label.getShipment().startsWith(SEALED);
+  }
+
+  /** Returns its shipment, which is the same with and without a seal. */
   ShipmentKey shipment() {
-    return new ShipmentKey(origin(), destination(), label.getShipment());
+    String name = label.getShipment();
+    return new ShipmentKey(
+        origin(),
+        destination(),
+        isSealed() ? name.substring(SEALED.length()).replaceFirst("\\.", "/") : name);
   }
 
   public ParcelRoute route() {
@@ -96,6 +124,18 @@ public record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
 
   public Bytes fileId() {
     return ProtoBytes.bytes(label.getFile());
+  }
+
+  /** Returns the ID of its content without a seal. */
+  Bytes plainFileId() {
+    return opened.map(one -> ProtoBytes.bytes(one.label().getFile())).orElseGet(this::fileId);
+  }
+
+  /** Returns its content as a feature sees it. */
+  Manifest.Content plainContent(Manifest.Content carried) {
+    return opened
+        .map(one -> SealedContent.opening(one.context(), one.label().getSize(), carried))
+        .orElse(carried);
   }
 
   public boolean isInline() {
@@ -115,15 +155,19 @@ public record SignedParcel(Bytes id, ParcelLabel label, StoredParcel stored) {
     return new Parcel(
         origin(),
         destination(),
-        label.getShipment(),
+        shipment().name(),
         label.getStart(),
         label.getEnd(),
-        label.getSize(),
-        ProtoBytes.bytes(label.getDetails()),
+        opened.map(one -> one.label().getSize()).orElse(label.getSize()),
+        ProtoBytes.bytes(opened.map(one -> one.label().getDetails()).orElse(label.getDetails())),
         stored.getLoaded());
   }
 
   public SignedParcel withStored(StoredParcel.Builder changed) {
-    return new SignedParcel(id, label, changed.build());
+    return new SignedParcel(id, label, changed.build(), opened);
+  }
+
+  SignedParcel withOpened(ParcelSealer.Opened hidden) {
+    return new SignedParcel(id, label, stored, Optional.of(hidden));
   }
 }

@@ -37,7 +37,7 @@ public final class StopResult {
   }
 
   void addKept(SignedParcel parcel) {
-    keptBytes += Math.max(1, parcel.label().getSize());
+    keptBytes += Math.max(1, parcel.parcel().size());
   }
 
   void setDelay(String reason) {

@@ -66,6 +66,10 @@ final class Unloader {
         unloadShipment(cargo.get(), parcels);
       }
     }
+    for (SignedParcel parcel : contents.locked()) {
+      result.addKept(parcel);
+      result.setKeptReason("it is sealed for a key that this machine lacks");
+    }
     new Loader(carrier, contents, depot).loadStatus(unanswered);
     carrier.onUnloadedAll();
     return result;
@@ -154,12 +158,8 @@ final class Unloader {
   private boolean unload(Cargo cargo, SignedParcel signed) throws IOException {
     Parcel parcel = addressed(signed);
     if (signed.isInline()) {
-      return result
-          .attempt(
-              () ->
-                  cargo.unload(
-                      parcel, Manifest.readable(ProtoBytes.bytes(signed.label().getContent()))))
-          .orElse(false);
+      Manifest.Content inline = Manifest.readable(ProtoBytes.bytes(signed.label().getContent()));
+      return result.attempt(() -> cargo.unload(parcel, signed.plainContent(inline))).orElse(false);
     }
     Optional<FileTree.Handle> copy;
     try {
@@ -172,7 +172,7 @@ final class Unloader {
       return discardDamaged(cargo, parcel);
     }
     try (FileTree.Handle file = copy.get()) {
-      return result.attempt(() -> cargo.unload(parcel, file)).orElse(false);
+      return result.attempt(() -> cargo.unload(parcel, signed.plainContent(file))).orElse(false);
     }
   }
 

@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The parcels on a van's own disk. They are not encrypted, because the swarm's key is on the same
- * disk. Not thread-safe.
+ * The parcels on a van's own disk, as their origins have sealed them. The swarm's key would hide
+ * nothing more, because it is on the same disk. Not thread-safe.
  */
 public final class VanStore {
   /** The part of the limit that data leaves for reports and receipts. */

@@ -36,7 +36,7 @@ public final class SimulatedDrive extends SimulatedCarrier implements ParcelDriv
   public void stopAt(SimulatedMember member, BooleanSupplier stays) throws IOException {
     this.stays = stays;
     try {
-      runUntilCrash(() -> exchange(mountAt(member), member.depot()));
+      runUntilCrash(() -> exchange(mountAt(member), member, member.depot()));
     } catch (PulledOut e) {
       // The test has ended the stop. Any other error fails it.
     }

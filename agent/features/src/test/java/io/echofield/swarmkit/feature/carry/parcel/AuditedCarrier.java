@@ -17,15 +17,19 @@ import java.util.Set;
 final class AuditedCarrier implements Carrier {
   private final Carrier carrier;
   private final Set<Bytes> acknowledged;
+  private final boolean showsSealed;
 
-  AuditedCarrier(Carrier carrier, Set<Bytes> acknowledged) {
+  /** Release 0.3.0 does not know the kind of sealed parcels, and so leaves them alone. */
+  AuditedCarrier(Carrier carrier, Set<Bytes> acknowledged, boolean showsSealed) {
+    this.showsSealed = showsSealed;
     this.carrier = carrier;
     this.acknowledged = acknowledged;
   }
 
   @Override
   public List<SignedParcel> list() throws IOException {
-    List<SignedParcel> listed = carrier.list();
+    List<SignedParcel> listed =
+        carrier.list().stream().filter(parcel -> showsSealed || !parcel.isSealed()).toList();
     listed.forEach(parcel -> acknowledged.add(parcel.id()));
     return listed;
   }

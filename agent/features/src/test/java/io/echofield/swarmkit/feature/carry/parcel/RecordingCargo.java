@@ -19,6 +19,7 @@ public final class RecordingCargo implements Cargo {
   private final List<Shipment> shipments = new ArrayList<>();
   public int damaged;
   String kind = "test";
+  Bytes details = Bytes.EMPTY;
   Settling settling = Settling.NONE;
   public Function<Parcel, Need> needs = parcel -> Need.NOW;
 
@@ -75,7 +76,7 @@ public final class RecordingCargo implements Cargo {
           public Optional<Shipment.Packed> pack(long start, int bytesMax) throws IOException {
             return start < ranges.size()
                 ? Optional.of(
-                    Shipment.Packed.of(start, start + 1, Bytes.EMPTY, ranges.get((int) start)))
+                    Shipment.Packed.of(start, start + 1, details, ranges.get((int) start)))
                 : Optional.empty();
           }
         });

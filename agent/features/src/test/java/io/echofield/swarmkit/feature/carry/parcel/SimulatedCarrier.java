@@ -100,12 +100,15 @@ public abstract class SimulatedCarrier {
     stopAt(member, () -> true);
   }
 
-  public final void exchange(Carrier carrier, Depot depot) throws IOException {
+  public final void exchange(Carrier carrier, SimulatedMember member, Depot depot)
+      throws IOException {
     // Time passes with each look at the clock, so that receipts are also loaded halfway.
     AtomicInteger millis = new AtomicInteger();
     CarrierStop stop =
         new CarrierStop(
-            new AuditedCarrier(carrier, acknowledged), depot, () -> millis.addAndGet(500));
+            new AuditedCarrier(carrier, acknowledged, member.seals),
+            depot,
+            () -> millis.addAndGet(500));
     unloaded = stop.unload();
     loaded = stop.load();
   }

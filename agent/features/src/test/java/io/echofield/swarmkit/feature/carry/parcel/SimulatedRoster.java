@@ -1,10 +1,12 @@
 package io.echofield.swarmkit.feature.carry.parcel;
 
+import com.google.common.collect.Iterables;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.data.cargo.Sealing;
 import io.echofield.swarmkit.feature.carry.drive.DriveKeys;
 import io.echofield.swarmkit.wire.KeyPurpose;
 import java.util.Collections;
@@ -16,14 +18,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What one machine or drive knows of the swarm's members and frame keys. */
-public final class SimulatedRoster implements SwarmFacts, DriveKeys {
+public final class SimulatedRoster implements SwarmFacts, DriveKeys, Sealing.Declared {
   public static final SwarmId SWARM = new SwarmId(Bytes.copyOf(new byte[SwarmId.BYTES]));
 
   private final Map<Author, Member> members = new HashMap<>();
   private final Set<Author> removed = new HashSet<>();
   private final Map<Author, Member> everKnown = new HashMap<>();
+  private final Map<Author, List<Sealing>> declarations = new HashMap<>();
   private int newestKey;
 
   /** How many parcels were compared with the ledger. */
@@ -32,6 +36,30 @@ public final class SimulatedRoster implements SwarmFacts, DriveKeys {
   public void add(Member member) {
     members.put(member.author(), member);
     everKnown.put(member.author(), member);
+  }
+
+  void declare(Author member, Sealing sealing) {
+    declarations.merge(
+        member,
+        List.of(sealing),
+        (earlier, last) -> Stream.concat(earlier.stream(), last.stream()).toList());
+  }
+
+  void learnOf(Member member, SimulatedRoster own) {
+    add(member);
+    learnDeclarations(own);
+  }
+
+  private void learnDeclarations(SimulatedRoster other) {
+    Map.copyOf(other.declarations)
+        .forEach(
+            (member, all) ->
+                declarations.merge(member, all, (a, b) -> a.size() > b.size() ? a : b));
+  }
+
+  @Override
+  public Sealing by(Author member) {
+    return Iterables.getLast(declarations.getOrDefault(member, List.of()), Sealing.NONE);
   }
 
   public void remove(Author member) {
@@ -51,6 +79,7 @@ public final class SimulatedRoster implements SwarmFacts, DriveKeys {
 
   private void learn(SimulatedRoster other) {
     members.putAll(other.members);
+    learnDeclarations(other);
     everKnown.putAll(other.everKnown);
     other.removed.forEach(this::remove);
     members.keySet().removeAll(removed);

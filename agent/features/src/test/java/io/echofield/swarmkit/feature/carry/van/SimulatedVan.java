@@ -110,7 +110,7 @@ public final class SimulatedVan extends SimulatedCarrier {
         request(CarryNote.newBuilder().setSearch(routes).build());
       }
       if (invited) {
-        exchange(open, depot);
+        exchange(open, member, depot);
       }
     } catch (IOException e) {
       if (!client.hasLeft()) {

@@ -95,7 +95,9 @@ class VanTest {
                 Shipment.Packed.of(0, 1, Bytes.EMPTY, RecordingCargo.text(8, 100)))
             .orElseThrow();
     relabel(
-        real, real.label().toBuilder().setContent(ProtoBytes.proto(RecordingCargo.text(9, 100))));
+        real,
+        real.label().toBuilder()
+            .setContent(ProtoBytes.proto(RecordingCargo.text(9, real.label().getSize()))));
     relabel(real, real.label().toBuilder().setEnd(2));
     relabel(real, real.label().toBuilder().setShipment("test/other"));
     relabel(own, own.label().toBuilder().setOrigin(real.label().getOrigin()));

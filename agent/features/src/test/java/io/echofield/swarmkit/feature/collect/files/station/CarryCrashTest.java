@@ -94,6 +94,9 @@ class CarryCrashTest {
     if (baseIsLost) {
       addBaseRestores();
     }
+    if (seed % 4 == 0) {
+      addVersionChanges();
+    }
     if (hardship == Hardship.ANYTHING && seed % 3 == 2) {
       addStationRestores();
     }
@@ -272,6 +275,14 @@ class CarryCrashTest {
         1, "the quota shrinks", () -> sim.base.quotaBytes = Optional.of(random.nextLong(100_000)));
   }
 
+  /** Only the seals differ between the simulated releases. */
+  private void addVersionChanges() {
+    events.add(
+        3, "the base changes its release", () -> sim.base.self.setSeals(random.nextBoolean()));
+    events.add(
+        3, "a station changes its release", () -> station().self.setSeals(random.nextBoolean()));
+  }
+
   private void addStationRestores() {
     events.add(
         2, "a station is backed up", () -> backups.put(busyStation, busyStation.state.backUp()));
@@ -395,6 +406,7 @@ class CarryCrashTest {
     heal();
     sim.stations.forEach(station -> station.linkUp = false);
     sim.machines().forEach(machine -> machine.crashAfter(-1, false));
+    sim.machines().forEach(machine -> machine.self.setSeals(true));
     List<SimulatedCarrier> carriers = new ArrayList<>(sim.carriers);
     Collections.rotate(carriers, random.nextInt(carriers.size()));
     for (SimulatedCarrier carrier : carriers) {
