@@ -46,6 +46,7 @@ final class OverviewDocument {
     if (summary.is(Phrase.NOTHING_NEEDS_YOU) && lacksOperator(snapshot)) {
       summary = new Reason(Phrase.NO_OPERATOR, summary.fields());
     }
+    summary = away.isEmpty() ? summary : summary.with("away", away.size());
     long pending = documents.links().pending();
     return new Overview(
         info.node().text(),
