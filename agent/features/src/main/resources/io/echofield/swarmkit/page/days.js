@@ -71,7 +71,7 @@ export function dated({ from, to }, events) {
  */
 export function withMessage(problem, days, today) {
   const period = days?.periods.find(({ reading, lasting }) => lasting && reading === problem.about);
-  if (!period?.why || isOfSchedule({ name: period.reading })) {
+  if (!period?.why || period.source || isOfSchedule({ name: period.reading })) {
     return problem;
   }
   const message = sentence(`Reported${period.from ? ` at ${moment(period.from, today)}` : ''}: ${period.why}`);
@@ -127,9 +127,12 @@ export function pastDays(days, today, events) {
   </div>`;
 }
 
-function fault({ reading, state, value, why, seconds, lasting }) {
+function fault({ reading, source, state, value, why, seconds, lasting }) {
   if (!reading) {
     return { state: 'offline', text: `Its node did not run for ${words(seconds)}.` };
+  } else if (source) {
+    const length = seconds > 0 ? `for ${words(seconds)}` : 'briefly';
+    return { text: html`<b>${unbroken(why)}</b>: ${lasting ? 'since then' : length}.` };
   }
   const course = lasting ? `became ${state}, and has not recovered` : `was ${state} ${seconds > 0 ? `for ${words(seconds)}` : 'briefly'}`;
   return {

@@ -5,8 +5,8 @@ import { html } from './html.js';
 import { addressOf } from './parts.js';
 import { GAP_MILLIS } from './past.js';
 import { valued } from './readings.js';
-import { sentence } from './text.js';
-import { DATE, DAY_SECONDS, clock, moment, now } from './time.js';
+import { counted, sentence } from './text.js';
+import { DATE, DAY_SECONDS, clock, date, moment, now, words } from './time.js';
 
 /**
  * @typedef {object} Chart
@@ -21,6 +21,7 @@ import { DATE, DAY_SECONDS, clock, moment, now } from './time.js';
 const SPAN_SECONDS = new Map(Object.entries({ day: 1, week: 7, month: 30, year: 365 }).map(([name, days]) => [name, days * DAY_SECONDS]));
 const FRESH_SECONDS = 60;
 const HEIGHT = 260;
+const GAPS_NAMED_MAX = 2;
 
 /** A piece of the line that is shorter than this many pixels gets a dot. */
 const VISIBLE_PIXELS = 3;
@@ -70,17 +71,30 @@ function table({ answer, node, reading, span }) {
 }
 
 /** @param {Chart} chart */
-function extremes({ reading, points, today }) {
+function extremes({ reading, points, span, today }) {
   const lowest = points.reduce((best, point) => (point.low < best.low ? point : best));
   const highest = points.reduce((best, point) => (point.high > best.high ? point : best));
-  const near = (value, point) => html`${valueText(reading, value)} <small>around ${moment(point.from, today)}</small>`;
+  const when = (time) => (span === 'year' ? date(time, today) || 'today' : moment(time, today));
+  const near = (value, point) => html`${valueText(reading, value)} <small>around ${when(point.from)}</small>`;
+  const gaps = gapsOf(points).map(({ from, seconds }) => `${words(seconds)} from ${when(from)}`);
+  const rest = gaps.splice(GAPS_NAMED_MAX).length;
   const limits = reading.limits.map(({ state, side, value }) => `${state} ${side} ${valueText(reading, value)}`);
   return html`<dl class="facts">
     <div><dt>Lowest</dt><dd>${near(lowest.low, lowest)}</dd></div>
     <div><dt>Highest</dt><dd>${near(highest.high, highest)}</dd></div>
     ${limits.length > 0 && html`<div><dt>Limits</dt><dd>${limits.join(', ')}</dd></div>`}
-  </dl>`;
+    ${gaps.length > 0 && html`<div><dt>Gaps</dt><dd>${gaps.join('; ')}${rest > 0 && `; ${counted(rest, 'shorter one')}`}</dd></div>`}
+  </dl>
+  <p class="small">The line is the mean. The paler band reaches from the lowest to the highest value.</p>`;
 }
+
+/** Returns the long times without a value, the longest first. */
+const gapsOf = (points) =>
+  points
+    .slice(1)
+    .map((point, i) => ({ from: points[i].to, seconds: (Date.parse(point.from) - Date.parse(points[i].to)) / 1000 }))
+    .filter(({ seconds }) => 1000 * seconds > GAP_MILLIS)
+    .sort((a, b) => b.seconds - a.seconds);
 
 /** @param {Chart} chart */
 export function largeChart(chart) {
@@ -166,7 +180,7 @@ export async function drawChart(element, { reading, node, span, today, points })
     plot.over.title = row?.from ? `${moment(row.from, today)}: ${text(row.mean)} (${text(row.low)} to ${text(row.high)})` : '';
   };
   const axis = { stroke: color('--dim'), grid: { stroke: color('--line'), width: 1 }, ticks: { show: false } };
-  const edge = { width: 1, stroke: color('--act') + '70', points: { show: false } };
+  const edge = { width: 1, stroke: color('--act') + 'a0', points: { show: false } };
   const options = {
     width: element.clientWidth,
     height: HEIGHT,

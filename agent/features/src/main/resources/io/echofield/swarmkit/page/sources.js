@@ -205,7 +205,7 @@ function bars(source, width) {
 const legend = (sources) =>
   html`<p class="small legend">
     <span>One bar for each day, by the data's own date in UTC; today is on the right.</span>
-    <span><i class="gap"></i> no data</span>
+    <span><i class="gap"></i> no data: the source had none, or it is lost</span>
     <span><i class="pending"></i> nothing yet, more may come</span>
     ${sources.some(({ home }) => home?.days.moved) && html`<span><i class="moved"></i> moved out of the folder</span>`}
   </p>`;

@@ -60,7 +60,7 @@ const problemsOf = (node, { problems }) =>
     .filter(({ code }) => code !== 'collect-lost-in-restore' && code !== 'collect-on-former-disk')
     .map(({ code, state, what, age_s: seconds = 0 }) => {
       if (code === 'only-visited') {
-        return reason('degraded', 'Its link is down, or it lacks the setting “presence”.');
+        return reason('degraded', 'No link reaches it. If that is as planned, set its “presence”.');
       }
       const kind = state === 'degraded' ? 'degraded' : 'critical';
       return code === 'overdue' ? reason('overdue', `Overdue. ${what}`, -seconds) : reason(kind, what, -seconds);
@@ -78,12 +78,12 @@ export function filling(sources, today) {
     const days = Math.round((Date.parse(source.full_at) - Date.parse(today)) / DAY_MILLIS);
     const key = isSensor(source) ? source.source : days;
     const names = [...(groups.get(key)?.names || []), source.source];
-    groups.set(key, { days, names, store: isSensor(source) ? 'spool' : 'disk' });
+    groups.set(key, { days, names, store: isSensor(source) ? 'spool' : 'disk', free: source.disk_free_bytes });
   }
   return [...groups.values()]
     .filter(({ days }) => days <= MENTIONED_DAYS)
-    .map(({ days, names, store }) => {
-      const subject = `The ${store} for ${few(names)}`;
+    .map(({ days, names, store, free }) => {
+      const subject = `The ${store} for ${few(names)}${free === undefined ? '' : ` had ${sizeText(free)} free, and`}`;
       return days <= 0
         ? reason('critical', `${subject} may be full by now.`, days)
         : reason(days <= SOON_DAYS ? 'full' : 'later', `${subject} will be full in about ${counted(days, 'day')}.`, days);
@@ -122,7 +122,7 @@ export const visitTable = (visits) =>
         ({ node, reasons }) =>
           html`<tr data-key="${node.node}">
             <td><b>${nodeLink(node)}</b></td>
-            <td>${node.age_s === undefined ? 'no contact yet' : `${words(node.age_s)} ago`}</td>
+            <td data-lead="Last contact:">${node.age_s === undefined ? 'none yet' : `${words(node.age_s)} ago`}</td>
             <td class="wide">${reasons.length > 0 ? reasonList(reasons) : 'No reason is known.'}</td>
           </tr>`,
       )}

@@ -22,6 +22,7 @@ import java.util.Set;
  * @param home only on a running base, once it has counted its folder
  * @param completeUntil all that the source had before this time is at home, or is counted as lost
  * @param fullAt when the source's disk or spool will be full, unless a carrier comes; an estimate
+ * @param diskFreeBytes the free space on the disk of the source's folder, at the last visit
  */
 public record SourceRow(
     String node,
@@ -42,7 +43,8 @@ public record SourceRow(
     Optional<Boolean> carried,
     Optional<Home> home,
     Optional<String> completeUntil,
-    Optional<String> fullAt) {
+    Optional<String> fullAt,
+    Optional<Long> diskFreeBytes) {
   /** The value of {@code waits} while a source gets no messages from its broker. */
   public static final String NOT_SUBSCRIBED = "not_subscribed";
 
@@ -107,10 +109,12 @@ public record SourceRow(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
-  public SourceRow withHome(Optional<Home> counted, Optional<String> until, Optional<String> full) {
+  public SourceRow withHome(
+      Optional<Home> counted, Optional<String> until, Optional<String> full, Optional<Long> free) {
     return new SourceRow(
         node,
         source,
@@ -130,7 +134,8 @@ public record SourceRow(
         carried,
         counted,
         until,
-        full);
+        full,
+        free);
   }
 
   /** Whether the source may have data that its row does not count. */

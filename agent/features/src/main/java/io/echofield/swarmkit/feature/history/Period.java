@@ -88,17 +88,24 @@ final class Period {
       document.put("state", state.word());
       document.put("value", new BigDecimal(Reading.decimal(valueMilli)));
     }
-    return document.withNonEmpty("why", why.isEmpty() ? problemOfSource() : why);
+    return withWhy(document);
   }
 
-  /** The value of such a reading says nothing. */
-  private String problemOfSource() {
-    return Optional.of(name)
-        .filter(Reading::isLegalName)
-        .map(legal -> new Reading(legal, valueMilli, state))
-        .flatMap(
-            one -> CollectReading.kindOf(one).map(kind -> kind.source(one) + " " + kind.text()))
-        .orElse("");
+  /** The value of a source's problem says nothing, so that gets words. */
+  private Row withWhy(Row document) {
+    Optional<Reading> reading =
+        Optional.of(name)
+            .filter(Reading::isLegalName)
+            .map(any -> new Reading(name, valueMilli, state));
+    Optional<CollectReading> kind =
+        reading.flatMap(CollectReading::kindOf).filter(any -> why.isEmpty());
+    if (kind.isEmpty()) {
+      return document.withNonEmpty("why", why);
+    }
+    String source = kind.get().source(reading.get());
+    return document
+        .withNonEmpty("source", source)
+        .withNonEmpty("why", source + " " + kind.get().text());
   }
 
   static void putTime(Map<String, Object> document, String name, long millis) {

@@ -79,7 +79,10 @@ final class HomeRows {
             .map(Documents::time),
         secondsLeft(source)
             .filter(seconds -> 0 <= seconds && seconds <= ESTIMATE_SECONDS_MAX)
-            .map(seconds -> Documents.time(asOfMillis + 1_000 * seconds)));
+            .map(seconds -> Documents.time(asOfMillis + 1_000 * seconds)),
+        Optional.of(source.getSummary())
+            .filter(summary -> summary.hasRoom() && !summary.hasMessages())
+            .map(summary -> summary.getRoom().getFreeBytes()));
   }
 
   private static boolean waits(KnownSource source) {

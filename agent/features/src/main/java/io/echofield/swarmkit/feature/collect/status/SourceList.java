@@ -174,6 +174,7 @@ public final class SourceList {
         Documents.unlessFalse(source.hasCarried()),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

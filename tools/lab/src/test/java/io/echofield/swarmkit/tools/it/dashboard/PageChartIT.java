@@ -49,7 +49,8 @@ class PageChartIT {
       browser.awaitText(".large", "No value is known for the last day.");
       browser.click(".spans a[href$=month]");
       await("the chart", OrderedFleet.TIMEOUT).until(() -> browser.count(".chart canvas") == 1);
-      assertThat(facts(browser)).contains("Lowest 4 cm", "Highest 80 cm", "critical below 10 cm");
+      assertThat(facts(browser))
+          .contains("Lowest 4 cm", "Highest 80 cm", "critical below 10 cm", "Gaps 3 days from");
       assertThat(browser.run(BREAKS)).isEqualTo(List.of(15L, 2L));
       inspect(browser, "month", 390);
 
