@@ -31,6 +31,7 @@ import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.MethodRemapper;
 import org.objectweb.asm.commons.Remapper;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
@@ -44,10 +45,10 @@ final class LibraryPacker {
    * megabyte that this saves in the package costs 2.5 MB of disk; other jars cost more.
    */
   private static final String UNCOMPRESSED =
-      "{elsa,guava,jackson-core,jmdns,kotlin-stdlib,logback,lz4-java,snakeyaml}-*";
+      "{elsa,guava,guice,jmdns,kotlin-stdlib,logback,lz4-java,snakeyaml}-*";
 
   /** Other large jars, which only lose what {@link #parse} drops. */
-  private static final String COMPRESSED = "{guice,protobuf-java}-*";
+  private static final String COMPRESSED = "{jackson-core,protobuf-java}-*";
 
   /** Jars compiled for Java 5. Java puts such classes into no second class archive. */
   private static final String OUTDATED = "{picocli,javax.inject}-*";
@@ -150,18 +151,27 @@ final class LibraryPacker {
   }
 
   /**
-   * Drops what only debuggers and compilers read: the names of local variables, and annotations
-   * that a running program cannot see. Line numbers stay.
+   * Drops what only debuggers and compilers read: the names of local variables, annotations of
+   * types and those that a running program cannot see, and Kotlin's description of MapDB and of the
+   * functions outside classes. Line numbers stay.
    */
   private static ClassNode parse(byte[] bytes) {
     ClassNode type = new ClassNode();
     new ClassReader(bytes).accept(type, 0);
     type.sourceDebug = null;
     type.invisibleAnnotations = null;
-    type.fields.forEach(field -> field.invisibleAnnotations = null);
+    type.visibleTypeAnnotations = null;
+    if (type.visibleAnnotations != null && type.name.matches("kotlin/.*Kt(\\$.*)?|org/mapdb/.*")) {
+      type.visibleAnnotations.removeIf(one -> one.desc.equals("Lkotlin/Metadata;"));
+    }
+    for (FieldNode field : type.fields) {
+      field.invisibleAnnotations = null;
+      field.visibleTypeAnnotations = null;
+    }
     for (MethodNode method : type.methods) {
       method.localVariables = null;
       method.visibleLocalVariableAnnotations = null;
+      method.visibleTypeAnnotations = null;
       method.invisibleAnnotations = null;
       method.invisibleParameterAnnotations = null;
     }

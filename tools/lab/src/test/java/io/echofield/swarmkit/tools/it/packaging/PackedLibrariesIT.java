@@ -80,8 +80,7 @@ class PackedLibrariesIT extends InLab {
   void noOtherJarNeedsTheOriginalEclipseCollections() throws IOException {
     try (Stream<Path> files = Files.walk(lab.home().resolve("lib"), 2)) {
       for (Path jar : files.toList()) {
-        // MapDB still has the old names in the metadata for the Kotlin compiler.
-        if (jar.getFileName().toString().matches("(?!mapdb-).*\\.jar")) {
+        if (jar.toString().endsWith(".jar")) {
           assertThat(entriesWith("org/eclipse/collections/", jar)).as("%s", jar).isEmpty();
         }
       }
