@@ -134,10 +134,11 @@ public final class FieldNode implements MeasuredProgram {
   /** Returns a hash over all tasks, and their number. */
   public Tasks tasks() throws IOException {
     AnswerFields answer = call("ledger.hash", Map.of());
-    return new Tasks(answer.text("ledger"), answer.number("tasks"));
+    int records = call("task.list", Map.of("action", "swarm-settings-part")).docs("tasks").size();
+    return new Tasks(answer.text("ledger"), answer.number("tasks") - records);
   }
 
-  /** A hash over all tasks of a ledger, and their number. */
+  /** A hash over all tasks of a ledger, and their number without the members' own records. */
   public record Tasks(String hash, long count) {}
 
   /**

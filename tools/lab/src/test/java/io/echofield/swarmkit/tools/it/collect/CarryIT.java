@@ -310,7 +310,9 @@ class CarryIT {
     for (Path parcel : parcels) {
       try {
         count +=
-            Files.readString(parcel, StandardCharsets.ISO_8859_1).contains("health/report") ? 0 : 1;
+            Files.readString(parcel, StandardCharsets.ISO_8859_1).contains("sealed/health.report")
+                ? 0
+                : 1;
       } catch (NoSuchFileException e) {
         // The van has just deleted it.
       }
