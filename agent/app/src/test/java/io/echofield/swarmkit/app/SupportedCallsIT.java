@@ -26,6 +26,7 @@ import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -232,6 +233,8 @@ class SupportedCallsIT {
       values.putAll(Map.of("id", id, "node", "hub", "until", "2999-01-01T00:00:00Z"));
       values.putAll(Map.of("renew", true, "written", true, "folder", folder + "/usb"));
       values.putAll(Map.of("text", "health: {checks: {service: {web: running}}}", "dry_run", true));
+      await("it has recorded its installation", Duration.ofSeconds(20))
+          .until(() -> ok(own, "task.list", Map.of()).rows("tasks").size() == 2);
       List<Object> before = traces(own, id, folder.resolve("hub"));
 
       for (CallSignature form : signatures(own).filter(one -> !one.change().isEmpty()).toList()) {

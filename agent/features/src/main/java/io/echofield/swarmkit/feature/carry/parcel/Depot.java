@@ -56,12 +56,6 @@ public final class Depot {
     return sealer;
   }
 
-  /** Returns for whom one of this node's shipments is sealed; empty if it travels plain. */
-  Optional<ParcelSealer.Recipient> recipientOf(ShipmentKey shipment) {
-    return Optional.ofNullable(facts.members().get(shipment.destination()))
-        .flatMap(to -> sealer.recipientOf(shipment.name(), to));
-  }
-
   public SwarmFacts facts() {
     return facts;
   }

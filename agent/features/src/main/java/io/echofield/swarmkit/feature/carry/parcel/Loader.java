@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.data.cargo.Cargo;
 import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.cargo.Sealing;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.wire.carry.ParcelRoute;
 import java.io.IOException;
@@ -43,11 +44,13 @@ final class Loader {
   private final StopResult result = new StopResult();
   private final Set<Parcel> superseded = new HashSet<>();
   private final Set<Bytes> supersededFileIds = new HashSet<>();
-  private final Map<ShipmentKey, Optional<ParcelSealer.Recipient>> recipients = new HashMap<>();
+  private final Map<Author, Optional<Destination>> destinations = new HashMap<>();
   private long reservedBytes;
 
   /** The shipments that may have more to load, the next one first. */
   private final Deque<Cursor> queue = new ArrayDeque<>();
+
+  private record Destination(Member member, Sealing sealing) {}
 
   /** How far a shipment has been packed. */
   private static final class Cursor {
@@ -94,7 +97,7 @@ final class Loader {
     Set<ParcelRoute> accepted = carrier.accepted(Depot.routesOf(waiting));
     List<Shipment> shipments =
         waiting.stream()
-            .filter(one -> accepted.contains(Depot.routeOf(one)))
+            .filter(one -> accepted.contains(Depot.routeOf(one)) && isForMember(one))
             .sorted(
                 Comparator.comparing(Shipment::isContinuous)
                     .thenComparingLong(Shipment::waitingBytes))
@@ -168,13 +171,39 @@ final class Loader {
     }
   }
 
-  /** Whether a parcel is sealed for a destination that has gone back to release 0.3.0. */
+  /** Whether a destination has said that it lacks the key of a parcel, as after a rollback. */
   private boolean isUnreadable(SignedParcel parcel) {
-    return parcel.isSealed() && recipientOf(parcel.shipment()).isEmpty();
+    Sealing keys =
+        destination(parcel.destination())
+            .map(Destination::sealing)
+            .orElse(Sealing.OWN_AND_AUTHORITY_KEY);
+    return parcel
+        .opened()
+        .filter(seal -> keys == Sealing.NONE || (seal.isForAuthority() && keys == Sealing.OWN_KEY))
+        .isPresent();
+  }
+
+  /**
+   * Returns a member and its word, which stay the same during this pass. A removal also ends the
+   * word, and must not pass for a rollback, so the member is looked up last.
+   */
+  private Optional<Destination> destination(Author author) {
+    return destinations.computeIfAbsent(
+        author,
+        key -> {
+          Sealing sealing = depot.sealer().declaredBy(key);
+          return Optional.ofNullable(depot.facts().members().get(key))
+              .map(member -> new Destination(member, sealing));
+        });
+  }
+
+  private boolean isForMember(Shipment shipment) {
+    return destination(shipment.heading().destination()).isPresent();
   }
 
   private Optional<ParcelSealer.Recipient> recipientOf(ShipmentKey key) {
-    return recipients.computeIfAbsent(key, depot::recipientOf);
+    Destination to = destination(key.destination()).orElseThrow();
+    return depot.sealer().recipientOf(key.name(), to.member(), to.sealing());
   }
 
   /** Age alone deletes nothing, because the clock may have been wrong. */
@@ -203,6 +232,7 @@ final class Loader {
     }
     for (Shipment shipment : depot.waiting()) {
       if (keys.contains(ShipmentKey.of(depot.self(), shipment))
+          && isForMember(shipment)
           && !carrier.accepted(Set.of(Depot.routeOf(shipment))).isEmpty()) {
         loadStatus(shipment);
       }
@@ -331,11 +361,7 @@ final class Loader {
     } else {
       long loaded =
           currentRanges(cursor.key).stream().mapToLong(parcel -> parcel.parcel().size()).sum();
-      Author to = cursor.key.destination();
-      String name =
-          Optional.ofNullable(depot.facts().members().get(to))
-              .map(member -> member.name().text())
-              .orElse(to.brief());
+      String name = destination(cursor.key.destination()).orElseThrow().member().name().text();
       result.addNotFitting(
           new StopResult.Remainder(
               cursor.shipment.heading().title(),

@@ -46,7 +46,7 @@ public final class ParcelSealer {
   record Recipient(Bytes publicKey, boolean isAuthority) {}
 
   /** What a sealed label hides, and the context that opens the content. */
-  public record Opened(SealedLabel label, Hpke context) {}
+  public record Opened(SealedLabel label, Hpke context, boolean isForAuthority) {}
 
   public ParcelSealer(SwarmId swarm, Sealing.Keys keys, Sealing.Declared declarations) {
     this.swarm = swarm;
@@ -59,8 +59,7 @@ public final class ParcelSealer {
   }
 
   /** Returns for whom a shipment is sealed; empty if its destination opens no sealed parcels. */
-  Optional<Recipient> recipientOf(String shipment, Member destination) {
-    Sealing declared = declaredBy(destination.author());
+  Optional<Recipient> recipientOf(String shipment, Member destination, Sealing declared) {
     return declared == Sealing.NONE
         ? Optional.empty()
         : Optional.of(
@@ -133,7 +132,7 @@ public final class ParcelSealer {
     return context
         .open(0, Bytes.EMPTY, ProtoBytes.bytes(seal.getLabel()))
         .flatMap(label -> ProtoBytes.decode(label, SealedLabel.parser()))
-        .map(label -> new Opened(label, context));
+        .map(label -> new Opened(label, context, seal.getForAuthority()));
   }
 
   private Optional<Hpke> originContext(

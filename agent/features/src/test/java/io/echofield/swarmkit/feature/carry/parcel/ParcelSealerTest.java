@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.data.cargo.Parcel;
+import io.echofield.swarmkit.data.cargo.Sealing;
 import io.echofield.swarmkit.data.cargo.Shipment;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.feature.carry.drive.SimulatedDrive;
@@ -56,9 +57,11 @@ class ParcelSealerTest {
 
   private Shipment.Packed seal(SimulatedMember origin, Shipment.Packed plain) {
     ParcelSealer sealer = origin.depot().sealer();
-    return sealer
-        .seal(CAMERA, plain, sealer.recipientOf(CAMERA, base.member).orElseThrow())
-        .orElseThrow();
+    return sealer.seal(CAMERA, plain, recipient(sealer)).orElseThrow();
+  }
+
+  private ParcelSealer.Recipient recipient(ParcelSealer sealer) {
+    return sealer.recipientOf(CAMERA, base.member, Sealing.OWN_AND_AUTHORITY_KEY).orElseThrow();
   }
 
   private static Bytes all(Shipment.Packed packed) throws IOException {
@@ -159,8 +162,7 @@ class ParcelSealerTest {
 
     assertThatThrownBy(() -> sealed.content().read(0, 1)).hasMessage("it has changed");
     ParcelSealer sealer = station.depot().sealer();
-    assertThat(sealer.seal(CAMERA, plain, sealer.recipientOf(CAMERA, base.member).orElseThrow()))
-        .isEmpty();
+    assertThat(sealer.seal(CAMERA, plain, recipient(sealer))).isEmpty();
   }
 
   @Test
@@ -204,6 +206,32 @@ class ParcelSealerTest {
     base.hasLostAuthorityKey = false;
     van.visit(base);
     assertThat(atBase.received).containsExactly(SMALL, LARGE);
+  }
+
+  @Test
+  void aBaseThatSaysItLacksTheAuthorityKeyGetsTheDataForItsOwn() throws IOException {
+    van.visit(station);
+    base.hasLostAuthorityKey = true;
+    base.setSeals(true);
+
+    for (SimulatedMember stop : List.of(base, station, base)) {
+      van.visit(stop);
+    }
+
+    assertThat(atBase.received).containsExactly(SMALL, LARGE);
+  }
+
+  @Test
+  void nothingIsLoadedForABaseThatIsRemovedDuringTheStop() throws IOException {
+    Depot depot = station.depot();
+    List<Shipment> waiting = depot.waiting();
+    Carrier present = van.arriveAt(station);
+    station.roster.remove(base.author());
+
+    assertThat(new Loader(present, new CarrierContents(present, depot), depot).run(waiting).delay())
+        .isEmpty();
+
+    assertThat(van.files()).isEmpty();
   }
 
   @ParameterizedTest(name = "full drive: {0}")

@@ -63,7 +63,7 @@ public final class SimulatedMember implements Sealing.Keys {
   }
 
   private void declare() {
-    Sealing keys = member.hasAuthority() ? Sealing.OWN_AND_AUTHORITY_KEY : Sealing.OWN_KEY;
+    Sealing keys = authority().isPresent() ? Sealing.OWN_AND_AUTHORITY_KEY : Sealing.OWN_KEY;
     roster.declare(author(), seals ? keys : Sealing.NONE);
   }
 
