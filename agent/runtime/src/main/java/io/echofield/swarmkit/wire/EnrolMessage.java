@@ -43,6 +43,7 @@ public sealed interface EnrolMessage {
    * @param swarm the machine's current closed swarm, if any
    * @param session the session of the machine's agent, or 0 if none is running; earlier releases
    *     send none
+   * @param usedKey whether the key has been in a closed swarm before
    */
   record JoinDetails(
       String name,
@@ -51,7 +52,8 @@ public sealed interface EnrolMessage {
       Bytes signature,
       boolean readsEncrypted,
       boolean knowsFloors,
-      Optional<Long> session) {}
+      Optional<Long> session,
+      boolean usedKey) {}
 
   /** The answer to a machine that joins; {@code error} and {@code next} explain a refusal. */
   record Grant(

@@ -128,7 +128,8 @@ public final class EnrolWire {
             .setSwarmId(Limits.proto(details.swarm().map(SwarmId::bytes).orElse(Bytes.EMPTY)))
             .setSignature(Limits.proto(details.signature()))
             .setReadsEncrypted(details.readsEncrypted())
-            .setKnowsFloors(details.knowsFloors());
+            .setKnowsFloors(details.knowsFloors())
+            .setUsedKey(details.usedKey());
     details.session().map(Long::intValue).ifPresent(built::setSession);
     return Bytes.copyOf(built.build().toByteArray());
   }
@@ -153,7 +154,8 @@ public final class EnrolWire {
         details.getKnowsFloors(),
         details.hasSession()
             ? Optional.of(Integer.toUnsignedLong(details.getSession()))
-            : Optional.empty());
+            : Optional.empty(),
+        details.getUsedKey());
   }
 
   /** Returns the content of {@link EnrolMessage.JoinAnswer#sealed} before it is encrypted. */

@@ -63,7 +63,8 @@ class EnrolWireTest {
             bytes(64),
             true,
             true,
-            Optional.of(0L));
+            Optional.of(0L),
+            true);
     assertThat(EnrolWire.decodeJoinDetails(EnrolWire.encode(wish)))
         .isEqualTo(new Decoded.Accepted<>(wish));
     EnrolMessage.Grant grant =
@@ -101,7 +102,8 @@ class EnrolWireTest {
                         bytes(64),
                         false,
                         false,
-                        Optional.empty()))))
+                        Optional.empty(),
+                        false))))
         .isInstanceOf(Decoded.Rejected.class);
     assertThat(EnrolWire.decodeGrant(Bytes.EMPTY)).isInstanceOf(Decoded.Rejected.class);
   }

@@ -101,7 +101,8 @@ class WireFuzzTest {
         Bytes.ofHex("03".repeat(64)),
         true,
         true,
-        Optional.of(7L));
+        Optional.of(7L),
+        true);
   }
 
   private static byte[] bundle(RandomLedger ledger) throws IOException {

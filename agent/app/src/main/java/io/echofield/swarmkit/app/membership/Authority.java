@@ -155,6 +155,11 @@ public final class Authority {
         .orElse(KeyUse.APPLICANT_ONLY);
   }
 
+  /** Whether this key belongs to a member, or to one that was removed. */
+  boolean wasEverMember(Author author) {
+    return driver.query(node -> node.roster().isVerifiableByAll(author)).join();
+  }
+
   /** Whether this key belongs to an operator that was removed. */
   boolean wasOperator(Author author) {
     return driver

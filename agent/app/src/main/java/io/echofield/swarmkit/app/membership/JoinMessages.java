@@ -31,13 +31,21 @@ public final class JoinMessages {
       NodeId name,
       Optional<SwarmId> swarm,
       long session,
+      boolean usedKey,
       Signer self,
       SecureRandom random) {
     Bytes signature = self.sign(signedBytes(invitation, self.publicKey()));
     Bytes wish =
         EnrolWire.encode(
             new EnrolMessage.JoinDetails(
-                name.text(), self.publicKey(), swarm, signature, true, true, Optional.of(session)));
+                name.text(),
+                self.publicKey(),
+                swarm,
+                signature,
+                true,
+                true,
+                Optional.of(session),
+                usedKey));
     Bytes id = invitation.id();
     Bytes nonce = Invitation.nonce(random);
     return new EnrolMessage.JoinRequest(

@@ -184,9 +184,11 @@ public final class JoinResponder implements AutoCloseable {
     }
     String wanted = invitation.node().map(NodeId::text).orElse(wish.name());
     boolean hasCopiedKey = wish.swarm().isEmpty() && otherName(author, wanted).isPresent();
+    // A thief of the other swarm's base may have copied that key with a script.
+    boolean hasForeignKey = wish.usedKey() && !authority.wasEverMember(author);
     // If a former operator's key rejoined as an ordinary member, all nodes would discard its shared
     // settings and cancellations.
-    if (hasCopiedKey || authority.wasOperator(author)) {
+    if (hasCopiedKey || hasForeignKey || authority.wasOperator(author)) {
       return EnrolMessage.Grant.refusedKey("upgrade this machine, then join with the same code");
     }
     Optional<NodeId> known = invitation.node().or(() -> authority.member(author).map(Member::name));

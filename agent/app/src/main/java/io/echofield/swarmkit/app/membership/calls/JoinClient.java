@@ -152,6 +152,7 @@ final class JoinClient {
    * @param name the requested node name
    * @param swarm the swarm that the machine already belongs to, if any
    * @param session the session of the machine's agent; 0 if none is running
+   * @param usedKey whether the key has been in a closed swarm before
    * @param cancelled returns whether the caller has given up; called every second
    * @throws AgentException if the request times out; the message explains which machine needs
    *     attention
@@ -160,6 +161,7 @@ final class JoinClient {
       NodeId name,
       Optional<SwarmId> swarm,
       long session,
+      boolean usedKey,
       long timeoutMillis,
       BooleanSupplier cancelled)
       throws AgentException {
@@ -167,7 +169,8 @@ final class JoinClient {
     LinkHello hello =
         new LinkHello(guest, 1, HealthJson.offline(guest, 1, System.currentTimeMillis()));
     EnrolMessage.JoinRequest request =
-        JoinMessages.createRequest(invitation, name, swarm, session, signer, new SecureRandom());
+        JoinMessages.createRequest(
+            invitation, name, swarm, session, usedKey, signer, new SecureRandom());
     Bytes message = EnrolWire.encode(request);
     Consumer<Link> starter = link -> link.start(hello, new Listener(link.name(), request));
     links.forEach(starter);

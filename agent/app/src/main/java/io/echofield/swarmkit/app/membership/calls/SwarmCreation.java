@@ -15,6 +15,7 @@ import io.echofield.swarmkit.app.membership.answers.SwarmCreated;
 import io.echofield.swarmkit.app.membership.answers.SwarmCreated.CutOff;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
+import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
 import io.echofield.swarmkit.app.node.AgentNode;
@@ -27,6 +28,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.feature.retention.KeepPoll;
+import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.security.SecureRandom;
@@ -91,12 +93,19 @@ public final class SwarmCreation {
         !arguments.flag("no_broker") && (agent.brokers().isPresent() || !agent.isLive());
     StoredSettings next =
         startsBroker ? withTopics.withBroker(BrokerSetting.everywhere(port)) : withTopics;
-    NewSwarm newSwarm = generateSwarm(before, topicRoot, arguments.flag("encrypt"));
+    // A thief of the earlier swarm's base may have copied the old key with a script.
+    boolean needsNewKey = SwarmMove.wasInClosedSwarm(before);
+    Ed25519Signer key =
+        needsNewKey ? Ed25519Signer.generate(new SecureRandom()) : before.identity().signer();
+    NewSwarm newSwarm = generateSwarm(before, key, topicRoot, arguments.flag("encrypt"));
     MovedTasks moved =
         SwarmMove.moveNode(
             agent,
             before,
             newFolders -> {
+              if (needsNewKey) {
+                NodeKeyFile.write(newFolders.keys(), key);
+              }
               if (keepAuthority) {
                 newSwarm.saveAuthorityKey(newFolders.keys());
               }
@@ -148,15 +157,11 @@ public final class SwarmCreation {
     return rows;
   }
 
-  private static NewSwarm generateSwarm(AgentNode node, String topicRoot, boolean encrypted)
-      throws KeyException {
+  private static NewSwarm generateSwarm(
+      AgentNode node, Ed25519Signer key, String topicRoot, boolean encrypted) throws KeyException {
     Body.RosterItem.Member first =
         new Body.RosterItem.Member(
-            node.settings().nodeId(),
-            node.identity().signer().publicKey(),
-            Authority.OPERATOR,
-            List.of(),
-            0);
+            node.settings().nodeId(), key.publicKey(), Authority.OPERATOR, List.of(), 0);
     return new SwarmGenesis(new SecureRandom(), id -> new EntryWire(new SwarmHash(id)))
         .create(
             topicRoot, List.of(first), HybridTime.ofWall(System.currentTimeMillis()), encrypted);

@@ -34,7 +34,6 @@ import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import io.echofield.swarmkit.wire.EntryWire;
-import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -205,8 +204,8 @@ public final class SwarmJoin {
 
   /**
    * Returns the key with which a non-member joins. The key created at installation is not used,
-   * because every copy of a disk image may share it. A former member keeps its key, since its swarm
-   * may still list it.
+   * because every copy of a disk image may share it. A former member offers its key, since its
+   * swarm may still list it; any other swarm demands a new one.
    */
   private static Ed25519Signer applicantKey(AgentNode node, NodeFolders folders)
       throws KeyException {
@@ -214,14 +213,13 @@ public final class SwarmJoin {
     if (pending.isPresent()) {
       return pending.get();
     }
-    boolean wasMember = node.closedSwarm().isPresent() || Files.exists(folders.joinTimeFile());
     boolean copied =
         node.driver()
             .query(core -> core.continuity(System.currentTimeMillis()).currentBreak())
             .join()
             .filter(ContinuityBreak::isCopy)
             .isPresent();
-    return wasMember && !copied
+    return SwarmMove.wasInClosedSwarm(node) && !copied
         ? node.identity().signer()
         : NodeKeyFile.createPending(folders.keys(), new SecureRandom());
   }
@@ -274,10 +272,17 @@ public final class SwarmJoin {
             () -> routes.discoverLinks(node),
             states -> routes.linkRetention(states, Set.of(), currentSwarm.isPresent()).isSettled());
     long session = agent.isLive() ? node.driver().query(SwarmNode::session).join() : 0;
+    boolean usedKey =
+        currentSwarm.isEmpty() && key.author().equals(node.identity().signer().author());
     activeClient = Optional.of(client);
     try {
       return client.requestJoin(
-          node.settings().nodeId(), currentSwarm, session, ANSWER_TIMEOUT_MILLIS, agent::isClosed);
+          node.settings().nodeId(),
+          currentSwarm,
+          session,
+          usedKey,
+          ANSWER_TIMEOUT_MILLIS,
+          agent::isClosed);
     } finally {
       activeClient = Optional.empty();
       routes.cleanUp();

@@ -24,6 +24,7 @@ import io.echofield.swarmkit.feature.shared.SharedFile;
 import io.echofield.swarmkit.link.tls.ServerKeys;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FolderRemoval;
+import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.security.SecondCopy;
@@ -61,6 +62,10 @@ public final class SwarmMove {
           ServerKeys.INHERITED_FILE_NAME,
           KnownAddresses.FILE_NAME);
 
+  /** Files of the broker key. They stay, unless the move brings new ones. */
+  private static final List<String> BROKER_KEY_NAMES =
+      List.of(BrokerCertificate.PASSWORD_NAME, BrokerCertificate.STORE_NAME);
+
   private static final String ARCHIVE_FOLDER = "past";
 
   /**
@@ -74,6 +79,12 @@ public final class SwarmMove {
   /** Writes the keys and stored settings of the new swarm to an empty folder. */
   interface FileInstaller {
     void write(NodeFolders newFolders) throws AgentException, KeyException;
+  }
+
+  /** Returns whether a node is in a closed swarm, or has left one. */
+  static boolean wasInClosedSwarm(AgentNode node) {
+    return node.closedSwarm().isPresent()
+        || Files.exists(new NodeFolders(node.settings().dataDir()).joinTimeFile());
   }
 
   /**
@@ -106,7 +117,13 @@ public final class SwarmMove {
               // Running scripts could not be seen or cancelled in the new swarm.
               before.jobs().scripts().stopAll();
 
-              Optional<Path> archived = replaceFiles(folders, installer);
+              Optional<Path> archived =
+                  replaceFiles(
+                      folders,
+                      newFolders -> {
+                        installer.write(newFolders);
+                        renewBrokerKey(before, newFolders);
+                      });
               boolean gaveUpKey =
                   archived.isPresent() && Files.exists(nodeKey(new NodeFolders(archived.get())));
               // In a closed swarm, the key may still be in use by the node that this one was cloned
@@ -126,6 +143,29 @@ public final class SwarmMove {
     }
     int kept = OpenTasks.addAfterMove(agent.node().driver(), tasks, oldKey, newKey).size();
     return new MovedTasks(earlierTasks, kept);
+  }
+
+  /**
+   * Gives a former member a new broker key if it enters another swarm with a new node key. Its old
+   * one may come from a stolen base's recovery file.
+   */
+  private static void renewBrokerKey(AgentNode before, NodeFolders newFolders) throws KeyException {
+    Path oldKeys = new NodeFolders(before.settings().dataDir()).keys();
+    boolean changesSwarm =
+        SwarmKeyFile.read(newFolders.keys())
+            .filter(
+                next -> !next.credentials().swarmId().equals(before.identity().swarm().swarmId()))
+            .isPresent();
+    if (changesSwarm
+        && wasInClosedSwarm(before)
+        && Files.exists(nodeKey(newFolders))
+        && hasBrokerKey(oldKeys)) {
+      BrokerCertificate unused = BrokerCertificate.loadOrCreate(newFolders.keys());
+    }
+  }
+
+  private static boolean hasBrokerKey(Path keys) {
+    return Files.exists(keys.resolve(BrokerCertificate.STORE_NAME));
   }
 
   /**
@@ -187,7 +227,10 @@ public final class SwarmMove {
         move(SharedFile.pathIn(folders.root()), SharedFile.pathIn(archived.root()));
         move(ArchiveFolder.pathIn(folders.root()), ArchiveFolder.pathIn(archived.root()));
         move(folders.joinTimeFile(), archived.joinTimeFile());
-        moveKeys(folders, archived);
+        moveKeys(SWARM_FILE_NAMES, folders, archived);
+        if (hasBrokerKey(new NodeFolders(committed).keys())) {
+          moveKeys(BROKER_KEY_NAMES, folders, archived);
+        }
         if (Files.exists(nodeKey(new NodeFolders(committed)))) {
           // The node joins the new swarm with a different key.
           move(nodeKey(folders), nodeKey(archived));
@@ -203,7 +246,8 @@ public final class SwarmMove {
       PrivateText.ensureFolder(folders.keys());
       move(newFolders.storedSettings(), folders.storedSettings());
       move(newFolders.joinTimeFile(), folders.joinTimeFile());
-      moveKeys(newFolders, folders);
+      moveKeys(SWARM_FILE_NAMES, newFolders, folders);
+      moveKeys(BROKER_KEY_NAMES, newFolders, folders);
       move(nodeKey(newFolders), nodeKey(folders));
       Path pendingKey = folders.keys().resolve(NodeKeyFile.PENDING_NAME);
       SecondCopy.update(pendingKey, () -> Files.deleteIfExists(pendingKey));
@@ -237,8 +281,9 @@ public final class SwarmMove {
     return archive;
   }
 
-  private static void moveKeys(NodeFolders from, NodeFolders to) throws IOException {
-    for (String name : SWARM_FILE_NAMES) {
+  private static void moveKeys(List<String> names, NodeFolders from, NodeFolders to)
+      throws IOException {
+    for (String name : names) {
       move(from.keys().resolve(name), to.keys().resolve(name));
     }
   }

@@ -192,7 +192,7 @@ public final class SwarmRecovery {
           newSettings.write(newFolders);
           TakeoverWindow.begin(newFolders.keys());
           if (!file.brokerKeys().isEmpty()) {
-            BrokerCertificate.install(keysFolder(before), file.brokerKeys().get(0));
+            BrokerCertificate.install(newFolders.keys(), file.brokerKeys().get(0));
           }
         });
   }

@@ -79,7 +79,7 @@ final class JoinClientTest {
             invitation, self, List.of(dropped), Set.of(), link -> false, List::of, states -> true);
 
     JoinClient.Answer answer =
-        client.requestJoin(new NodeId("van"), Optional.empty(), 1, 60_000, () -> false);
+        client.requestJoin(new NodeId("van"), Optional.empty(), 1, false, 60_000, () -> false);
 
     assertThat(answer.links().get(dropped.name()).state()).isEqualTo(State.DOWN);
     assertThat(answer.reachedLinks()).containsExactly(dropped.name());

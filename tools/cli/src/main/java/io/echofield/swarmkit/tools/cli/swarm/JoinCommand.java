@@ -95,7 +95,8 @@ public final class JoinCommand extends Subcommand {
 
   @Option(
       names = "--leave",
-      description = "leave the current closed swarm first; a cloned member gets a new key")
+      description =
+          "leave the current closed swarm first; a clone, or a machine that changes its swarm, gets new keys")
   private boolean leave;
 
   @Mixin private ConsentOptions consent = new ConsentOptions();
