@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -132,6 +133,36 @@ class SwarmMoveTest {
       files.forEach((name, text) -> named.put(name.replaceFirst("^past-[^/]*", "past"), text));
       whole = whole == null ? named : whole;
       assertThat(named).as("after %s moves", done).isEqualTo(whole).hasSize(9);
+    }
+  }
+
+  /** A key store is useless without its own password. */
+  @Test
+  void aNewBrokerKeyArrivesWithItsPasswordAfterEachCrash() throws Exception {
+    String[][] moves = {
+      {"store", "entering/past/store"},
+      {"keys/broker.password", "entering/past/keys/broker.password"},
+      {"keys/broker.p12", "entering/past/keys/broker.p12"},
+      {"entering/past", "past-now"},
+      {"entering/keys/broker.password", "keys/broker.password"},
+      {"entering/keys/broker.p12", "keys/broker.p12"},
+    };
+    for (String name : List.of("broker.password", "broker.p12")) {
+      write("keys/" + name, "old");
+      write("entering/keys/" + name, "new");
+    }
+    for (int done = 0; done <= moves.length; done++) {
+      Path node = root.resolve("crash-" + done);
+      copy(folders.root(), node);
+      PrivateText.ensureFolder(node.resolve("entering/past/keys"));
+      for (int move = 0; move < done; move++) {
+        Files.move(node.resolve(moves[move][0]), node.resolve(moves[move][1]));
+      }
+      assertThat(SwarmMove.finish(new NodeFolders(node)).isPresent()).isEqualTo(done <= 3);
+      assertThat(files(node))
+          .as("after %s moves", done)
+          .containsEntry("keys/broker.password", "new")
+          .containsEntry("keys/broker.p12", "new");
     }
   }
 
