@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Asks the user at the terminal. */
 public final class Prompt {
@@ -40,6 +41,25 @@ public final class Prompt {
           Exit.USAGE, "nothing was changed", "to continue, repeat the command with --yes");
     }
     requireYes(globals, question);
+  }
+
+  /** Like {@link #readLine}, but the terminal does not show what is typed. */
+  static String readHidden(Globals globals, String question) {
+    Optional<String> saved =
+        globals.terminal().in().equals(System.in) ? Stty.runOnInput("-g") : Optional.empty();
+    if (saved.isEmpty()) {
+      return readLine(globals, "(visible) " + question);
+    }
+    // The hook restores the terminal after Ctrl-C.
+    Thread restore = new Thread(() -> Stty.runOnInput(saved.get()), "restore-terminal");
+    Runtime.getRuntime().addShutdownHook(restore);
+    try {
+      Optional<String> unused = Stty.runOnInput("-echo", "echonl");
+      return readLine(globals, question);
+    } finally {
+      Optional<String> unused = Stty.runOnInput(saved.get());
+      Runtime.getRuntime().removeShutdownHook(restore);
+    }
   }
 
   /** Returns the typed line; empty at the end of the input. */

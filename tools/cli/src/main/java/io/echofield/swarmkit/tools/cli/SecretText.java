@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /** Reads a secret that the user gives as an argument, in a file or on standard input. */
 public final class SecretText {
-  /** Maximum size of an invitation code or recovery file. */
+  /** Maximum size of an invitation code, or of a recovery file without a passphrase. */
   public static final int BYTES_MAX = 64 * 1024;
 
   /** Maximum size of a membership file, excluding the roster pages appended to it. */
@@ -41,7 +41,11 @@ public final class SecretText {
    * @param description what to call the file in messages, such as {@code recovery file}
    */
   public static String readFile(Globals globals, String name, String description) {
-    try (Secret secret = open(globals, name, description, BYTES_MAX)) {
+    return readFile(globals, name, description, BYTES_MAX);
+  }
+
+  static String readFile(Globals globals, String name, String description, int bytesMax) {
+    try (Secret secret = open(globals, name, description, bytesMax)) {
       return secret.text;
     }
   }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.machine.ShortProgram;
 import java.io.File;
+import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +21,22 @@ public final class Stty {
 
   /** Returns the output; empty if there is no terminal or stty failed. */
   public static Optional<String> run(String... arguments) {
+    return runOn(Redirect.from(TERMINAL), arguments);
+  }
+
+  /**
+   * Like {@link #run}, on standard input. A command that root runs as the node's owner has no
+   * {@code /dev/tty}.
+   */
+  static Optional<String> runOnInput(String... arguments) {
+    return runOn(Redirect.INHERIT, arguments);
+  }
+
+  private static Optional<String> runOn(Redirect terminal, String... arguments) {
     List<String> command = new ArrayList<>(List.of("stty"));
     command.addAll(List.of(arguments));
     // If there is no terminal or no stty, callers use their defaults.
-    return ShortProgram.output(new ProcessBuilder(command).redirectInput(TERMINAL), SECONDS_MAX)
+    return ShortProgram.output(new ProcessBuilder(command).redirectInput(terminal), SECONDS_MAX)
         .map(String::strip);
   }
 }

@@ -7,19 +7,23 @@ import io.echofield.swarmkit.app.ledger.CaptureDecoder;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.PassphraseOption;
 import io.echofield.swarmkit.tools.cli.PathArgument;
-import io.echofield.swarmkit.tools.cli.SecretText;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    customSynopsis = "echofield ledger decode FILE|- [--recovery FILE] [-o json]",
+    customSynopsis = {
+      "echofield ledger decode FILE|- [--recovery FILE [--passphrase-file FILE]]",
+      "                        [-o json]"
+    },
     description = {
       "Prints a captured frame, or the entries of a snapshot or export, as text.",
       "It decrypts with this member's keys. A frame may also be hex-encoded."
@@ -38,6 +42,8 @@ public final class DecodeCommand extends Subcommand {
       paramLabel = "FILE",
       description = "decrypt a snapshot with a recovery file from swarm backup; needs no node")
   private String recoveryFile;
+
+  @Mixin private PassphraseOption passphrase = new PassphraseOption();
 
   @Override
   public Integer call() {
@@ -62,7 +68,7 @@ public final class DecodeCommand extends Subcommand {
       return LedgerOpener.read(globals, (ledger, line) -> ledger.decoder(line::update));
     }
     try {
-      return CaptureDecoder.ofRecovery(SecretText.readFile(globals, recoveryFile, "recovery file"));
+      return CaptureDecoder.ofRecovery(passphrase.readRecoveryFile(globals, recoveryFile));
     } catch (KeyException e) {
       throw new Failure(Exit.USAGE, e.getMessage(), "use a file written by swarm backup", e);
     }
