@@ -41,6 +41,11 @@ public interface LocalBroker {
     return List.of();
   }
 
+  /** Returns the machines that the running broker did not find in the roster. Does not block. */
+  default UnknownLogins unknownLogins() {
+    return new UnknownLogins();
+  }
+
   /**
    * Returns what a client of the account {@link BrokerAccess#AGENT_ACCOUNT} has missed since the
    * last call; empty if nothing. Does not block.

@@ -22,6 +22,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * Passes each CONNECT to {@link AccessPolicy} and stores the admitted account in the connection.
@@ -33,9 +34,15 @@ final class AccessAuthenticator implements SimpleAuthenticator {
   private final Logins logins;
   private final StoreSyncPeriod syncPeriod;
   private final Devices devices;
+  private final BiConsumer<String, Boolean> unknownListener;
 
   AccessAuthenticator(
-      AccessPolicy policy, Logins logins, StoreSyncPeriod syncPeriod, Devices devices) {
+      AccessPolicy policy,
+      Logins logins,
+      StoreSyncPeriod syncPeriod,
+      Devices devices,
+      BiConsumer<String, Boolean> unknownListener) {
+    this.unknownListener = unknownListener;
     this.devices = devices;
     this.policy = policy;
     this.logins = logins;
@@ -53,7 +60,11 @@ final class AccessAuthenticator implements SimpleAuthenticator {
   @Override
   public void onConnect(SimpleAuthInput input, SimpleAuthOutput output) {
     ConnectionInformation connection = input.getConnectionInformation();
-    Admission admission = policy.admit(toConnectingClient(input.getConnectPacket(), connection));
+    ConnectingClient client = toConnectingClient(input.getConnectPacket(), connection);
+    Admission admission = policy.admit(client);
+    if (policy.isUnknownMachine(client, admission)) {
+      unknownListener.accept(client.userName().orElseThrow(), admission instanceof Admitted);
+    }
     if (admission instanceof Admitted device && devices.refuses(device.account())) {
       output.failAuthentication(ConnackReasonCode.SERVER_UNAVAILABLE, "the broker is stopping");
     } else if (admission instanceof Admitted admitted) {

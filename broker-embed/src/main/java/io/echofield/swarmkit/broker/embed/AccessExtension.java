@@ -42,6 +42,7 @@ final class AccessExtension implements ExtensionMain {
   private final Qos0Deliveries deliveries;
   private final Devices devices;
   private final BiConsumer<String, MissedMessages> misses;
+  private final BiConsumer<String, Boolean> unknownListener;
   private final UnstoredAcknowledgements acknowledgements;
   private final CompletableFuture<BrokerInternals> internals = new CompletableFuture<>();
   private final Logins logins = new Logins();
@@ -62,7 +63,9 @@ final class AccessExtension implements ExtensionMain {
       DropLog drops,
       ExpectedSubscribers expected,
       Qos0Deliveries deliveries,
-      BiConsumer<String, MissedMessages> misses) {
+      BiConsumer<String, MissedMessages> misses,
+      BiConsumer<String, Boolean> unknownListener) {
+    this.unknownListener = unknownListener;
     this.misses = misses;
     this.drops = drops;
     this.expected = expected;
@@ -123,7 +126,7 @@ final class AccessExtension implements ExtensionMain {
   @Override
   public void extensionStart(ExtensionStartInput input, ExtensionStartOutput output) {
     AccessAuthenticator authenticator =
-        new AccessAuthenticator(policy, logins, syncPeriod, devices);
+        new AccessAuthenticator(policy, logins, syncPeriod, devices, unknownListener);
     RetainedMessageStore store = Services.retainedMessageStore();
     retained =
         new LargeRetainedMessages(

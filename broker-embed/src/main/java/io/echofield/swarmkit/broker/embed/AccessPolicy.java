@@ -24,6 +24,9 @@ import java.util.Set;
  * packet.
  */
 final class AccessPolicy {
+  /** Length of a member's password over TLS (K-10). */
+  private static final int MEMBER_PASSWORD_CHARACTERS = 86;
+
   private final NodeTopics topics;
   private final Anonymous anonymous;
   private volatile AccessTable table;
@@ -78,6 +81,22 @@ final class AccessPolicy {
       return new Refused(Refusal.RIGHTS, "not authorised to publish to the will topic");
     }
     return new Admitted(account);
+  }
+
+  /**
+   * Whether a client was admitted without a valid password (K-22), or was refused although its
+   * password has the form of a member's. It may have joined after this node's backup.
+   */
+  boolean isUnknownMachine(ConnectingClient applicant, Admission admission) {
+    if (admission instanceof Admitted admitted) {
+      return AccessTable.isUnverified(admitted.account());
+    }
+    return admission instanceof Refused refused
+        && refused.refusal() == Refusal.CREDENTIALS
+        && applicant.origin() == Origin.TLS
+        && applicant.userName().filter(NodeId::isLegal).isPresent()
+        && applicant.password().orElse(Bytes.EMPTY).size() == MEMBER_PASSWORD_CHARACTERS
+        && refusalReason(applicant).isEmpty();
   }
 
   boolean mayPublish(Account account, String topic) {

@@ -115,6 +115,11 @@ final class AccessTable {
             .findFirst();
   }
 
+  /** Whether an account was admitted without a valid password. */
+  static boolean isUnverified(Account account) {
+    return account.credential().equals(UNVERIFIED_CREDENTIAL);
+  }
+
   private boolean wasRemoved(NodeId node) {
     return access.removed().stream().anyMatch(former -> former.node().equals(node));
   }
@@ -132,7 +137,7 @@ final class AccessTable {
               && credentialOf(new NodeId(account.name())).equals(account.credential());
       // Joining ends the invitation, but the answer must still arrive over this connection.
       case INVITED ->
-          account.credential().equals(UNVERIFIED_CREDENTIAL)
+          isUnverified(account)
               ? isInvited(account) && !wasRemoved(new NodeId(account.name()))
               : hasMember(account.name()) || isInvited(account);
     };

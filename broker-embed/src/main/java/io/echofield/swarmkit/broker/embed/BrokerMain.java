@@ -57,7 +57,8 @@ final class BrokerMain {
             configuration -> {},
             step -> report(agent, ChildProtocol.encodeAwaits(step)),
             dropped -> report(agent, ChildProtocol.encodeDropped(dropped)),
-            misses::count);
+            misses::count,
+            (node, admitted) -> report(agent, ChildProtocol.encodeUnknown(node, admitted)));
     misses.onQos0Dropped(broker.deliveries()::onDropped);
     LongConsumer answer =
         number -> {

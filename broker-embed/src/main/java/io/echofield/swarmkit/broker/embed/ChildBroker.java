@@ -8,6 +8,7 @@ import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.LocalBroker;
 import io.echofield.swarmkit.broker.MissedMessages;
+import io.echofield.swarmkit.broker.UnknownLogins;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -130,6 +131,11 @@ public final class ChildBroker implements LocalBroker {
   @Override
   public synchronized List<String> droppedTopics(String account) {
     return supervisor == null ? List.of() : supervisor.droppedTopics(account);
+  }
+
+  @Override
+  public UnknownLogins unknownLogins() {
+    return child().map(ChildProcess::unknownLogins).orElseGet(UnknownLogins::new);
   }
 
   @Override

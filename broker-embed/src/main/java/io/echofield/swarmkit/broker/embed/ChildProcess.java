@@ -8,6 +8,7 @@ import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerException.Reason;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.MissedMessages;
+import io.echofield.swarmkit.broker.UnknownLogins;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.machine.Daemons;
@@ -47,6 +48,7 @@ final class ChildProcess {
   private final BiConsumer<String, MissedMessages> onMissed;
   private final LastLines lastLines = new LastLines();
   private final Map<String, List<String>> droppedTopicsByAccount = new ConcurrentHashMap<>();
+  private final UnknownLogins unknownLogins = new UnknownLogins();
   private final CompletableFuture<BrokerEndpoints> ready = new CompletableFuture<>();
   private final Queue<CompletableFuture<Long>> answers = new ConcurrentLinkedQueue<>();
 
@@ -181,6 +183,10 @@ final class ChildProcess {
     return droppedTopicsByAccount.getOrDefault(account, List.of());
   }
 
+  UnknownLogins unknownLogins() {
+    return unknownLogins;
+  }
+
   String lastLines() {
     return lastLines.joined();
   }
@@ -294,6 +300,8 @@ final class ChildProcess {
     dropped.ifPresent(this::onDropped);
     var missed = ChildProtocol.parseMissed(line);
     missed.ifPresent(entry -> onMissed.accept(entry.getKey(), entry.getValue()));
+    var unknown = ChildProtocol.parseUnknown(line);
+    unknown.ifPresent(login -> unknownLogins.add(login.getKey(), login.getValue()));
     Optional<Long> answer = ChildProtocol.parseAnswer(line);
     answer.ifPresent(number -> answers.remove().complete(number));
     if (listening.isEmpty()
@@ -302,6 +310,7 @@ final class ChildProcess {
         && step.isEmpty()
         && closed.isEmpty()
         && dropped.isEmpty()
+        && unknown.isEmpty()
         && missed.isEmpty()) {
       lastLines.add(line);
     }

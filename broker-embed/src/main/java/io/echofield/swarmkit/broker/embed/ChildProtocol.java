@@ -26,8 +26,8 @@ import java.util.Optional;
  * or {@link #STOP} for a clean stop. The end of the stream means that the agent is gone. The child
  * sends lines {@code awaits STEP} during its start, then one {@code ready HOST PORT PID TLS_PORT}
  * or {@code failed REASON MESSAGE}, {@code closed DETAILS} when it closes a connection, {@code
- * dropped ACCOUNT CAUSE TOPIC}, and {@code missed CLIENT OTHER TOO_LARGE TOPIC}. All other lines
- * are log output. Both sides always have the same version.
+ * dropped ACCOUNT CAUSE TOPIC}, {@code unknown NODE ADMITTED}, and {@code missed CLIENT OTHER
+ * TOO_LARGE TOPIC}. All other lines are log output. Both sides always have the same version.
  */
 final class ChildProtocol {
   static final int STOP = 'S';
@@ -42,6 +42,7 @@ final class ChildProtocol {
   private static final String CLOSED_PREFIX = "swarmkit-broker closed ";
   private static final String DROPPED_PREFIX = "swarmkit-broker dropped ";
   private static final String MISSED_PREFIX = "swarmkit-broker missed ";
+  private static final String UNKNOWN_PREFIX = "swarmkit-broker unknown ";
   private static final String READY_PREFIX = "swarmkit-broker ready ";
   private static final String NO_PORT = "-";
   private static final String FAILED_PREFIX = "swarmkit-broker failed ";
@@ -151,6 +152,19 @@ final class ChildProtocol {
     return line(
         MISSED_PREFIX
             + String.join(" ", clientId, "" + missed.other(), "" + missed.tooLarge(), topic));
+  }
+
+  static byte[] encodeUnknown(String node, boolean admitted) {
+    return line(UNKNOWN_PREFIX + node + " " + admitted);
+  }
+
+  /** Returns the name in an {@code unknown} line and whether it was admitted; empty for others. */
+  static Optional<Map.Entry<String, Boolean>> parseUnknown(String line) {
+    if (!line.startsWith(UNKNOWN_PREFIX)) {
+      return Optional.empty();
+    }
+    String[] words = line.substring(UNKNOWN_PREFIX.length()).split(" ", 2);
+    return Optional.of(Map.entry(words[0], Boolean.valueOf(words[1])));
   }
 
   static byte[] encodeReady(BrokerEndpoints endpoints) {

@@ -47,6 +47,7 @@ public final class InProcessBroker implements LocalBroker {
   private final Consumer<String> stepListener;
   private final Consumer<DroppedTopic> dropListener;
   private final BiConsumer<String, MissedMessages> missListener;
+  private final BiConsumer<String, Boolean> unknownListener;
   private final Qos0Deliveries deliveries = new Qos0Deliveries();
 
   /**
@@ -90,11 +91,14 @@ public final class InProcessBroker implements LocalBroker {
         configurationEditor,
         step -> {},
         dropped -> {},
-        (client, missed) -> {});
+        (client, missed) -> {},
+        (node, admitted) -> {});
   }
 
   /**
    * @param stepListener receives a description of each startup step
+   * @param unknownListener receives each name that is not in the roster, and whether it was
+   *     admitted
    */
   InProcessBroker(
       BrokerSettings settings,
@@ -102,7 +106,9 @@ public final class InProcessBroker implements LocalBroker {
       Consumer<NavigableMap<String, String>> configurationEditor,
       Consumer<String> stepListener,
       Consumer<DroppedTopic> dropListener,
-      BiConsumer<String, MissedMessages> missListener) {
+      BiConsumer<String, MissedMessages> missListener,
+      BiConsumer<String, Boolean> unknownListener) {
+    this.unknownListener = unknownListener;
     this.inMemory = inMemory;
     this.settings = settings;
     this.configurationEditor = configurationEditor;
@@ -127,7 +133,8 @@ public final class InProcessBroker implements LocalBroker {
             new DropLog(dropListener, LinkThread::monoMillis),
             new ExpectedSubscribers(folders.subscribersFile()),
             deliveries,
-            missListener);
+            missListener,
+            unknownListener);
     folders.prepare();
     requested.requireFree();
     NavigableMap<String, String> configuration = requested.configuration();

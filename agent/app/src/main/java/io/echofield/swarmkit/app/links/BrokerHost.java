@@ -20,6 +20,7 @@ import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.LocalClient;
 import io.echofield.swarmkit.broker.TlsListener;
+import io.echofield.swarmkit.broker.UnknownLogins;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -244,6 +245,10 @@ public final class BrokerHost implements AutoCloseable {
   /** Returns the latest topics on which messages of a tool's account were dropped. */
   public List<String> droppedTopics(String account) {
     return runner.droppedTopics(account);
+  }
+
+  public UnknownLogins unknownLogins() {
+    return runner.unknownLogins();
   }
 
   /** Returns a human-readable status of the broker. */

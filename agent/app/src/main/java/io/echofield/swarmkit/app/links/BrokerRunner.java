@@ -9,6 +9,7 @@ import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.LocalBroker;
 import io.echofield.swarmkit.broker.MissedMessages;
+import io.echofield.swarmkit.broker.UnknownLogins;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.machine.Daemons;
 import java.util.List;
@@ -126,6 +127,10 @@ final class BrokerRunner implements AutoCloseable {
 
   List<String> droppedTopics(String account) {
     return broker.droppedTopics(account);
+  }
+
+  UnknownLogins unknownLogins() {
+    return broker.unknownLogins();
   }
 
   Optional<MissedMessages> takeMissed(String clientId) {

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.links;
 
 import io.echofield.swarmkit.app.membership.HubLogin;
+import io.echofield.swarmkit.broker.UnknownLogins;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Member;
@@ -38,6 +39,8 @@ public final class HubAccessControl implements HubAuthenticator {
 
   /** The clients that were admitted only because a takeover is in progress. */
   private final Set<Author> unverifiedClients = ConcurrentHashMap.newKeySet();
+
+  private final UnknownLogins unknownLogins = new UnknownLogins();
 
   /** Members and former members of the swarm, from the roster. */
   public record MemberSets(Set<Author> members, Set<Author> removed) {
@@ -81,6 +84,11 @@ public final class HubAccessControl implements HubAuthenticator {
     takingOver = value;
   }
 
+  /** Returns the keys that signed for this swarm, but were not known as members. */
+  UnknownLogins unknownLogins() {
+    return unknownLogins;
+  }
+
   @Override
   public Optional<Rank> admit(Bytes publicKey, Bytes statement, Proof proof) {
     Bytes covered = HubLogin.signedBytes(swarmId, statement);
@@ -89,11 +97,15 @@ public final class HubAccessControl implements HubAuthenticator {
             || memberSets.members().contains(verifier.author(publicKey))
             || enrolmentCheck.test(proof.membership(), publicKey);
     Author author = verifier.author(publicKey);
-    if ((known || (takingOver && unverifiedClients.size() < UNVERIFIED_CLIENTS_MAX))
-        && !isRemoved(author)
-        && verifier.verify(publicKey, covered, proof.signature())) {
-      boolean unused = known ? unverifiedClients.remove(author) : unverifiedClients.add(author);
-      return Optional.of(Rank.MEMBER);
+    if (!isRemoved(author) && verifier.verify(publicKey, covered, proof.signature())) {
+      boolean admitted = known || (takingOver && unverifiedClients.size() < UNVERIFIED_CLIENTS_MAX);
+      if (!known) {
+        unknownLogins.add(author.toString(), admitted);
+      }
+      if (admitted) {
+        boolean unused = known ? unverifiedClients.remove(author) : unverifiedClients.add(author);
+        return Optional.of(Rank.MEMBER);
+      }
     }
     Bytes asGuest = HubLogin.signedBytes(Bytes.EMPTY, statement);
     boolean invited = guestKeys.get().stream().anyMatch(key -> hasValidMac(key, asGuest, proof));

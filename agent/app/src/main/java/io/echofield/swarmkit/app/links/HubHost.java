@@ -10,6 +10,7 @@ import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
+import io.echofield.swarmkit.broker.UnknownLogins;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.http.HttpHub;
@@ -108,6 +109,10 @@ public final class HubHost implements AutoCloseable {
     return certificate
         .map(key -> OwnAddresses.links("https", hub.port(), key.pin()))
         .orElse(List.of());
+  }
+
+  public UnknownLogins unknownLogins() {
+    return accessControl.unknownLogins();
   }
 
   private void poll() {

@@ -47,6 +47,19 @@ class HubAccessControlTest {
   }
 
   @Test
+  void namesOnlyTheUnknownKeysThatSignForThisSwarm() {
+    assertThat(admit(proof(Bytes.ofHex("bb".repeat(16)), EARLIER_KEY))).isEmpty();
+    assertThat(guard.unknownLogins().rejected()).isEmpty();
+    assertThat(admit(proof(SWARM, EARLIER_KEY))).isEmpty();
+    assertThat(guard.unknownLogins().rejected()).containsExactly(caller.author().toString());
+
+    guard.setTakingOver(true);
+    assertThat(admit(proof(SWARM, EARLIER_KEY))).contains(Rank.MEMBER);
+    assertThat(guard.unknownLogins().rejected()).isEmpty();
+    assertThat(guard.unknownLogins().admitted()).containsExactly(caller.author().toString());
+  }
+
+  @Test
   void aRemovedMemberStaysOutThoughItKnowsTheKey() {
     guard.setMemberSets(new MemberSets(Set.of(), Set.of(caller.author())));
     assertThat(admit(proof(SWARM, KEY))).isEmpty();
