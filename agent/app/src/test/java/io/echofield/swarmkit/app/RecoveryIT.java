@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.app.membership.ToolAccounts;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.machine.FolderRemoval;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -160,6 +162,37 @@ class RecoveryIT {
     assertThat(ok(laptop, "swarm.keep", Map.of()).document()).doesNotContainKey("archive");
     assertThat(laptop.api().call("task.show", Map.of("id", "0".repeat(32))).text("next"))
         .endsWith("on base or laptop");
+  }
+
+  @Test
+  void aFileWithSettingsBringsTheAccountsOnceAndSavesTheRest() throws Exception {
+    Agent base = create(false);
+    ToolAccounts accounts = base.node().admissions().toolAccounts();
+    for (String name : List.of("camera", "logger")) {
+      assertThat(accounts.add(name, List.of(), List.of(name + "/#"))).isNotEmpty();
+    }
+    Files.writeString(folder.resolve("base/accept.yaml"), "accept: {orders: true}\n");
+    assertThat(ok(base, "swarm.backup", Map.of()).text("text")).doesNotContain("#++");
+    Map<String, Object> recovery =
+        Map.of("text", ok(base, "swarm.backup", Map.of("settings", true)).text("text"));
+    off("base");
+
+    Agent next = on("next");
+    Path saved = folder.resolve("next/recovered-settings");
+    assertThat(ok(next, "swarm.recover", recovery).document())
+        .containsEntry("no_alerts", true)
+        .extractingByKey("inherited", InstanceOfAssertFactories.MAP)
+        .containsEntry("accounts", List.of("camera", "logger"))
+        .containsEntry("settings_folder", saved.toString());
+    assertThat(next.node().admissions().toolAccounts().all()).isEqualTo(accounts.all());
+    assertThat(saved.resolve("accept.yaml")).hasContent("accept: {orders: true}");
+    assertThat(folder.resolve("next/accept.yaml")).doesNotExist();
+
+    ok(next, "broker.account.remove", Map.of("name", "camera"));
+    assertThat(ok(next, "swarm.recover", recovery).document())
+        .extractingByKey("inherited", InstanceOfAssertFactories.MAP)
+        .containsEntry("accounts", List.of("logger"))
+        .containsEntry("accounts_left_out", List.of("camera"));
   }
 
   private static NodeId baseOf(Agent agent) {

@@ -115,13 +115,11 @@ final class OwnCalls {
         ofRecord(
             CallSignature.of("swarm.rotate").mutating("change the swarm's key"), members::rotate),
         ofRecord(
-            CallSignature.of("swarm.backup", flag("written")).mutating("make a recovery file"),
+            CallSignature.of("swarm.backup", flag("written"), flag("settings"))
+                .mutating("make a recovery file"),
             recovery::backup),
         ofRecord(
-            CallSignature.of(
-                    "swarm.recover",
-                    text("text").withMaxLength(CallSignature.LONG_CHARACTERS_MAX),
-                    list("links"))
+            CallSignature.of("swarm.recover", file("text"), list("links"))
                 .mutating("take over the authority"),
             recovery::recover));
   }

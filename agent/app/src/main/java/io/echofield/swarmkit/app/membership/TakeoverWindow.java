@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.membership;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
@@ -7,33 +8,51 @@ import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * The period after a new machine takes over the swarm, during which its broker and hub admit any
- * node (K-22). Members may have joined after the recovery file was written, and their passwords can
- * be checked only against the roster that they supply.
+ * The period after {@code swarm recover} on a new machine or a restored base, during which its
+ * broker and hub admit any node (K-22). Members may have joined after the recovery file or backup
+ * was written, and their passwords can be checked only against the roster that they supply.
  *
- * @param beginMillis the wall-clock start time; 0 if this node did not take over as a new machine
+ * @param beginMillis the wall-clock start time; 0 if this node has never had such a period
+ * @param present the keys of the peers that do not end it, because they were back before it began
  */
-public record TakeoverWindow(long beginMillis) {
+public record TakeoverWindow(long beginMillis, Set<String> present) {
   public static final String FILE_NAME = "takeover";
 
-  private static final long DURATION_MILLIS = 3_600_000;
+  /** A second file, because earlier releases read only a number from the first. */
+  public static final String PRESENT_FILE_NAME = "takeover.present";
 
-  /** Reads the window's start time from the keys folder. */
+  private static final long DURATION_MILLIS = 3_600_000;
+  private static final int PRESENT_BYTES_MAX = 1 << 20;
+
+  public TakeoverWindow {
+    present = Set.copyOf(present);
+  }
+
+  /** Reads the window from the keys folder. */
   public static TakeoverWindow read(Path keys) {
     try {
-      return new TakeoverWindow(
-          Long.parseLong(PrivateText.read(keys.resolve(FILE_NAME), 32).strip()));
+      long begin = Long.parseLong(PrivateText.read(keys.resolve(FILE_NAME), 32).strip());
+      Path peers = keys.resolve(PRESENT_FILE_NAME);
+      String present = Files.exists(peers) ? PrivateText.read(peers, PRESENT_BYTES_MAX) : "";
+      return new TakeoverWindow(begin, Set.copyOf(present.lines().toList()));
     } catch (IOException | NumberFormatException e) {
-      return new TakeoverWindow(0);
+      return new TakeoverWindow(0, Set.of());
     }
   }
 
   /** Stores the current time as the window's start. Takes effect at the node's next start. */
-  public static void begin(Path keys) throws KeyException {
+  public static void begin(Path keys, List<Author> present) throws KeyException {
     try {
+      PrivateText.write(
+          keys.resolve(PRESENT_FILE_NAME),
+          present.stream().map(peer -> peer + "\n").collect(Collectors.joining()));
       PrivateText.write(keys.resolve(FILE_NAME), System.currentTimeMillis() + "\n");
     } catch (IOException e) {
       throw new KeyException(
@@ -42,19 +61,21 @@ public record TakeoverWindow(long beginMillis) {
   }
 
   /**
-   * Returns whether the window is open. It closes after an hour, or when a message from an earlier
-   * member arrives.
+   * Returns whether the window is open. It closes after an hour, or when a message from a further
+   * earlier member arrives.
    */
   public boolean isOpen(NodeDriver driver, long nowMillis) {
     return beginMillis > 0
         && Math.abs(nowMillis - beginMillis) < DURATION_MILLIS
-        && !driver.query(TakeoverWindow::hasSeenEarlierMember).join();
+        && !driver.query(this::hasSeenEarlierMember).join();
   }
 
-  private static boolean hasSeenEarlierMember(SwarmNode node) {
+  private boolean hasSeenEarlierMember(SwarmNode node) {
     RosterState roster = node.roster();
+    long latest = Math.max(beginMillis, roster.memberSinceMillis(node.self()));
     return node.board().peers().stream()
+        .filter(peer -> !present.contains(peer.author().toString()))
         .mapToLong(peer -> roster.memberSinceMillis(peer.author()))
-        .anyMatch(since -> since > 0 && since <= roster.memberSinceMillis(node.self()));
+        .anyMatch(since -> since > 0 && since <= latest);
   }
 }

@@ -46,7 +46,8 @@ public final class ToolAccounts {
   public ToolAccounts(Path keys, String topicRoot) throws IOException {
     this.file = keys.resolve(FILE_NAME);
     this.root = topicRoot;
-    this.accounts = Files.notExists(file) ? List.of() : read(file);
+    this.accounts =
+        Files.notExists(file) ? List.of() : parse(file, PrivateText.read(file, FILE_BYTES_MAX));
   }
 
   public synchronized List<ToolAccount> all() {
@@ -96,22 +97,55 @@ public final class ToolAccounts {
     return true;
   }
 
+  /**
+   * Adds the accounts of a lost base, as far as their names are free and there is room.
+   *
+   * @throws IOException if the accounts cannot be stored
+   */
+  public synchronized void inherit(List<ToolAccount> lost) throws IOException {
+    List<ToolAccount> next = new ArrayList<>(accounts);
+    for (ToolAccount account : lost) {
+      if (next.size() < ACCOUNTS_MAX
+          && next.stream().noneMatch(each -> each.name().equals(account.name()))) {
+        next.add(account);
+      }
+    }
+    if (next.size() > accounts.size()) {
+      save(next);
+    }
+  }
+
+  /** Returns whether an account was added or removed after a wall-clock time. */
+  public synchronized boolean isChangedAfter(long millis) throws IOException {
+    return Files.exists(file) && Files.getLastModifiedTime(file).toMillis() > millis;
+  }
+
   @GuardedBy("this")
   private void save(List<ToolAccount> next) throws IOException {
     next.sort(Comparator.comparing(ToolAccount::name));
+    SecondCopy.update(file, () -> PrivateText.write(file, format(next)));
+    accounts = List.copyOf(next);
+  }
+
+  /** Returns the text of a file with these accounts. */
+  public static String format(List<ToolAccount> accounts) {
     StringBuilder text = new StringBuilder(HEADER).append('\n');
-    for (ToolAccount each : next) {
+    for (ToolAccount each : accounts) {
       text.append(each.name()).append(SEPARATOR).append(each.passwordHash().hex());
       each.read().forEach(filter -> text.append(SEPARATOR + READ_PREFIX).append(filter));
       each.write().forEach(filter -> text.append(SEPARATOR + WRITE_PREFIX).append(filter));
       text.append('\n');
     }
-    SecondCopy.update(file, () -> PrivateText.write(file, text.toString()));
-    accounts = List.copyOf(next);
+    return text.toString();
   }
 
-  private static List<ToolAccount> read(Path file) throws IOException {
-    List<String> lines = PrivateText.read(file, FILE_BYTES_MAX).lines().toList();
+  /**
+   * Parses the text of a file of accounts.
+   *
+   * @throws IOException if it is damaged; the message names the file and line
+   */
+  public static List<ToolAccount> parse(Path file, String text) throws IOException {
+    List<String> lines = text.lines().toList();
     if (lines.isEmpty() || !lines.get(0).equals(HEADER)) {
       throw new IOException(file + ":1: damaged; delete it and add the accounts again");
     }

@@ -97,7 +97,7 @@ public record ConsentFile(Path path, boolean rootOwned) {
   }
 
   /** Returns the consent file of the node with this configuration file and data folder. */
-  static ConsentFile of(Optional<Path> config, Path dataDir) {
+  public static ConsentFile of(Optional<Path> config, Path dataDir) {
     Path service = Path.of(Orders.FOLDER).resolveSibling("service.yaml");
     return config.map(Path::normalize).equals(Optional.of(service))
         ? ofService()

@@ -21,6 +21,7 @@ import io.echofield.swarmkit.app.membership.answers.SwarmLeft;
 import io.echofield.swarmkit.app.membership.answers.SwarmRecovered;
 import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.LockedOut;
 import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.Reconnection;
+import io.echofield.swarmkit.app.membership.answers.UnknownMachines;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.delivery.SourceRow;
@@ -328,6 +329,50 @@ public final class SwarmFormatter {
         .addSection(renamed)
         .addSection(open.linesOr())
         .addIf(removed > 0, "", "Removed: " + Plural.of(removed, "machine") + ".")
+        .addIf(
+            answer.admitsUnknown(),
+            "",
+            "This node admits any machine now, because of swarm recover.")
+        .addSection(unknownLines(answer.unknown(), answer.admitsUnknown()))
+        .toList();
+  }
+
+  /** Names the machines that were not in the roster when they tried to log in. */
+  private static List<String> unknownLines(UnknownMachines unknown, boolean admits) {
+    Lines lines = new Lines();
+    if (!unknown.cameIn().isEmpty()) {
+      lines.addParagraph(
+          "Came in after swarm recover: " + String.join(", ", unknown.cameIn()) + ".");
+    }
+    if (!unknown.rejected().isEmpty()) {
+      lines
+          .addParagraph(
+              "Rejected at their last login: " + String.join(", ", unknown.rejected()) + ".")
+          .addIf(
+              !admits,
+              "If they joined after this base's backup, let them in: echofield swarm recover FILE");
+    }
+    return lines.toList();
+  }
+
+  private static List<String> inheritedLines(SwarmRecovered.Inherited inherited) {
+    Lines lines = new Lines();
+    if (!inherited.accounts().isEmpty()) {
+      lines.addParagraph(
+          "These broker accounts work with their old passwords: "
+              + String.join(", ", inherited.accounts())
+              + ".");
+    }
+    if (!inherited.accountsLeftOut().isEmpty()) {
+      lines.addParagraph(
+          "These were left out, because this broker has removed or replaced them: "
+              + String.join(", ", inherited.accountsLeftOut())
+              + ".");
+    }
+    return lines
+        .add(
+            "The old settings are not applied. Review them, and copy what you need from:",
+            "  " + inherited.settingsFolder())
         .toList();
   }
 
@@ -538,11 +583,13 @@ public final class SwarmFormatter {
   }
 
   /** Reports that the recovery file was written. */
-  public static List<String> formatBackup(SwarmBackup answer, Path file) {
+  public static List<String> formatBackup(SwarmBackup answer, Path file, boolean encrypted) {
     return new Lines()
         .add(
             "The recovery file of \"" + answer.title() + "\" is " + file + ".",
-            "Keep it on another machine: whoever has it decides who is a member.",
+            encrypted
+                ? "Keep it on another machine, and its passphrase in a different place."
+                : "Keep it on another machine: whoever has it decides who is a member.",
             "If this machine is lost, run on a member or a new machine:",
             "  echofield swarm recover FILE")
         .toList();
@@ -564,12 +611,13 @@ public final class SwarmFormatter {
     Optional<Reconnection> reconnection = answer.reconnection();
     Optional<List<String>> addresses = reconnection.flatMap(Reconnection::addresses);
     Optional<String> brokerProblem = answer.brokerStart().brokerProblem();
-    if (addresses.isPresent() && brokerProblem.isEmpty()) {
+    if (addresses.isPresent() && brokerProblem.isEmpty() && !answer.onlyBase()) {
       lines.add(
           "Its broker has the lost broker's key. Members reconnect automatically",
           "once their DNS name for that machine, or its address, leads here:");
       addresses.get().forEach(address -> lines.add("  " + address));
     }
+    boolean admits = reconnection.flatMap(Reconnection::admitsUnknown).orElse(false);
     lines
         .addIf(
             reconnection.flatMap(Reconnection::keepsOwnKey).orElse(false),
@@ -581,9 +629,14 @@ public final class SwarmFormatter {
                 .map(SwarmFormatter::lockedOutAdvice)
                 .orElse(List.of()))
         .addIf(
-            reconnection.flatMap(Reconnection::admitsUnknown).orElse(false),
-            "Until the first member is back, the broker admits any machine, for one hour at",
+            admits,
+            "Until the next member is back, this node admits any machine, for one hour at",
             "most. To get another hour, repeat this command.")
+        .addAll(unknownLines(answer.unknown(), admits))
+        .addAll(answer.inherited().map(SwarmFormatter::inheritedLines).orElse(List.of()))
+        .addIf(
+            answer.noAlerts(),
+            "Neither this machine nor a reachable one sends alerts. See: echofield notices")
         .addIf(
             answer.olderFile(),
             "An earlier release wrote this file. It lacks the key of the lost broker, and",
@@ -595,8 +648,13 @@ public final class SwarmFormatter {
     List<String> next = new ArrayList<>();
     start.ifPresent(command -> next.add(command + "#start this node"));
     next.add("echofield node list#see which members are back");
+    if (admits) {
+      next.add("echofield swarm members#see who came in");
+    }
     next.add("echofield swarm invite --uses 20#invite the members that stay away");
-    next.add("echofield swarm remove NODE#remove the lost machine");
+    if (!answer.onlyBase()) {
+      next.add("echofield swarm remove NODE#remove the lost machine");
+    }
     answer.moved().map(SwarmFormatter::earlierTaskLines).ifPresent(lines::addAll);
     return lines.addSection(nextSteps(next)).toList();
   }

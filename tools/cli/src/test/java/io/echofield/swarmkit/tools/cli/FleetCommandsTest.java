@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Commands that close a swarm and invite machines, with a scripted agent. */
 class FleetCommandsTest {
   private static final String CODE = "north-7Q4M-ABCD";
+  private static final String BACKUP =
+      "{\"schema\":\"x\",\"title\":\"North Sea\",\"text\":\"secret words\"}";
 
   @TempDir private Path folder;
   private final ScriptedAgent agent = new ScriptedAgent();
@@ -304,6 +306,48 @@ class FleetCommandsTest {
     assertThat(agent.run("swarm", "recover", file.toString())).isZero();
     assertThat(agent.asked).last().isEqualTo("swarm.recover {text=secret words}");
     assertThat(agent.out()).contains("van-2 can invite and remove members of \"North Sea\" now.");
+  }
+
+  @Test
+  void aRecoveryFileWithAPassphraseOpensOnlyWithIt() throws IOException {
+    agent.answers("swarm.backup", BACKUP);
+    agent.answers("swarm.recover", "{\"schema\":\"x\",\"title\":\"North Sea\",\"node\":\"van-2\"}");
+    String file = folder.resolve("recovery").toString();
+    agent.atTerminal = true;
+    agent.typed = "five gulls on a mast\nfive gulls on a mast\n";
+    assertThat(agent.run("swarm", "backup", file, "--passphrase")).isZero();
+    assertThat(Path.of(file)).content().contains("iterations: 600000").doesNotContain("secret");
+    assertThat(agent.asked)
+        .containsExactly("swarm.backup {settings=true}", "swarm.backup {written=true}");
+
+    agent.atTerminal = false;
+    assertThat(agent.run("swarm", "recover", file)).isEqualTo(Exit.USAGE);
+    assertThat(agent.err()).contains("--passphrase-file FILE");
+    assertThat(agent.asked).hasSize(2);
+    Path words = Files.writeString(folder.resolve("words"), "five gulls on a mast\n");
+    assertThat(agent.run("swarm", "recover", file, "--passphrase-file", words.toString())).isZero();
+    assertThat(agent.asked).last().isEqualTo("swarm.recover {text=secret words}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"short, short, at least 12", "five gulls on a mast, five gulls on a mist, differ"})
+  void aBadPassphraseWritesNoFile(String first, String second, String error) {
+    Path file = folder.resolve("recovery");
+    agent.atTerminal = true;
+    agent.typed = first + "\n" + second + "\n";
+    assertThat(agent.run("swarm", "backup", file.toString(), "--passphrase")).isEqualTo(Exit.USAGE);
+    assertThat(agent.err()).contains(error);
+    assertThat(file).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"base-0a1b2c3d.1.bundle, true", "parcels-0a1b2c3d, true", "collected, false"})
+  void backupWarnsOfATravellingDrive(String content, boolean warns) throws IOException {
+    agent.answers("swarm.backup", BACKUP);
+    Files.createDirectories(folder.resolve("echofield").resolve(content));
+    Path file = Files.createDirectory(folder.resolve("keys")).resolve("recovery");
+    assertThat(agent.run("swarm", "backup", file.toString(), "-o", "json")).isZero();
+    assertThat(agent.err().contains("travels to the stations")).isEqualTo(warns);
   }
 
   @Test

@@ -8,7 +8,9 @@ public record MemberList(
     String title,
     List<MemberRow> members,
     List<InvitationRow> invitations,
-    List<RemovedKey> removed) {
+    List<RemovedKey> removed,
+    UnknownMachines unknown,
+    boolean admitsUnknown) {
   /**
    * One member.
    *

@@ -9,6 +9,9 @@ import java.util.Optional;
  *
  * @param moved the result of moving the node's tasks; present only when recovering on a new machine
  * @param olderFile whether an earlier release wrote the recovery file
+ * @param inherited present if the file has the lost base's settings
+ * @param noAlerts whether neither this node nor a reachable one sends alerts
+ * @param onlyBase whether no other member has the authority key, as on a restored base
  */
 public record SwarmRecovered(
     Optional<MovedTasks> moved,
@@ -18,7 +21,21 @@ public record SwarmRecovered(
     boolean newMachine,
     boolean olderFile,
     Optional<Reconnection> reconnection,
-    BrokerStart brokerStart) {
+    BrokerStart brokerStart,
+    Optional<Inherited> inherited,
+    boolean noAlerts,
+    boolean onlyBase,
+    UnknownMachines unknown) {
+  /**
+   * What a recovery file with a passphrase has brought.
+   *
+   * @param accounts the file's broker accounts that work here
+   * @param accountsLeftOut the others: this broker has removed them, or has another of their name
+   * @param settingsFolder where the lost base's settings are saved for review
+   */
+  public record Inherited(
+      List<String> accounts, List<String> accountsLeftOut, String settingsFolder) {}
+
   /**
    * The addresses at which members reconnect after a recovery, or the reason why they cannot.
    *

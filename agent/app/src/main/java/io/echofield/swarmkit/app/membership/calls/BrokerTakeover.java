@@ -2,22 +2,32 @@ package io.echofield.swarmkit.app.membership.calls;
 
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.Contact;
+import io.echofield.swarmkit.app.links.HubHost;
 import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.Cause;
 import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.LockedOut;
 import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.Reconnection;
+import io.echofield.swarmkit.app.membership.answers.UnknownMachines;
 import io.echofield.swarmkit.app.membership.keys.TakeoverText;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.settings.links.StoredLink;
+import io.echofield.swarmkit.broker.UnknownLogins;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.security.KeyException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -37,12 +47,6 @@ final class BrokerTakeover {
         && !BrokerCertificate.loadOrCreate(keysFolder(node))
             .exportAll()
             .containsAll(file.brokerKeys());
-  }
-
-  /** Whether members may have pinned this node's own key. */
-  static boolean mayHavePinnedKey(AgentNode node) {
-    return node.settings().broker().tls().isPresent()
-        || node.settings().hub().address().isPresent();
   }
 
   /**
@@ -78,6 +82,10 @@ final class BrokerTakeover {
               Optional.empty(), Optional.of(lockedOut), Optional.empty(), Optional.empty()));
     } else if (listener.isPresent() && file.get().brokerPort() > 0) {
       return Optional.of(reconnection(node, file.get(), listener.get(), unreachable));
+    } else if (admitsUnknown(node)) {
+      return Optional.of(
+          new Reconnection(
+              Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(true)));
     }
     return Optional.empty();
   }
@@ -104,10 +112,57 @@ final class BrokerTakeover {
     boolean keepsOwnKey =
         !file.brokerKeys()
             .containsAll(BrokerCertificate.loadOrCreate(keysFolder(node)).exportAll());
-    boolean admitsUnknown =
-        TakeoverWindow.read(keysFolder(node)).isOpen(node.driver(), System.currentTimeMillis());
     return new Reconnection(
-        addresses, lockedOut, Optional.of(keepsOwnKey), Optional.of(admitsUnknown));
+        addresses, lockedOut, Optional.of(keepsOwnKey), Optional.of(admitsUnknown(node)));
+  }
+
+  /**
+   * Whether other machines log in to this node, at its broker or hub, and may have pinned its key.
+   */
+  static boolean hasServer(AgentNode node) {
+    return node.settings().broker().tls().isPresent()
+        || node.settings().hub().address().isPresent();
+  }
+
+  /** Whether this node's broker or hub admits any machine now. */
+  static boolean admitsUnknown(AgentNode node) {
+    return hasServer(node)
+        && TakeoverWindow.read(keysFolder(node)).isOpen(node.driver(), System.currentTimeMillis());
+  }
+
+  /** Returns the machines that this node's broker and hub did not find in the roster. */
+  static UnknownMachines unknownMachines(AgentNode node) {
+    List<UnknownLogins> servers =
+        Stream.concat(
+                node.broker().map(BrokerHost::unknownLogins).stream(),
+                node.hub().map(HubHost::unknownLogins).stream())
+            .toList();
+    List<String> rejected = servers.stream().flatMap(one -> one.rejected().stream()).toList();
+    List<String> admitted = servers.stream().flatMap(one -> one.admitted().stream()).toList();
+    return rejected.isEmpty() && admitted.isEmpty()
+        ? new UnknownMachines(List.of(), List.of())
+        : node.driver().query(core -> withNames(core, rejected, admitted)).join();
+  }
+
+  private static UnknownMachines withNames(
+      SwarmNode node, List<String> rejected, List<String> admitted) {
+    Map<String, String> nameByKey = new HashMap<>();
+    Set<String> reachable = new HashSet<>();
+    for (Member member : node.roster().members()) {
+      nameByKey.put(member.author().toString(), member.name().text());
+      if (Contact.viewIfReachable(node, member.author()).isPresent()) {
+        reachable.add(member.name().text());
+      }
+    }
+    Function<List<String>, Stream<String>> names =
+        logins ->
+            logins.stream()
+                .map(login -> nameByKey.getOrDefault(login, login))
+                .distinct()
+                .sorted(NaturalOrder.NAMES);
+    return new UnknownMachines(
+        names.apply(rejected).filter(name -> !reachable.contains(name)).toList(),
+        names.apply(admitted).toList());
   }
 
   /**

@@ -70,7 +70,9 @@ public final class SwarmMembership {
         swarm.title(),
         node.driver().query(n -> members(n, agent.isLive())).join(),
         SwarmInvite.rows(node.admissions().invitations().listOpen(System.currentTimeMillis())),
-        removed.stream().map(key -> new MemberList.RemovedKey(key.toString())).toList());
+        removed.stream().map(key -> new MemberList.RemovedKey(key.toString())).toList(),
+        BrokerTakeover.unknownMachines(node),
+        BrokerTakeover.admitsUnknown(node));
   }
 
   private static List<MemberRow> members(SwarmNode node, boolean live) {

@@ -59,6 +59,7 @@ public final class SwarmMove {
           Invitations.FILE_NAME,
           RecoveryMarker.FILE_NAME,
           TakeoverWindow.FILE_NAME,
+          TakeoverWindow.PRESENT_FILE_NAME,
           ServerKeys.INHERITED_FILE_NAME,
           KnownAddresses.FILE_NAME);
 

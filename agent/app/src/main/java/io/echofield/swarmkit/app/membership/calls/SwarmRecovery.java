@@ -12,9 +12,11 @@ import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.app.links.SharedLinksFeature;
 import io.echofield.swarmkit.app.membership.RecoveryMarker;
 import io.echofield.swarmkit.app.membership.TakeoverWindow;
+import io.echofield.swarmkit.app.membership.answers.BrokerStart;
 import io.echofield.swarmkit.app.membership.answers.MovedTasks;
 import io.echofield.swarmkit.app.membership.answers.SwarmBackup;
 import io.echofield.swarmkit.app.membership.answers.SwarmRecovered;
+import io.echofield.swarmkit.app.membership.keys.BaseSettingsText;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.MembershipText;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
@@ -27,9 +29,12 @@ import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.app.settings.links.LinkSecrets;
 import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
@@ -39,12 +44,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
  * Lets a member or a new machine take over the authority of a closed swarm, using a recovery file.
  */
 public final class SwarmRecovery {
+  private static final long LOGIN_TIMEOUT_MILLIS = 10_000;
+  private static final long POLL_MILLIS = 250;
+
   private final NodeHost agent;
 
   public SwarmRecovery(NodeHost agent) {
@@ -52,8 +62,8 @@ public final class SwarmRecovery {
   }
 
   /**
-   * Returns the text of the recovery file. After saving it, the caller calls again with {@code
-   * written} to record that the file exists.
+   * Returns the text of the recovery file, with {@code settings} for one that the caller encrypts.
+   * After saving it, the caller calls again with {@code written} to record that the file exists.
    */
   public SwarmBackup backup(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
@@ -65,8 +75,9 @@ public final class SwarmRecovery {
     }
     RecoveryText recovery =
         new RecoveryText(swarm.title(), swarm.credentials().swarmId(), authority);
+    String settings = arguments.flag("settings") ? BaseSettings.read(agent).text() : "";
     return new SwarmBackup(
-        swarm.title(), Optional.of(recovery.text() + takeoverText(node, swarm).text()));
+        swarm.title(), Optional.of(recovery.text() + takeoverText(node, swarm).text() + settings));
   }
 
   private static Path keysFolder(AgentNode node) {
@@ -90,10 +101,14 @@ public final class SwarmRecovery {
         broker.isPresent() ? OwnAddresses.all() : List.of());
   }
 
-  /** Takes over the swarm's authority. Repeating the call completes an interrupted takeover. */
+  /**
+   * Takes over the swarm's authority. Repeating the call completes an interrupted takeover, and
+   * admits unknown machines again.
+   */
   public SwarmRecovered recover(Arguments arguments) throws AgentException, KeyException {
     RecoveryText recovery = RecoveryText.parse(arguments.text("text"));
     Optional<TakeoverText> takeover = TakeoverText.parse(arguments.text("text"));
+    Optional<BaseSettingsText> settings = BaseSettingsText.parse(arguments.text("text"));
     List<String> links = arguments.list("links");
     Optional<MovedTasks> moved = Optional.empty();
     boolean isNew = agent.node().closedSwarm().isEmpty();
@@ -112,6 +127,11 @@ public final class SwarmRecovery {
           "run the command on a member of that swarm, or on a new machine");
     }
     requireIntact(recovery, swarm);
+    boolean wasBase = !isNew && node.authority().hasKey();
+    Optional<SwarmRecovered.Inherited> inherited =
+        settings.isPresent()
+            ? Optional.of(BaseSettings.inherit(node, settings.get(), wasBase))
+            : Optional.empty();
     if (!node.authority().hasKey()) {
       NewSwarm.saveAuthorityKey(keysFolder(node), recovery.authority());
     }
@@ -120,11 +140,19 @@ public final class SwarmRecovery {
     long rosterVersion = node.driver().query(n -> n.roster().version()).join();
     // Find unreachable members before the restart, which briefly disconnects all of them.
     List<String> unreachable = node.driver().query(BrokerTakeover::unreachableMembers).join();
+    boolean noAlerts = lacksAlertSender(node);
+    boolean rejects = !BrokerTakeover.unknownMachines(node).rejected().isEmpty();
     boolean lacksKeys = takeover.isPresent() && BrokerTakeover.lacksKeys(node, takeover.get());
     if (!isNew || lacksKeys) {
-      reconnect(node, takeover, links, lacksKeys);
+      reconnect(node, takeover, links, lacksKeys, wasBase);
     }
     node = agent.node();
+    BrokerStart brokerStart = BrokerAnswer.awaitStart(node);
+    Optional<SwarmRecovered.Reconnection> reconnection =
+        BrokerTakeover.reconnection(node, takeover, unreachable);
+    if (rejects) {
+      awaitFirstLogin(node);
+    }
     return new SwarmRecovered(
         moved,
         swarm.title(),
@@ -132,8 +160,32 @@ public final class SwarmRecovery {
         rosterVersion,
         isNew,
         takeover.isEmpty(),
-        BrokerTakeover.reconnection(node, takeover, unreachable),
-        BrokerAnswer.awaitStart(node));
+        reconnection,
+        brokerStart,
+        inherited,
+        noAlerts,
+        wasBase && node.driver().query(SwarmRecovery::isOnlyBase).join(),
+        BrokerTakeover.unknownMachines(node));
+  }
+
+  private static boolean lacksAlertSender(AgentNode node) {
+    return node.settings().notices().to().isEmpty()
+        && node.api().overview(true).map(all -> all.senders().speakers().isEmpty()).orElse(true);
+  }
+
+  private static boolean isOnlyBase(SwarmNode node) {
+    return node.roster().members().stream().filter(Member::hasAuthority).count() == 1;
+  }
+
+  /** Waits briefly for a rejected machine to retry, so that the answer can name it. */
+  private static void awaitFirstLogin(AgentNode node) {
+    for (long waited = 0;
+        waited < LOGIN_TIMEOUT_MILLIS
+            && BrokerTakeover.admitsUnknown(node)
+            && BrokerTakeover.unknownMachines(node).cameIn().isEmpty();
+        waited += POLL_MILLIS) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+    }
   }
 
   /**
@@ -190,7 +242,7 @@ public final class SwarmRecovery {
               .install(newFolders.keys());
           NewSwarm.saveAuthorityKey(newFolders.keys(), recovery.authority());
           newSettings.write(newFolders);
-          TakeoverWindow.begin(newFolders.keys());
+          TakeoverWindow.begin(newFolders.keys(), List.of());
           if (!file.brokerKeys().isEmpty()) {
             BrokerCertificate.install(newFolders.keys(), file.brokerKeys().get(0));
           }
@@ -221,15 +273,30 @@ public final class SwarmRecovery {
   /**
    * Restarts a member with a broker for other machines, and with the inherited keys and links. The
    * lost node may have had the only broker.
+   *
+   * @param wasBase whether the node had the authority key before, so that it may have been restored
    */
   private void reconnect(
-      AgentNode node, Optional<TakeoverText> file, List<String> links, boolean lacksKeys)
+      AgentNode node,
+      Optional<TakeoverText> file,
+      List<String> links,
+      boolean lacksKeys,
+      boolean wasBase)
       throws AgentException {
     boolean startsBroker = agent.brokers().isPresent() && node.settings().broker().tls().isEmpty();
-    boolean reopensWindow = TakeoverWindow.read(keysFolder(node)).beginMillis() > 0;
+    boolean reopensWindow =
+        (wasBase && BrokerTakeover.hasServer(node))
+            || TakeoverWindow.read(keysFolder(node)).beginMillis() > 0;
     if (!startsBroker && !reopensWindow && !lacksKeys && links.isEmpty()) {
       return;
     }
+    // If machines are rejected although these peers are back, the peers do not know them either.
+    List<Author> present =
+        BrokerTakeover.unknownMachines(node).rejected().isEmpty()
+            ? List.of()
+            : node.driver()
+                .query(n -> n.board().peers().stream().map(peer -> peer.author()).toList())
+                .join();
     int port =
         file.map(TakeoverText::brokerPort)
             .filter(brokerPort -> brokerPort > 0)
@@ -249,13 +316,13 @@ public final class SwarmRecovery {
           try {
             if (lacksKeys) {
               node.stopBroker();
-              if (!BrokerTakeover.mayHavePinnedKey(node)) {
+              if (!BrokerTakeover.hasServer(node)) {
                 BrokerCertificate.install(folders.keys(), file.orElseThrow().brokerKeys().get(0));
               }
               BrokerTakeover.inheritKeys(folders.keys(), file.orElseThrow(), known);
             }
             if (reopensWindow) {
-              TakeoverWindow.begin(folders.keys());
+              TakeoverWindow.begin(folders.keys(), present);
             }
           } catch (KeyException e) {
             throw RefusalMapper.toAgentException(e);

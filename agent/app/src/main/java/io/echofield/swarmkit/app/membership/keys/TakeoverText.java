@@ -106,7 +106,7 @@ public record TakeoverText(
     }
   }
 
-  private static Stream<String> linesWithPrefix(String file, String prefix) {
+  static Stream<String> linesWithPrefix(String file, String prefix) {
     return file.lines()
         .filter(line -> line.startsWith(prefix))
         .map(line -> line.substring(prefix.length()));

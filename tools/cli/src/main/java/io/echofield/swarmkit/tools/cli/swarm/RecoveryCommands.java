@@ -4,20 +4,28 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.membership.answers.SwarmBackup;
 import io.echofield.swarmkit.app.membership.answers.SwarmRecovered;
+import io.echofield.swarmkit.app.membership.keys.EncryptedRecovery;
+import io.echofield.swarmkit.feature.carry.bundle.MediumFinder;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Answers;
 import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.NewFile;
+import io.echofield.swarmkit.tools.cli.PassphraseOption;
 import io.echofield.swarmkit.tools.cli.SecretText;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.SwarmFormatter;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,51 +34,94 @@ public final class RecoveryCommands {
   private RecoveryCommands() {}
 
   @Command(
-      customSynopsis = "echofield swarm backup FILE [-o json]",
+      customSynopsis = {
+        "echofield swarm backup FILE [--passphrase | --passphrase-file FILE]",
+        "                       [-o json]"
+      },
       description = {
         "Writes the recovery file of this closed swarm.",
         "If this machine is lost, a member or a new machine takes over with the file. Keep",
         "the file on another machine, and treat it like a master key: whoever has it decides who",
-        "is a member. Only its owner can read it."
+        "is a member. With a passphrase, the file is encrypted, and also has the broker's",
+        "accounts and this machine's settings."
       },
       footer = {
-        "  echofield swarm backup /media/usb/north-sea.recovery",
-        "  echofield swarm recover /media/usb/north-sea.recovery   on another machine"
+        "  echofield swarm backup north-sea.recovery --passphrase",
+        "  echofield swarm recover north-sea.recovery   on another machine"
       })
   public static final class Backup extends Subcommand {
 
     @Parameters(paramLabel = "FILE", description = "file to write; must not exist yet")
     private Path file;
 
+    @Option(names = "--passphrase", description = "ask for a passphrase, and encrypt the file")
+    private boolean asksPassphrase;
+
+    @Mixin private PassphraseOption passphrase = new PassphraseOption();
+
     @Override
     public Integer call() {
       if (globals.isDryRun()) {
         return DryRun.print(globals, "write the recovery file to " + file);
       }
-      try (AgentCalls agent = globals.agent();
-          NewFile target = NewFile.createReserved(file, SecretText.BYTES_MAX)) {
-        ApiAnswer answer = agent.call("swarm.backup", Map.of());
+      try (AgentCalls agent = globals.agent()) {
+        // Ask before the file exists, so that Ctrl-C leaves none.
+        boolean encrypts = asksPassphrase || passphrase.isGiven();
+        return write(agent, encrypts ? Optional.of(passphrase.readNew(globals)) : Optional.empty());
+      }
+    }
+
+    private int write(AgentCalls agent, Optional<String> secret) {
+      try (NewFile target = NewFile.createReserved(file, SecretText.BYTES_MAX)) {
+        ApiAnswer answer =
+            agent.call("swarm.backup", secret.isPresent() ? Map.of("settings", true) : Map.of());
         SwarmBackup backup = AnswerPrinter.check(answer).as(SwarmBackup.class);
-        target.write(backup.text().orElseThrow());
+        String text = backup.text().orElseThrow();
+        target.write(secret.map(words -> EncryptedRecovery.encrypt(text, words)).orElse(text));
         AnswerPrinter.check(agent.call("swarm.backup", Map.of("written", true)));
+        if (isOnTravellingDrive(file)) {
+          HintPrinter.warn(
+              globals,
+              file + " is on a drive that travels to the stations; move it to a safe place");
+        }
         return print(
             Answers.replaceSecretWithFile(answer, "text", file),
-            (doc, colours, now) -> SwarmFormatter.formatBackup(backup, file));
+            (doc, colours, now) -> SwarmFormatter.formatBackup(backup, file, secret.isPresent()));
+      }
+    }
+
+    /** Looks for a drive's content too, because /srv and /etc have a folder of the same name. */
+    private static boolean isOnTravellingDrive(Path file) {
+      try {
+        for (Path above = file.toRealPath().getParent(); above != null; above = above.getParent()) {
+          String[] names = above.resolve(MediumFinder.FOLDER).toFile().list();
+          if (names != null
+              && Stream.of(names).anyMatch(name -> name.matches(".*\\.bundle|parcels-.*"))) {
+            return true;
+          }
+        }
+        return false;
+      } catch (IOException e) {
+        throw Failure.cannotWrite(file, e, "check that its drive is still mounted");
       }
     }
   }
 
   @Command(
-      customSynopsis = "echofield swarm recover FILE [--link URI] [-o json]",
+      customSynopsis = {
+        "echofield swarm recover FILE [--passphrase-file FILE] [--link URI]",
+        "                        [-o json]"
+      },
       description = {
         "Takes over a swarm whose base is lost, with the recovery file.",
         "Use it on a member, or on a new machine, which becomes one. This machine can then give",
         "orders, and invite and remove machines. Its broker gets the key of the lost one, so",
         "members reconnect automatically once the old address or DNS name leads here. A standby",
-        "keeps its own key too."
+        "keeps its own key too. On a base that was restored from a backup, it lets in the",
+        "members that joined later, for one hour at most."
       },
       footer = {
-        "  echofield swarm recover /media/usb/north-sea.recovery",
+        "  echofield swarm recover north-sea.recovery",
         "  echofield swarm remove base            remove the lost machine"
       })
   public static final class Recover extends Subcommand {
@@ -86,13 +137,15 @@ public final class RecoveryCommands {
         description = "a link to the members, as for agent run; may be repeated")
     private List<String> links = new ArrayList<>();
 
+    @Mixin private PassphraseOption passphrase = new PassphraseOption();
+
     @Override
     public Integer call() {
       if (globals.isDryRun()) {
         return DryRun.print(globals, "take over the swarm with " + file);
       }
       try (AgentCalls agent = globals.agent(SwarmClosing.REQUIREMENT)) {
-        String text = SecretText.readFile(globals, file, "recovery file");
+        String text = passphrase.readRecoveryFile(globals, file);
         ApiAnswer answer =
             request("swarm.recover")
                 .with("text", text)

@@ -16,18 +16,23 @@ import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A new machine takes the place of a base whose embedded broker was the only link. */
+/** A new machine or a backup takes the place of a base whose own server was the only link. */
 @Needs.Time
 class TakeoverIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -80,6 +85,93 @@ class TakeoverIT {
         .containsExactly("base-2", "van");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"mqtts", "https"})
+  @Shows("K-22")
+  void aRestoredBaseNamesTheMachineThatItRejectsAndLetsItIn(String scheme) throws Exception {
+    int port = FreePort.find();
+    boolean hasBroker = scheme.equals("mqtts");
+    start("base", "base", "");
+    ask(
+        "base",
+        "swarm.create",
+        hasBroker
+            ? Map.of("title", "North Sea", "port", port)
+            : Map.of("title", "North Sea", "no_broker", true));
+    String recovery = ask("base", "swarm.backup", Map.of()).text("text");
+    agents.remove("base").close();
+    String hub = hasBroker ? "" : "http: {links: \"0.0.0.0:" + port + "\"}";
+    start("base", "base", hub);
+    String link = scheme + "://localhost:" + port;
+    join("mast", link);
+    await(TIMEOUT).until(() -> reachable("mast").size() == 2);
+    agents.remove("mast").close();
+    agents.remove("base").close();
+    copy(folder.resolve("base/data"), folder.resolve("restored/data"));
+    start("base", "base", hub);
+    join("van", link);
+    ask("base", "swarm.rotate", Map.of());
+    await(TIMEOUT).until(() -> keyVersion("van") == keyVersion("base"));
+    agents.remove("base").close();
+
+    start("restored", "base", hub);
+    // The mast is back first, but has missed the van's invitation too.
+    start("mast", "mast", "");
+    await(TIMEOUT).until(() -> reachable("restored").contains("mast"));
+    // The HTTP port learns only a caller's key.
+    String van = hasBroker ? "van" : agents.get("van").node().identity().signer().author() + "";
+    await(TIMEOUT)
+        .untilAsserted(() -> assertThat(members().texts("rejected")).containsExactly(van));
+    assertThat(agents.get("restored").api().call("status", Map.of()).document().toString())
+        .contains("rejects " + van, "echofield swarm recover FILE");
+
+    AnswerFields recovered = ask("restored", "swarm.recover", Map.of("text", recovery));
+    assertThat(recovered.flag("only_base")).isTrue();
+    await(TIMEOUT)
+        .untilAsserted(
+            () -> {
+              assertThat(reachable("restored")).containsExactly("base", "mast", "van");
+              assertThat(members().texts("came_in")).containsExactly("van");
+              assertThat(members().texts("rejected")).isEmpty();
+              assertThat(members().flag("admits_unknown")).isFalse();
+            });
+    assertThat(keyVersion("restored")).isEqualTo(keyVersion("van"));
+
+    // If nobody is rejected, any member ends the hour.
+    ask("restored", "swarm.recover", Map.of("text", recovery));
+    await(TIMEOUT).until(() -> !members().flag("admits_unknown"));
+  }
+
+  private void join(String machine, String link) throws Exception {
+    start(machine, machine, "");
+    String code = ask("base", "swarm.invite", Map.of()).text("code");
+    ask(machine, "join", Map.of("code", code, "links", List.of(link)));
+  }
+
+  private List<String> reachable(String machine) {
+    return ask(machine, "swarm.members", Map.of()).docs("members").stream()
+        .filter(member -> member.text("state").matches("ok|degraded|critical"))
+        .map(member -> member.text("node"))
+        .toList();
+  }
+
+  private AnswerFields members() {
+    return ask("restored", "swarm.members", Map.of());
+  }
+
+  private long keyVersion(String machine) {
+    return agents.get(machine).node().identity().keys().keyVersion();
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    Files.createDirectories(to.getParent());
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+  }
+
   private void run(String operator, Map<String, Object> task) {
     Map<String, Object> order = new TreeMap<>(task);
     order.putAll(Map.of("on", "van", "unchecked", true));
@@ -97,7 +189,7 @@ class TakeoverIT {
   }
 
   private void start(String machine, String name, String more) throws Exception {
-    Path home = Files.createDirectory(folder.resolve(machine));
+    Path home = Files.createDirectories(folder.resolve(machine));
     String text = "node_id: %s\ndata_dir: %s\nsync: {interval: 1s}\n%s\n";
     Path config =
         Files.writeString(

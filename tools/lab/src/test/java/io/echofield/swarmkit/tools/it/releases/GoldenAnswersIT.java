@@ -335,7 +335,7 @@ class GoldenAnswersIT {
     askOn(VAN, "broker.account.list");
     askOn(VAN, "broker.account.remove", "name", "home");
     askOn(VAN, "broker.certificate");
-    askOn(VAN, "swarm.recover", "text", askOn(VAN, "swarm.backup").text("text"));
+    askOn(VAN, "swarm.recover", "text", askOn(VAN, "swarm.backup", "settings", true).text("text"));
   }
 
   private void commonFields() {
