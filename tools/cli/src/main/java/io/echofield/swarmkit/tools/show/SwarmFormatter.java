@@ -348,9 +348,10 @@ public final class SwarmFormatter {
       lines
           .addParagraph(
               "Rejected at their last login: " + String.join(", ", unknown.rejected()) + ".")
-          .addIf(
-              !admits,
-              "If they joined after this base's backup, let them in: echofield swarm recover FILE");
+          .add(
+              admits
+                  ? "They can come in when they retry."
+                  : "If they joined after this base's backup, let them in: echofield swarm recover FILE");
     }
     return lines.toList();
   }

@@ -52,7 +52,7 @@ import java.util.stream.Stream;
  * Lets a member or a new machine take over the authority of a closed swarm, using a recovery file.
  */
 public final class SwarmRecovery {
-  private static final long LOGIN_TIMEOUT_MILLIS = 10_000;
+  private static final long LOGIN_TIMEOUT_MILLIS = 30_000;
   private static final long POLL_MILLIS = 250;
 
   private final NodeHost agent;
@@ -177,7 +177,7 @@ public final class SwarmRecovery {
     return node.roster().members().stream().filter(Member::hasAuthority).count() == 1;
   }
 
-  /** Waits briefly for a rejected machine to retry, so that the answer can name it. */
+  /** Waits for a rejected machine to retry, so that the answer can name it. */
   private static void awaitFirstLogin(AgentNode node) {
     for (long waited = 0;
         waited < LOGIN_TIMEOUT_MILLIS

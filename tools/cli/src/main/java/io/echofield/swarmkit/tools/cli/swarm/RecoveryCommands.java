@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.membership.answers.SwarmRecovered;
 import io.echofield.swarmkit.app.membership.keys.EncryptedRecovery;
 import io.echofield.swarmkit.feature.carry.bundle.MediumFinder;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Answers;
 import io.echofield.swarmkit.tools.cli.DryRun;
@@ -19,6 +20,7 @@ import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.SwarmFormatter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -125,6 +127,9 @@ public final class RecoveryCommands {
         "  echofield swarm remove base            remove the lost machine"
       })
   public static final class Recover extends Subcommand {
+    /** The agent waits up to 30 s for its broker, and as long for a rejected machine. */
+    private static final AgentRequirement REQUIREMENT =
+        new AgentRequirement(Duration.ofSeconds(75), true);
 
     @Parameters(
         paramLabel = "FILE",
@@ -144,7 +149,7 @@ public final class RecoveryCommands {
       if (globals.isDryRun()) {
         return DryRun.print(globals, "take over the swarm with " + file);
       }
-      try (AgentCalls agent = globals.agent(SwarmClosing.REQUIREMENT)) {
+      try (AgentCalls agent = globals.agent(REQUIREMENT)) {
         String text = passphrase.readRecoveryFile(globals, file);
         ApiAnswer answer =
             request("swarm.recover")

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 
 /** Turns an open swarm into a closed one, after showing which nodes this disconnects. */
 final class SwarmClosing {
-  /** Timeout for creating or recovering a swarm. The agent waits up to 30 s for its broker. */
+  /** Timeout for creating a swarm. The agent waits up to 30 s for its broker. */
   static final AgentRequirement REQUIREMENT = new AgentRequirement(Duration.ofSeconds(45), true);
 
   private static final String CALL = "swarm.create";
