@@ -130,7 +130,10 @@ final class BrokerTakeover {
         && TakeoverWindow.read(keysFolder(node)).isOpen(node.driver(), System.currentTimeMillis());
   }
 
-  /** Returns the machines that this node's broker and hub did not find in the roster. */
+  /**
+   * Returns the machines that this node's broker and hub did not find in the roster. Only a base
+   * names any: on a standby, the advice to type {@code swarm recover} would start a takeover.
+   */
   static UnknownMachines unknownMachines(AgentNode node) {
     List<UnknownLogins> servers =
         Stream.concat(
@@ -139,9 +142,14 @@ final class BrokerTakeover {
             .toList();
     List<String> rejected = servers.stream().flatMap(one -> one.rejected().stream()).toList();
     List<String> admitted = servers.stream().flatMap(one -> one.admitted().stream()).toList();
-    return rejected.isEmpty() && admitted.isEmpty()
+    return (rejected.isEmpty() && admitted.isEmpty())
+            || !node.driver().query(BrokerTakeover::isBase).join()
         ? new UnknownMachines(List.of(), List.of())
         : node.driver().query(core -> withNames(core, rejected, admitted)).join();
+  }
+
+  private static boolean isBase(SwarmNode node) {
+    return node.roster().member(node.self()).filter(Member::hasAuthority).isPresent();
   }
 
   private static UnknownMachines withNames(

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.api.node.NodeStatus.Suggestion;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.RecoveryMarker;
 import io.echofield.swarmkit.app.node.AgentNode;
-import io.echofield.swarmkit.core.ledger.Member;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Suggests non-urgent next steps to the owner of a node. */
@@ -19,26 +19,24 @@ public final class OwnerAdvice {
               "this node was removed from the swarm; it can join again with a new invitation",
               "echofield join CODE"));
     }
+    List<Suggestion> suggestions = new ArrayList<>();
+    if (RecoveryMarker.isMissing(new NodeFolders(node.settings().dataDir()).keys())) {
+      suggestions.add(
+          new Suggestion(
+              "only this node can add and remove machines; keep a recovery file on another one",
+              "echofield swarm backup FILE"));
+    }
     List<String> rejected = BrokerTakeover.unknownMachines(node).rejected();
     if (!rejected.isEmpty()) {
       String more = rejected.size() == 1 ? "" : " and " + (rejected.size() - 1) + " more";
-      boolean isBase =
-          node.driver()
-              .query(n -> n.roster().member(n.self()).filter(Member::hasAuthority).isPresent())
-              .join();
-      return List.of(
+      suggestions.add(
           new Suggestion(
               "this node rejects "
                   + rejected.get(0)
                   + more
                   + ", which may have joined after its backup",
-              isBase ? "echofield swarm recover FILE" : "echofield swarm members"));
-    } else if (RecoveryMarker.isMissing(new NodeFolders(node.settings().dataDir()).keys())) {
-      return List.of(
-          new Suggestion(
-              "only this node can add and remove machines; keep a recovery file on another one",
-              "echofield swarm backup FILE"));
+              "echofield swarm recover FILE"));
     }
-    return List.of();
+    return suggestions;
   }
 }
