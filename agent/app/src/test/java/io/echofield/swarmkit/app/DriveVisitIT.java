@@ -62,7 +62,7 @@ class DriveVisitIT {
       assertThat(visit(agent).text("state")).isEqualTo("done");
     }
 
-    assertThat(ok(base, "task.list", Map.of()).rows("tasks"))
+    assertThat(ok(base, "task.list", Map.of("hide_internal", true)).rows("tasks"))
         .singleElement()
         .satisfies(task -> assertThat(task).containsEntry("status", "done"));
     assertThat(drive.resolve("echofield-station.txt")).content().startsWith("DONE.");

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,35 @@ class VisitReportIT {
       assertThat(ok(base, "health.history", Map.of("node", "station")).rows("periods"))
           .extracting(period -> period.get("why"))
           .contains("camera has overdue data");
+    }
+  }
+
+  @Test
+  void aDriveThatComesJustAfterTheLinkHasBrokenGetsTheData() throws Exception {
+    Path camera = Files.createDirectories(folder.resolve("camera"));
+    Path drive = Files.createDirectories(folder.resolve("drive/echofield"));
+    Path shared = Files.createDirectory(folder.resolve("alone-station"));
+    Path cable = Files.createSymbolicLink(folder.resolve("alone-base"), shared);
+    String common = "sync: {interval: 2s}\n";
+    try (Agent base = start("base", common, List.of());
+        Agent station =
+            start(
+                "station",
+                common + "accept: {drives: true}\ncollect: [{folder: " + camera + ", settle: 1s}]",
+                List.of())) {
+      ok(base, "swarm.create", Map.of("title", "North", "encrypt", true));
+      ok(station, "join", Map.of("code", ok(base, "swarm.invite", Map.of()).text("code")));
+      await(TIMEOUT).until(() -> !readings(station, base).isEmpty());
+
+      Files.delete(cable);
+      Files.write(camera.resolve("1.jpg"), new byte[300_000]);
+      Map<String, Object> visit = Map.of("folder", drive.getParent().toString(), "id", "1");
+      await(TIMEOUT.multipliedBy(2))
+          .until(() -> ok(station, "sync.visit", visit).text("state").equals("done"));
+
+      try (Stream<Path> files = Files.walk(drive)) {
+        assertThat(files).anyMatch(file -> file.toFile().length() > 300_000);
+      }
     }
   }
 
