@@ -139,15 +139,21 @@ final class LossRecord {
     if (state.getUnlistedHashesCount() == 0) {
       return;
     }
-    List<Long> unlisted = new ArrayList<>(state.getUnlistedHashesList());
-    Long hash = file.sightingHash(key);
-    if (unlisted.remove(hash)) {
-      state.clearUnlistedHashes().addAllUnlistedHashes(unlisted);
-      List<Long> atStart = new ArrayList<>(state.getHashesAtStartList());
-      atStart.remove(hash);
-      state.clearHashesAtStart().addAllHashesAtStart(atStart).addLostHashes(hash);
+    long hash = file.sightingHash(key);
+    if (state.getUnlistedHashesList().contains(hash)) {
+      list(List.of(hash));
       save();
     }
+  }
+
+  /** Lets reports name these files from now on. Equal files have one hash each. */
+  private void list(List<Long> hashes) {
+    List<Long> unlisted = new ArrayList<>(state.getUnlistedHashesList());
+    List<Long> atStart = new ArrayList<>(state.getHashesAtStartList());
+    hashes.forEach(unlisted::remove);
+    hashes.forEach(atStart::remove);
+    state.clearUnlistedHashes().addAllUnlistedHashes(unlisted);
+    state.clearHashesAtStart().addAllHashesAtStart(atStart).addAllLostHashes(hashes);
   }
 
   private static long tag(FileIndex.Key key, TrackedFile file) {
@@ -173,10 +179,7 @@ final class LossRecord {
           .setEstimated(true)
           .setDoubtful(state.getMissingAtStart().getFiles());
     }
-    List<Long> unlisted = new ArrayList<>(state.getUnlistedHashesList());
-    state.getHashesAtStartList().forEach(unlisted::remove);
-    state.clearUnlistedHashes().addAllUnlistedHashes(unlisted);
-    state.addAllLostHashes(state.getHashesAtStartList()).clearHashesAtStart();
+    list(List.copyOf(state.getHashesAtStartList()));
     state.setRestoredClock(nowMillis);
     save();
   }
