@@ -143,7 +143,9 @@ class CarriedByHandIT {
     Files.move(file, stick.resolve(name.replace(".1.bundle", ".\u0661.bundle")));
     try (Agent van = start("van-2")) {
       ok(van, "sync.inbox", Map.of("folder", stick.getParent().toString()));
-      await(TIMEOUT).until(() -> ok(van, "task.list", Map.of()).rows("tasks").size() == 1);
+      await(TIMEOUT)
+          .until(
+              () -> ok(van, "task.list", Map.of("hide_internal", true)).rows("tasks").size() == 1);
     }
   }
 
@@ -299,7 +301,7 @@ class CarriedByHandIT {
   }
 
   private static long done(Agent agent) {
-    ApiAnswer tasks = ok(agent, "task.list", Map.of("status", "done"));
+    ApiAnswer tasks = ok(agent, "task.list", Map.of("status", "done", "hide_internal", true));
     return tasks.rows("tasks").size();
   }
 

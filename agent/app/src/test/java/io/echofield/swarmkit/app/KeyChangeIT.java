@@ -187,10 +187,10 @@ class KeyChangeIT {
         add(van, "van", "back again");
         await(TIMEOUT).until(() -> done(base) == 3 && done(van) == 3);
         await(TIMEOUT).until(() -> hash(base).equals(hash(van)));
-        assertThat(rows(base, "task.list", "tasks")).hasSize(3);
+        assertThat(tasks(base)).hasSize(3);
         // The removed node knows the task of before; its own new one counts nowhere, not even
         // there.
-        assertThat(rows(old, "task.list", "tasks")).hasSize(1);
+        assertThat(tasks(old)).hasSize(1);
       }
     }
   }
@@ -241,10 +241,12 @@ class KeyChangeIT {
     assertThat(answer.exit()).as("%s", answer).isEqualTo(Exit.OK);
   }
 
+  private static List<Map<String, Object>> tasks(Agent agent) {
+    return TestAgents.ok(agent, "task.list", Map.of("hide_internal", true)).rows("tasks");
+  }
+
   private static long done(Agent agent) {
-    return rows(agent, "task.list", "tasks").stream()
-        .filter(row -> row.get("status").equals("done"))
-        .count();
+    return tasks(agent).stream().filter(row -> row.get("status").equals("done")).count();
   }
 
   private static String problems(Agent agent) {

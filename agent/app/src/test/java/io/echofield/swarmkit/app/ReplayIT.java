@@ -98,7 +98,7 @@ class ReplayIT {
   }
 
   private static long done(Agent agent) {
-    return ok(agent, "task.list", Map.of()).rows("tasks").stream()
+    return ok(agent, "task.list", Map.of("hide_internal", true)).rows("tasks").stream()
         .filter(row -> row.get("status").equals("done"))
         .count();
   }

@@ -66,6 +66,7 @@ class SharedLinksIT {
     assertThat(ok(van, "link.shared", Map.of()).document()).containsEntry("urls", List.of(URL));
     assertThat(ok(base, "task.list", Map.of()).rows("tasks"))
         .extracting(row -> row.get("summary"))
+        .filteredOn(summary -> !summary.toString().startsWith("installation"))
         .containsExactly("shared addresses");
     assertThat(base.node().features().records().tasksToRetain(new NodeClient(base.node().driver())))
         .isNotEmpty();

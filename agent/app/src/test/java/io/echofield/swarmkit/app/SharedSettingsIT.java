@@ -625,6 +625,7 @@ class SharedSettingsIT {
 
   private static List<Object> tasks(Agent agent, Map<String, Object> filter) {
     return ok(agent, "task.list", filter).rows("tasks").stream()
+        .filter(row -> !String.valueOf(row.get("summary")).startsWith("installation"))
         .map(row -> row.get("action"))
         .toList();
   }

@@ -395,6 +395,7 @@ class ManyMachinesIT {
     assertThat(fleet.type("config share " + checks + " --on van-1,van-3").out())
         .contains("2 machines: van-1 and van-3");
     assertThat(fleet.ask("task.list", Map.of("action", "swarm-settings-part")).docs("tasks"))
+        .filteredOn(task -> !task.doc("parameters").has("type"))
         .hasSize(1);
     await(TIMEOUT)
         .until(

@@ -355,7 +355,16 @@ public final class Lab implements AutoCloseable {
     }
 
     public List<String> taskIds() {
-      return ask("task.list", Map.of()).docs("tasks").stream().map(t -> t.text("id")).toList();
+      return ask("task.list", Map.of()).docs("tasks").stream()
+          .filter(task -> !isInstallation(task))
+          .map(t -> t.text("id"))
+          .toList();
+    }
+
+    /** Each member of a closed swarm writes this record unasked, soon after its first start. */
+    private static boolean isInstallation(AnswerFields task) {
+      return task.has("parameters")
+          && "installation".equals(task.doc("parameters").fields().get("type"));
     }
 
     /** A word for how it sees a peer, empty if it never heard of it. */

@@ -107,7 +107,9 @@ class StickIT extends InLab {
   }
 
   private static int done(Lab.Node node) {
-    return node.ask("task.list", Map.of("status", "done")).docs("tasks").size();
+    return node.ask("task.list", Map.of("status", "done", "hide_internal", true))
+        .docs("tasks")
+        .size();
   }
 
   private Lab.Result run(String... arguments) throws Exception {

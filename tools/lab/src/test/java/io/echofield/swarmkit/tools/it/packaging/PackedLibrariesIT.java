@@ -80,7 +80,8 @@ class PackedLibrariesIT extends InLab {
   void noOtherJarNeedsTheOriginalEclipseCollections() throws IOException {
     try (Stream<Path> files = Files.walk(lab.home().resolve("lib"), 2)) {
       for (Path jar : files.toList()) {
-        if (jar.toString().endsWith(".jar")) {
+        // MapDB still has the old names in strings that the Kotlin compiler has left.
+        if (jar.getFileName().toString().matches("(?!mapdb-).*\\.jar")) {
           assertThat(entriesWith("org/eclipse/collections/", jar)).as("%s", jar).isEmpty();
         }
       }

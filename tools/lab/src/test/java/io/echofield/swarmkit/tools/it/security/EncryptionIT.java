@@ -137,6 +137,8 @@ class EncryptionIT extends InLab {
     member(base, "old", "").stop();
     Lab.Node old = released(released, "old");
     useEverything(base, van);
+    // The shared settings restart the links, and a new tail lacks what peers have confirmed.
+    String unused = base.addNotify(TEXT);
     await("the search finds what is plain", Lab.START_MAX)
         .untilAsserted(
             () ->

@@ -137,7 +137,7 @@ class TransferCargoIT {
       assertThat(added.exit()).as("%s", added).isZero();
       assertThat(added.err()).doesNotContain("expires");
     }
-    List<AnswerFields> tasks = fleet.ask("task.list", Map.of()).docs("tasks");
+    List<AnswerFields> tasks = fleet.ask("task.list", Map.of("hide_internal", true)).docs("tasks");
     assertThat(tasks).hasSize(2);
     for (AnswerFields task : tasks) {
       assertThat(fleet.type("task show " + task.text("id")).out()).doesNotContain("expires");
