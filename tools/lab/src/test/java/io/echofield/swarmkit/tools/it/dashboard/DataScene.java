@@ -134,7 +134,7 @@ final class DataScene implements AutoCloseable {
         .pollInterval(Duration.ofMillis(500))
         .until(
             () -> fleet.type(name, "file list -o json", Optional.empty()).out(),
-            Pattern.compile(regex).asPredicate()::test);
+            Pattern.compile(regex).asPredicate());
   }
 
   private void plugIn(String name) {
