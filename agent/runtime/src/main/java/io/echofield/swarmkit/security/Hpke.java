@@ -2,14 +2,14 @@ package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Hashes;
+import io.echofield.swarmkit.wire.BulkCrypto;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.util.Optional;
-import javax.crypto.AEADBadTagException;
+import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
-import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
@@ -53,7 +53,7 @@ public final class Hpke {
             .concat(extract(SUITE, NO_SALT, "psk_id_hash", Bytes.EMPTY))
             .concat(extract(SUITE, NO_SALT, "info_hash", info));
     Bytes secret = extract(SUITE, shared, "secret", Bytes.EMPTY);
-    key = new SecretKeySpec(expand(SUITE, secret, "key", context, KEY_BYTES).toArray(), "ChaCha20");
+    key = BulkCrypto.chaChaKey(expand(SUITE, secret, "key", context, KEY_BYTES));
     baseNonce = expand(SUITE, secret, "base_nonce", context, NONCE_BYTES);
   }
 
@@ -107,11 +107,13 @@ public final class Hpke {
     ByteBuffer nonce = ByteBuffer.wrap(baseNonce.toArray());
     nonce.putLong(at, baseNonce.longAt(at) ^ number);
     try {
-      Cipher cipher = Cipher.getInstance("ChaCha20-Poly1305");
-      cipher.init(mode, key, new IvParameterSpec(nonce.array()));
+      Cipher cipher = BulkCrypto.chaCha(mode, key, nonce.array(), input.size());
       cipher.updateAAD(associatedData.toArray());
-      return Optional.of(Bytes.copyOf(cipher.doFinal(input.toArray())));
-    } catch (AEADBadTagException e) {
+      byte[] output =
+          new byte[input.size() + (mode == Cipher.ENCRYPT_MODE ? TAG_BYTES : -TAG_BYTES)];
+      cipher.doFinal(input.lend(), 0, input.size(), output, 0);
+      return Optional.of(Bytes.adopt(output));
+    } catch (BadPaddingException e) {
       return Optional.empty();
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this JDK does not support ChaCha20-Poly1305", e);

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.broker.BrokerException.Reason;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.machine.Signals;
+import io.echofield.swarmkit.wire.BulkCrypto;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -44,6 +45,7 @@ final class BrokerMain {
     FileOutputStream agent = new FileOutputStream(FileDescriptor.out);
     System.setOut(new PrintStream(System.err, true, UTF_8));
     ChildLogging.install();
+    BulkCrypto.useForTls();
     DisconnectLog.install(details -> report(agent, ChildProtocol.encodeClosed(details)));
     MissLog misses =
         MissLog.install(

@@ -10,7 +10,8 @@ import java.util.HexFormat;
  * An immutable byte string with value equality.
  *
  * <p>Any length. Ordered as unsigned bytes, a shorter string before longer ones with the same
- * beginning. Safe to share between threads, because the array is copied in both directions.
+ * beginning. Safe to share between threads, because the array is copied in both directions. Only
+ * {@link #adopt} and {@link #lend} leave that to their callers, for the content of files.
  */
 public final class Bytes implements Comparable<Bytes> {
   public static final Bytes EMPTY = new Bytes(new byte[0]);
@@ -27,6 +28,11 @@ public final class Bytes implements Comparable<Bytes> {
 
   public static Bytes copyOf(byte[] source, int from, int to) {
     return from == to ? EMPTY : new Bytes(Arrays.copyOfRange(source, from, to));
+  }
+
+  /** Takes over an array, which nobody may change afterwards. */
+  public static Bytes adopt(byte[] source) {
+    return source.length == 0 ? EMPTY : new Bytes(source);
   }
 
   /** Copies the remaining bytes of a buffer, without changing its position. */
@@ -98,6 +104,11 @@ public final class Bytes implements Comparable<Bytes> {
   public byte[] toArray() {
     // Avoid clone(): with the JIT compiler that agents use, it is a call into the JVM.
     return Arrays.copyOf(array, array.length);
+  }
+
+  /** Returns the array itself, for a library that only reads it. */
+  public byte[] lend() {
+    return array;
   }
 
   /** Returns a read-only view, which needs no copy. */

@@ -1,13 +1,13 @@
 package io.echofield.swarmkit.data.io;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.wire.BulkCrypto;
 import java.io.IOException;
 import java.security.MessageDigest;
 
 /** Hashes, compares and copies ranges of files in chunks. A range excludes its end. */
 public final class ByteRanges {
-  private static final int CHUNK_BYTES = 64 * 1_024;
+  private static final int CHUNK_BYTES = 128 * 1_024;
 
   private ByteRanges() {}
 
@@ -20,7 +20,7 @@ public final class ByteRanges {
 
   /** Returns the SHA-256 of the first bytes of a file. */
   public static Bytes hash(Manifest.Content content, long size) throws IOException {
-    MessageDigest digest = SwarmHash.sha256();
+    MessageDigest digest = BulkCrypto.sha256(size);
     digest(content, 0, size, digest);
     return Bytes.copyOf(digest.digest());
   }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.data.io;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.wire.BulkCrypto;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -37,7 +38,7 @@ public record Manifest(long size, Bytes hashes) {
           throw new EOFException("the file was truncated");
         }
       }
-      return Bytes.copyOf(bytes.array());
+      return Bytes.adopt(bytes.array());
     };
   }
 
@@ -99,7 +100,7 @@ public record Manifest(long size, Bytes hashes) {
     if (file.size() < end) {
       return false;
     }
-    MessageDigest digest = SwarmHash.sha256();
+    MessageDigest digest = BulkCrypto.sha256(end - offset);
     for (long at = offset; at < end; at += PIECE_BYTES_MIN) {
       file.read(at, (int) Math.min(PIECE_BYTES_MIN, end - at)).into(digest);
     }
@@ -109,12 +110,13 @@ public record Manifest(long size, Bytes hashes) {
   /** Hashes a file as it is streamed. */
   public static final class Builder {
     private final Manifest layout;
-    private final MessageDigest pieceDigest = SwarmHash.sha256();
+    private final MessageDigest pieceDigest;
     private final ByteArrayOutputStream hashes = new ByteArrayOutputStream();
     private long offset;
 
     public Builder(long size) {
       this.layout = new Manifest(size, Bytes.EMPTY);
+      this.pieceDigest = BulkCrypto.sha256(size);
     }
 
     public long offset() {

@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.data.transport;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.wire.BulkCrypto;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -30,7 +30,7 @@ public final class PartialFile implements Closeable {
   private final String name;
   private final Manifest manifest;
   private final int mode;
-  private final MessageDigest pieceDigest = SwarmHash.sha256();
+  private final MessageDigest pieceDigest;
 
   /** The existing destination file while it may be identical; after that, the temporary file. */
   private FileTree.Handle file;
@@ -56,6 +56,7 @@ public final class PartialFile implements Closeable {
     this.partName = partName;
     this.name = name;
     this.manifest = manifest;
+    this.pieceDigest = BulkCrypto.sha256(manifest.size());
     try {
       Optional<FileTree.Handle> existing = openExisting();
       usingExisting = existing.isPresent();

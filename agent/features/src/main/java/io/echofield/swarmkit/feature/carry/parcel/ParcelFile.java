@@ -8,6 +8,7 @@ import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.data.io.TreePaths;
 import io.echofield.swarmkit.store.Crc;
+import io.echofield.swarmkit.wire.BulkCrypto;
 import io.echofield.swarmkit.wire.KeyPurpose;
 import io.echofield.swarmkit.wire.carry.StoredParcel;
 import java.io.IOException;
@@ -105,7 +106,8 @@ public final class ParcelFile {
         .filter(
             block ->
                 block.isEmpty()
-                    || manifest.matches(offset, SwarmHash.sha256().digest(block.toArray())));
+                    || manifest.matches(
+                        offset, BulkCrypto.sha256(block.size()).digest(block.lend())));
   }
 
   /** Like {@link #intactBlock} for sealed content, which cannot be read once it has changed. */

@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.feature.collect.files.base;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.data.io.ByteRanges;
 import io.echofield.swarmkit.data.io.FileTree;
 import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.data.io.ProtoBytes;
 import io.echofield.swarmkit.feature.collect.files.PieceFormat;
+import io.echofield.swarmkit.wire.BulkCrypto;
 import io.echofield.swarmkit.wire.collect.FileSegment;
 import java.io.IOException;
 import java.security.MessageDigest;
@@ -47,7 +47,7 @@ record IncomingVersion(
    * Whether the head, the rest of a stored file up to the base, and the new bytes match the hash.
    */
   boolean buildsOn(FileTree tree, String earlier) throws IOException {
-    MessageDigest digest = SwarmHash.sha256();
+    MessageDigest digest = BulkCrypto.sha256(size());
     if (base() > 0) {
       if (!hasAtLeast(tree, earlier, base())) {
         return false;
