@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools;
 
 import io.echofield.swarmkit.app.root.RootProcess;
 import io.echofield.swarmkit.app.root.RootSetup;
+import io.echofield.swarmkit.driver.BulkData;
 import io.echofield.swarmkit.machine.MachineZone;
 import io.echofield.swarmkit.tools.cli.DaemonSignals;
 import io.echofield.swarmkit.tools.cli.agent.AgentRunParser;
@@ -19,6 +20,7 @@ public final class EchoField {
   public static void main(String[] arguments) throws IOException, InterruptedException {
     if (Boolean.getBoolean("echofield.daemon")) {
       DaemonSignals.install();
+      BulkData.prepareProcess();
     }
     MachineZone.followSystemZone();
     LogLines.install();
