@@ -128,7 +128,7 @@ final class AccessAuthenticator implements SimpleAuthenticator {
   static Bytes toBytes(ByteBuffer buffer) {
     byte[] array = new byte[buffer.remaining()];
     buffer.duplicate().get(array);
-    return Bytes.copyOf(array);
+    return Bytes.adopt(array);
   }
 
   private static ConnackReasonCode reasonCode(Refusal refusal) {

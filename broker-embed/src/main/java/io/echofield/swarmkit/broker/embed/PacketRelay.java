@@ -26,7 +26,7 @@ import java.util.Map;
  */
 final class PacketRelay implements PublishInboundInterceptor {
   /**
-   * Maximum bytes queued per client: twice what a receiver requests at a time. Further packets are
+   * Maximum bytes queued per client: more than a receiver requests at a time. Further packets are
    * dropped and requested again.
    */
   private static final int CLIENT_BYTES_MAX = 2 << 20;
@@ -72,7 +72,7 @@ final class PacketRelay implements PublishInboundInterceptor {
       return;
     }
     byte[] payload =
-        packet.getPayload().map(AccessAuthenticator::toBytes).orElse(Bytes.EMPTY).toArray();
+        packet.getPayload().map(AccessAuthenticator::toBytes).orElse(Bytes.EMPTY).lend();
     for (SubscriberWithIdentifiers subscriber :
         parts.subscriptions().findTopicSubscribers(topic).getSubscribers()) {
       String client = subscriber.getSubscriber();

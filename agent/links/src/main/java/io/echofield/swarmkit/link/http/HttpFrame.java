@@ -48,7 +48,7 @@ record HttpFrame(
     out.writeByte(retained ? 1 : 0);
     out.writeByte(name.length);
     out.write(name);
-    out.write(payload.toArray());
+    out.write(payload.lend());
   }
 
   /**
@@ -76,7 +76,7 @@ record HttpFrame(
     if (in.readNBytes(payload, 0, length) < length) {
       throw new EOFException("truncated frame");
     }
-    return Optional.of(new HttpFrame(channel, slot, retained, writer, Bytes.copyOf(payload)));
+    return Optional.of(new HttpFrame(channel, slot, retained, writer, Bytes.adopt(payload)));
   }
 
   private static Optional<NodeId> writer(DataInputStream in) throws IOException {

@@ -173,7 +173,7 @@ final class Mqtt5Connection implements BrokerConnection {
     // would send messages to wrong topics.
     MqttMessage message =
         new MqttMessage(
-            item.payload().toArray(), qos, retained, messageProperties(item.json(), retained));
+            item.payload().lend(), qos, retained, messageProperties(item.json(), retained));
     if (rateLimited) {
       stopTopicAliases();
     }

@@ -323,14 +323,9 @@ public final class MqttLink extends RecordingLink {
         : Math.max(0, connectionLimits.frameBytesMax() - Topics.PACKET_TOPIC_EXTRA_BYTES);
   }
 
-  /**
-   * {@inheritDoc}
-   *
-   * <p>Transfer packets use at most half of the queue, leaving the rest for the ledger.
-   */
   @Override
   public boolean offerPacket(NodeId to, Bytes packet) {
-    if (!up || packet.size() > packetBytesMax() || queue.bytes() > SendQueue.BYTES_MAX / 2) {
+    if (!up || packet.size() > packetBytesMax()) {
       return false;
     }
     String topic = topics.packets(hello.node(), to);

@@ -486,7 +486,9 @@ final class MqttSession implements BrokerConnection.Listener {
       }
       try {
         link.rateLimit.onSent(now);
-        echoes.add(item.get().payload());
+        if (!item.get().isPacket()) {
+          echoes.add(item.get().payload());
+        }
         boolean retained = item.get().retained() && limits.retainAvailable();
         if (limits.qosMax() > 0 && timer.isIdle()) {
           int bytes = item.get().payload().size();

@@ -41,7 +41,7 @@ final class Receiver {
     if (payload.length == 0 && !health) {
       return;
     }
-    Bytes bytes = Bytes.copyOf(payload);
+    Bytes bytes = Bytes.adopt(payload);
     if (BrokerProbe.isTest(bytes)) {
       return;
     }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link.mqtt;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.wire.FrameCipher;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -17,7 +18,8 @@ import java.util.function.Predicate;
  * <p>Payloads are sent in order, except that a retained payload replaces an older one for the same
  * topic that still waits: later readers see only the newest anyway. Holds at most {@value
  * #FRAMES_MAX} payloads and {@value #BYTES_MAX} bytes, including those in flight, and accepts no
- * more. Thread-safe.
+ * more. The packets of transfers have as many bytes again, so that they fill a long line and still
+ * leave room for the ledger. Thread-safe.
  */
 final class SendQueue {
   static final int FRAMES_MAX = 4_096;
@@ -41,6 +43,10 @@ final class SendQueue {
     boolean isDeletion() {
       return payload.isEmpty();
     }
+
+    boolean isPacket() {
+      return FrameCipher.isTransfer(payload);
+    }
   }
 
   // The unsent payloads, in order. The key is the topic of a retained payload, or built from the
@@ -54,6 +60,7 @@ final class SendQueue {
   private long lastId;
 
   private long bytes;
+  private long packetBytes;
 
   /** Accepts a payload; returns false if it does not fit. */
   boolean offer(String topic, boolean retained, boolean json, Bytes payload) {
@@ -78,15 +85,23 @@ final class SendQueue {
     Item older = waiting.get(key);
     int freed = older == null ? 0 : older.payload().size();
     int frames = waiting.size() + inFlight.size() + (older == null ? 1 : 0);
-    if (frames > FRAMES_MAX || bytes - freed + payload.size() > BYTES_MAX) {
+    Item item = new Item(lastId + 1, topic, retained, json, payload, callback);
+    long used = item.isPacket() ? packetBytes : bytes - packetBytes;
+    if (frames > (item.isPacket() ? FRAMES_MAX / 2 : FRAMES_MAX)
+        || used - freed + payload.size() > BYTES_MAX) {
       return false;
     }
     lastId++;
     // A LinkedHashMap keeps the position of a replaced key, so the newer payload is sent in the
     // place of the older one.
-    waiting.put(key, new Item(lastId, topic, retained, json, payload, callback));
-    bytes += payload.size() - freed;
+    waiting.put(key, item);
+    count(item, payload.size() - freed);
     return true;
+  }
+
+  private void count(Item item, int change) {
+    bytes += change;
+    packetBytes += item.isPacket() ? change : 0;
   }
 
   /**
@@ -146,7 +161,7 @@ final class SendQueue {
   synchronized Optional<Item> complete(long id) {
     Item item = inFlight.remove(id);
     if (item != null) {
-      bytes -= item.payload().size();
+      count(item, -item.payload().size());
     }
     return Optional.ofNullable(item);
   }
@@ -222,7 +237,7 @@ final class SendQueue {
   }
 
   private boolean discard(Item item) {
-    bytes -= item.payload().size();
+    count(item, -item.payload().size());
     item.callback().accept(Optional.of(MqttFault.DROPPED));
     return true;
   }

@@ -138,4 +138,16 @@ class SendQueueTest {
       assertThat(limited.take(9).orElseThrow().payload().size()).isEqualTo(size);
     }
   }
+
+  @Test
+  void packetsFillALongLineAndLeaveRoomForTheLedger() {
+    Bytes packet = Bytes.ofHex("08041200").concat(Bytes.copyOf(new byte[32_764]));
+    for (int i = 0; i < 64; i++) {
+      assertThat(queue.offer("packets", false, false, packet)).isTrue();
+    }
+    assertThat(queue.offer("packets", false, false, packet)).isFalse();
+    assertThat(queue.offer("delta", false, false, Bytes.copyOf(new byte[1 << 20]))).isTrue();
+    assertThat(queue.complete(queue.take(1).orElseThrow().id())).isPresent();
+    assertThat(queue.offer("packets", false, false, packet)).isTrue();
+  }
 }

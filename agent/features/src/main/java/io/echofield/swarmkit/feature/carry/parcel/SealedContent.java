@@ -6,7 +6,6 @@ import io.echofield.swarmkit.data.io.Manifest;
 import io.echofield.swarmkit.security.Hpke;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -86,18 +85,25 @@ final class SealedContent implements Manifest.Content {
     if (offset < 0 || offset + length > size) {
       throw new EOFException("the parcel ends earlier");
     }
-    ByteBuffer result = ByteBuffer.allocate(length);
-    while (result.hasRemaining()) {
-      long at = offset + result.position();
-      int index = (int) (at / blockBytes);
-      if (index != latestIndex) {
-        latest = blocks.read(index);
-        latestIndex = index;
-      }
-      int from = (int) (at % blockBytes);
-      ByteBuffer part = latest.asBuffer();
-      result.put(part.limit(Math.min(latest.size(), from + result.remaining())).position(from));
+    if (length > 0 && offset / blockBytes == (offset + length - 1) / blockBytes) {
+      return withinBlock(offset, length);
     }
-    return Bytes.copyOf(result.array());
+    byte[] result = new byte[length];
+    for (int filled = 0; filled < length; ) {
+      Bytes next = withinBlock(offset + filled, length - filled);
+      next.copyTo(result, filled);
+      filled += next.size();
+    }
+    return Bytes.adopt(result);
+  }
+
+  private Bytes withinBlock(long offset, int lengthMax) throws IOException {
+    int index = (int) (offset / blockBytes);
+    if (index != latestIndex) {
+      latest = blocks.read(index);
+      latestIndex = index;
+    }
+    int from = (int) (offset % blockBytes);
+    return latest.slice(from, Math.min(latest.size(), from + lengthMax));
   }
 }

@@ -75,7 +75,7 @@ public final class FileCalls {
             arguments.text("id"),
             arguments.number("size", 0, 0, TransferMessage.FILE_BYTES_MAX),
             arguments.number("offset", 0, 0, TransferMessage.FILE_BYTES_MAX),
-            Bytes.copyOf(raw.isEmpty() ? decoded : raw.getBytes(StandardCharsets.ISO_8859_1)),
+            Bytes.adopt(raw.isEmpty() ? decoded : raw.getBytes(StandardCharsets.ISO_8859_1)),
             runner.neededFiles());
     if (file.isPresent() || arguments.number("offset", 0, 0, Long.MAX_VALUE) == 0) {
       runner.wake(); // Wake the runner, so that it deletes the copy if no task follows.
@@ -88,7 +88,7 @@ public final class FileCalls {
       long offset = arguments.number("offset", 0, 0, file.size());
       long wanted = arguments.number("length", READ_CHUNK_BYTES, 0, TransferMessage.FILE_BYTES_MAX);
       int length = (int) Math.min(Math.min(wanted, READ_CHUNK_BYTES), file.size() - offset);
-      byte[] bytes = file.read(offset, length).toArray();
+      byte[] bytes = file.read(offset, length).lend();
       return new FileRead(file.size(), Base64.getEncoder().encodeToString(bytes));
     }
   }

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.data.io.OpenFolder;
 import io.echofield.swarmkit.feature.transfer.model.TransferTexts;
 import io.echofield.swarmkit.feature.transfer.storage.FolderContents.Item;
+import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.remedy.UpgradeConsent;
 import java.io.IOException;
@@ -43,6 +44,12 @@ public final class AcceptedFolders {
   static final int LISTED_ENTRIES_MAX = 5_000;
 
   /**
+   * How long a list of the node's keys is used. A fast transfer opens its folder 500 times a
+   * second.
+   */
+  private static final long KEYS_MILLIS = 100;
+
+  /**
    * Directories that are never written, whoever owns them, because other programs execute or trust
    * their contents.
    */
@@ -73,6 +80,9 @@ public final class AcceptedFolders {
 
   private final List<String> folders;
   private final List<Path> protectedPaths;
+  private volatile Optional<ProtectedKeys> lastKeys = Optional.empty();
+
+  private record ProtectedKeys(Set<Object> keys, long millis) {}
 
   /**
    * Creates an instance. The paths in {@code protectedPaths} are never opened, even within an
@@ -342,6 +352,16 @@ public final class AcceptedFolders {
    * under another name.
    */
   public Set<Object> protectedKeys() throws IOException {
+    long now = LinkThread.monoMillis();
+    Optional<ProtectedKeys> known = lastKeys.filter(last -> now - last.millis() < KEYS_MILLIS);
+    if (known.isEmpty()) {
+      known = Optional.of(new ProtectedKeys(Set.copyOf(findProtectedKeys()), now));
+      lastKeys = known;
+    }
+    return known.get().keys();
+  }
+
+  private Set<Object> findProtectedKeys() throws IOException {
     Set<Object> keys = new HashSet<>();
     for (Path path : protectedPaths) {
       OpenFolder.fileKey(path).ifPresent(keys::add);

@@ -18,7 +18,7 @@ public final class Uploader {
    * Maximum size of a piece. Larger ones overflow the agent's young generation, and then cause full
    * collections.
    */
-  private static final int CALL_BYTES = 64 * 1_024;
+  private static final int CALL_BYTES = 256 * 1_024;
 
   private Uploader() {}
 

@@ -44,13 +44,18 @@ final class PieceContent implements Manifest.Content {
 
   private Bytes read(long offset, int length, Set<Long> goneStarts) throws IOException {
     Objects.checkFromToIndex(offset, offset + length, size);
+    Bytes first = length == 0 ? Bytes.EMPTY : readSome(offset, length, goneStarts);
+    if (first.size() == length) {
+      return first;
+    }
     byte[] result = new byte[length];
-    for (int filled = 0; filled < length; ) {
+    first.copyTo(result, 0);
+    for (int filled = first.size(); filled < length; ) {
       Bytes next = readSome(offset + filled, length - filled, goneStarts);
       next.copyTo(result, filled);
       filled += next.size();
     }
-    return Bytes.copyOf(result);
+    return Bytes.adopt(result);
   }
 
   /** Returns the piece with zeros in place of the segments that are gone or unreadable. */
