@@ -292,6 +292,11 @@ public final class SwarmNode {
     return node.engine.reachability().hopTo(member, usable, node.now.monoMillis());
   }
 
+  /** See {@link Reachability#formerHopTo}. */
+  public Optional<Hop> formerHopTo(Author member, Predicate<LinkName> usable) {
+    return node.engine.reachability().formerHopTo(member, usable, node.now.monoMillis());
+  }
+
   /** Whether messages to a member may take a minute. */
   public boolean isSlowToReach(Author member) {
     return core.writer.runner().claims().distances().isSlowToReach(member);

@@ -133,6 +133,7 @@ public final class LinkSession {
 
   // State of the current connection.
   boolean up;
+  private long upMono;
   LinkLimits limits = new LinkLimits(FrameCodec.FRAME_BYTES_MAX, false, FrameCodec.FRAME_BYTES_MAX);
   Packer packer;
   LinkShare share = new LinkShare(limits, 0);
@@ -252,6 +253,7 @@ public final class LinkSession {
 
   public void linkUp(LinkLimits newLimits, long nowMono) {
     up = true;
+    upMono = nowMono;
     if (limits.onAir() && newLimits.onAir()) {
       // Keep the airtime budget, so that a flapping connection does not get a new burst each time.
       share.updateLimits(newLimits, nowMono);
@@ -561,6 +563,18 @@ public final class LinkSession {
     return rarely
         ? peers.wasSeenSince(member, nowMono - silenceMillisMax())
         : peers.isReachable(member, context.settings().beaconMillis(), nowMono);
+  }
+
+  /**
+   * Whether a member is probably reachable although it has not spoken since this link returned. It
+   * may not have noticed the break, and then sends its next beacon only after an interval.
+   */
+  boolean isProbablyBack(Author member, long nowMono) {
+    long interval = context.settings().beaconMillis();
+    return !limits.radio()
+        && !limits.metered()
+        && nowMono - upMono <= interval
+        && peers.wasReachable(member, interval, nowMono);
   }
 
   /** Returns the next hop to a member on this link. */

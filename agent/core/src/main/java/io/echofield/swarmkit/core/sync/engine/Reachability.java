@@ -62,6 +62,15 @@ public final class Reachability {
         .min(Comparator.comparing(Hop::cost));
   }
 
+  /** Returns a hop over a link that has just returned, and reached the member before its break. */
+  public Optional<Hop> formerHopTo(Author member, Predicate<LinkName> usable, long nowMono) {
+    return links
+        .activeSessions()
+        .filter(link -> link.isProbablyBack(member, nowMono) && usable.test(link.name))
+        .map(link -> link.hopTo(member, nowMono))
+        .findFirst();
+  }
+
   /** Returns the hop to a member on one link, reachable or not; empty if the link is not up. */
   public Optional<Hop> hopTo(LinkName name, Author member, long nowMono) {
     return links.getIfUp(name).map(link -> link.hopTo(member, nowMono));

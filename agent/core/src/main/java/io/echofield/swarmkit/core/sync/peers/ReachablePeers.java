@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -46,6 +47,8 @@ public final class ReachablePeers {
   private int slowLineCount;
 
   private long lastEvictionMono = Long.MIN_VALUE / 2;
+
+  private final Map<Author, Peer> peersBeforeBreak = new TreeMap<>();
 
   // The peer count when the link broke, and when that value expires.
   private int previousCount;
@@ -191,6 +194,14 @@ public final class ReachablePeers {
     return peer != null && isWithinTimeout(peer, defaultIntervalMillis, nowMono);
   }
 
+  /** Whether a member would still be reachable if the link had not broken. */
+  public boolean wasReachable(Author member, long defaultIntervalMillis, long nowMono) {
+    Peer peer = peersBeforeBreak.get(member);
+    return peer != null
+        && !readsFeed(peer)
+        && isWithinTimeout(peer, defaultIntervalMillis, nowMono);
+  }
+
   private static boolean isWithinTimeout(Peer peer, long defaultIntervalMillis, long nowMono) {
     long longest =
         Math.max(
@@ -265,6 +276,9 @@ public final class ReachablePeers {
     previousCount = nowMono < previousCountExpiryMono ? previousCount : 0;
     if (nowMono - lastEvictionMono >= EVICTION_INTERVAL_MILLIS) {
       lastEvictionMono = nowMono;
+      if (previousCount == 0) {
+        peersBeforeBreak.clear();
+      }
       if (peerByAuthor.values().removeIf(peer -> nowMono - peer.lastSeenMono > maxAgeMillis)) {
         recount();
       }
@@ -311,6 +325,10 @@ public final class ReachablePeers {
       previousCountExpiryMono =
           all().stream().mapToLong(peer -> peer.lastSeenMono).max().orElseThrow()
               + PREVIOUS_COUNT_MILLIS;
+    }
+    if (count() > 0) {
+      peersBeforeBreak.clear();
+      peersBeforeBreak.putAll(peerByAuthor);
     }
     peerByAuthor.clear();
     recount();
